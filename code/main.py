@@ -11929,16 +11929,24 @@ def cmd_timings(context: Setting) -> int:
 
     Without a file, it reads the log of minigraph's last apply here, or else a pipe.
     """
+    import pathlib
     import stat
     view, options = context.view, context.options
+    is_piped = stat.S_IFMT(os.fstat(0).st_mode) in (stat.S_IFIFO, stat.S_IFREG)
     name = [*context.arguments, beside("terraform.tfstate", "timings")][0]
     if not context.arguments and not os.path.exists(context.path(name)):
         name = "-"  # as in: terraform apply | minigraph timings
-        if not stat.S_ISFIFO(os.fstat(0).st_mode):
+        if not is_piped:
             raise MinigraphError(
                 "minigraph timings needs a log", "Save what an apply prints, then name the file:"
                 "\n  terraform apply 2>&1 | tee apply.log\n  minigraph timings apply.log")
-    data = sys.stdin.buffer.read() if name == "-" else read_bytes(context.path(name))
+    elif is_piped and not context.arguments:  # scripts often inherit a pipe that holds no log
+        view.note('This is the last apply here. To read a pipe, use "minigraph timings -".\n\n')
+    path = pathlib.Path(context.path(name))
+    if name == "-":
+        data = sys.stdin.buffer.read()
+    else:
+        data = path.read_bytes() if path.is_fifo() else read_bytes(str(path))
     log = decoded_log(data, name)
     planned = planned_configuration(load_config(context.directory))
     hidden = [module for module in planned.causes.missing if re.search(f"{module}[.[]", log)]
@@ -12689,7 +12697,7 @@ INSTEAD = {  # commands of terraform that minigraph lacks  ->  what to do instea
     **dict.fromkeys(("console", "fmt", "force-unlock", "get", "import", "providers", "workspace"),
                     "Only terraform and tofu have it.")}
 HELP = {"-h", "-help", "--help"}
-JSON = {dashes + word for dashes in ("-", "--") for word in ("json", "json=true", "format=json")}
+JSON = re.compile(r"(?m)^--?(json(=(?i:true|t|1))?|format[=\n]json)$")  # each word is on one line
 GENERAL_HELP = """\
 Usage: minigraph [-chdir=DIR] COMMAND [options]
 Any Terraform or OpenTofu stack, from its files alone:
@@ -12739,7 +12747,7 @@ def options_of(name: str) -> dict[str, Option]:
 def settle_format(name: str, options: Document) -> None:
     """Let -json and -format=json mean the same, and refuse a format that a command lacks."""
     if "json" in options:
-        options["format"] = "json" if options["json"] else options["format"]
+        options["format"] = options["format"] or ("json" if options["json"] else "")
         options["json"] = options["format"] == "json"
         if options["format"] and options["format"] not in FORMATS_OF[name]:
             raise MinigraphError(f'There is no format "{options["format"]}"',
@@ -12831,8 +12839,9 @@ def run_command(argv: Sequence[str]) -> int:
     for word in [word for word in words if re.match("--?chdir=", word)][:1]:
         words.remove(word)  # -chdir can stand anywhere
         directory = word.partition("=")[2]
-    if words[:1] == ["help"] and (len(words) == 1 or command_in(words[1:])):
-        words[0] = "-help"
+    if words[:1] == ["help"]:
+        has_help = words[1:] in ([], ["help"], ["state"]) or command_in(words[1:])
+        words = ["-help", *words[1:]] if has_help else words[1:]
     if not words or not HELP.isdisjoint(words):
         View().write(help_text(command_in([word for word in words if word not in HELP])))
         return 0 if words else 1
@@ -12842,7 +12851,7 @@ def run_command(argv: Sequence[str]) -> int:
         problem = None
     except MinigraphError as error:
         problem = error
-    view = View(log=name in LOGGING and not JSON.isdisjoint(words))
+    view = View(log=name in LOGGING and bool(JSON.search("\n".join(words))))
     try:
         if problem or not name:
             raise problem or unknown_command(words)

@@ -128,6 +128,15 @@ class Json(InStack):
         for name in ("order", "graph", "validate", "review"):
             self.assertEqual(self.run_main(name, "-json"), self.run_main(name, "-format=json"), name)
 
+    def test_a_log_is_json_however_the_option_is_spelled(self) -> None:
+        self.stack({"terraform_data": {"a": {}}})
+        for words in ("-json", "-json=1", "-format=json", "--format json"):
+            self.assertEqual({"{"}, {line[:1] for line in self.done("plan", *words.split()).splitlines()}, words)
+
+    def test_a_named_format_wins_as_it_did_in_the_second_release(self) -> None:
+        self.stack({"x_y": {"a": {}}})
+        self.assertEqual(self.done("review", "-format=sarif"), self.done("review", "-json", "-format=sarif"))
+
     def test_a_format_that_a_command_lacks_is_refused_with_those_that_it_has(self) -> None:
         self.assertIn("Use json", self.refused("order", "-format=svg"))
 
@@ -141,6 +150,12 @@ class Help(InStack):
     def test_help_can_be_the_command(self) -> None:
         self.assertEqual(main.help_text("plan"), self.done("help", "plan"))
         self.assertEqual(main.help_text(""), self.done("help"))
+
+    def test_help_for_a_misspelled_command_suggests_the_right_one(self) -> None:
+        self.assertIn('minigraph has no command "ordr". Did you mean "order"?', self.refused("help", "ordr"))
+
+    def test_help_for_state_lists_its_commands(self) -> None:
+        self.assertIn("minigraph state list", self.done("help", "state"))
 
     def test_each_command_shows_its_own_formats(self) -> None:
         self.assertRegex(self.done("graph", "-help"), "-format=.*mermaid")

@@ -6,12 +6,15 @@ import html
 import io
 import json
 import re
+import subprocess
+import sys
 import unittest
 import zipfile
 from typing import Any, Optional
 
-from support import InStack, deps, write
+from support import CODE, InStack, deps, write
 
+import cases
 import main
 
 Logged = tuple[str, str, int, int]  # address, action, start, end
@@ -487,6 +490,33 @@ class AFileHoldsALog(InStack):
         self.assertIn("holds 2 files", self.refused("timings", "log.zip"))
         self.assertIn("plan.txt, apply.txt", self.refused("timings", "log.zip"))
         self.assertIn("cannot be read", self.refused("timings", "log.gz"))
+
+
+class ALogCanComeThroughAPipe(InStack):
+
+    LOG = "x_y.a: Creating...\nx_y.a: Creation complete after 12s\n"
+
+    def timings(self, *words: str, **source: Any) -> subprocess.CompletedProcess[str]:
+        """Run timings as a process, because it looks at its real standard input."""
+        return subprocess.run([sys.executable, cases.compiled(CODE / "main.py"), "timings", *words],
+                              cwd=self.directory, capture_output=True, text=True, **source)
+
+    def test_the_pipe_can_have_no_name_a_dash_or_a_path(self) -> None:
+        for words in ([], ["-"], ["/dev/stdin"]):
+            self.assertIn("Apply: 12s for 1 step", self.timings(*words, input=self.LOG).stdout, words)
+
+    def test_a_redirected_file_is_read_too(self) -> None:
+        write(self.directory, "log", self.LOG)
+        with open(self.path("log")) as file:
+            self.assertIn("Apply: 12s for 1 step", self.timings(stdin=file).stdout)
+
+    def test_a_note_says_when_the_last_apply_is_shown_instead(self) -> None:
+        self.stack({"terraform_data": {"a": {}}})
+        self.done("apply")
+        self.assertIn("minigraph timings -", self.timings(input=self.LOG).stderr)
+
+    def test_a_device_is_refused_because_it_may_never_end(self) -> None:
+        self.assertIn("not a file", self.refused("timings", "/dev/null"))
 
 
 class AnApplyKeepsItsTimes(InStack):
