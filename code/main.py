@@ -2405,7 +2405,7 @@ def folded(drawn: Drawn) -> Drawn:
                 result[box[node]].add(box[need])
                 weights[box[node], box[need]] += 1
     sizes = {name: size for name, size in Counter(box.values()).items() if name not in deps}
-    return drawn._replace(deps=result, explicit=set(), sizes=sizes, weights=weights)
+    return drawn._replace(deps=result, sizes=sizes, weights=weights)
 
 
 def columns_of(deps: Deps) -> dict[str, int]:
@@ -2581,7 +2581,7 @@ def render_mermaid(drawn: Drawn) -> str:
         if module:
             lines.append(f'  subgraph "{mermaid_label(module)}"')
         for node in nodes:
-            lines.append(f'  n{number[node]}["{mermaid_label(module_of(node)[1])}"]')
+            lines.append(f'  n{number[node]}["{mermaid_label(label_of(drawn, node))}"]')
         if module:
             lines.append("  end")
     for node, need in edges:
@@ -10848,10 +10848,10 @@ def cmd_graph(context: Setting) -> int:
     if options["format"] in ("svg", "mermaid") and not (options["full"] or options["focus"]):
         small = folded(drawn._replace(deps=deps))
         if len(small.deps) < len(deps):
-            context.view.note(wrapped(
-                f"{len(deps)} nodes are drawn as {len(small.deps)}: a module is one box, and data"
-                " sources are left out. -focus=ADDRESS draws a part, -full everything.") + "\n")
+            context.view.note(folding_note(deps, small))
             drawn, deps = small, reduced_around(small.deps)
+        elif len(deps) > MOST_BOXES:
+            context.view.note(f"All {len(deps)} nodes are drawn. -focus=ADDRESS draws a part.\n")
     if options["focus"]:
         named = set().union(*(matching(name, deps) for name in options["focus"]))
         deps = within(deps, near_nodes(deps, named, options["depth"] or len(deps)))
@@ -10863,6 +10863,15 @@ def cmd_graph(context: Setting) -> int:
             " limit. Use -focus=ADDRESS for a part, or -format=svg for all of it.") + "\n")
     (context.view.write_raw if options["format"] == "json" else context.view.write)(text)
     return status
+
+
+def folding_note(whole: Deps, small: Drawn) -> str:
+    """Return the line that tells the user what a folded picture hides, and how to see it."""
+    sources = sum(map(is_data, whole))
+    hidden = [f"{counted(len(small.sizes), 'module')} folded"] if small.sizes else []
+    hidden += [f"{counted(sources, 'data source')} left out"] if sources else []
+    return (f"{len(whole)} nodes are drawn as {len(small.deps)}, with {' and '.join(hidden)}."
+            " -focus=ADDRESS draws a part, -full everything.\n")
 
 
 def graph_document(drawn: Drawn) -> Document:
@@ -12641,7 +12650,7 @@ OPTIONS = {
     "exclude": Option("=ADDRESS", "All except this and what needs it; can be repeated", []),
     "focus": Option("=ADDRESS", "Only what this needs and what needs it; can be repeated", []),
     "format": Option("=FORMAT", "What to print: "),
-    "full": Option("", "Keep the edges that another path implies", *SWITCH),
+    "full": Option("", "Draw every node and edge, without folding any module", *SWITCH),
     "input": Option("=false", "Accepted for scripts; minigraph never asks", *SWITCHED_ON),
     "json": Option("", "Print JSON, for other programs to read", *SWITCH),
     "lock": Option("=false", "Do not lock the state", *SWITCHED_ON),

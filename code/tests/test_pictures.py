@@ -189,8 +189,23 @@ module "two" {
         ran = self.picture(50)
         self.assertEqual(["module.one (50)", "module.two (50)"], re.findall(r"<text[^>]*>(module[^<]*)", ran.out))
         self.assertIn("stroke-width: 5", ran.out)
-        self.assertIn("102 nodes are drawn as 2", ran.err)
-        self.assertIn("-focus=ADDRESS", ran.err)
+        self.assertEqual("102 nodes are drawn as 2, with 2 modules folded and 2 data sources left out."
+                         " -focus=ADDRESS draws a part, -full everything.\n", ran.err)
+
+    def test_the_line_names_no_modules_where_there_are_none(self) -> None:
+        self.stack({"x_y": {f"r{number}": {} for number in range(80)}}, data={"x_y": {"d": {}}})
+        self.assertIn("drawn as 80, with 1 data source left out.", self.run_main("graph", "-format=svg").err)
+
+    def test_a_large_stack_with_nothing_to_fold_is_told_of_focus(self) -> None:
+        self.stack({"x_y": {f"r{number}": {} for number in range(81)}})
+        self.assertEqual("All 81 nodes are drawn. -focus=ADDRESS draws a part.\n", self.run_main("graph", "-format=svg").err)
+
+    def test_mermaid_shows_the_size_of_a_folded_module_too(self) -> None:
+        self.assertIn('["module.one (50)"]', self.picture(50, "-format=mermaid").out)
+
+    def test_depends_on_stays_dashed_beside_folded_modules(self) -> None:
+        write(self.directory, "more.tf", 'resource "x_y" "a" {}\nresource "x_y" "b" { depends_on = [x_y.a] }\n')
+        self.assertEqual(1, self.picture(50).out.count('class="explicit"'))
 
     def test_full_draws_all_of_it(self) -> None:
         ran = self.picture(50, "-full")
