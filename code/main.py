@@ -8726,7 +8726,7 @@ class Names:
         if isinstance(elements, list):
             elements = {element: element for element in elements if isinstance(element, str)}
         if not isinstance(elements, dict):
-            elements = {"": UNKNOWN}
+            elements = {UNKNOWN: UNKNOWN}
         return [Names({**self.written, "each.key": key, "each.value": value}, self.functions,
                       self.elsewhere) for key, value in elements.items()]
 
@@ -9028,11 +9028,12 @@ class Directories:
         if directory not in self.configs:
             config = self.configs[directory] = Config(self.files.sources)
             config.problems = self.files.problems
-            texts = read_directory(directory, config, "") if os.path.isdir(directory) else {}
+            shown = self.name(directory)
+            texts = read_directory(directory, config, shown) if os.path.isdir(directory) else {}
             if any(map(WORKING.search, texts.values())):
                 self.working.add(directory)
             declare_files(config, {name: text for name, text in texts.items()
-                                   if DECIDING.search(text)}, self.name(directory))
+                                   if DECIDING.search(text)}, shown)
             self.files.incomplete |= config.incomplete
         return self.configs[directory]
 

@@ -126,6 +126,10 @@ class KeysTell(Many):
             texts[f"{name}/a.tf"] = networks + reads('lookup(each.value, "key")', more=f"for_each = {elements}")
         self.assertEqual("every>a b, perhaps>a b", self.drawn(texts))
 
+    def test_an_unknown_for_each_has_unknown_keys(self) -> None:
+        self.assertEqual("", self.drawn({
+            "vpc/a.tf": keeps("vpc"), "app/a.tf": reads('"vpc${each.key}"', more="for_each = var.regions")}))
+
     def test_what_a_module_reads_counts_for_each_stack_that_calls_it(self) -> None:
         call = 'module "m" {{\n  source = "../modules/m"\n  env = "{}"\n}}\n'
         self.assertEqual("one>a, two>b", self.drawn({
@@ -293,6 +297,10 @@ class Units(Many):
 
 
 class Stability(Many):
+
+    def test_a_file_in_another_encoding_is_named_with_its_stack(self) -> None:
+        self.files({"vpc/a.tf": keeps("v"), "app/a.tf": reads('"v"').encode("utf-16")})
+        self.assertIn("on app/a.tf line 1:", self.refused("order"))
 
     def test_a_name_may_be_the_end_of_a_path_as_a_shell_completes_it(self) -> None:
         self.files({"live/vpc/a.tf": keeps("v"), "live/app/a.tf": reads('"v"')})
