@@ -63,6 +63,8 @@ import itertools
 import json
 import re
 import time
+from collections import Counter
+from contextlib import suppress
 from decimal import Context, Decimal
 from heapq import heapify, heappop, heappush
 from json.encoder import encode_basestring  # writes a string as JSON and keeps non-ASCII characters
@@ -989,7 +991,7 @@ def placed(diagnostics: Iterable[Diagnostic], sources: dict[str, str]) -> list[D
         if spot and diagnostic.place is None and spot.file in sources:
             diagnostic = diagnostic._replace(place=place_of(spot, sources[spot.file]))
         found[diagnostic] = None
-    return sorted(found, key=lambda item: item.place[:3] if item.place else ("", 0, 0))
+    return sorted(found, key=lambda item: item.place or Place("", 0))
 
 
 # --- the configuration ----------------------------------------------------------------
@@ -1101,6 +1103,9 @@ class Config:
         return "" if text is None else f"{spot.file}:{place_of(spot, text).line}"
 
 
+CONFIG_FILE = r"\.(tf|tofu)(\.json)?"
+
+
 def configuration_files(directory: str) -> list[str]:
     """Return the names of the configuration files in reading order: override files come last."""
     try:
@@ -1117,7 +1122,7 @@ def configuration_files(directory: str) -> list[str]:
 
 def is_override(name: str) -> bool:
     """Return whether a file overrides what the ordinary files declare."""
-    return re.search(r"(\A|_)override\.(tf|tofu)(\.json)?\Z", name) is not None
+    return re.search(rf"(\A|_)override{CONFIG_FILE}\Z", name) is not None
 
 
 def read_bytes(path: str) -> bytes:
@@ -1323,7 +1328,8 @@ def add_block(config: Config, block: Block, names: tuple[str, ...], override: bo
         config.blocks[block.address] = overridden(base, block) if base else block
 
 
-LIFECYCLE_OVERRIDES = ("create_before_destroy", "prevent_destroy", "ignore_changes", "//")
+LIFECYCLE_FLAGS = ("create_before_destroy", "prevent_destroy")
+LIFECYCLE_OVERRIDES = (*LIFECYCLE_FLAGS, "ignore_changes", "//")
 
 
 def overridden(base: Block, new: Block) -> Block:
@@ -2147,16 +2153,16 @@ def cycle_error(config: Config, deps: Deps, causes: Causes) -> Optional[CycleErr
     If loops run through a downloaded module, and removing one reference in the user's own files
     breaks them all, only the shortest of them is shown.
     """
-    found: list[tuple[int, list[str], Diagnostic]] = []
+    found: dict[tuple[str, ...], Diagnostic] = {}
     deps = certain(deps, causes)
     for members in tangles(deps):
         tangle = within(deps, members)
         loops = find_cycles(tangle)
         cuts = own_cuts(tangle, loops[0], config, causes)
-        found += [(len(loop), loop, loop_shown(loop, config, causes, cuts))
-                  for loop in (loops[:1] if cuts else loops)]
-    found.sort(key=lambda item: item[:2])
-    return CycleError(found[0][1], [shown for *_, shown in found]) if found else None
+        for loop in loops[:1] if cuts else loops:
+            found[tuple(loop)] = loop_shown(loop, config, causes, cuts)
+    paths = sorted(found, key=lambda path: (len(path), path))
+    return CycleError(paths[0], [found[path] for path in paths]) if found else None
 
 
 def own_cuts(tangle: Deps, loop: list[str], config: Config, causes: Causes) -> list[str]:
@@ -2249,9 +2255,8 @@ def implied_edges(needs: list[list[int]], start: int) -> Iterator[tuple[int, int
 def sort_key(address: str) -> tuple[Any, ...]:
     """Return a key that sorts as Terraform does: by module, data sources first, type, name."""
     module, rest = module_of(address)
-    is_data = rest.startswith("data.")
-    kind, _, name = (rest[len("data."):] if is_data else rest).partition(".")
-    return module.split("."), not is_data, kind, name
+    kind, _, name = rest.removeprefix("data.").partition(".")
+    return module.split("."), not rest.startswith("data."), kind, name
 
 
 def frames(order: Iterable[str]) -> Iterator[tuple[str, Iterator[str]]]:
@@ -2396,7 +2401,6 @@ def folded(drawn: Drawn) -> Drawn:
             break
     else:
         return drawn._replace(deps=deps)
-    from collections import Counter
     result: Deps = {name: set() for name in box.values()}
     weights: dict[Edge, int] = Counter()
     for node, found in deps.items():
@@ -2634,14 +2638,20 @@ RESERVED = {"source", "version", "count", "for_each", "depends_on", "providers",
             "locals", "provider", "_"}  # reserved for module calls, so not allowed for variables
 
 
+def unexpected(body: Body, names: list[str], path: Path) -> Iterator[tuple[Path, str, str]]:
+    """Yield a problem for each argument that is not one of the allowed ``names``."""
+    for name in body:
+        if name not in names:
+            yield ((*path, name), "Unsupported argument",
+                   f'An argument named "{name}" is not expected here.{did_you_mean(name, names)}')
+
+
 def form_problems(kind: str, body: Body, path: Path = ()) -> Iterator[tuple[Path, str, str]]:
     """Yield what in a block does not fit FORMS: where it is, what is wrong, what would be right."""
     words = FORMS[kind].split()
     names = [word.rstrip("!?*+") for word in words] + ["//"]
-    for name in body if "..." not in words else ():
-        if name not in names:
-            yield ((*path, name), "Unsupported argument",
-                   f'An argument named "{name}" is not expected here.{did_you_mean(name, names)}')
+    if "..." not in words:
+        yield from unexpected(body, names, path)
     for word in words:
         name, mark = word.rstrip("!?*+"), word[-1]
         if mark == "!" and name not in body:
@@ -2737,10 +2747,7 @@ def check_call(call: Block, child: Config) -> Iterator[tuple[Path, str, str]]:
     """Yield the arguments that a module call lacks, or that the module has no variable for."""
     variables = {block.address[len("var."):]: block for block in child.of_kind("variable")}
     names = [*variables, *(word.rstrip("!?*+") for word in FORMS["module"].split()), "//"]
-    for name in call.body:
-        if name not in names:
-            yield ((name,), "Unsupported argument",
-                   f'An argument named "{name}" is not expected here.{did_you_mean(name, names)}')
+    yield from unexpected(call.body, names, ())
     for name, variable in variables.items():
         if "default" not in variable.body and name not in call.body:
             yield (("}",), "Missing required argument",
@@ -3577,10 +3584,10 @@ class Evaluator:
 # resource "terraform_data" "a" { input = 1, depends_on = [...] }
 #   ->  Resource("terraform_data.a", "terraform_data", {"input": 1}, ...)
 
-META_ARGUMENTS = ("depends_on", "lifecycle", "count", "for_each", "provider", "provisioner",
-                  "connection", "store", "_", "//")  # terraform_data got "store" in Terraform 1.16
-LIFECYCLE_SETTINGS = ("create_before_destroy", "prevent_destroy", "ignore_changes",
-                      "replace_triggered_by")
+# minigraph plan refuses these arguments. terraform_data has "store" since Terraform 1.16.
+UNPLANNED = ("count", "for_each", "provider", "provisioner", "connection", "store", "_")
+META_ARGUMENTS = ("depends_on", "lifecycle", *UNPLANNED, "//")
+LIFECYCLE_SETTINGS = (*LIFECYCLE_FLAGS, "ignore_changes", "replace_triggered_by")
 # Further settings in a lifecycle block. minigraph plan refuses all of them except "//".
 OTHER_SETTINGS = ("precondition", "postcondition", "enabled", "destroy", "action_trigger", "//")
 
@@ -3632,10 +3639,11 @@ def with_lifecycle(config: Config, resource: Resource) -> tuple[Resource, list[D
     problems = [wrong(block, (*path, name), "Unsupported argument",
                       f'lifecycle has no "{name}".{did_you_mean(name, LIFECYCLE_SETTINGS)}')
                 for name in settings if name not in (*LIFECYCLE_SETTINGS, *OTHER_SETTINGS)]
-    written = [settings.get(name, False) for name in LIFECYCLE_SETTINGS[:2]]
-    flags = [TRUTHS.get(value) if isinstance(value, (str, bool)) else None for value in written]
+    written = {name: settings.get(name, False) for name in LIFECYCLE_FLAGS}
+    flags = {name: TRUTHS.get(value) if isinstance(value, (str, bool)) else None
+             for name, value in written.items()}
     problems += [wrong(block, (*path, name), "Unsuitable value", f"Set {name} to true or false.")
-                 for name, flag in zip(LIFECYCLE_SETTINGS, flags) if flag is None]
+                 for name, flag in flags.items() if flag is None]
     triggers = tuple(use for use in config.uses[block.address]
                      if "replace_triggered_by" in use.path)
     problems += [wrong(block, use.path, "Invalid reference",
@@ -3643,8 +3651,8 @@ def with_lifecycle(config: Config, resource: Resource) -> tuple[Resource, list[D
                  for use in triggers if use.reference.root not in ("resource", "each", "count")]
     ignored, found = read_ignored(block, settings, path)
     return resource._replace(
-        create_before_destroy=flags[0] is True, prevent_destroy=flags[1] is True,
-        ignored=ignored, triggers=triggers), problems + found
+        create_before_destroy=flags["create_before_destroy"] is True, ignored=ignored,
+        prevent_destroy=flags["prevent_destroy"] is True, triggers=triggers), problems + found
 
 
 def read_ignored(block: Block, settings: Body,
@@ -3758,7 +3766,7 @@ def outside(config: Config) -> list[Outside]:
 
 def outside_in(block: Block) -> list[Outside]:
     """Return what minigraph does not plan inside one block, such as count or a precondition."""
-    refused = {"resource": META_ARGUMENTS[2:], "output": ("precondition",)}.get(block.kind, ())
+    refused = {"resource": UNPLANNED, "output": ("precondition",)}.get(block.kind, ())
     places: list[Path] = [(name,) for name in refused if name in block.body]
     places += [(*path, name) for _, settings, path in nested_blocks(block.body, "lifecycle")
                for name in settings if name in OTHER_SETTINGS]
@@ -5059,10 +5067,8 @@ def digest(data: bytes) -> str:
 
 def remove_quietly(path: str) -> None:
     """Remove a file if that is possible."""
-    try:
+    with suppress(OSError):
         os.unlink(path)
-    except OSError:
-        pass
 
 
 class StateFile:
@@ -5119,11 +5125,9 @@ class StateFile:
     def contention(self) -> StateError:
         """Return the error for a lock that is taken. It says who has the lock, if that is known."""
         holder = "none"
-        try:
+        with suppress(OSError, *DAMAGE):
             found = json.loads(read_bytes(self.info_path))
             holder = "".join(f"\n  {name}: {found[name]}" for name in found)
-        except (OSError, *DAMAGE):
-            pass
         return StateError(
             "Error acquiring the state lock",
             f"Another process uses {self.path}.\n\nLock Info: {holder}\n\n"
@@ -5319,10 +5323,7 @@ def recover(path: str, known: bytes, runtime: Runtime) -> Optional[tuple[State, 
     if not os.path.exists(path):
         return None
     try:
-        if is_waiting(path):
-            raise ValueError("it is a pipe or a device, not a file")
-        with open(path, "rb") as file:
-            head, newline, rest = file.read().partition(b"\n")
+        head, newline, rest = read_bytes(path).partition(b"\n")
         header = exact_json(head.decode()) if newline else {"minigraph_journal": 2, "base": 1}
         if header["minigraph_journal"] not in (1, 2):
             raise ValueError("a newer minigraph wrote it")
@@ -5352,7 +5353,7 @@ def read_entry(document: Document) -> Entry:
     """Return the entry that one line of a journal holds."""
     provider = document.pop("provider", "")
     entry = Entry(**document)
-    if {type(text) for text in entry[:6]} != {str}:
+    if {type(text) for name, text in document.items() if name != "instance"} != {str}:
         raise ValueError("a name in the journal is not a string")
     if not entry.instance:
         return entry
@@ -5850,12 +5851,10 @@ NOT_PLANS = {  # what users give instead of a plan  ->  a pattern that matches i
 
 def plan_in(text: str, name: str) -> Document:
     """Return the parsed plan in a text. Lines that a script printed around it are ignored."""
-    try:
+    with suppress(ValueError):  # there may be other text around the plan, or no plan at all
         whole = json.loads(text)
         if isinstance(whole, dict) and {"planned_values", "resource_changes"} & whole.keys():
             return whole
-    except ValueError:
-        pass  # there is other text around the plan, or no plan at all
     plans, end = [], 0
     for found in re.finditer(r'\{\s*"format_version"\s*:', text):
         if found.start() >= end:  # otherwise it is inside the previous plan
@@ -5885,8 +5884,8 @@ def read_shown_plan(data: bytes, name: str) -> RealPlan:
         raise MinigraphError("Unsupported plan format", f"{name} has format {version}, but only 0"
                              " and 1 are supported. Give the file that plan -out wrote instead.")
     notes = [FLAG_UNKNOWN] if '"delete"' in text else []
-    notes += [CUT_SHORT] * bool(plan.get("errored"))
-    notes += [NO_CONFIGURATION] * ("configuration" not in plan)
+    notes += [CUT_SHORT] if plan.get("errored") else []
+    notes += [] if "configuration" in plan else [NO_CONFIGURATION]
     try:
         changes = [shown_change(item) for item in plan.get("resource_changes") or ()]
         drift = [shown_change(item) for item in plan.get("resource_drift") or ()]
@@ -6080,13 +6079,13 @@ def read_change(content: bytes, by_tofu: bool) -> Planned:
         values.insert(0, {})
     if action == "no-op":
         values *= 2
-    names = [found.get(number, b"").decode()
-             for number in (ADDRESS, DEPOSED_KEY, PREVIOUS_ADDRESS, PROVIDER)]
+    address, deposed, previous, provider = (found.get(number, b"").decode() for number in (
+        ADDRESS, DEPOSED_KEY, PREVIOUS_ADDRESS, PROVIDER))
     reason = dict(enumerate(PLAN_REASONS)).get(found.get(REASON, 0), "")
     forced = [first_step(path) for number, path in fields(content) if number == FORCING_PATHS]
     secret = frozenset(first_step(path) for number, path in change if number in SENSITIVE_PATHS)
     before, after = [*values, {}, {}][:2]
-    return Planned(names[0], action, names[1], names[2], names[3], before, after, reason,
+    return Planned(address, action, deposed, previous, provider, before, after, reason,
                    tuple(forced), secret)
 
 
@@ -7127,7 +7126,7 @@ class WayBack:
                 yield [*written, behind_function(part._replace(path=dynamic[name]))]
             else:
                 parts = [*changed_parts(part, body[name], is_json)]  # without provider defaults
-                for each in parts or [part][:is_json]:
+                for each in [part] if is_json and not parts else parts:
                     yield [each]
 
     def behind_instance(self, change: Planned, block: Optional[Altered]) -> list[Origin]:
@@ -7556,8 +7555,8 @@ def explanation(way: WayBack, config: Config) -> list[Document]:
 def chain_of(way: WayBack, address: str, config: Config) -> tuple[list[str], str]:
     """Return lines that lead from a change back to its edit, and one sentence that sums them up."""
     behind, whole = reachable(way.deps, address), whole_cause(way)
+    state = ORDER[outcome_of(way.objects[address])]
     if whole:
-        state = ORDER[outcome_of(way.objects[address])]
         return [], f"{address} {state} because {edit_sentence(way, whole, config)}."
     ends = sorted(behind & way.edits.keys())
     found = next(((edit, node) for edit, _ in explain(way) for node in ends
@@ -7580,7 +7579,6 @@ def chain_of(way: WayBack, address: str, config: Config) -> tuple[list[str], str
                 late = f"; {subject}, because of {reason}"
             subject = ""
     lines.append(edit_sentence(way, edit, config))
-    state = ORDER[outcome_of(way.objects[address])]
     because = edit_sentence(way, edit, config, " changed:")
     if because.startswith(f"{address} {state}"):  # not "it is new because it is new"
         return lines, f"{because}."
@@ -8290,10 +8288,8 @@ def existence(found: Found) -> list[Fact]:
     scope, block, _ = found
     while True:
         for name in {"count", "for_each"} & block.body.keys():
-            try:
+            with suppress(SyntaxProblem):  # it was reported when the configuration was read
                 result += facts(scope, code_of(block.body[name]), True)
-            except SyntaxProblem:  # it was reported when the configuration was read
-                continue
         parent, call = scope.parent, scope.call
         if parent is None or call is None:
             return result
@@ -8365,7 +8361,7 @@ def gaps(survey: Survey, waiters: Optional[Collection[str]] = None) -> list[Gap]
     """
     pairs = sorted({pair for rule in RULES for pair in rule(survey)
                     if waiters is None or pair.waiter in waiters},
-                   key=lambda pair: (pair[1:], pair.row))
+                   key=lambda pair: (pair.waiter, pair.needed, pair.reference, pair.row))
     possible = [Gap(pair, seen_from(survey, pair.waiter, pair.needed),
                     seen_from(survey, pair.needed, pair.waiter)) for pair in pairs]
     names = dict.fromkeys(name for pair in pairs for name in (pair.waiter, pair.needed))
@@ -8633,7 +8629,8 @@ def review(directories: Iterable[str], load: Callable[[str], Config] = load_conf
             file = os.path.normpath(os.path.join(directory, finding.file))
             key = file, finding.line, finding.rule, module_of(finding.needs)[1]
             findings.setdefault(key, finding._replace(file=file))
-    order = sorted(findings.values(), key=lambda item: (LEVELS.index(item.level), item[6:], item))
+    order = sorted(findings.values(),
+                   key=lambda item: (LEVELS.index(item.level), item.file, item.line, item))
     return Reviewed(order, checked, problems, missing)
 
 
@@ -9002,7 +8999,7 @@ class Directories:
         for place, below, names in os.walk(self.top):
             below[:] = sorted(name for name in below if name not in LEFT_OUT)
             is_module = not re.search(r"/\.[^/]", f"/{self.name(place)}") and any(
-                re.search(r"\.(tf|tofu)(\.json)?$", name) for name in names)
+                re.search(rf"{CONFIG_FILE}$", name) for name in names)
             if is_module:
                 self.config_in(place)
             around = place if is_module else os.path.dirname(place)
@@ -9196,7 +9193,7 @@ def module_of_unit(directory: str) -> str:
 #   ->  OrderChange(gone=[Told("aws_instance.app", "aws_iam_policy.p", "depends_on = ...")], ...)
 
 LINK, SUBMODULE = "120000", "160000"  # modes of entries in a git tree
-KEPT_FILES = re.compile(r"\.(tf|tofu)(\.json)?$|\.hcl$|\.tfvars(\.json)?$")  # Revision copies these
+KEPT_FILES = re.compile(rf"{CONFIG_FILE}$|\.hcl$|\.tfvars(\.json)?$")  # Revision copies these
 
 
 def git(directory: str, *words: str, given: bytes = b"") -> bytes:
@@ -10069,11 +10066,9 @@ class View:
     def note(self, text: str) -> None:
         """Write a text to stderr, in colors if that is a terminal."""
         text = visible(text)
-        try:
+        with suppress(OSError):
             sys.stderr.write(painted(text) if self.color and sys.stderr.isatty() else text)
             sys.stderr.flush()
-        except OSError:
-            pass
 
     def diagnostics(self, found: Iterable[Diagnostic]) -> None:
         """Show errors and warnings."""
@@ -10141,10 +10136,8 @@ class Signals:
     def handle(self, number: int, frame: Any) -> None:
         """Handle a signal. It may have interrupted a write to sys.stderr, so use os.write here."""
         self.received += 1  # first, because another signal can interrupt this function
-        try:
+        with suppress(OSError):
             os.write(2, (self.ONCE if self.received == 1 else self.TWICE).encode())
-        except OSError:
-            pass
         if self.received > 1:
             if self.file and self.file.locked:
                 remove_quietly(self.file.info_path)
@@ -10208,7 +10201,7 @@ def check_workspace(directory: str) -> None:
             " the path of a state file, if this command accepts one.")
 
 
-PROTECTED = r"\.(tf|tofu)(\.json)?$|\.(lock\.hcl|journal|lock\.info)$"
+PROTECTED = rf"{CONFIG_FILE}$|\.(lock\.hcl|journal|lock\.info)$"
 
 
 def refuse_to_write(path: str) -> None:
@@ -10239,7 +10232,7 @@ def in_module(context: Setting) -> Setting:
 def what_is_here(directory: str) -> str:
     """Return a hint for a directory without configuration, such as which subdirectory has some."""
     names = sorted(os.listdir(directory))
-    renamed = [name for name in names if re.search(r"\.(tf|tofu)(\.json)?\.\w+\Z", name)]
+    renamed = [name for name in names if re.search(rf"{CONFIG_FILE}\.\w+\Z", name)]
     if renamed:
         right = renamed[0].rpartition(".")[0]
         return f"{renamed[0]} is not read because of its extension: rename it to {right}."
@@ -10258,7 +10251,7 @@ def directories_below(directory: str) -> list[str]:
     found = []
     for place, inner, files in os.walk(directory):
         inner[:] = sorted(name for name in inner if not name.startswith("."))
-        if any(re.search(r"\.(tf|tofu)(\.json)?\Z", name) for name in files):
+        if any(re.search(rf"{CONFIG_FILE}\Z", name) for name in files):
             found.append(os.path.relpath(place, directory))
     return sorted(found, key=lambda place: (place.count(os.sep), place))
 
@@ -10648,7 +10641,7 @@ def asked_graph(context: Setting, data: bool, needed: bool = True) -> tuple[Draw
     deps = {node: found - {node} for node, found in deps.items()}
     if turned:
         return turned_round(deps), status
-    return Drawn(deps, explicit_edges(whole, causes, deps), notes=[HIDES] * status), status
+    return Drawn(deps, explicit_edges(whole, causes, deps), notes=[HIDES] if status else []), status
 
 
 HIDES = "The errors can hide dependencies, so this order may be incomplete."
@@ -10727,7 +10720,6 @@ def wave_lines(wave: list[str], whole: bool) -> list[str]:
 
 def numbered_modules(wave: list[str]) -> list[str]:
     """Return a wave with the nodes of each outermost module as one name, such as module.a (7)."""
-    from collections import Counter
     homes = [".".join(module_of(node)[0].split(".")[:2]) for node in wave]
     return [node for node, home in zip(wave, homes) if not home] + [
         f"{home} ({count})" for home, count in Counter(homes).items() if home]
@@ -10753,7 +10745,7 @@ def module_lines(module: str, nodes: list[str], whole: bool) -> list[str]:
         hidden = [re.findall(r" \((\d+)\)$", name) for name in names[kept.count(",") + 1:]]
         more = sum(int(count[0]) if count else 1 for count in hidden)  # module.a (7) counts as 7
         lines = f"{kept} and {more} more".split("\n")
-    return [f"  {module}:"] * bool(module) + [line.replace("\0", " ") for line in lines]
+    return ([f"  {module}:"] if module else []) + [line.replace("\0", " ") for line in lines]
 
 
 def named_nodes(name: str, deps: Deps) -> set[str]:
@@ -11704,9 +11696,7 @@ def whole_steps(names: Sequence[str]) -> list[str]:
 
 def ending_lines(ending: Ending) -> list[str]:
     """Return the lines that say how a failed apply ended."""
-    lines = []
-    if ending.done:
-        lines += ["", wrapped(f"Done: {some(ending.done)}.")]
+    lines = ["", wrapped(f"Done: {some(ending.done)}.")] if ending.done else []
     for failure in ending.failures:
         after = "" if failure.seconds is None else f" after {length_text(failure.seconds)}"
         error = f": {failure.error}" if failure.error else ""
@@ -12169,7 +12159,6 @@ def mark_object(context: Setting, tainted: bool) -> int:
 
 def asked_directories(context: Setting) -> dict[str, int]:
     """Return each directory to check, and how many stacks use it. With Terragrunt, several can."""
-    from collections import Counter
     found: dict[str, int] = {}
     for name in context.arguments or [""]:
         path = context.path(name) or "."
@@ -12650,7 +12639,7 @@ OPTIONS = {
     "dry-run": Option("", "Only show what would be removed from the state", *SWITCH),
     "exclude": Option("=ADDRESS", "All except this and what needs it; can be repeated", []),
     "focus": Option("=ADDRESS", "Only what this needs and what needs it; can be repeated", []),
-    "format": Option("=FORMAT", "What to print: "),
+    "format": Option("=FORMAT", "What to print: {}"),
     "full": Option("", "Draw every node and edge, without folding any module", *SWITCH),
     "input": Option("=false", "Accepted for scripts; minigraph never asks", *SWITCHED_ON),
     "json": Option("", "Print JSON, for other programs to read", *SWITCH),
@@ -12708,7 +12697,7 @@ INSTEAD = {  # commands of terraform that minigraph lacks  ->  what to do instea
                     "Only terraform and tofu have it.")}
 HELP = {"-h", "-help", "--help"}
 JSON = re.compile(r"(?m)^--?(json(=(?i:true|t|1))?|format[=\n]json)$")  # each word is on one line
-GENERAL_HELP = """\
+GENERAL_HELP = f"""\
 Usage: minigraph [-chdir=DIR] COMMAND [options]
 Any Terraform or OpenTofu stack, from its files alone:
   In what order does it run?          minigraph order
@@ -12720,7 +12709,7 @@ Any Terraform or OpenTofu stack, from its files alone:
   Is it valid, and what makes a loop? minigraph validate
   Where did an apply spend its time?  minigraph timings apply.log
   What does it look like?             minigraph graph -format=svg > graph.svg
-Stacks of local_file, random_pet, terraform_data and time_sleep, to learn on:
+Stacks of {", ".join(SCHEMAS)}, to learn on:
   What would change?                  minigraph plan
   Do it, one step at a time           minigraph apply -parallelism=1
   Remove everything                   minigraph destroy
@@ -12771,8 +12760,8 @@ def help_text(name: str) -> str:
     command = COMMANDS[name]
     usage = f"Usage: minigraph [-chdir=DIR] {name} [options] {command.arguments}".rstrip()
     about = [line.strip() for line in str(command.run.__doc__).strip().splitlines()]
-    lines = [f"  -{option + shown:<18} {about}{', '.join(FORMATS_OF[name]) * (option == 'format')}"
-             for option, (shown, about, _, _) in options_of(name).items()]
+    lines = [f"  -{option + each.shown:<18} {each.about.format(', '.join(FORMATS_OF[name]))}"
+             for option, each in options_of(name).items()]
     return text_of([usage, "", *about, "", *lines])
 
 
@@ -12907,10 +12896,8 @@ def open_streams() -> None:
 def leave(status: int) -> None:
     """End the process at once: freeing a million objects one by one would take a second."""
     for stream in (sys.stdout, sys.stderr):
-        try:
+        with suppress(OSError):
             stream.flush()
-        except OSError:
-            pass
     os._exit(status)
 
 
