@@ -89,7 +89,7 @@ class Spot(NamedTuple):
 
     file: str
     at: int = 0  # its offset, in characters
-    near: str = ""  # if set, the point is where this text first occurs after ``at`` or ``path``
+    near: str = ""  # if set, the point moves forward to the next occurrence of this text
     path: Path = ()  # in JSON files, the keys that lead to the point, instead of ``at``
 
 
@@ -155,8 +155,8 @@ def module_of(address: str) -> tuple[str, str]:
     return address[:end].rstrip("."), address[end:]
 
 
-# How many names ``did_you_mean`` may still compare. Each takes 10 to 100 microseconds, so with
-# thousands of names, or hundreds of errors, only the first errors get a hint.
+# Suggestions are slow: comparing two names takes 10 to 100 microseconds. So a run has a budget of
+# comparisons, and ``did_you_mean`` stops suggesting names when it is used up.
 comparisons_left = [20_000]
 
 
@@ -177,7 +177,7 @@ def some(names: Sequence[str], most: int = 5) -> str:
 
 
 class Unreadable(ValueError):
-    """A number with too many digits, or a word that is not JSON. ``word`` is its beginning."""
+    """Raised for a number with too many digits, or for a word that JSON lacks, such as NaN."""
 
     def __init__(self, word: str, problem: str) -> None:
         self.word = word[:20]
@@ -206,7 +206,7 @@ def read_number(text: str) -> Union[int, Decimal]:
 # "a-${aws_vpc.x.id}"  ->  [("lit", "a-"), ("ref", "aws_vpc.x.id")], a reference to aws_vpc.x
 
 COMMENT = r"/\*(?:[^*]|\*(?!/))*\*/"
-# The pattern must match each text in one way only; otherwise it backtracks exponentially.
+# The pattern must be unambiguous, or it backtracks exponentially.
 BLANKS = rf"(?:[ \t\r\n\f\v]|(?:\#|//)[^\n]*(?:\n|\Z)|{COMMENT})*"
 NAME = r"[^\W\d][\w-]*"
 STEP = rf'\s*(?:\.\s*(?:{NAME}|\d+|\*)|\[\s*(?:\d+|"[^"\\$%\n]*"|\*)\s*\])'
@@ -217,13 +217,13 @@ STEPS = re.compile(rf'\.\s*({NAME}|\*)|(?:\.|\[)\s*(\d+)|\[\s*(?:"([^"]*)"|(\*))
 HEREDOC = re.compile(rf"<<(-?)({NAME})\r?\n")
 STRING_MARK = re.compile(
     r'\\(?:u[0-9a-fA-F]{4}|U[0-9a-fA-F]{8}|.)|"|\n|(?<!\$)\$+\{|(?<!%)%+\{', re.DOTALL)
-# A match can begin only at the first of several dollars, which keeps the search linear.
+# In a run of dollar signs, only the first can start a match. That keeps the search linear.
 TEMPLATE_MARK = re.compile(r"(?<!\$)\$+\{|(?<!%)%+\{")
 ESCAPES = {"n": "\n", "r": "\r", "t": "\t", '"': '"', "\\": "\\"}
 ESCAPE_ADVICE = "If a ${ is meant for another program, such as a shell, write $${ instead."
 CLOSING = {"(": ")", "[": "]", "{": "}"}
 CONSTANTS = {"true": True, "false": False, "null": None}
-# What can end an expression, and what ``code_end`` skips: strings, heredocs, comments, brackets.
+# Matches a delimiter, or the start of something that can contain one, such as a string.
 END_MARK = re.compile(
     r'["(\[{)\]}\n,=:]|<<-?(?=[^\W\d])|#[^\n]*|//[^\n]*|/\*.*?(?:\*/|\Z)|\Z', re.DOTALL)
 
@@ -258,7 +258,7 @@ def code_end(text: str, start: int, stops: str) -> tuple[int, int]:
         elif mark in CLOSING:
             opened.append((mark, place))
         elif not opened:
-            if mark in stops + ")]}":  # at the end of the text, mark is "", so this is true
+            if mark in stops + ")]}":  # also true at the end of the text, where mark is ""
                 break
         elif mark in ")]}":
             sign, opening = opened.pop()
@@ -334,7 +334,7 @@ def heredoc(text: str, start: int) -> tuple[str, int]:
 
 
 def mark_outside(text: str, start: int, mark: "re.Pattern[str]") -> "Optional[re.Match[str]]":
-    """Return the end mark of a heredoc, not that of another heredoc inside its interpolations."""
+    """Find the end mark of a heredoc, skipping any heredocs that are nested in it."""
     position = start
     while True:
         closing, inner = mark.search(text, position), TEMPLATE_MARK.search(text, position)
@@ -347,8 +347,8 @@ def mark_outside(text: str, start: int, mark: "re.Pattern[str]") -> "Optional[re
 def template_parts(text: str) -> list[tuple[str, str]]:
     """Split a template into ("lit", text), ("ref", expression) and ("directive", "if x") pairs.
 
-    ${~ x ~}, which trims the white space around it, becomes ("trimming", "x"). $${ and %%{ are
-    plain text. Their first character is dropped, so $${ becomes ${, and $$${ becomes $${.
+    An interpolation that trims white space, such as ${~ x ~}, becomes ("trimming", "x"). The
+    escapes $${ and %%{ become the plain texts ${ and %{.
     """
     pieces = PLAIN_INTERPOLATION.split(text)  # a fast way: every second piece is a reference
     if "{" not in "".join(pieces[::2]):
@@ -388,7 +388,7 @@ class Reference(NamedTuple):
 
 # These names have a value although no block declares them.
 NO_BLOCK = ("caller", "count", "each", "path", "self", "terraform", "tofu")
-# How many names make up an address that begins with the key: data.aws_ami.main has three.
+# The number of parts in each kind of address. For example, data.aws_ami.main has three.
 BLOCK_OBJECTS = {"action": 3, "data": 3, "ephemeral": 3, "local": 2, "module": 2, "var": 2}
 
 
@@ -454,20 +454,20 @@ replace reverse rsadecrypt sensitive setintersection setproduct setsubtract setu
 sha512 signum slice sort split startswith strcontains strrev substr sum templatefile templatestring
 textdecodebase64 textencodebase64 timeadd timecmp timestamp title tobool tolist tomap tonumber toset
 tostring transpose trim trimprefix trimspace trimsuffix try upper urldecode urlencode uuid uuidv5
-values yamldecode yamlencode zipmap""".split())  # functions: Terraform 1.17-dev, OpenTofu 1.13-dev
+values yamldecode yamlencode zipmap""".split())  # as of Terraform 1.17-dev and OpenTofu 1.13-dev
 TYPE_WORDS = {"string", "number", "bool", "any", "list", "set", "map", "object", "tuple",
               "optional", *CONSTANTS}
 
 
 class Bracket:
-    """An open bracket, the loop variables in scope there, and the function calls still open."""
+    """What ``scan_code`` has to remember while it is inside a pair of brackets."""
 
     def __init__(self, sign: str, hidden: frozenset[str],
                  calls: frozenset[str] = frozenset()) -> None:
         self.sign, self.hidden, self.calls = sign, hidden, calls
-        self.variables: frozenset[str] = frozenset()  # its loop variables, in scope after the colon
-        self.colons = 0  # colons still to come: one for the loop, one for each question mark
-        self.has_arrow = False  # whether => was read: {for x in y : x} is an error without it
+        self.variables: frozenset[str] = frozenset()  # declared by a for expression in this bracket
+        self.colons = 0  # how many colons are still expected; each "for" and each "?" needs one
+        self.has_arrow = False  # whether we have seen the => that {for ...} requires
 
 
 def scan_code(code: str, hidden: frozenset[str] = frozenset()) -> list[Reference]:
@@ -478,7 +478,7 @@ def scan_code(code: str, hidden: frozenset[str] = frozenset()) -> list[Reference
     """
     found: list[Reference] = []
     opened = [Bracket("", hidden)]
-    # What was read last: an "operand" or an "operator", or "start" if a new element begins here.
+    # ``before`` is the kind of the previous token, or "start" at the start of an element.
     before, position = "operator", 0
     while True:
         match = TOKEN.match(code, position)
@@ -505,7 +505,7 @@ def scan_code(code: str, hidden: frozenset[str] = frozenset()) -> list[Reference
             is_known = name in FUNCTIONS or name.startswith("provider::") or kind == "open" or (
                 "convert" in inner.calls and name in TYPE_WORDS)
             if not is_known and inner.calls.isdisjoint(("can", "try", "?")):
-                found.append(Reference(name, "function", ""))  # can(), try() and ?: may hide errors
+                found.append(Reference(name, "function", ""))
             opened.append(Bracket(token[-1], inner.hidden, inner.calls | {name}))
             before = "start"
             loop = FOR.match(code, position) if kind == "open" else None
@@ -547,7 +547,7 @@ def has_place(kind: str, token: str, before: str, inner: Bracket) -> bool:
 
 
 def after_operator(token: str, inner: Bracket) -> str:
-    """Record an operator in its bracket, and return what ``before`` is for the next token."""
+    """Record an operator in its bracket, and return the new state for ``scan_code``."""
     inner.has_arrow = inner.has_arrow or token == "=>"
     if token == "?":
         inner.colons += 1
@@ -565,12 +565,12 @@ Part = Union[str, Reference, None]
 
 @functools.lru_cache(maxsize=None)
 def parse_template(text: str) -> tuple[Part, ...]:
-    """Return a template's parts, or (None,) for invalid syntax, which ``references`` reports."""
+    """Return the parts of a template. A template with invalid syntax gives (None,)."""
     try:
         found = template_parts(text)
     except SyntaxProblem:
         return (None,)
-    in_loop = "directive" in dict(found)  # after %{ for x in y }, x.id does not refer to a block
+    in_loop = "directive" in dict(found)  # in a loop, x.id may be a loop variable
     return tuple(code if kind == "lit" else None if in_loop else plain_reference(kind, code)
                  for kind, code in found)
 
@@ -585,9 +585,9 @@ def plain_reference(kind: str, code: str) -> Optional[Reference]:
 
 @functools.lru_cache(maxsize=None)
 def references(text: str, hidden: frozenset[str] = frozenset()) -> tuple[Reference, ...]:
-    """Return the references in a template, except to ``hidden`` names, or raise SyntaxProblem."""
+    """Return the references in a template. ``hidden`` names the loop variables to skip."""
     found: list[Reference] = []
-    # for each open directive, the word that ends it, and what ``hidden`` was before it
+    # Each open directive has its closing word here, and the loop variables from outside of it.
     opened: list[tuple[str, frozenset[str]]] = []
     for kind, code in template_parts(text):
         if kind == "lit":
@@ -647,14 +647,14 @@ class WrittenList(list[Any]):
 
 
 class NestedBlocks(WrittenList):
-    """The blocks of one type in a body, each inside its labels: {"aws_vpc": {"main": {...}}}."""
+    """All blocks of one type. Their labels are nested keys: {"aws_vpc": {"main": {...}}}."""
 
 
 BLOCK_LABELS = {  # how many labels a block at the top level has
     "resource": 2, "data": 2, "ephemeral": 2, "action": 2, "list": 2, "module": 1, "variable": 1,
     "output": 1, "provider": 1, "check": 1, "locals": 0, "terraform": 0, "moved": 0, "import": 0,
     "removed": 0, "language": 0}
-BLOCK_FORMS = ("", '"NAME" ', '"TYPE" "NAME" ')  # the labels of a block, by their number
+BLOCK_FORMS = ("", '"NAME" ', '"TYPE" "NAME" ')  # how errors show zero, one and two labels
 SKIPPED = re.compile(BLANKS)
 SPACE = re.compile(rf"(?:[ \t]|{COMMENT})*")
 # Reads most lines in one go: NAME = a plain string, a number, true, false, null or a reference.
@@ -675,7 +675,7 @@ def skip_blanks(text: str, position: int, blanks: "re.Pattern[str]" = SKIPPED) -
 
 
 def read_native(text: str, file: str) -> WrittenBody:
-    """Return a file's blocks in JSON form: {type: [{label: body}]}, expressions as "${...}"."""
+    """Parse a .tf file into the structure of a .tf.json file. Expressions become "${...}"."""
     blocks = WrittenBody()
     position = skip_blanks(text, 0)
     while position < len(text):
@@ -846,7 +846,7 @@ def native_list(text: str, position: int, file: str) -> tuple[WrittenList, int]:
 
 
 class Repeated(list[Any]):
-    """The values of a key that a JSON object has more than once: several blocks, or a mistake."""
+    """All values of a key that occurs more than once in the same JSON object."""
 
 
 def json_object(pairs: list[tuple[str, Value]]) -> Document:
@@ -916,8 +916,8 @@ def read_json(text: str) -> Value:
     return blocks if text.isascii() and "\\u" not in text else with_texts(blocks, composed)
 
 
-# {key or index: [(where it begins, the ``Places`` inside it)]}. A repeated key has several pairs.
-# The key "}" gives the closing bracket, where errors about missing arguments point.
+# Maps each key or index of a JSON value to its occurrences, as pairs of offset and inner Places.
+# The extra key "}" locates the closing bracket, so that errors can point at the end of a block.
 Places = dict[Any, list[tuple[int, Any]]]
 
 
@@ -961,7 +961,7 @@ def line_starts(text: str) -> list[int]:
 
 
 def position_of(spot: Spot, text: str) -> int:
-    """Return a spot's offset. In JSON, its path is followed as far as the file has the keys."""
+    """Return the offset of a spot in the text of its file."""
     position, places, steps = spot.at, json_places(text) if spot.path else {}, iter(spot.path)
     for step in steps:
         found = places.get(step)
@@ -1054,7 +1054,7 @@ def path_text(path: Path, value: Value) -> str:
 
 
 def spot_inside(block: Block, path: Path) -> Spot:
-    """Return the spot of the value at ``path``, or of the nearest value around it that has one."""
+    """Return the spot of the value at ``path``. If it has none, use that of its parent."""
     spot, value = block.spot, block.body
     for number, step in enumerate(path):
         if isinstance(value, WrittenBody):
@@ -1086,7 +1086,7 @@ class Config:
         self.others: list[Block] = []  # unnamed blocks: terraform, import, moved, removed
         self.expressions: list[tuple[Block, Path]] = []  # templates that minigraph cannot evaluate
         self.problems: list[Diagnostic] = []
-        self.incomplete = False  # whether a file was unreadable, so that blocks seem to be missing
+        self.incomplete = False  # whether blocks may be missing because a file is unreadable
         self.handed: set[str] = set()  # provider configurations that callers pass to this module
 
     def of_kind(self, *kinds: str) -> Iterator[Block]:
@@ -1113,7 +1113,7 @@ def configuration_files(directory: str) -> list[str]:
                  if not os.path.isdir(os.path.join(directory, name))}
     except OSError as error:
         raise ConfigError("Directory cannot be read", f"{directory}: {reason_of(error)}.") from None
-    # x.tofu comes after x.tf, and so takes its place; x.tofu.json takes that of x.tf.json
+    # As in OpenTofu, x.tofu replaces x.tf. It sorts later, so it overwrites the entry here.
     chosen = {re.sub(r"\.tf(\.json)?\Z", r".tofu\1", name): name for name in sorted(found)}
     names = [name for in_tofu, name in chosen.items()
              if in_tofu.endswith((".tofu", ".tofu.json")) and not name.startswith(".")]
@@ -1192,7 +1192,7 @@ IN_CODE = re.compile(  # skips strings, comments and heredocs, where such charac
 
 
 def check_characters(text: str) -> None:
-    """Refuse invisible characters and old Mac line ends in code: nobody finds them without help."""
+    """Refuse invisible characters and old Mac line ends, which are hard to see in an editor."""
     if text.isascii() and "\r" not in text:
         return
     for found in IN_CODE.finditer(text):
@@ -1239,8 +1239,9 @@ def read_files(config: Config, texts: dict[str, str], shown: str) -> None:
 
 
 def turn_triggers(block: Block, config: Config) -> None:
-    """Reverse a resource's references to actions that run after it has changed: these actions wait
-    for the resource. The resource itself waits for everything that such an action refers to.
+    """Make the actions that run after a resource has changed wait for that resource.
+
+    The resource no longer waits for these actions, but only for what they refer to.
     """
     late = {(*place, *path, "actions")
             for _, settings, place in nested_blocks(block.body, "lifecycle")
@@ -1367,7 +1368,7 @@ class Nested(NamedTuple):
 
 
 def blocks_under(found: Nested, label_count: int) -> Iterator[Nested]:
-    """Yield the blocks of one type, valid or not. In JSON, a single block needs no list."""
+    """Yield the blocks of one type, without checking that they are valid."""
     labels, value, path = found
     if isinstance(value, list) and (value or not label_count):
         for number, item in enumerate(value):
@@ -1426,9 +1427,7 @@ def referring_arguments(block: Block) -> Iterator[tuple[Path, Value]]:
 
 
 def provider_keys(name: str, value: Value) -> Iterator[tuple[Path, Value]]:
-    """Yield the key in a provider argument: "${each.key}" for provider = aws.west[each.key].
-    Some resources have a block that is called provider. Such a block is yielded whole.
-    """
+    """Yield the index in provider = aws.west[each.key], which can hold references."""
     if isinstance(value, str):
         key = re.search(r"\[(.*)\]", value)
         if key:
@@ -1572,7 +1571,7 @@ def load_config(directory: str, texts: Optional[ModuleTexts] = None) -> Config:
 
 
 def declared(config: Config, reference: Reference) -> Optional[Block]:
-    """Return the block that a reference names, or None. output.a is a resource, not an output."""
+    """Return the block that a reference names, or None if there is no such block."""
     block = config.blocks.get(reference.target)
     return None if block and reference.root == "resource" and block.kind != "resource" else block
 
@@ -1627,7 +1626,7 @@ def installed_modules(directory: str) -> dict[str, str]:
 # "d" needs nothing, so it can do without an entry of its own.
 
 Edge = tuple[str, str]  # a name and what it needs
-LOOPS_A_TANGLE = 20  # the most loops to list for one group of names that all need each other
+LOOPS_A_TANGLE = 20  # the most loops to list for one tangle (names that all need each other)
 
 
 def invert(deps: Deps) -> Deps:
@@ -1680,7 +1679,7 @@ def critical_path(deps: Deps) -> list[str]:
 
 
 def reachable(deps: Deps, *nodes: str) -> set[str]:
-    """Return what the nodes need, directly or not. The nodes themselves count only if needed."""
+    """Return everything that the nodes need, directly or indirectly."""
     found: set[str] = set()
     pending = list(nodes)
     while pending:
@@ -1691,7 +1690,7 @@ def reachable(deps: Deps, *nodes: str) -> set[str]:
 
 
 def closure(deps: Deps, limit: int) -> Optional[dict[str, tuple[str, ...]]]:
-    """Return each name's direct and indirect needs, None if there are over ``limit`` in total."""
+    """Return all direct and indirect needs of each name, or None if they exceed ``limit``."""
     result: dict[str, tuple[str, ...]] = {}
     interned: dict[tuple[str, ...], tuple[str, ...]] = {}  # to store equal tuples only once
     total = 0
@@ -1770,7 +1769,7 @@ def find_cycle(deps: Deps) -> Optional[list[str]]:
 
 
 def left_behind(graph: Mapping[str, Collection[str]]) -> list[str]:
-    """Return names in depth-first postorder: each after those that it leads to, except in loops."""
+    """Return the names of a graph in depth-first postorder."""
     left: list[str] = []
     seen: set[str] = set()
     pending = [(node, False) for node in graph]
@@ -1786,10 +1785,9 @@ def left_behind(graph: Mapping[str, Collection[str]]) -> list[str]:
 
 
 def components(deps: Deps) -> list[list[str]]:
-    """Return the strongly connected components, each after all that it needs (Kosaraju, O(V + E)).
+    """Return the strongly connected components, each after all components that it needs.
 
-    In ``waiting``, each name comes after all that need it, except in loops. So the last name needs
-    nothing outside its component. Without that component, the same is true of the new last name.
+    This is Kosaraju's algorithm, which takes O(V + E).
     """
     waiting = left_behind(invert(deps))
     seen = set(waiting)
@@ -1849,7 +1847,7 @@ def find_cycles(deps: Deps) -> list[list[str]]:
         for _ in range(LOOPS_A_TANGLE):
             if not uncovered:
                 break
-            node, dep = min(uncovered)  # one loop through each edge: all loops would be too many
+            node, dep = min(uncovered)  # list one loop for each edge, not all possible loops
             ring = shortest_path(tangle, dep, node)
             first = ring.index(min(ring))
             loops.append([*ring[first:], *ring[:first], ring[first]])
@@ -1884,14 +1882,14 @@ class Scope(NamedTuple):
     config: Config
     call: Optional[Block] = None
     parent: Optional["Scope"] = None
-    # What everything in the module waits for: the node "module.net (call)" if the count or similar
-    # settings of the call refer to something, or else the gates of ``parent``.
+    # The nodes that every block in this module waits for. They stand for the count, for_each and
+    # depends_on of the module calls around it.
     gates: frozenset[str] = frozenset()
 
 
 @functools.lru_cache(maxsize=None)
 def edges_of(config: Config, address: str) -> list[tuple[str, Use]]:
-    """Return each address that a block refers to, and so needs, with the reference."""
+    """Return the addresses that a block needs, each with the reference that leads there."""
     uses = config.uses[address] + config.triggered.get(address, [])
     found = ((reference_target(use.reference, config), use) for use in uses)
     return [(target, use) for target, use in found if target]
@@ -1920,8 +1918,8 @@ class Causes:
         self.uses: dict[Edge, Use] = {}
         self.between_stacks: dict[Edge, Cause] = {}
         self.explicit: set[Edge] = set()  # the edges that depends_on alone makes
-        # Call of a module whose files are missing -> what its count and similar settings refer to.
-        # Its other arguments are left out, because perhaps only a part of the module needs them.
+        # For each module whose files are missing, what all of it is sure to wait for. Only settings
+        # such as count and depends_on are sure, because an input may affect just a part of it.
         self.missing: Deps = {}
 
     def edges(self, node: str, needed: Iterable[Needed]) -> set[str]:
@@ -1973,7 +1971,7 @@ def config_graph(config: Config) -> tuple[Deps, Causes]:
     """
     deps: Deps = {}
     causes = Causes()
-    may_use: Deps = {}  # provider node -> modules whose files are missing: they may use it
+    may_use: Deps = {}  # provider -> the missing modules that may use it
     pending = [Scope("", config)]
     while pending:
         scope = pending.pop()
@@ -2009,7 +2007,7 @@ def config_graph(config: Config) -> tuple[Deps, Causes]:
 
 
 def certain(deps: Deps, causes: Causes) -> Deps:
-    """Return the graph with only those edges that exist no matter what missing modules contain."""
+    """Return the graph without the edges that are only guessed for missing modules."""
     return {**deps, **causes.missing} if causes.missing else deps
 
 
@@ -2038,9 +2036,9 @@ def call_settings(scope: Scope, call: Block) -> list[Needed]:
 
 
 def needs_of(scope: Scope, block: Block) -> list[Needed]:
-    """Return what a block needs: what its whole module waits for, and what the block refers to.
-    Variables also need what the call passes in, and resources their provider's configuration. What
-    a module call refers to is needed by blocks inside it, or by the call if the module is missing.
+    """Return what a block refers to, and what its whole module waits for.
+
+    A variable also needs the value that is passed in, and a resource needs its provider.
     """
     found: list[Needed] = [(gate, None) for gate in scope.gates]
     if scope.config.modules.get(block.address) is None:
@@ -2073,7 +2071,7 @@ def provider_of(block: Block) -> str:
 def providers_at_hand(scope: Scope, call: Block) -> set[str]:
     """Return the provider configurations that a module may use, passed by its call or inherited."""
     names = set(handed_over(call).values())
-    # "terraform-aws-modules/vpc/aws" ends with its only provider, aws. Add-on modules may use more.
+    # A registry source names its provider last, as in "acme/vpc/aws". Add-ons may use others too.
     for_one = re.fullmatch(r"(?!.*addon)(?:[^/]+/)?[^/.]+/[^/]+/([^/]+)(//.*)?",
                            str(call.body.get("source")))
     around: Optional[Scope] = scope
@@ -2133,7 +2131,7 @@ def is_data(address: str) -> bool:
 
 
 def resource_graph(deps: Deps, others: Iterable[str] = ()) -> Deps:
-    """Return the graph of resources and ``others`` alone. A path through the rest is one edge."""
+    """Reduce a graph to its resources and ``others``, keeping the order between them."""
     return contract(deps, {node for node in deps if is_resource(node)}.union(others))
 
 
@@ -2206,11 +2204,11 @@ def cause_text(cause: Cause, config: Config) -> str:
 # --- transitive reduction and pictures ------------------------------------------------
 # {"a": {"b", "c"}, "b": {"c"}, "c": set()}  ->  {"a": {"b"}, "b": {"c"}, "c": set()}  ->  digraph
 
-BITS = 8192  # implied_edges checks edges to this many names at once, in 1 KiB of memory a node
+BITS = 8192  # how many names ``implied_edges`` checks in one pass; this limits its memory
 
 
 def transitive_reduction(deps: Deps) -> Deps:
-    """Return the graph without edges that a longer path implies, or all of it if it has loops."""
+    """Return the graph without edges that a longer path implies. A cyclic graph stays as is."""
     reduced = {node: set(found) for node, found in deps.items()}
     try:
         order = topological_order(deps)
@@ -2237,7 +2235,7 @@ def reduced_around(deps: Deps) -> Deps:
 
 
 def implied_edges(needs: list[list[int]], start: int) -> Iterator[tuple[int, int]]:
-    """Yield edges that a longer path implies, if they go to the BITS names from ``start`` on."""
+    """Yield the implied edges that point into one batch of names, beginning at ``start``."""
     bits = {start + place: 1 << place for place in range(min(BITS, len(needs) - start))}
     reach: dict[int, int] = {}  # position -> all that it needs, as the bits of an integer
     for position in range(start, len(needs)):
@@ -2301,7 +2299,7 @@ BRING_MODULES = "terraform init or terraform get downloads them."
 
 
 def near_nodes(deps: Deps, nodes: Iterable[str], depth: int) -> set[str]:
-    """Return these nodes, and all that they need or that need them, up to ``depth`` edges away."""
+    """Return these nodes and their neighbors in both directions, up to ``depth`` edges away."""
     found = set(nodes)
     for graph in (deps, invert(deps)):
         seen, layer = set(nodes), set(nodes)
@@ -2315,7 +2313,7 @@ def near_nodes(deps: Deps, nodes: Iterable[str], depth: int) -> set[str]:
 
 
 def matching(name: str, deps: Deps) -> set[str]:
-    """Return the nodes for a name: an address, a module, or an ending that only one address has."""
+    """Return the nodes that a user means by an address, a module or the end of an address."""
     name = name.rstrip("/")  # a node can be a directory, and shells complete its name with a slash
     if name in deps:
         return {name}
@@ -2392,7 +2390,7 @@ def folded(drawn: Drawn) -> Drawn:
     if len(drawn.deps) <= MOST_BOXES or drawn.red:
         return drawn
     deps = contract(drawn.deps, [node for node in drawn.deps if not is_data(node)])
-    # Fold only the innermost modules if that gives few enough boxes, else also those around them.
+    # Fold the innermost modules first, and go outward until there are few enough boxes.
     modules = {node: re.findall(rf"module\.[^.\[]+(?:{KEY})?", module_of(node)[0]) for node in deps}
     for depth in range(max(map(len, modules.values()), default=0), 0, -1):
         box = {node: ".".join(found[:depth]) if len(found) >= depth else node
@@ -2413,7 +2411,7 @@ def folded(drawn: Drawn) -> Drawn:
 
 
 def columns_of(deps: Deps) -> dict[str, int]:
-    """Return the column of each node: its wave in the graph without the edges that close a loop."""
+    """Return the column of each node, which is its wave. Edges that close a loop are ignored."""
     order = {node: sorted(deps[node], reverse=True) for node in sorted(deps, reverse=True)}
     place = {node: number for number, node in enumerate(left_behind(order))}
     without = {node: {need for need in found if place[need] < place[node]}
@@ -2442,7 +2440,7 @@ class Picture:
     def __init__(self, drawn: Drawn) -> None:
         self.drawn, self.column = drawn, columns_of(drawn.deps)
         self.links: dict[Edge, None] = {}  # (left node, right node): either may need the other
-        last = dict(self.column)  # node -> the last column that its edges to the right pass
+        last = dict(self.column)  # node -> the rightmost column in which it needs a box or lane
         for node, found in sorted(drawn.deps.items()):
             for need in sorted(found):
                 left, right = sorted((node, need), key=self.column.__getitem__)
@@ -2687,7 +2685,7 @@ def check_arguments_of(config: Config, block: Block) -> Iterator[tuple[Path, str
     if child and not child.incomplete:
         yield from check_call(block, child)
     if block.kind in ("output", "variable"):
-        if block.body.get("sensitive", False) not in [*TRUTHS]:  # the value may be unhashable
+        if block.body.get("sensitive", False) not in [*TRUTHS]:  # a list, as dicts cannot hash
             yield ("sensitive",), "Unsuitable value", "Write sensitive as true or false."
         if not isinstance(block.body.get("description", ""), (str, int)):
             yield ("description",), "Unsuitable value", "description must be a string."
@@ -2699,7 +2697,7 @@ def check_arguments_of(config: Config, block: Block) -> Iterator[tuple[Path, str
         yield (), "Unsupported resource type", "The built-in provider has only terraform_data."
     repeats = [spot_inside(block, (name,)).file for name in ("count", "for_each")
                if name in block.body and block.kind in ("module", *RESOURCES)]
-    if len(repeats) == 2 and repeats[0] == repeats[1]:  # either may come from an override file
+    if len(repeats) == 2 and repeats[0] == repeats[1]:  # an override may add the second one
         yield ("for_each",), "count and for_each together", "A block can have only one of the two."
 
 
@@ -2721,7 +2719,7 @@ NO_PROVIDER = "Provider configuration not present"
 
 
 def lacking_providers(config: Config) -> Iterator[Diagnostic]:
-    """Yield errors for provider aliases that resources use but no block or caller configures."""
+    """Yield an error for each provider alias that is used but never configured."""
     known = config.handed | aliases_wanted(config)
     for block in config.of_kind(*RESOURCES):
         named = block.body.get("provider")
@@ -2896,7 +2894,7 @@ class Map(dict[str, Any]):
 
 
 class Typed(NamedTuple):
-    """A value from a state file, with a type that no literal has, such as ["set", "string"]."""
+    """A value from a state file whose type Python cannot express, such as ["set", "string"]."""
 
     value: Value
     type: Value
@@ -2963,7 +2961,7 @@ class Schema(NamedTuple):
 
 
 class Problem(tuple[str, str, str]):
-    """A wrong argument, what is wrong with it, and what would be right. Warnings are not shown."""
+    """A problem with an argument: the argument's name, a summary, and advice."""
 
     def __new__(cls, argument: str, summary: str, detail: str,
                 severity: str = "error") -> "Problem":
@@ -3015,12 +3013,12 @@ SCHEMAS: dict[str, Schema] = {
 
 
 def sample_of(value: Value) -> Value:
-    """Return a known value as it is, and for an unknown one its sample, which has the same type."""
+    """Return the value itself, or a sample of the same type if the value is unknown."""
     return value.sample if isinstance(value, Unknown) else value
 
 
 def to_string(value: Value) -> Value:
-    """Return a value as text. Null and unknown values stay. Collections raise ValueError."""
+    """Convert a number or bool to a string. Raise ValueError for a collection."""
     if isinstance(sample_of(value), (list, dict, Typed)):
         raise ValueError("string required.")
     if isinstance(value, bool):
@@ -3029,7 +3027,7 @@ def to_string(value: Value) -> Value:
 
 
 def to_number(value: Value) -> Value:
-    """Turn text into a number. Numbers, null and unknown stay. Others raise ValueError."""
+    """Convert a numeric string to a number. Raise ValueError if the value cannot be one."""
     if isinstance(value, str) and re.fullmatch(r"[+-]?[0-9]+(\.[0-9]+)?([eE][+-]?[0-9]+)?", value):
         return read_number(value)
     if isinstance(sample_of(value), (bool, list, dict, Typed)) or isinstance(value, str):
@@ -3038,7 +3036,7 @@ def to_number(value: Value) -> Value:
 
 
 def to_map(value: Value) -> Value:
-    """Turn an object into a Map of strings. Null and unknown stay. Others raise ValueError."""
+    """Convert an object to a Map of strings. Raise ValueError if the value cannot be one."""
     found = sample_of(value)
     if found is None:
         return value
@@ -3095,7 +3093,7 @@ def check_arguments(type_name: str, args: Attributes) -> list[Problem]:
 # {"version": 4, "resources": [{"type": "local_file", "name": "a", ...}], ...}
 #   <->  State.objects["local_file.a"]
 
-RECORDED_LIMIT = 1_000_000  # with more dependencies, a state file records only the direct ones
+RECORDED_LIMIT = 1_000_000  # above this many dependencies, a state records only the direct ones
 DIRECT = "minigraph_dependencies"  # a state file with this key records only direct dependencies
 TERRAFORM_VERSION = "1.11.4"  # state files and JSON output have the format of this release
 VERSION = "1.1.0"  # of minigraph itself; the installed package takes it from here
@@ -3115,7 +3113,7 @@ class Instance(NamedTuple):
 
 
 class OutputValue(NamedTuple):
-    """An output of the root module. ``extra`` has keys that are not used, but written back."""
+    """An output of the root module. ``extra`` preserves keys that minigraph does not know."""
 
     value: Value
     sensitive: bool = False
@@ -3144,7 +3142,7 @@ class State:
         return twin
 
     def objects_of(self, address: str) -> dict[str, Instance]:
-        """Return the objects of an address by deposed key. The current one is first, under ""."""
+        """Return the objects of an address by deposed key. The current object has the key ""."""
         current = {"": self.objects[address]} if address in self.objects else {}
         return {**current, **dict(sorted(self.deposed.get(address, {}).items()))}
 
@@ -3319,7 +3317,7 @@ def write_path(path: Path) -> Value:
 
 
 def write_attribute(value: Value, kind: str) -> Value:
-    """Return an attribute as state files hold it: with its type if the schema allows any type."""
+    """Return an attribute for a state file. Dynamic values are stored with their type."""
     if value is None or kind != "dynamic":
         return value
     return {"value": plain(value), "type": type_of(value)}
@@ -3569,7 +3567,7 @@ class Evaluator:
         """Return the paths to the parts of an argument that refer to sensitive values."""
         found = set()
         for path, text, _ in templates_of((name,), raw) if self.marks else ():
-            # a path ends before a key such as "${local.a}": then the whole object is sensitive
+            # If a key is computed, as in "${local.a}", mark the whole object as sensitive.
             cut = next((place for place, step in enumerate(path) if "{" in str(step)), None)
             for part in parse_template(text):
                 if isinstance(part, Reference):
@@ -3785,7 +3783,7 @@ def errors_among(found: Iterable[Diagnostic]) -> list[Diagnostic]:
 
 def at_fault(error: MinigraphError, address: str, block: Optional[Block],
              path: Path = ()) -> list[Diagnostic]:
-    """Return an error's diagnostics. Those without a place get the place of the wrong argument."""
+    """Return the diagnostics of an error, pointing at the argument that caused it."""
     spot = spot_inside(block, tuple(error.trail) or path) if block else None
     return [item if item.spot else item._replace(spot=spot, address=address)
             for item in error.diagnostics]
@@ -3867,7 +3865,7 @@ def check_values(config: Config) -> list[Diagnostic]:
 
 
 def check_config(config: Config, causes: Causes, values: bool = True) -> list[Diagnostic]:
-    """Return the errors and warnings in all modules. ``values``: check argument values, too."""
+    """Return the errors and warnings in all modules. With ``values``, also check values."""
     found: list[Diagnostic] = []
     for module in {id(scope.config): scope.config for scope in causes.scopes.values()}.values():
         problems = module.problems + check_names(module)
@@ -3954,8 +3952,9 @@ def without_ignored(resource: Resource, args: Attributes, prior: Instance) -> At
 
 
 def with_prior(value: Value, prior: Value, path: Path) -> Value:
-    """Return ``value``, but with the part at ``path`` as it is in ``prior``. If only one of the two
-    has this part, a map gains or loses it, and any other value stays as it is.
+    """Return ``value`` with the part at ``path`` reset to what it was in ``prior``.
+
+    In a map, this can add or remove a key. Other values change only if both have that part.
     """
     if not path:
         return prior
@@ -4099,8 +4098,8 @@ def make_plan(stack: Stack, state: State, options: PlanOptions, read: Read, cwd:
 def plan_warnings(options: PlanOptions, stack: Stack, state: State) -> list[Diagnostic]:
     """Return warnings about options, and about objects that minigraph does not plan.
 
-    An -exclude that matches nothing is an error, because it would protect nothing. If the state has
-    local_file.a[0], configuring local_file.a without count is an error: it would add a second one.
+    Two cases are dangerous enough to raise an error: an -exclude that matches nothing, and a
+    resource without count whose objects in the state have keys.
     """
     found = []
     if options.targets or options.excludes:
@@ -4137,10 +4136,10 @@ def plan_warnings(options: PlanOptions, stack: Stack, state: State) -> list[Diag
 
 
 def effective_cbd(stack: Stack, deps: Deps, kept: Optional[set[str]] = None) -> set[str]:
-    """Return the resources that are replaced with create_before_destroy: those that ask for it,
-    and all that they need, even if these set it to false. Otherwise the steps could form a loop.
+    """Return the resources that are replaced with create_before_destroy.
 
-    If ``kept`` is given, only the settings of the resources in it count.
+    The setting spreads from a resource to everything that it needs, even where it is set to false.
+    Otherwise the steps could form a loop. With ``kept``, it spreads only from those resources.
     """
     asking = {name for name, resource in stack.resources.items() if resource.create_before_destroy}
     if kept is not None:
@@ -4172,14 +4171,14 @@ def kept_nodes(plan: Plan) -> set[str]:
 
 
 def selected(plan: Plan, everything: set[str], taken_along: Deps) -> set[str]:
-    """Return what -target or -exclude leaves. ``taken_along``: node -> nodes treated like it."""
+    """Apply -target or -exclude to the named nodes and all they reach in ``taken_along``."""
     named = plan.options.excludes or plan.options.targets
     found = reachable(taken_along, *named).union(named)
     return everything - found if plan.options.excludes else everything & found
 
 
 def refresh(plan: Plan, read: Read) -> set[str]:
-    """Read the kept objects, and note which are gone. Return the addresses where reading failed."""
+    """Read the objects again to see which are gone. Return the addresses that failed."""
     failed: set[str] = set()
     objects = [item for item in plan.prior.every_object() if item[0] in plan.kept]
     for address, key, instance in sorted(objects, key=lambda item: (sort_key(item[0]), item[1])):
@@ -4235,9 +4234,8 @@ def leave_object(plan: Plan, address: str) -> None:
 def plan_node(plan: Plan, address: str, planned: dict[str, Change]) -> Change:
     """Return the change of one resource, and store its planned attributes in the evaluator.
 
-    Also note where to look up what the object needs. As in the real engine, that is the
-    configuration for a new or unchanged object. For a changed one, it is the configuration and the
-    state, but with -refresh=false only the state.
+    As in the real engine, a changed object keeps the dependencies that the state records. Those in
+    the configuration are added, unless -refresh=false is given.
     """
     resource, prior = plan.stack.resources[address], plan.prior.objects.get(address)
     change = plan_resource(
@@ -4384,7 +4382,7 @@ class Step(NamedTuple):
     name: str
     address: str
     destroys: bool = False
-    late: bool = False  # a destroy after creates and updates, as with create_before_destroy
+    late: bool = False  # whether this destroy comes last, as with create_before_destroy
     deposed: str = ""  # the key of an object that an earlier run has deposed
     provider: str = ""  # the provider that makes and destroys the object
     settings: str = ""  # the node of the provider's configuration
@@ -4398,8 +4396,8 @@ class Needs(NamedTuple):
     first: Deps  # object -> the objects that it needs or needed
     onward: Deps  # where to look up indirect needs; empty if ``first`` already has them
     rule: str = USER_GONE  # the rule that puts destroys in order
-    # Steps that must end before the provider can destroy the objects in ``first``, such as creating
-    # the cluster that holds them. So they must not wait for those destroys.
+    # Steps that must not wait for these objects to be destroyed. For example, a new cluster cannot
+    # wait for the destroy of a namespace, because that destroy needs the cluster.
     deaf: AbstractSet[str] = frozenset()
 
 
@@ -4426,9 +4424,9 @@ def destroy_node(address: str, deposed: str = "") -> str:
 def apply_graph(steps: Sequence[Step], configured: Deps, sources: Sequence[Needs]) -> StepGraph:
     """Return what each step waits for, by the rules of the real engine.
 
-    ``configured`` is the graph of the configuration. It orders creates and updates. ``sources``
-    order the destroys. They hold the needs in the configuration and those in the state, because an
-    edit may have removed some from the configuration. ``break_loops`` removes loops later.
+    Creates and updates follow ``configured``, the graph of the configuration. Destroys follow
+    ``sources``, which include the state, because an old object may no longer be configured. Rule 8
+    is in ``between_providers``. If the rules form a loop, ``break_loops`` removes it later.
     """
     graph = StepGraph(dict(configured), {step.name: step for step in steps}, {}, [])
     applies = [step for step in steps if not step.destroys]
@@ -4450,11 +4448,11 @@ def apply_graph(steps: Sequence[Step], configured: Deps, sources: Sequence[Needs
         if step.address in made:
             graph.wait(made[step.address], [step.name], OLD_FIRST)
 
-    # 4. If what an object needs or needed is destroyed, the object is created or updated later.
+    # 4. An object is created or updated after the destroys of the objects that it needs.
     for needs in sources:
         wait_for_needs(graph, applies, early, needs, NEED_GONE)
 
-    # 5. If what needed an object is destroyed, the object is created or updated later.
+    # 5. An object is created or updated after the destroys of the objects that needed it.
     for needs in sources:
         wait_for_users(graph, applies, early, needs, USER_GONE_FIRST)
 
@@ -4488,7 +4486,7 @@ def joined(graph: StepGraph) -> StepGraph:
 
 def wait_for_users(graph: StepGraph, waiting: Sequence[Step], steps: Sequence[Step], needs: Needs,
                    rule: str) -> None:
-    """Let the ``waiting`` steps of an object wait for all ``steps`` of objects that need it."""
+    """Make each ``waiting`` step wait for those ``steps`` whose objects depend on its object."""
     if not waiting:
         return
     found: Deps = {}
@@ -4504,7 +4502,7 @@ def wait_for_users(graph: StepGraph, waiting: Sequence[Step], steps: Sequence[St
 
 def wait_for_needs(graph: StepGraph, waiting: Sequence[Step], steps: Sequence[Step], needs: Needs,
                    rule: str) -> None:
-    """Let the ``waiting`` steps of an object wait for all ``steps`` of objects that it needs."""
+    """Make each ``waiting`` step wait for those ``steps`` whose objects it depends on."""
     if not waiting or not steps:
         return
     found: Deps = {}
@@ -4518,7 +4516,7 @@ def wait_for_needs(graph: StepGraph, waiting: Sequence[Step], steps: Sequence[St
 
 
 def pass_on(graph: StepGraph, found: Deps, onward: Deps, label: str) -> None:
-    """Extend ``found`` along ``onward`` to indirect needs, with an extra node for each name."""
+    """Add the extra nodes through which a step waits for its indirect needs."""
     pending = list(found)
     while pending:
         name = pending.pop()
@@ -4533,7 +4531,7 @@ def pass_on(graph: StepGraph, found: Deps, onward: Deps, label: str) -> None:
 
 def between_providers(steps: Sequence[Step], configured: Deps,
                       sources: Sequence[Needs]) -> list[Needs]:
-    """Return the sources, changed so that no provider has to destroy objects before it is ready.
+    """Apply rule 8: a step that a provider needs never waits for that provider's destroys.
 
     For example, a Kubernetes namespace is destroyed through its cluster. If the cluster is
     replaced, the new one must not wait until the namespace is destroyed. To find such cases, this
@@ -4552,7 +4550,7 @@ def between_providers(steps: Sequence[Step], configured: Deps,
 
 
 def parted(sources: Sequence[Needs], steps: Sequence[Step], deaf: Deps) -> list[Needs]:
-    """Split each source into one part for each provider in ``deaf``, and one for the rest."""
+    """Split the sources by provider, so that each part can exempt its own steps from waiting."""
     found = []
     for needs in sources:
         rest = dict(needs.first)
@@ -4584,7 +4582,7 @@ def break_loops(graph: StepGraph) -> StepGraph:
 
 
 def give_way(waits: Deps, loop: set[str], passing: Deps) -> set[Edge]:
-    """Drop the waits of one rule between the steps of a loop, and return them."""
+    """Remove the waits that lie inside a loop, and return the removed edges."""
     given_up = set()
     for name in loop & waits.keys():
         inside = waits[name] & loop
@@ -4708,13 +4706,13 @@ def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = 10, *,
          instant: Callable[[str], bool] = lambda node: False) -> Walk:
     """Visit every node after all that it needs, at most ``parallelism`` of them at once.
 
-    A node fails if ``prepare`` or ``visit`` raises an error. Then all that needs it is skipped, and
-    the others go on. ``visit`` runs in a worker thread, the other functions in the calling thread.
-    ``prepare`` runs before a visit. If it returns false, there is no visit. ``finish`` runs after a
-    visit, and ``tick`` regularly. Once ``stopped`` returns true, no more nodes start. The ready
-    node with the heaviest chain of dependents starts first. ``weigh`` returns a node's weight. If
-    ``instant`` returns true, the calling thread visits the node: this saves 50 us, a third of the
-    time for a terraform_data. A loop raises CycleError. The walk takes O((V + E) log V).
+    For each node, the walk calls ``prepare``, ``visit`` and ``finish``. If ``prepare`` returns
+    false, the node has no work. If ``prepare`` or ``visit`` raises an error, the node fails:
+    everything that needs it is skipped, and the rest goes on.
+
+    Only ``visit`` runs in a worker thread. ``instant`` nodes do without one, which saves 50 us
+    each. ``weigh`` estimates durations, so that the longest chain starts first. ``tick`` is called
+    regularly, and nothing starts once ``stopped`` returns true. It takes O((V + E) log V).
     """
     import queue
     from concurrent.futures import ThreadPoolExecutor
@@ -4724,7 +4722,7 @@ def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = 10, *,
     def work(node: str) -> None:
         try:
             ended.put((node, visit(node), None))
-        except BaseException as error:  # also bugs: the caller of ``walk`` raises them again
+        except BaseException as error:  # bugs are caught too, and the caller raises them again
             ended.put((node, None, error))
 
     with ThreadPoolExecutor(parallelism) as pool:
@@ -4798,7 +4796,7 @@ class Provider:
         """Remove the object. If this raises no error, the object is also removed from the state."""
 
     def recover(self, planned: Attributes, runtime: Runtime) -> tuple[str, Optional[Attributes]]:
-        """Return "absent", "whole" or "partial" for a create that crashed, and the attributes."""
+        """Return what a crashed create left ("absent", "whole" or "partial") and its attributes."""
         return "absent", None
 
 
@@ -4862,7 +4860,7 @@ class RandomPet(Provider):
     instant = True
 
     def create(self, planned: Attributes, runtime: Runtime) -> Attributes:
-        """Make a random name. Only a prefix and the separator after it may have capital letters."""
+        """Make a random name in lower case, and put the prefix before it unchanged."""
         prefix, separator = planned["prefix"], planned["separator"]
         name = separator.lower().join(pet_words(planned["length"]))
         return {**planned, "id": f"{prefix}{separator}{name}" if prefix else name}
@@ -4984,7 +4982,7 @@ def parse_duration(text: str) -> float:
 
 
 def pet_words(length: int) -> list[str]:
-    """Return random words, the last one an animal. As in the provider, a length below 1 means 2."""
+    """Return random words that end with an animal. A length below 1 gives two words."""
     import random
     length = length if length > 0 else 2
     lists = [PET_ADVERBS] * (length - 2) + [PET_ADJECTIVES, PET_NAMES][-length:]
@@ -5143,7 +5141,7 @@ class StateFile:
             file.write(json.dumps(info).encode())
 
     def is_elsewhere(self) -> bool:
-        """Return whether the open file was removed or replaced: then all writes to it are lost."""
+        """Return whether someone has removed or replaced the file since we opened it."""
         try:
             return not os.path.samestat(os.stat(self.path), os.fstat(self.file.fileno()))
         except OSError:
@@ -5269,7 +5267,7 @@ def write_safely(file: StateFile, state: State, backup: str = "",
                  journal: Optional[Journal] = None) -> None:
     """Copy the old state to ``backup``, write the new one, and then remove the journal."""
     keep_backup(file, backup)
-    journal = journal or Journal(file)  # has the old state, in case a crash cuts off the new one
+    journal = journal or Journal(file)  # keeps the old state in case we crash while writing
     state.serial += 1
     state.lineage = state.lineage or new_id()
     file.write(state)
@@ -5286,9 +5284,9 @@ FIRST_PLAN = b'{"minigraph_plan":1,'  # the first bytes of a saved plan in forma
 
 def entries_of_first_release(known: bytes, header: Document,
                              documents: list[Document]) -> tuple[list[Document], bool]:
-    """Return a journal's entries, converted to format 2, and whether the state file is unchanged
-    since the run that wrote the journal. The first release also saved the state during a run, and
-    each time noted its checksum in the journal. Format 2 has no such notes, and no key "returns".
+    """Convert the entries of a journal from format 1 to format 2.
+
+    Also return whether the state file (``known``) is still as the interrupted run left it.
     """
     sums = [header.get("state"), *(item["state"] for item in documents if item["did"] == "write")]
     return [{name: value for name, value in document.items() if name != "returns"}
@@ -5314,11 +5312,10 @@ def plan_of_first_release(data: bytes) -> Document:
 
 
 def recover(path: str, known: bytes, runtime: Runtime) -> Optional[tuple[State, list[str]]]:
-    """Return the state that a killed run left, and lines that tell the user what was found.
+    """Return the state that a killed run left and notes for the user, or None without a journal.
 
-    ``path`` is the run's journal; without one, return None. ``known`` is what the state file holds.
-    If that is newer than the state in the journal, it is kept, and only missing objects that the
-    run made are added. No file is written. StateError if the journal is unreadable.
+    ``path`` is the journal, and ``known`` is the content of the state file. If the state file is
+    newer than the journal, only the objects that it lacks are added. No file is written.
     """
     if not os.path.exists(path):
         return None
@@ -5393,7 +5390,7 @@ def recovered_file(planned: Instance, runtime: Runtime) -> Optional[Instance]:
 
 
 def newer_state(known: bytes, base: State) -> Optional[State]:
-    """Return the state in ``known`` if it is complete and newer than ``base`` from the journal."""
+    """Return the state in ``known`` if it is readable and newer than ``base``, else None."""
     try:
         found = read_state(known.decode(), "")
     except (StateError, ValueError):
@@ -5427,7 +5424,7 @@ Emit = Callable[..., None]  # emit(kind, **what) reports progress, as text or as
 
 
 class Stop:
-    """A request to end the run early, made by a signal or a closed stdout. It also ends sleeps."""
+    """A request to end the run early, such as Ctrl-C. It wakes up steps that are sleeping."""
 
     def __init__(self) -> None:
         import threading
@@ -5467,7 +5464,7 @@ def provider_address(type_name: str, host: str) -> str:
 
 
 def provider_host(state: State) -> str:
-    """Return the registry host in the state, or else Terraform's, which OpenTofu accepts, too."""
+    """Return the registry host that the state names. The default is Terraform's registry."""
     named = [instance.provider for _, _, instance in state.every_object()]
     named += [str(entry.get("provider")) for entry in state.foreign]
     found = re.search('"([^/"]+)/hashicorp/', " ".join(named))
@@ -5590,7 +5587,7 @@ class Apply:
         return True
 
     def own(self, instance: Instance, number: int) -> int:
-        """Add 1 or -1 to the owners of this object's file. Return how many others own the file."""
+        """Change the count of objects that own a file. Return how many other owners it has."""
         path = os.path.normpath(instance.attributes.get("filename") or "")
         before = self.owners.get(path, 0)
         self.owners[path] = before + number
@@ -5646,7 +5643,7 @@ class Apply:
         return Task(entry, instance)
 
     def settle_locals(self, address: str) -> None:
-        """Evaluate the locals that a node needs. Locals that these need in turn come first."""
+        """Evaluate the locals that a node needs, in the order of their dependencies."""
         plan, pending = self.plan, [address]
         while pending:
             missing = [needed for needed in plan.deps[pending[-1]]
@@ -5828,7 +5825,7 @@ class RealPlan(NamedTuple):
     files: ModuleTexts  # the configuration
     targets: list[str]  # what -target named
     notes: list[str]  # for the user: which information the plan lacks
-    is_shown: bool = False  # whether it is from show -json. If so, ``files`` are rebuilt from JSON
+    is_shown: bool = False  # whether the plan was read from the output of show -json
     drift: Sequence[Planned] = ()  # what changed outside Terraform, and new results of data sources
     variables: Attributes = {}  # the values given for the root module's variables
 
@@ -5956,7 +5953,7 @@ def shown_value(value: Value) -> Value:
 
 
 def whole_references(texts: Sequence[str]) -> list[str]:
-    """Return an expression's references without the a.b that a plan's JSON adds after a.b.id."""
+    """Return references without their prefixes. For a.b.id, a plan's JSON also lists a.b."""
     return [text for before, text in zip(["", *texts], texts)
             if not before.startswith((f"{text}.", f"{text}["))]
 
@@ -6003,14 +6000,14 @@ def shown_objects(plan: Document) -> dict[str, Recorded]:
 # --- plan files -----------------------------------------------------------------------
 # protocol buffers: b"\x10\x05"  ->  (2, 5);  MessagePack in them: b"\x81\xa1a\x01"  ->  {"a": 1}
 
-# Numbers of the fields of a plan, then of those in its RESOURCE_CHANGES, and last in a CHANGE.
+# The field numbers in the protocol buffer messages of a plan file.
 VARIABLES, RESOURCE_CHANGES, TARGETS, DRIFT, ERRORED = 2, 3, 5, 18, 20
 ADDRESS, DEPOSED_KEY, PREVIOUS_ADDRESS, PROVIDER, CHANGE = 13, 7, 14, 8, 9
 FORCING_PATHS, REASON = 11, 12
 ACTION, VALUES, SENSITIVE_PATHS = 1, 2, (3, 4)
 PLAN_ACTIONS = {0: "no-op", 1: "create", 2: "read", 3: "update", 5: "delete", 6: "delete, create",
                 7: "create, delete", 8: "forget", 9: "create, forget", 10: "forget, create"}
-OPENED = 9  # in OpenTofu's plans, 9 means opening an ephemeral resource, which is no step
+OPENED = 9  # OpenTofu uses this action to open an ephemeral resource, which changes nothing
 # Before Terraform 1.1, a change had no field ADDRESS, but one for each part of it.
 OLD_MODULE, OLD_MODE, OLD_TYPE, OLD_NAME, OLD_KEY, OLD_NUMBER = 1, 2, 3, 4, 5, 6
 PLAN_REASONS = (  # a plan file holds an index into these names, which are those of show -json
@@ -6121,8 +6118,8 @@ def packed_number(content: bytes, at: int) -> tuple[int, int]:
     return number | content[at] << shift, at + 1
 
 
-# A MessagePack value can begin with one of these bytes. SIZED_KINDS has the kind of the value and
-# the number of bytes that then hold its size. "unknown" means known only after apply.
+# The first byte of a MessagePack value gives its kind. SIZED_KINDS also says how many bytes hold
+# the value's size. The kind "unknown" is a value that is known only after apply.
 CONSTANT_BYTES = {0xc0: None, 0xc2: False, 0xc3: True}
 NUMBER_FORMS = "fdBHIQbhiq"  # the struct module's formats for the first bytes 0xca to 0xd3
 SIZED_KINDS = {0xc4: ("text", 1), 0xc5: ("text", 2), 0xc6: ("text", 4),
@@ -6195,7 +6192,7 @@ def damaged(name: str, error: Exception) -> MinigraphError:
 
 
 def members_of(data: bytes, name: str) -> dict[str, bytes]:
-    """Return the files in a zip archive by name, or other data as one file. Gzip is unpacked."""
+    """Unpack a zip or gzip file and return its files by name. Other data counts as one file."""
     import gzip
     import io
     import zipfile
@@ -6240,7 +6237,7 @@ class PlannedConfig(NamedTuple):
 
 
 def planned_configuration(config: Config) -> PlannedConfig:
-    """Return a configuration and its graph, with a node aws_x.y[0] if a block needs only that."""
+    """Return the graph of a configuration, with extra nodes for instances such as aws_x.y[0]."""
     deps, causes = config_graph(config)
     deps = certain(deps, causes)
     found = PlannedConfig(deps, {}, {}, causes)
@@ -6262,7 +6259,7 @@ def planned_configuration(config: Config) -> PlannedConfig:
 
 
 def single_instances(scope: Scope, block: Block) -> Deps:
-    """Return {aws_x.y: {aws_x.y[0]}} for a block that uses aws_x.y[0], but not all of aws_x.y."""
+    """Return the instances that a block refers to by key: {"aws_x.y": {"aws_x.y[0]"}}."""
     single: Deps = {}
     whole = set()
     for target, use in needs_of(scope, block):
@@ -6310,8 +6307,8 @@ def real_steps(plan: RealPlan, config: PlannedConfig) -> list[Step]:
 def with_instances(steps: Iterable[Step], configured: Deps) -> Deps:
     """Return the graph of the configuration, with a node added for each create, update and read.
 
-    What needs aws_x.y waits for all its instances. What needs only aws_x.y[0] waits for that one,
-    or for all instances if that one does not change, as in Terraform and OpenTofu.
+    A block that refers to aws_x.y waits for all its instances. One that refers to aws_x.y[0] waits
+    only for that instance. If that instance is unchanged, it waits for all, as in Terraform.
     """
     graph = dict(configured)
     every: Deps = {}  # aws_x.y -> all its instances, and what it needs itself
@@ -6329,10 +6326,10 @@ def with_instances(steps: Iterable[Step], configured: Deps) -> Deps:
 
 
 def needs_of_objects(plan: RealPlan, steps: Sequence[Step], configured: Deps) -> Needs:
-    """Return what the object of each step needs, directly or not.
+    """Return what the object of each step needs, directly or indirectly.
 
-    The state tells this, or for new objects the configuration. If an object in module.m["a"] needs
-    a resource of module.m, only instances in module.m["a"] count. In other modules, all count.
+    Existing objects take their needs from the state, and new ones from the configuration. A need
+    inside the same module stays inside the same instance of it, such as module.m["a"].
     """
     where = {step.address: location_of(step.address) for step in steps}
     homes = {location.block: without_keys(location.module) for location in where.values()}
@@ -6376,7 +6373,7 @@ def is_part(address: str, targets: Sequence[str]) -> bool:
 
 
 def rule_between(graph: StepGraph, name: str, other: str) -> str:
-    """Return the rule by which a step waits for another, "" if there are other steps in between."""
+    """Return the rule that makes one step wait directly for another, or "" if none does."""
     passing = {node: found for node, found in graph.deps.items() if node not in graph.steps}
     for rule, waits in graph.rules.items():
         direct = waits.get(name, set())
@@ -6394,7 +6391,7 @@ NAMES = ("name", "bucket", "function_name", "identifier", "cluster_identifier", 
 PLACES = (  # two objects may have the same name if one of these differs
     "namespace", "location", "region", "project", "zone", "zone_id", "resource_group_name",
     "vpc_id", "role", "user", "group", "cluster", "path", "parent", "type")
-OWN_WORDS = {*NAMES, "id", "arn", "tags", "tags_all", "labels"}  # usually about the object itself
+OWN_WORDS = {*NAMES, "id", "arn", "tags", "tags_all", "labels"}  # these rarely name other objects
 # Destroying these does no harm: they exist only in the state, or what uses them keeps working.
 ONLY_VALUES = ("random_", "null_", "time_", "tls_", "terraform_", "aws_ecs_task_definition",
                "aws_batch_job_definition")
@@ -6427,7 +6424,7 @@ class PlanReview(NamedTuple):
     holders: dict[str, list[Planned]]  # the name or id of a destroyed object  ->  what uses it
 
     def users(self, change: Planned, *actions: str) -> list[Planned]:
-        """Return the objects that use the one in ``change`` and have one of the ``actions``."""
+        """Return the users of a changed object whose own planned action is one of ``actions``."""
         found = {user.address: user for text in identities(change.before)
                  for user in self.holders[text] if user.action in actions}
         return [found[address] for address in sorted(found)]
@@ -6467,7 +6464,7 @@ def one_a_block(findings: Iterable[Finding]) -> list[Finding]:
 
 
 def real_changes(plan: RealPlan, *actions: str) -> list[Planned]:
-    """Return the changes with these actions, except to data, deposed objects and ONLY_VALUES."""
+    """Return the changes with these actions that affect real, current infrastructure."""
     return [change for change in plan.changes
             if change.action in actions and not change.deposed and not is_data(change.address)
             and not location_of(change.address).resource.startswith(ONLY_VALUES)]
@@ -6498,7 +6495,7 @@ def lost_with_provider(review: PlanReview) -> Iterator[Finding]:
 
 
 def twins(plan: RealPlan) -> Iterator[tuple[Planned, Planned]]:
-    """Pair each removed object with new ones of its type that have its name or ONLY_ONE value."""
+    """Yield pairs of a destroyed and a new object that seem to be the same one, renamed."""
     gone: dict[tuple[str, str], list[Planned]] = {}
     for old in real_changes(plan, "delete"):
         gone.setdefault(type_and_label(old.address, old.before), []).append(old)
@@ -6526,7 +6523,7 @@ def renamed(review: PlanReview) -> Iterator[Finding]:
 
 
 def removed_too_early(review: PlanReview) -> Iterator[Finding]:
-    """Yield what is destroyed while in use, because the update that ends the use comes later."""
+    """Yield a finding for each object that is destroyed before its users stop using it."""
     moved = {old.address for old, _ in twins(review.plan)}  # for these, a moved block is enough
     for change in real_changes(review.plan, "delete"):
         users = [user.address for user in review.users(change, "update")
@@ -6543,7 +6540,7 @@ def removed_too_early(review: PlanReview) -> Iterator[Finding]:
 
 
 def gone_while_used(review: PlanReview) -> Iterator[Finding]:
-    """Yield what is recreated while in use, first where the plan's text omits some of the users."""
+    """Yield a finding for each object that is destroyed and recreated while others use it."""
     found = []
     for change in real_changes(review.plan, "delete, create"):
         users = [user for user in review.users(change, "update", "no-op")
@@ -6582,7 +6579,7 @@ def create_first(review: PlanReview, change: Planned) -> str:
 
 
 def who_asks(config: PlannedConfig, block: str) -> str:
-    """Return who sets create_before_destroy for a block: itself, or the nearest dependent block."""
+    """Return the block whose create_before_destroy applies to ``block``, or "" if none does."""
     needed_by, nearest = invert(config.deps), [block]
     for node in nearest:  # the list grows in the loop
         found = config.causes.block_of(node)
@@ -6611,7 +6608,7 @@ def name_taken(review: PlanReview) -> Iterator[Finding]:
 
 
 def order_lost(review: PlanReview) -> Iterator[Finding]:
-    """Yield moved objects that may be destroyed before the users that depend on the old address."""
+    """Yield a finding where a moved block lets an object be destroyed before its users."""
     moved = [change for change in real_changes(review.plan, *DESTROYING) if change.previous]
     for change in moved:
         old, users = without_keys(change.previous), []
@@ -6676,7 +6673,7 @@ def named_after(kind: str, arguments: Iterable[str]) -> list[str]:
 
 
 def same_name(address: str, before: Attributes, after: Attributes) -> str:
-    """Return the name that two objects share, "" if there is none or if one of PLACES differs."""
+    """Return the name that two objects would clash over, or "" if they can exist together."""
     before, after = with_metadata(before), with_metadata(after)
     for place in PLACES:
         if after.get(place) and before.get(place) and after[place] != before[place]:
@@ -6698,7 +6695,7 @@ CHANGED_OUTSIDE = "was changed outside of Terraform and is set back"
 RETURNED, DOUBTED = "returns something else than before", "may return something else than before"
 BLOCK_GONE = ("delete_because_no_resource_config", "delete_because_no_module")
 HIDING = r"\b(merge|coalesce|try)\("  # functions in which one value can hide another
-ADDED_TAGS = {  # an attribute  ->  the argument with an object's own tags, and the provider's one
+ADDED_TAGS = {  # attribute with all tags  ->  where the resource and the provider set theirs
     "tags_all": ("tags", ("default_tags", 0, "tags")),
     "terraform_labels": ("labels", ("default_labels",))}
 SECRET_NAME = re.compile("passw|secret|token|private_key|credential", re.IGNORECASE)
@@ -6719,14 +6716,14 @@ class Altered(NamedTuple):
     """A part of a block, such as tags.Owner, with its old value and its new one."""
 
     scope: Scope
-    home: str  # stands before the block's address: module.m["a"].
+    home: str  # the module prefix with its instance keys, such as module.m["a"].
     block: Block
     key: str = ""  # the block's own key: ["a"] or [0]
     path: Path = ()
     was: Value = None  # the old value, LATER if it is unknown
     becomes: Value = None  # the new value, LATER if it is known only after apply
-    exact: bool = True  # False: ``was`` and ``becomes`` are JSON of a value that uses this part
-    hidden: bool = False  # whether it may have been there before, hidden as in merge(this, other)
+    exact: bool = True  # if false, the two values belong to a larger expression, as JSON text
+    hidden: bool = False  # whether another value can override this one, as in merge(this, other)
 
     @property
     def level(self) -> str:
@@ -6742,13 +6739,13 @@ class Altered(NamedTuple):
 
     @property
     def own_name(self) -> str:
-        """The name without a resource's address: "secret" there does not make all values secret."""
+        """The text to search for words like "password". It omits the name of a resource."""
         owner = "" if self.block.kind in RESOURCES else self.block.address
         return owner + steps_text(self.path)
 
 
 class Edit(NamedTuple):
-    """The first cause of a change: a name such as var.a, "was edited", and the edited part."""
+    """The root cause of a change, such as Edit("var.a", "was edited")."""
 
     name: str
     what: str
@@ -6765,7 +6762,7 @@ def edit_of(part: Altered, what: str = EDITED) -> Edit:
 
 
 def node_of(origin: Origin) -> str:
-    """Return the node for a cause. An edit in a module is one node for all calls of the module."""
+    """Return the name of the graph node for a cause. All calls of a module share its edits."""
     if isinstance(origin, str):
         return origin
     if isinstance(origin, Altered):
@@ -6778,7 +6775,7 @@ def node_of(origin: Origin) -> str:
 
 
 def covers(edit: Edit, other: Edit) -> bool:
-    """Return whether two edits are the same, or ``other`` is one in a part of the edited value."""
+    """Return whether ``other`` is the same edit as ``edit``, or a part of it."""
     if not (edit.part and other.part and {edit.what, other.what} <= {EDITED, SUSPECTED}):
         return node_of(edit) == node_of(other)
     path, inner = edit.part.path, other.part.path
@@ -6791,7 +6788,7 @@ def outcome_of(change: Planned) -> str:
 
 
 def levels(address: str) -> Iterator[tuple[str, str]]:
-    """Yield (address, key) of each module around an object, then its own: ("aws_x.y", "[0]")."""
+    """Yield the address and instance key of each enclosing module, and then of the object."""
     where = location_of(address)
     for match in re.finditer(rf"module\.[^.\[]+({KEY})?\.", where.module):
         key = match[1] or ""
@@ -6835,7 +6832,7 @@ def ignored_arguments(body: Body) -> set[str]:
 
 
 def uses_at(part: Altered, rest: Path = ()) -> list[Use]:
-    """Cut ``rest`` off the end of a part's path, and return the references at that place."""
+    """Return the references at the path of a part, ignoring its last steps (``rest``)."""
     place = part.path[:len(part.path) - len(rest)]
     return [use for use in part.scope.config.uses[part.block.address] if use.path == place]
 
@@ -6847,7 +6844,7 @@ def is_reference(template: str) -> bool:
 
 
 def computed_steps(name: str, code: str, key: str) -> Path:
-    """Return the key and attribute after a name: ("*", "id") for x.y[f(1)].id. "*" is any key."""
+    """Return the steps after a name. x.y[f(1)].id gives ("*", "id"), as the key is unknown."""
     name = re.escape(name)
     found = re.search(
         rf"(?:{name}\[([^\]]*)\]|\blookup\({name},([^,)]*)[^)]*\))(?:\.({NAME}))?", code)
@@ -6884,14 +6881,14 @@ def changed_parts(part: Altered, written: Value, in_block: bool = False) -> Iter
 
 
 def behind_function(part: Altered) -> Altered:
-    """Return the part as an expression uses it: its values as JSON, and ``exact`` False."""
+    """Mark a part as inexact, because we know only the result of an expression that uses it."""
     becomes = part.becomes if part.becomes == LATER else compact_json(part.becomes)
     return part._replace(
         was=compact_json(part.was), becomes=becomes, exact=False) if part.exact else part
 
 
 def stood_beside(part: Altered) -> bool:
-    """Return whether the old value of local.a[1] is another element of local.a today."""
+    """Return whether the old value of an element is still in the same list or map."""
     if part.block.kind not in ("local", "variable") or len(part.path) < 2 or not part.exact:
         return False
     around = written_part(part.block.body, part.path[:-1])[0]
@@ -6899,7 +6896,7 @@ def stood_beside(part: Altered) -> bool:
 
 
 def moves(literal: Value, part: Altered) -> tuple[int, int, Sequence[str]]:
-    """Return how often a literal is in a part's old JSON and in its new one, and what is around."""
+    """Count a literal in the old value and in the new one. Also split the new value at it."""
     text = json_text(literal).strip('"')
     if not text or text not in part.was + part.becomes:
         return 0, 0, []  # most literals of a large map end here
@@ -6911,9 +6908,9 @@ def moves(literal: Value, part: Altered) -> tuple[int, int, Sequence[str]]:
 def literal_edit(part: Altered, literal: Value) -> list[Origin]:
     """Return the edit of a literal, or nothing if it was not edited.
 
-    Of a literal inside an expression, only the expression's old and new value are known. If the new
-    value contains the literal more often, it was edited, and the old value shows what stood there.
-    If neither contains it, it may have been edited, because a function can change how it looks.
+    A plan shows only the results of an expression, not the literals in it. So a literal counts as
+    edited if it occurs more often in the new result than in the old one. If it occurs in neither,
+    it is only a suspect, because a function may have transformed it.
     """
     if part.becomes == LATER or part.exact:
         return [] if part.becomes == LATER else [edit_of(part)]
@@ -6921,7 +6918,7 @@ def literal_edit(part: Altered, literal: Value) -> list[Origin]:
     if literal == "":
         return []
     if after <= before:
-        # 2 + 3 is 5, which hides the 2, and !true is false.
+        # An edited number or bool need not show in the result: 2 + 3 gives 5.
         is_hidden = after < before and isinstance(literal, (int, Decimal))
         return [edit_of(part, SUSPECTED)] if is_hidden or not before else []
     start, size = len(around[0]), (len(part.was) - sum(map(len, around))) // after
@@ -6954,9 +6951,7 @@ def open_json(config: Config) -> None:
 
 
 class WayBack:
-    """The graph that leads from each change of a plan back to what was edited: an object needs its
-    changed arguments, these need the changed values in them, and so on to the ``edits``.
-    """
+    """The graph that leads from each change in a plan back to the edits that caused it."""
 
     def __init__(self, plan: RealPlan, config: PlannedConfig) -> None:
         self.scopes, self.variables = config.causes.scopes, plan.variables
@@ -6980,7 +6975,7 @@ class WayBack:
         self.uses: dict[Edge, Use] = {}  # (block, node that it needs)  ->  the reference to it
         self.parts: dict[str, Altered] = {}
         self.edits: dict[str, Edit] = {}
-        self.heads: dict[str, str] = {}  # a change "aws_x.y <- 0"  ->  its object "aws_x.y"
+        self.heads: dict[str, str] = {}  # the node of each change  ->  the address of its object
         self.innocent: set[tuple[str, Path]] = set()  # parts that did not change
         self.acquit()
         self.explore([change.address for change in current])
@@ -6988,7 +6983,7 @@ class WayBack:
                              lambda pieces: len(pieces) == 1)
         named = {node for node, part in self.parts.items() if SECRET_NAME.search(part.own_name)}
         hidden |= named.union(*(self.deps[node] & self.edits.keys() for node in named))
-        # What a sensitive value is made from is sensitive, too, unless the plan shows it elsewhere.
+        # The inputs of a sensitive value are sensitive too, unless the plan shows them anyway.
         shown = self.spread([node for node, part in self.parts.items()
                              if part.block.kind in RESOURCES and node not in hidden],
                             lambda pieces: None not in pieces)
@@ -7006,7 +7001,7 @@ class WayBack:
         return found
 
     def explore(self, planned: list[str]) -> None:
-        """Trace changes to edits, exact values first: an edit keeps the first value it gets."""
+        """Trace the changes back to edits. Exact values go first, as they explain edits best."""
         exact: list[tuple[str, Origin]] = [(address, address) for address in planned]
         vague: list[tuple[str, Origin]] = []
         while exact or vague:
@@ -7082,7 +7077,7 @@ class WayBack:
             yield from found or self.not_written(block, change)
 
     def added_tags(self, block: Altered, change: Planned) -> Iterator[list[Origin]]:
-        """Yield a list of causes for each changed tag or label that the provider adds to all."""
+        """Yield the causes of changes in the default tags or labels of an object's provider."""
         scope, address = provider_block(block.scope, provider_of(block.block))
         for name, (own, path) in ADDED_TAGS.items() if address else ():
             part = Altered(scope, scope.prefix, scope.config.blocks[address], "", path,
@@ -7118,7 +7113,7 @@ class WayBack:
             if part.was == part.becomes or name in skipped:
                 continue
             if not change.before and "[]" not in compact_json(part.becomes):
-                continue  # only unknown values (LATER, in JSON []) delay reading a data source
+                continue  # an argument delays a read only if it is unknown, which is [] in JSON
             if drift and part.becomes == drift.before.get(name) and not is_data(change.address):
                 yield [edit_of(part, CHANGED_OUTSIDE)]
             elif name in dynamic:  # a dynamic block makes some or all blocks of this name
@@ -7168,7 +7163,7 @@ class WayBack:
             return self.waited_for(part)
         value, rest = self.written(part)
         if part.path[0] == "default" and part.block.kind == "variable":
-            if rest and not isinstance(value, (dict, list)):  # merge({a = var.a}).a is not var.a.a
+            if rest and not isinstance(value, (dict, list)):  # a plain value has no inner parts
                 part = part._replace(path=part.path[:-len(rest)])
             return literal_edit(part, value)
         if isinstance(value, (dict, list)):
@@ -7190,15 +7185,16 @@ class WayBack:
         return found
 
     def written(self, part: Altered) -> tuple[Value, Path]:
-        """Return what the configuration sets a part to, and the part's path below that."""
+        """Return the value that is written for a part, and the steps that are left to follow."""
         name = part.block.address[len("var."):]
         if part.block.kind == "variable" and not part.scope.parent and name in self.variables:
             return written_part(self.variables[name], part.path[1:])
         return written_part(part.block.body, part.path)
 
     def is_other_name(self, part: Altered, value: str) -> bool:
-        """Return whether an argument may refer to another name than before. This is likely if
-        another variable or local has the old value, and nothing else refers to the new name.
+        """Return whether an argument was probably switched to another variable or local.
+
+        We assume so if a different one holds the old value, and the new one is used only here.
         """
         config = part.scope.config
         name = re.fullmatch(r"\$\{\s*((?:var|local)\.[\w-]+)\s*\}", value)
@@ -7245,7 +7241,7 @@ class WayBack:
         options = {node_of(origin): origin for _, origin in found
                    if isinstance(origin, Altered) and not self.is_innocent(origin)}
         chosen = set() if inner.exact or part.becomes == LATER else self.chosen(inner, options)
-        # In merge({ a = var.a }, var.b), only var.b can hide a value that another object sets.
+        # Only whole maps in a merge() can override each other, so ignore single values there.
         rivals = [value for value, missing in map(self.written, options.values())
                   if "merge(" not in text or isinstance(value, dict) or rest and not missing]
         is_hidden = " if " in text or len(rivals) > 1 and bool(re.search(HIDING, text))
@@ -7257,10 +7253,10 @@ class WayBack:
                 yield origin
 
     def chosen(self, part: Altered, options: dict[str, Altered]) -> set[str]:
-        """Return the options that hold the old value of an expression, or else its new value.
+        """Return the values that an expression only chooses between, so that they are not blamed.
 
-        If local.sizes still has the old value of local.sizes[var.env], not a size was edited, but
-        var.env. If nothing would be left to blame, the options are not ruled out.
+        For example, local.sizes[var.env] changes from "small" to "large". If local.sizes holds both
+        values, the edit must be in var.env.
         """
         lost: set[str] = set()
         won: set[str] = set()
@@ -7277,7 +7273,7 @@ class WayBack:
         return chosen if lost and won and options.keys() - chosen else set()
 
     def referred(self, part: Altered, reference: Reference, steps: Path) -> list[Origin]:
-        """Return where a reference's value is written, or the changed objects it comes from."""
+        """Follow a reference one step back, to a written value or to changed objects."""
         if reference.root == "each" and steps[:1] == ("value",) and part.key:
             return [part._replace(path=("for_each", key_value(part.key), *steps[1:]))]
         block, outside = declared(part.scope.config, reference), part
@@ -7376,7 +7372,7 @@ class WayBack:
                    for size in range(len(origin.path) + 1))
 
     def acquit(self) -> None:
-        """Collect parts that cannot have changed, because an argument that uses them did not."""
+        """Mark everything that an unchanged argument uses as unchanged, too."""
         pending: list[Altered] = []
         for changes in self.blocks.values():
             block = self.block_of(min(changes))
@@ -7415,10 +7411,9 @@ def is_literal(part: Altered) -> bool:
 
 
 def doubt_of(edit: Edit) -> int:
-    """Return how doubtful an edit is. Of equally good explanations, the least doubtful is chosen.
+    """Rank an edit from 0 (certain) to 5 (doubtful), to choose between equally good causes.
 
-    An edit of a value that a function uses is more likely than an edit of the function call. If a
-    new object has count = var.a ? 1 : 0, an edit of var.a is more likely than a new block.
+    People edit values more often than the expressions and blocks that use them.
     """
     part = edit.part
     if part is None and edit.what == SUSPECTED:
@@ -7444,7 +7439,7 @@ def whole_cause(way: WayBack) -> Optional[Edit]:
 
 
 def around(edit: Edit, equal: Iterable[Edit]) -> Edit:
-    """Return an edit or, if several parts of one value are equally suspect, the edit of it all."""
+    """If several parts of one value are equally suspect, blame the whole value instead."""
     if edit.what != SUSPECTED or edit.part is None:
         return edit
     same = [each.part.path for each in equal if each.part and each.what == SUSPECTED
@@ -7455,17 +7450,17 @@ def around(edit: Edit, equal: Iterable[Edit]) -> Edit:
 
 
 def explain(way: WayBack) -> list[tuple[Edit, list[Planned]]]:
-    """Return a few edits that explain all changes, and what each explains, most changes first.
+    """Return a few edits that explain the whole plan, each with the changes that it explains.
 
-    Greedy set cover: take the edit that explains most changes, then the one that explains most of
-    the rest, and so on. Counts only fall, so only the first in the heap has to be counted again.
+    This is a greedy set cover: take the edit that explains the most changes, then repeat with the
+    changes that are left.
     """
     whole = whole_cause(way)
     if whole:
         return [(whole, [way.objects[address] for address in sorted(set(way.heads.values()))])]
     edits = {**way.edits, node_of(UNEXPLAINED): UNEXPLAINED}
     doubt = {node: doubt_of(edit) for node, edit in edits.items()}
-    # An edit that one change proves is certain, even if other changes only suggest it.
+    # If the same edit is both suspected and proven, count it as proven.
     certain = {node.removesuffix(EDITED) + SUSPECTED: node for node in edits}
     reasons = {head: {certain.get(node, node) for node in found} for head, found in contract(
         way.deps, [*way.heads, *way.edits]).items()}
@@ -7541,7 +7536,7 @@ def edit_sentence(way: WayBack, edit: Edit, config: Config, changed: str = ":") 
 
 
 def explanation(way: WayBack, config: Config) -> list[Document]:
-    """Return a plan's causes, most changes first. Any that only add or remove objects come last."""
+    """Return the causes of a plan. Those that replace or update many objects come first."""
     found = []
     for edit, objects in explain(way):
         spot = spot_inside(edit.part.block, edit.part.path) if edit.part else None
@@ -7580,7 +7575,7 @@ def chain_of(way: WayBack, address: str, config: Config) -> tuple[list[str], str
             subject = ""
     lines.append(edit_sentence(way, edit, config))
     because = edit_sentence(way, edit, config, " changed:")
-    if because.startswith(f"{address} {state}"):  # not "it is new because it is new"
+    if because.startswith(f"{address} {state}"):  # avoid saying "x is new because x is new"
         return lines, f"{because}."
     if because.startswith(f"{address} "):
         because = f"it{because[len(address):]}"
@@ -7624,9 +7619,10 @@ def late_reads(way: WayBack) -> Iterator[Finding]:
 
 
 class Hidden(NamedTuple):
-    """A rule: ``waiter`` cannot work until ``needed`` exists, if both use one ``shared`` object.
+    """A rule for an order that is needed although no reference expresses it.
 
-    These three are patterns for types. The ``_says`` fields are patterns for "argument = text".
+    For example, an instance (``waiter``) must wait for a policy (``needed``) if both use the same
+    role (``shared``). These three fields are regular expressions for resource types.
     """
 
     wrong: str  # what happens without the order
@@ -7635,17 +7631,17 @@ class Hidden(NamedTuple):
     waiter: str = ""
     through: str = ""  # types through which the waiter may use the shared object
     also: str = ""  # both must also use the same object of this type
-    waiter_says: str = ""  # also searched in its policies. NAME stands for the name of ``needed``
+    waiter_says: str = ""  # a pattern to find in its arguments; NAME is the needed object's name
     needed_says: str = ""
     shared_says: str = ""
-    each: bool = False  # whether the waiter must wait for all that match, not just for one
-    weak: bool = False  # whether most stacks work without this order, so that only -all shows it
+    each: bool = False  # if true, wait for every matching resource; otherwise one is enough
+    weak: bool = False  # if true, most stacks work without this order, so only -all shows it
 
 
 SAME_MODULE = ""  # if ``shared`` is this, the two resources need only be in the same module
 ROLE = "aws_iam_role"
 POLICY = "aws_iam_role_policy(_attachment|_attachments_exclusive)?|aws_iam_policy_attachment"
-NO_AGENT = r"\A(?!.*(AmazonSSM|RoleforSSM|CloudWatchAgent))"  # agents that retry need no order
+NO_AGENT = r"\A(?!.*(AmazonSSM|RoleforSSM|CloudWatchAgent))"  # agents retry, so they need no order
 GRANT = "azurerm_role_assignment|azurerm_key_vault_access_policy"
 CLOSED = "public_network_access_enabled = false|default_action = Deny"
 
@@ -7808,7 +7804,7 @@ API_OFF = Hidden("The apply fails while the Google API is not enabled in the pro
 NO_AGENT_YET = Hidden("Google creates the account of this member only when the API is enabled.")
 UNKNOWN_KIND = Hidden("Kubernetes does not know the manifest's kind until the chart is installed.")
 
-# First letters of a Google type or account  ->  its API, if that has another name ("" for none)
+# The APIs that are named differently from their Google types and accounts. "" means no API.
 APIS = {
     "bigtable": "bigtableadmin", "cloudrun": "run", "gcfadminrobot": "cloudfunctions",
     "iampolicy": "", "identityplatform": "identitytoolkit", "kms": "cloudkms",
@@ -7829,14 +7825,14 @@ WITH_NAMES = {  # a text that spells out a type and a name  ->  the attribute to
     r"\w+_arn = arn:.*:([\w-]+)[:/]([^:/]+)": "arn",
     r"member = (serviceAccount):([^@]+)@.*": "member"}
 NO_USE = {"cidr_blocks", "count", "depends_on", "destination_cidr_block", "environment", "for_each",
-          "lifecycle", "provisioner", "tags", "triggers"}  # to name an object here is not to use it
+          "lifecycle", "provisioner", "tags", "triggers"}  # references here are not real uses
 WATCHERS = r"aws_cloudwatch_(dashboard|metric_alarm)|google_monitoring_\w+"  # they need no order
 # Two resources with different values for one of these do not belong together.
 HOMES = ("cluster_name", "principal_arn", "project", "region", "resource_group_name", "resource_id")
 
 
 class Missing(NamedTuple):
-    """Two resources that need an order, the rule behind it, and a reference that would set it."""
+    """Two resources that need an order, and the rule that says so."""
 
     row: Hidden
     waiter: str
@@ -7949,8 +7945,8 @@ MOST_STEPS = 5  # how far to follow variables and locals that refer to each othe
 def spelled(scope: Scope, value: Value, collection: str = "", left: int = MOST_STEPS) -> str:
     """Return a text with the values of locals and variables put in, so that texts can be compared.
 
-    Unknown values stay expressions, with their module: ${module.m.aws_x.y.id}. The ``collection``
-    is added to each.key and count.index. If these occur without a collection, return "".
+    Unknown values stay as expressions. each.key and count.index are tagged with the ``collection``
+    that they run over. The result is "" if the text cannot be compared.
     """
     if isinstance(value, bool) or not isinstance(value, (str, int)):
         return ""
@@ -7993,9 +7989,7 @@ def value_behind(scope: Scope, code: str) -> Optional[tuple[Scope, Value]]:
 
 
 def everything_said(found: Found, *names: str) -> str:
-    """Return "argument = text" lines for a resource and for the locals and variables that it uses.
-    With ``names``, return only the lines for these arguments.
-    """
+    """Return the arguments of a resource as lines to search, following locals and variables."""
     lines: dict[tuple[str, str], None] = {}
     body = found.block.body
     pending = [(found.scope, [body.get(name) for name in names] if names else body)]
@@ -8026,9 +8020,8 @@ def own_name(found: Found) -> tuple[str, str]:
 def by_name(survey: Survey) -> Iterator[Missing]:
     """Yield the resources that spell out the name of another one instead of referring to it.
 
-    An example is namespace = "web" beside kubernetes_namespace.x { metadata { name = "web" } }. The
-    argument's name must fit the end of the type: role, role_name, role_id or role_arn can name an
-    aws_iam_role. If two blocks create a "web", neither is taken, as either could be meant.
+    For example, role = "web" names the aws_iam_role that is called "web". The argument must be
+    named after the type, like role or role_name. Names that two blocks share are skipped.
     """
     named: dict[tuple[str, str], dict[Spot, list[tuple[str, str]]]] = {}
     for kind, nodes in survey.types.items():
@@ -8071,9 +8064,7 @@ def project_of(found: Found) -> str:
 
 
 def named_in(argument: str, text: str) -> tuple[str, str, str]:
-    """Return which resource an argument names. role_arn = "arn:aws:iam::1:role/app" gives
-    ("role", "app", "arn"): its type ends in role, its name is app, and the text is its arn.
-    """
+    """Return the type, name and attribute that a text names, such as ("role", "app", "arn")."""
     for pattern, attribute in WITH_NAMES.items():
         match = re.fullmatch(pattern, f"{argument} = {text}")
         if match:
@@ -8173,7 +8164,7 @@ def by_kind(survey: Survey) -> Iterator[Missing]:
     """Yield the Kubernetes manifests whose kind is installed by a Helm chart of the same stack."""
     charts = {node: survey.found[node].text("chart").rpartition("/")[2]
               for node in survey.types.get("helm_release", ())}
-    for waiter in survey.of_type("kubectl_manifest"):  # kubernetes_manifest cannot even be planned
+    for waiter in survey.of_type("kubectl_manifest"):  # depends_on cannot help kubernetes_manifest
         said = everything_said(survey.found[waiter], "yaml_body", "manifest")
         groups = re.findall(r"(?<![\w./-])([a-z][\w-]*(?:\.[\w-]+)+)/v\d", said)
         for needed, chart in charts.items():
@@ -8188,8 +8179,8 @@ RULES = (by_type, by_name, by_look_up, by_own_log, by_file, by_api, by_kind)
 # --- what exists together -------------------------------------------------------------
 # count = var.new ? 1 : 0 beside count = var.new ? 0 : 1  ->  the two never exist together
 
-# Two expressions and whether they are equal: ("var.env", '"test"', True). "0" also stands for
-# false, null and empty values, so ("var.new", "0", False) says that var.new is true or not empty.
+# A fact says whether two expressions are equal, as in ("var.env", '"test"', True). False, null and
+# empty values are all written as "0".
 Fact = tuple[str, str, bool]
 LITERAL = re.compile(r'-?\d+(\.\d+)?|true|"[^"$%]*"')
 NOTHING = {"false", "null", "[]", "{}", '""', '"0"', '"false"'}
@@ -8212,7 +8203,7 @@ def divided(code: str) -> tuple[str, str, str]:
             depth -= 1
         elif match[kind] in OPERATORS and depth == 0:
             signs.append((OPERATORS[match[kind]], start, match[kind]))
-    _, place, sign = min(signs, default=(0, 0, ""))  # the first of those that bind least
+    _, place, sign = min(signs, default=(0, 0, ""))  # the leftmost of the weakest operators
     return code[:place].strip(), sign, code[place + len(sign):].strip()
 
 
@@ -8223,7 +8214,7 @@ def code_of(value: Value) -> str:
 
 
 def given(scope: Scope, code: str) -> Optional[tuple[Scope, str]]:
-    """Return a local's or variable's value, None for root module variables, as users set those."""
+    """Return the value of a local or a module input. Root variables are unknown and give None."""
     known = value_behind(scope, code) if scope.call or not code.startswith("var.") else None
     return (known[0], code_of(known[1])) if known and known[1] is not None else None
 
@@ -8242,7 +8233,7 @@ def settled(scope: Scope, code: str) -> str:
 
 
 def facts(scope: Scope, code: str, holds: bool, left: int = MOST_STEPS) -> list[Fact]:
-    """Return facts that follow if an expression is true (``holds``) or false. Empty means false."""
+    """Return the facts that follow if the truth value of an expression is ``holds``."""
     before, sign, after = divided(code)
     bracket = re.fullmatch(r"(?:toset|tolist|tomap)?\((.*)\)", code, re.DOTALL)
     known = given(scope, code) if left else None
@@ -8283,7 +8274,7 @@ def contradictory(found: Iterable[Fact]) -> bool:
 
 
 def existence(found: Found) -> list[Fact]:
-    """Return what count and for_each of a resource and its modules require for it to exist."""
+    """Return the conditions under which a resource exists, from count and for_each."""
     result: list[Fact] = []
     scope, block, _ = found
     while True:
@@ -8321,7 +8312,7 @@ LEVELS = ("error", "warning", "note")  # notes are shown only with -all
 
 
 class Order:
-    """Tells whether one node waits for another. The needs of each node are the bits of a number."""
+    """Answers quickly whether one node waits for another, with a bit set for each node."""
 
     def __init__(self, deps: Deps, names: Iterable[str], calls: Collection[str] = ()) -> None:
         # A node that needs anything in one of these module ``calls`` counts as needing the call.
@@ -8344,7 +8335,7 @@ class Order:
 
 
 class Gap(NamedTuple):
-    """A missing order between two blocks of a module: resources, or module calls that hold them."""
+    """A missing order, with the two blocks between which a depends_on would add it."""
 
     pair: Missing
     waiter: Found
@@ -8390,10 +8381,10 @@ def gaps(survey: Survey, waiters: Optional[Collection[str]] = None) -> list[Gap]
 
 
 def is_minor(gap: Gap) -> bool:
-    """Return whether only -all shows a gap: it may do no harm, or the user cannot close it.
+    """Return whether a gap is minor, so that only -all shows it.
 
-    Two modules often seem to use the same object only because both get one map of all settings.
-    Users cannot edit the modules that ``init`` downloads.
+    That includes gaps between two modules, which are often false alarms, and gaps in downloaded
+    modules, which users cannot edit.
     """
     siblings = gap.waiter.block.kind == gap.needed.block.kind == "module"
     return (gap.pair.row.weak or siblings and gap.pair.row is not BY_NAME
@@ -8408,8 +8399,9 @@ def can_meet(survey: Survey, pair: Missing) -> bool:
 
 
 def can_wait(survey: Survey, module: str) -> bool:
-    """Return whether a module may get depends_on. Terraform refuses it if the module configures a
-    provider, or if a count in it uses one of its data sources: the plan could not read these yet.
+    """Return whether Terraform would accept a depends_on on a module.
+
+    It does not if the module configures a provider, or has a count that uses its own data sources.
     """
     inside = [scope for prefix, scope in survey.causes.scopes.items() if prefix.startswith(module)]
     data = {node for node in survey.found if node.startswith(module) and is_data(node)}
@@ -8433,7 +8425,7 @@ def without_loops(deps: Deps, found: Collection[Gap]) -> list[Gap]:
 
 
 def seen_from(survey: Survey, node: str, other: str) -> Found:
-    """Return resource ``node``, or the outermost module call that contains it but not ``other``."""
+    """Return the resource or module call that stands for ``node`` in a fix about ``other``."""
     found = survey.found[node]
     theirs = survey.found[other].scope.prefix
     while not theirs.startswith(found.scope.prefix) and found.scope.parent and found.scope.call:
@@ -8655,12 +8647,12 @@ KNOWN_FUNCTIONS: Functions = {
     "merge": lambda *tables: {key: table[key] for table in tables for key in table},
     "replace": str.replace, "tolist": list, "tomap": dict, "toset": list, "upper": str.upper}
 CALL_CODE = re.compile(rf"({NAME})\s*\((.*)\)((?:{STEP})*)", re.DOTALL)
-# for_each = var.on ? MAP : {} is read as MAP, because edges count even if there are no instances.
+# Matches var.on ? MAP : {}. We assume MAP, because the dependency exists whenever it is on.
 CONDITIONAL_MAP = re.compile(r"\$\{[^?]*\?(.*):\s*(?:\{\s*\}|\[\s*\])\s*\}", re.DOTALL)
 
 
 class Names:
-    """The values of names like local.env in a module or file, UNKNOWN if only a run knows them."""
+    """Computes the values of names like local.env, as far as the files determine them."""
 
     def __init__(self, written: Document, functions: Functions = KNOWN_FUNCTIONS,
                  elsewhere: Callable[[str], Value] = lambda name: UNKNOWN) -> None:
@@ -8755,7 +8747,7 @@ def read_settings(path: str) -> Settings:
         text = read_bytes(path).decode("utf-8", "replace").lstrip("\ufeff")
         if path.endswith(".json"):
             return Settings(as_map(read_json(text)), text)
-        # native_body needs the first line break, which makes all positions in the text 1 too high.
+        # Parse the file as the body of a block. The added line break shifts all positions by 1.
         return Settings(native_body(f"\n{text}\n}}", 0, path, "\n")[0], text)
     except SyntaxProblem as problem:
         problem.position = max(0, problem.position - 1)
@@ -8816,7 +8808,7 @@ def shared_settings(path: str, top: str) -> Value:
 
 
 def unit_file(path: str, functions: Functions, given: Document) -> UnitFile:
-    """Return a file, its locals and the names in ``given``, such as values.zone."""
+    """Read a Terragrunt file. Its expressions can use its locals and the names in ``given``."""
     body = read_settings(path).body
     written = {f"local.{name}": value for name, value in settings_of(body, "locals").items()}
     return UnitFile(path, body, Names({**written, **given}, functions))
@@ -8895,7 +8887,7 @@ def units_made(path: str, directory: str, top: str, given: Document,
 
 # What identifies a state: its backend, place and name, as in ("s3", "my-bucket", "vpc.tfstate").
 StateName = tuple[Value, ...]
-STATE_NAMES = {  # a backend  ->  the arguments with the place and the name
+STATE_NAMES = {  # backend  ->  the arguments that identify a state
     "azurerm": ("storage_account_name", "container_name", "key"), "consul": ("path",),
     "cos": ("bucket", "prefix", "key"), "gcs": ("bucket", "prefix"), "http": ("address",),
     "kubernetes": ("namespace", "secret_suffix"), "local": ("path",),
@@ -8956,7 +8948,7 @@ def states_kept(kind: Value, settings: Value, directory: str) -> StateName:
 
 
 def may_keep(kept: StateName, read: StateName) -> bool:
-    """Return whether the state to ``read`` can be one of those that a stack writes (``kept``)."""
+    """Return whether the state ``read`` may be the one that a stack stores as ``kept``."""
     return (len(read) == len(kept) and UNKNOWN not in (kept[-1], read[-1])
             and all(one == other or UNKNOWN in (one, other) for one, other in zip(read[:-1], kept))
             and re.fullmatch(kept[-1], read[-1]) is not None)
@@ -9043,7 +9035,7 @@ class Directories:
         called = {module_place(block, place) for place, config in self.configs.items()
                   for block in config.of_kind("module")}
         others = {*found.values(), *map(os.path.dirname, parents)}
-        for place in sorted(self.configs.keys() - others - {self.top}):  # is_stack(top) is false
+        for place in sorted(self.configs.keys() - others - {self.top}):  # the top is never a stack
             is_called = place in called or NO_STACK.search(self.name(place))
             if self.backend(place) or place in self.working and not is_called:
                 found[place] = place
@@ -9107,7 +9099,7 @@ class Directories:
                 yield from (state_read(block, each, stack) for each in names.rounds(block))
 
     def needs(self, stack: str) -> Iterator[tuple[Optional[list[str]], Cause]]:
-        """Yield the stacks that a stack needs ([] if not in the tree, None if unknown), and why."""
+        """Yield each need of a stack and its cause. [] means outside the tree, None unknown."""
         for file in self.units.get(stack, ()):
             _, self.files.sources[self.name(file.path)], problem = read_settings(file.path)
             if problem:
@@ -9145,7 +9137,7 @@ def is_stack(directory: str) -> bool:
         except OSError:
             return True
         if any("data" not in found[0] for found in WORKING.finditer(text)):
-            return True  # data sources alone do not count: stacks below may share them by symlinks
+            return True  # data sources do not count, as they may be shared by the stacks below
     return False
 
 
@@ -9216,7 +9208,7 @@ def git(directory: str, *words: str, given: bytes = b"") -> bytes:
 
 
 def commit_of(directory: str, revision: str) -> str:
-    """Return a revision's commit, "" for HEAD if there is none. "main..." gives the merge base."""
+    """Return the commit that a revision names, or "" in a repository without commits."""
     name = revision.removesuffix("...")
     try:
         if name.startswith("-"):  # git would read it as an option
@@ -9256,7 +9248,7 @@ class Revision:
             position = start + size + 1
             self.keep(name, packed[start:start + size], modes[name] == LINK)
         for name, mode in modes.items():
-            if mode == SUBMODULE:  # this repository lacks its old files, so use the present ones
+            if mode == SUBMODULE:  # a submodule's old files are not at hand, so use today's
                 self.keep(name, os.fsencode(os.path.join(self.top, name)), True)
 
     def keep(self, name: str, content: bytes, is_link: bool) -> None:
@@ -9272,7 +9264,7 @@ class Revision:
             file.write(content)
 
     def place(self, directory: str) -> str:
-        """Return the path of a directory in this copy, and link its downloaded modules there."""
+        """Return the old version of a directory, with today's downloaded modules linked in."""
         here = os.path.realpath(directory or ".")
         there = os.path.join(self.holder.name, os.path.relpath(here, os.path.realpath(self.top)))
         there = os.path.normpath(there)
@@ -9352,7 +9344,7 @@ def finding_keys(findings: Iterable[Finding], top: str) -> dict[tuple[str, ...],
 
 def new_findings(now: Iterable[Finding], top: str, then: Iterable[Finding],
                  old_top: str) -> list[Finding]:
-    """Return what ``now`` has and ``then`` lacks. Their files are below ``top`` and ``old_top``."""
+    """Return the findings that are in ``now`` but were not in ``then``."""
     known = finding_keys(then, old_top)
     return [finding for key, finding in finding_keys(now, top).items() if key not in known]
 
@@ -9400,7 +9392,7 @@ def hidden_names(type_name: str, paths: Iterable[Path]) -> set[str]:
 
 def sensitive_part(type_name: str, attributes: Optional[Attributes],
                    paths: Iterable[Path]) -> Value:
-    """Return an object's sensitive attributes, as in {"content": true}; false without an object."""
+    """Return which attributes are sensitive, as in {"content": true}, or false for no object."""
     if attributes is None:
         return False
     return dict.fromkeys(sorted(hidden_names(type_name, paths) & attributes.keys()), True)
@@ -9440,7 +9432,7 @@ def state_objects(state: State) -> list[Document]:
 
 
 def object_form(address: str, raw: Document, provider: str) -> Document:
-    """Return an object of a state file as show -json prints it: without types of dynamic values."""
+    """Return an object of a state file in the form that show -json prints."""
     head = object_head(address, str(provider))
     schema = SCHEMAS.get(head["type"])
     values = {
@@ -9729,7 +9721,7 @@ def change_text(change: Change) -> str:
 
 
 def attribute_lines(change: Change) -> list[str]:
-    """Return lines with the changed attributes and the id, then the number of unchanged ones."""
+    """Return the lines that show the attributes of a change. Unchanged ones are only counted."""
     before, after = change.before or {}, change.after or {}
     hidden = hidden_names(change.type, (*change.before_sensitive, *change.after_sensitive))
     rows = []
@@ -9987,7 +9979,7 @@ def outputs_event(outputs: dict[str, OutputValue]) -> Document:
 
 
 def status_text(run: Apply) -> str:
-    """Return a run's progress: steps done, longest-running step, what waits for it, time left."""
+    """Return the status line of a run, such as "3 of 10 done · 2 running, ..."."""
     parts = [f"{sum(run.counts.values())} of {len(run.graph.steps)} done"]
     if not run.tasks:
         return parts[0]
@@ -10003,17 +9995,17 @@ def status_text(run: Apply) -> str:
 
 
 class View:
-    """Where a command prints: results to stdout, but errors, warnings and remarks to stderr.
+    """Where a command prints. Results go to stdout, and errors, warnings and remarks to stderr.
 
-    With ``log``, results, errors and warnings go to stdout as JSON lines. If stdout is closed,
-    ``broken`` is set and an apply stops as after Ctrl-C. It goes on after other failures to print.
+    With ``log``, errors and warnings go to stdout too, as JSON lines. If the reader of stdout goes
+    away, an apply stops as it does after Ctrl-C.
     """
 
     def __init__(self, log: bool = False) -> None:
         self.log, self.color = log, not os.environ.get("NO_COLOR")
         self.compact = False  # show only the first line of each warning
         self.steps: list[tuple[float, str]] = []  # time and text of each log line about a step
-        self.broken = self.busy = False  # busy: the timer of ``doing`` is running
+        self.broken = self.busy = False  # ``busy`` is true while ``doing`` has an alarm pending
         self.status, self.drawn = "", 0.0  # the line below the log of a run, and when it was drawn
         self.stop: Optional[Stop] = None
         if log:
@@ -10034,7 +10026,7 @@ class View:
                 sys.stdout.flush()
         except OSError as error:
             self.broken = isinstance(error, BrokenPipeError)
-            if self.stop is None:  # apply and destroy, which set ``stop``, go on without output
+            if self.stop is None:  # only apply and destroy survive a failure to print
                 raise
             if self.broken:
                 self.stop.event.set()
@@ -10221,7 +10213,7 @@ def configuration(context: Setting, needed: bool = False, advice: str = "") -> C
 
 
 def in_module(context: Setting) -> Setting:
-    """Return the setting. If its directory is a Terragrunt unit, use the unit's module instead."""
+    """In a Terragrunt unit, return the setting for its module. Otherwise, change nothing."""
     module = module_of_unit(context.directory)
     if not module:
         return context
@@ -10257,9 +10249,7 @@ def directories_below(directory: str) -> list[str]:
 
 
 def held_state(context: Setting, path: str, data: bytes, busy: bool = False) -> tuple[State, bool]:
-    """Return the state in a file, and whether the journal of an interrupted run completed it.
-    If ``busy``, another process is using the journal, so it is not read.
-    """
+    """Return the state and whether it had to be recovered. ``busy`` skips the recovery."""
     found = None if busy else recover(beside(path, "journal"), data, context.runtime())
     if found is None:
         try:
@@ -10292,8 +10282,8 @@ def is_locked(path: str) -> bool:
 def present_state(context: Setting, path: str = "") -> Optional[State]:
     """Return the state without changing any file, or None if there is no state.
 
-    If an interrupted run left a journal, it completes the state. But if another process holds the
-    lock, the journal is in use, so read only the state file, and try again if it is half written.
+    Another process may be writing the file right now. In that case, ignore its journal, and read
+    again if the file is only half written.
     """
     path = path or context.state_path()
     for _ in range(5):
@@ -10318,12 +10308,12 @@ def open_state(context: Setting, operation: str = "OperationTypeApply") -> State
 
 
 def load_state(context: Setting, file: StateFile, settle: bool) -> State:
-    """Return the state in an open file, completed from its journal, if any. ``settle`` saves it."""
+    """Return the state, recovering it after a crash. With ``settle``, save what was recovered."""
     if settle and file.path != context.state_path():
         start_elsewhere(context, file)
     state, found = held_state(context, file.path, file.read())
     if found:
-        state.serial += 1  # plan and apply both add 1, as apply refuses a plan with another serial
+        state.serial += 1  # also in a plan, so that its serial matches that of the later apply
     if found and settle:
         file.write(state)
     if settle:
@@ -10481,7 +10471,7 @@ def current_plan(context: Setting, state: State) -> Plan:
 
 
 def refuse_output_path(context: Setting, name: str, starts: tuple[bytes, ...]) -> None:
-    """Refuse to overwrite the state file, or content that does not begin with one of ``starts``."""
+    """Refuse to overwrite the state or an unrelated file. Our own files begin with ``starts``."""
     path = context.path(name)
     refuse_to_write(path)
     if os.path.realpath(path) == os.path.realpath(context.state_path()):
@@ -10550,8 +10540,9 @@ LOCALS_UNKNOWN = (
 
 
 def planned_config(context: Setting, plan: RealPlan) -> Config:
-    """Return the configuration of a plan. JSON from terraform show lacks the local values, so take
-    each module from the files in this directory instead, if they declare the same blocks.
+    """Return the configuration of a plan.
+
+    The output of show -json lacks local values, so prefer the files here if they match the plan.
     """
     shown = load_config("", plan.files)
     if not plan.is_shown:
@@ -10607,9 +10598,8 @@ def missing_note(missing: Collection[str]) -> str:
 def asked_graph(context: Setting, data: bool, needed: bool = True) -> tuple[Drawn, int]:
     """Return the graph that the options ask for, and the exit status: 1 if errors were found.
 
-    Errors go to stderr, and so does a note on modules whose files are missing. If a file cannot be
-    read, the graph shows the rest. ``data``: include data sources. ``needed``: refuse a directory
-    without configuration.
+    Errors go to stderr, and the graph shows whatever could be read. If ``data`` is true, it
+    includes data sources. If ``needed`` is true, a directory without configuration is an error.
     """
     steps = asked_steps(context)
     if steps:
@@ -10658,7 +10648,7 @@ def turned_round(deps: Deps) -> Drawn:
 def asked_stacks(context: Setting, below: StackOrder) -> tuple[Drawn, int]:
     """Return the graph of the stacks below a directory, and the exit status: 1 after errors."""
     cycle = cycle_error(below.files, below.deps, below.causes)
-    if cycle and context.options.get("draw-cycles") is False:  # None in commands other than graph
+    if cycle and context.options.get("draw-cycles") is False:  # only graph has this option
         raise cycle
     found = placed(below.files.problems, below.files.sources) + (cycle.diagnostics if cycle else [])
     context.view.diagnostics(found)
@@ -10686,14 +10676,14 @@ def unchecked(causes: Causes) -> list[str]:
 
 
 AFTER_INIT = "Run terraform init to see which part waits for which."
-SMALL = 24  # the most nodes for an order with one line per wave
+SMALL = 24  # up to this many nodes, each wave is shown on one line
 WIDEST_WAVE = 160  # the most characters of a wave that is shown on one line
-MOST_LINES = 4  # for one module in one wave; further names are only counted
-LONG_TEXT = 60  # if an order has more lines, some names are only counted
+MOST_LINES = 4  # the most lines of names for one module in one wave
+LONG_TEXT = 60  # an order with more lines than this is shortened
 
 
 def order_lines(found: list[list[str]], path: list[str], noun: str, whole: bool) -> list[str]:
-    """Return the waves and the critical path as lines. ``whole``: leave out no name."""
+    """Return the waves and the critical path as lines. With ``whole``, show every name."""
     total, steps = sum(map(len, found)), counted(len(path), "step")
     if total <= SMALL and max(len(", ".join(wave)) for wave in found) <= WIDEST_WAVE:
         lines = [f"wave {number}: {', '.join(wave)}" for number, wave in enumerate(found, 1)]
@@ -10719,7 +10709,7 @@ def wave_lines(wave: list[str], whole: bool) -> list[str]:
 
 
 def numbered_modules(wave: list[str]) -> list[str]:
-    """Return a wave with the nodes of each outermost module as one name, such as module.a (7)."""
+    """Replace the nodes of each module by its name and their number, as in "module.a (7)"."""
     homes = [".".join(module_of(node)[0].split(".")[:2]) for node in wave]
     return [node for node, home in zip(wave, homes) if not home] + [
         f"{home} ({count})" for home, count in Counter(homes).items() if home]
@@ -10749,7 +10739,7 @@ def module_lines(module: str, nodes: list[str], whole: bool) -> list[str]:
 
 
 def named_nodes(name: str, deps: Deps) -> set[str]:
-    """Return the nodes that a name means; for a module, all in it. An unknown [key] is ignored."""
+    """Return the nodes that a name stands for. A module stands for everything in it."""
     known = [each for each in (name, destroy_node(name)) if each in deps]
     found = matching(known[0] if known else without_keys(name), deps)
     modules = tuple(f"{node}." for node in found if re.search(r"(\A|\.)module\.[^.]+\Z", node))
@@ -10757,7 +10747,7 @@ def named_nodes(name: str, deps: Deps) -> set[str]:
 
 
 def asked_nodes(context: Setting, name: str, deps: Deps) -> set[str]:
-    """Return the nodes that a name means. If the plan leaves them unchanged, the error says so."""
+    """Like ``named_nodes``, but with a clearer error for a resource that the plan omits."""
     try:
         return named_nodes(name, deps)
     except ConfigError:
@@ -11014,7 +11004,7 @@ SIGNS = {
     "...": "start", " complete": "end", " errored": "failed", "Plan: ": "plan", "with ": "blamed",
     "Entering directory ": "place",
     "Apply complete!": "done", "Destroy complete!": "done"}  # everything else means "error"
-# After one of these, a SIGN is only part of a provisioner's output, a value, a message or a key.
+# These show that the rest of a line is quoted text, such as the output of a provisioner.
 QUOTED = (
     r"\((?:\w+-exec|ansible|chef|file|habitat|puppet|salt-masterless)\): "
     r"""|\s=\s+\\*["']|[^\W\d]\Z(?<!\\[nrt])""")
@@ -11051,9 +11041,9 @@ class Timed(NamedTuple):
     action: str  # create, update, delete, read, open, renew or close
     start: float
     end: Optional[float]  # None if the log does not show it
-    seen: float  # its end or, without one, when the log last mentioned it
-    began: float  # the ``number`` of its first Mark, to order steps that began in the same second
-    ended: float = float("inf")  # the ``number`` of the Mark at which it ended, or inf if unknown
+    seen: float  # the time at which the log last mentioned the step
+    began: float  # the position of its first event in the log, which breaks ties in time
+    ended: float = float("inf")  # the position of its last event, or infinity if it never ended
     failed: bool = False
     deposed: str = ""
 
@@ -11188,7 +11178,7 @@ def marks_in(line: str, number: int, place: str) -> Iterator[tuple[str, Mark]]:
         if (word and not address) or (
                 before and re.search(QUOTED_STEP if word else QUOTED, before)):
             continue
-        since = sign.end() if word else sign.start()  # keep "Error: ": any step after it is quoted
+        since = sign.end() if word else sign.start()  # steps named in an error do not count
         if before.count('"') % 2 or before.endswith("'"):  # the line is quoted, as in JSON
             text, *rest = re.split(r"""\\*["'](?=[\s,})\]]|\Z)""", text, maxsplit=1)
             behind = "".join([*rest, place])
@@ -11246,14 +11236,14 @@ def units_of(marks: Sequence[Mark]) -> list[str]:
                 or beginnings_lost(steps, names) != lost):
             continue
         changes = sum(name != after for name, after in zip(names, names[1:]))
-        if changes >= units or not any(name[:1].isdigit() for name in names):  # else: time stamps
+        if changes >= units or not any(name[:1].isdigit() for name in names):  # rules out times
             places.append(place)
     return [" ".join(filter(None, (words[mark.around].get(place) for place in places)))
             for mark in marks]
 
 
 def words_around(around: str) -> dict[int, str]:
-    """Number the words around a step as in a list: 0, 1 ... before it, and ... -2, -1 after it."""
+    """Number the words around a step: from 0 up before it, and from -1 down at the line's end."""
     before, _, behind = around.partition("\n")
     words = dict(enumerate(re.findall(r"[\w./@#-]+", before)))
     words.update((~place, word) for place, word in enumerate(
@@ -11262,7 +11252,7 @@ def words_around(around: str) -> dict[int, str]:
 
 
 def beginnings_lost(steps: Sequence[Mark], names: Sequence[str]) -> int:
-    """Count the marks with no earlier start of their step. ``names`` has each mark's apply."""
+    """Count the events that would have no start if the log were split up by ``names``."""
     begun = set()
     lost = 0
     for step, name in zip(steps, names):
@@ -11283,7 +11273,7 @@ def stamped_times(marks: Sequence[Mark]) -> list[float]:
         if mark.stamp is None or last is None:
             if mark.address:
                 return []
-        elif (mark.stamp - last) % DAY < DAY / 2:  # not earlier than ``last``, even past midnight
+        elif (mark.stamp - last) % DAY < DAY / 2:  # time moved forward, perhaps past midnight
             now += (mark.stamp - last) % DAY
             last = mark.stamp
         times.append(now)
@@ -11317,8 +11307,8 @@ def timed_apply(unit: str, marks: Sequence[Mark]) -> LoggedApply:
 def timed_steps(marks: Sequence[Mark], times: Sequence[float]) -> list[Timed]:
     """Return the steps of one apply, in the order in which they began.
 
-    Without time stamps, lines such as "Still creating... [10s elapsed]" set the clock, here to 10
-    seconds after the step began. This also corrects the rounded times of shorter steps.
+    If the log has no time stamps, the time is estimated from lines such as "Still creating... [10s
+    elapsed]".
     """
     steps: list[Timed] = []
     running: dict[tuple[str, str], list[int]] = {}
@@ -11334,7 +11324,7 @@ def timed_steps(marks: Sequence[Mark], times: Sequence[float]) -> list[Timed]:
         if mark.kind == "still" and key in running and not running[key]:
             continue  # the step has ended: some tools mix up the order of lines
         numbers = running.setdefault(key, [])
-        if mark.kind == "start" or not numbers:  # or the line of its start is missing
+        if mark.kind == "start" or not numbers:  # the log may lack the step's first line
             numbers.append(len(steps))
             start = now - (mark.seconds or 0.0)
             steps.append(Timed(mark.address, mark.action, start if times else max(0.0, start), None,
@@ -11378,7 +11368,7 @@ def starts_of(applies: Sequence[LoggedApply]) -> list[float]:
         if clock is not None and first is not None:
             starts.append((clock - first + DAY / 2) % DAY - DAY / 2)
             continue
-        # No time stamps: assume it began when the steps that end above it in the log were done.
+        # Without time stamps, assume that it began when the last step above it in the log ended.
         starts.append(max((
             start + step.seen for start, other in zip(starts, applies) for step in other.steps
             if step.ended < apply.steps[0].began), default=0.0))
@@ -11496,10 +11486,10 @@ def logged_needs(steps: dict[str, Timed], graph: Deps) -> Deps:
 
 
 def last_needs(needs: Deps, steps: dict[str, Timed]) -> dict[str, str]:
-    """Return the step that each name waited for last, or "". ``needs`` is in topological order."""
+    """Return the last step that each node had to wait for, or "" if it waited for none."""
     ends = {name: (step.ended if step.end is None else step.seen, step.ended, name)
             for name, step in steps.items()}
-    last: dict[str, tuple[float, float, str]] = {}  # the end of a step, or of a local's last need
+    last: dict[str, tuple[float, float, str]] = {}  # when and by which step each node was done
     decided: dict[str, str] = {}
     for name in needs:
         began = float("inf")
@@ -11526,8 +11516,8 @@ def predicted_times(needs: Deps, seconds: dict[str, float],
                     workers: Iterable[int]) -> dict[int, float]:
     """Return how long tofu or terraform would take with each number of workers.
 
-    What is ready first runs first. If steps become ready together, their order in ``seconds``
-    decides. Locals and outputs are not in ``seconds``: they also need a worker, but no time.
+    Steps run in the order in which they become ready. Locals and outputs take no time, but they
+    also have to wait for a worker.
     """
     names = [name for name in needs if name not in seconds] + list(seconds)
     rank = {name: number for number, name in enumerate(names)}
@@ -11584,7 +11574,7 @@ class Race(NamedTuple):
     needed: str
     outcome: str  # what became of it, such as "which failed too"
     fix: str  # the line to add to the configuration, so that the step waits
-    is_there: bool  # True if it was ready later, so that a new apply may succeed
+    is_there: bool  # whether it exists by now, so that a second apply may succeed
 
 
 class Failure(NamedTuple):
@@ -11604,7 +11594,7 @@ class Ending(NamedTuple):
     done: list[str]
     failures: list[Failure]
     others: list[str]  # planned steps that never began, although they needed no failed step
-    sure: bool  # whether the log has the plan: if not, steps not begun may have had nothing to do
+    sure: bool  # whether the log includes the plan, so that we know which steps were due
     errors: list[str]  # the messages that name no step
 
 
@@ -11768,7 +11758,7 @@ def timings_report(text: str, graph: Optional[Deps] = None, order: Callable[[], 
 
 
 def units_needs(order: Deps, units: Collection[str]) -> Deps:
-    """Return which applies in a log need which, as far as their names match stacks in ``order``."""
+    """Return the dependencies between the applies in a log, from those between their stacks."""
     unit_of = {stack: unit for unit in units for stack in order
                if f"/{stack}".endswith(f"/{unit.strip('./')}") or unit.endswith(f"/{stack}")}
     return {unit_of[stack]: {unit_of[need] for need in found}
@@ -11777,7 +11767,7 @@ def units_needs(order: Deps, units: Collection[str]) -> Deps:
 
 def units_report(logged: Sequence[LoggedApply], graph: Optional[Deps],
                  order: Deps) -> tuple[str, Document, Document]:
-    """Return the report on parallel applies. The JSON's top level describes the last one to end."""
+    """Return the report on a log in which several applies ran side by side."""
     units: dict[str, Timings] = {}
     whole: dict[str, Timed] = {}
     latest = {apply.unit: apply for apply in logged}
@@ -11813,7 +11803,7 @@ def units_report(logged: Sequence[LoggedApply], graph: Optional[Deps],
 
 
 def gaps_in(apply: LoggedApply) -> list[str]:
-    """Return remarks on gaps in a log: hidden durations, or fewer steps than its last line says."""
+    """Return notes on what a log lacks, such as masked durations or missing lines."""
     gaps = ["This log hides how long some steps took."] if apply.masked else []
     ended = [step.action for step in apply.steps if step.end is not None and not step.failed]
     done = {"added": "create", "changed": "update", "destroyed": "delete"}
@@ -11927,7 +11917,7 @@ TRACE_START = b'{"displayTimeUnit"'
 def cmd_timings(context: Setting) -> int:
     """Show where an apply spent its time, from its log.
 
-    Without a file, it reads the log of minigraph's last apply here, or else a pipe.
+    Name a file, or - for a pipe. The default is minigraph's last apply here.
     """
     import pathlib
     import stat
@@ -12158,7 +12148,7 @@ def mark_object(context: Setting, tainted: bool) -> int:
 
 
 def asked_directories(context: Setting) -> dict[str, int]:
-    """Return each directory to check, and how many stacks use it. With Terragrunt, several can."""
+    """Return each directory to check, with the number of stacks that use it."""
     found: dict[str, int] = {}
     for name in context.arguments or [""]:
         path = context.path(name) or "."
@@ -12328,13 +12318,13 @@ class Question(NamedTuple):
 
     deps: Deps
     cause: EdgeCause
-    doubtful: dict[Edge, str] = {}  # edge  ->  the module to download to be sure of it
+    doubtful: dict[Edge, str] = {}  # uncertain edge  ->  the missing module that would settle it
     guessed: AbstractSet[Edge] = frozenset()  # doubtful edges between a module and a provider
     apart: str = "neither waits for the other: they can run at the same time"
 
 
 def compared(context: Setting) -> tuple[list[str], list[Revision]]:
-    """Return the old and new directory for ``diff``, and the copies to keep while it runs."""
+    """Return the two directories to compare, and the temporary copies that hold them."""
     names = context.arguments or ["HEAD"]
     if len(names) == 2 and all(os.path.isdir(context.path(name)) for name in names):
         return [context.path(name) for name in names], []
@@ -12885,7 +12875,7 @@ def open_streams() -> None:
     Otherwise a file opened later, such as the state, could take their place and get all output.
     """
     for number, name in enumerate(("stdin", "stdout", "stderr")):
-        if getattr(sys, name) is None:  # it is closed, so os.open takes its free ``number``
+        if getattr(sys, name) is None:  # os.open reuses the number of the closed stream
             null = os.open(os.devnull, os.O_RDWR)
             setattr(sys, name, open(null, "w" if number else "r", closefd=False))
         stream = getattr(sys, name)
