@@ -2346,7 +2346,7 @@ ROW, LANE, GAP, GUTTER = 22, 8, 8, 70  # box height, height of an edge's lane, r
 LETTER = 7.3  # width of a letter in the font below
 PICTURE_STYLE = """
 svg { background: #fff; font: 12px ui-monospace, Menlo, Consolas, monospace }
-svg a rect { fill: transparent; stroke: none }
+svg a { display: none; cursor: zoom-in } svg a rect { fill: transparent; stroke: none }
 rect { fill: #f4f6fa; stroke: #6b7a90 } text { fill: #1b2430 } path { fill: none; stroke: #8a97a8 }
 .frame { fill: #8a97a81a; stroke: #8a97a8; stroke-dasharray: none } .title { fill: #5a6778 }
 .explicit { stroke-dasharray: 5 3 } .loop { stroke: #d22; stroke-width: 2 }
@@ -2361,10 +2361,10 @@ path { stroke: #7d8da3 } .title { fill: #a3b0c2 }
 """
 
 # A picture larger than the window is shrunk to fit; a click shows it at full size.
-FIT = ("@media (max-width: {0}px), (max-height: {1}px) {{"
-       " #whole:not(:target) {{ width: 100vw; height: 100vh }} }}\n")
+FIT = ("@media (max-width: {0}px), (max-height: {1}px) {{ #whole:not(:target) {{ width: 100vw;"
+       " height: 100vh }} #whole:not(:target) a {{ display: inline }} }}\n")
 ARROW_HEAD = (
-    '<marker id="need" viewBox="0 0 8 8" refX="8" refY="4" markerWidth="7" markerHeight="7"'
+    '<marker id="need" viewBox="0 0 8 8" refX="8" refY="4" markerWidth="{0}" markerHeight="{0}"'
     ' markerUnits="userSpaceOnUse" orient="auto-start-reverse">'
     '<path d="M0 0 8 4 0 8Z" style="stroke:none"/></marker>')
 
@@ -2385,20 +2385,32 @@ class Drawn(NamedTuple):
 MOST_BOXES = 80  # as many as a person can take in
 
 
-def folded(drawn: Drawn) -> Drawn:
+def modules_around(node: str) -> list[str]:
+    """Return the modules that contain a node, outermost first: ["module.a", "module.b[0]"]."""
+    return re.findall(rf"module\.[^.\[]+(?:{KEY})?", module_of(node)[0])
+
+
+def foldings(nodes: Iterable[str], opened: Sequence[Any] = ()) -> Iterator[dict[str, str]]:
+    """Yield ever coarser ways to fold modules, each as a map from every node to its box."""
+    modules = {node: modules_around(node) for node in nodes}
+    least = {node: max((len(os.path.commonprefix([found, path])) for path in opened), default=0)
+             for node, found in modules.items()}  # this many levels stay open, because of -focus
+    for depth in range(max([1, *map(len, modules.values())]), 0, -1):
+        cut = {node: max(depth, least[node] + 1) for node in modules}
+        yield {node: ".".join(found[:cut[node]]) if len(found) >= cut[node] else node
+               for node, found in modules.items()}
+
+
+def folded(drawn: Drawn, focus: Sequence[set[str]] = ()) -> Drawn:
     """Return a large graph in a readable size: modules become boxes, data sources are left out."""
     if len(drawn.deps) <= MOST_BOXES or drawn.red:
         return drawn
-    deps = contract(drawn.deps, [node for node in drawn.deps if not is_data(node)])
-    # Fold the innermost modules first, and go outward until there are few enough boxes.
-    modules = {node: re.findall(rf"module\.[^.\[]+(?:{KEY})?", module_of(node)[0]) for node in deps}
-    for depth in range(max(map(len, modules.values()), default=0), 0, -1):
-        box = {node: ".".join(found[:depth]) if len(found) >= depth else node
-               for node, found in modules.items()}
-        if depth == 1 or len(set(box.values())) <= MOST_BOXES:
+    kept = [node for node in drawn.deps if not is_data(node) or {node} in focus]
+    deps = contract(drawn.deps, kept)
+    opened = [os.path.commonprefix([modules_around(node) for node in nodes]) for nodes in focus]
+    for box in foldings(deps, opened):
+        if len(set(box.values())) <= MOST_BOXES:
             break
-    else:
-        return drawn._replace(deps=deps)
     result: Deps = {name: set() for name in box.values()}
     weights: dict[Edge, int] = Counter()
     for node, found in deps.items():
@@ -2508,28 +2520,34 @@ def render_svg(drawn: Drawn) -> str:
     width, height = round(picture.left[-1]), round(picture.height)
     lines = [f'<svg xmlns="http://www.w3.org/2000/svg" id="whole" width="{width}"'
              f' height="{height}" viewBox="0 0 {width} {height}">',
-             f"<style>{PICTURE_STYLE}{FIT.format(width, height)}</style>", ARROW_HEAD,
-             f'<a href="#whole"><title>Click to enlarge</title><rect width="{width}"'
-             f' height="{height}"/></a>', *frames_drawn(picture)]
+             f"<style>{PICTURE_STYLE}{FIT.format(width, height)}</style>",
+             ARROW_HEAD.format(12 if drawn.weights else 7), *frames_drawn(picture)]
+    loads: dict[tuple[str, int], int] = Counter()  # lane -> how many folded edges run in it
     passed: dict[tuple[str, int], set[str]] = {}  # lane -> how the edges in it are drawn
     for left, right in picture.links:
         mark, last = link_mark(drawn, left, right), picture.column[right] - 1
+        weight = drawn.weights.get((left, right), 0) + drawn.weights.get((right, left), 0)
         for column in range(picture.column[left], last):
+            loads[left, column] += weight
             passed.setdefault((left, column), set()).add(mark)
         ends = ' marker-end="url(#need)"' if right in drawn.deps.get(left, ()) else ""
         if left in drawn.deps.get(right, ()) and picture.column[left] == last:
             ends += ' marker-start="url(#need)"'
-        weight = drawn.weights.get((left, right), 0) + drawn.weights.get((right, left), 0)
-        if weight > 1:  # the line stands for many edges
-            ends += f' style="stroke-width: {min(5, weight.bit_length())}"'
+        ends += thickness(weight)
         lines.append(f'<path class="{mark}" d="{picture.curve(left, last, right)}"{ends}/>')
     for (node, column), marks in passed.items():
         mark = "loop" if "loop" in marks else min(marks)
         ends = ' marker-start="url(#need)"' if column == picture.column[node] else ""
         line = f"{picture.curve(node, column, node)} h{picture.widths[column + 1]:.0f}"
-        lines.append(f'<path class="{mark}" d="{line}"{ends}/>')
+        lines.append(f'<path class="{mark}" d="{line}"{ends}{thickness(loads[node, column])}/>')
     lines += [box_drawn(picture, node) for node in picture.column]
-    return "\n".join([*lines, "</svg>", ""])
+    cover = f'<title>Click to enlarge</title><rect width="{width}" height="{height}"/>'
+    return "\n".join([*lines, f'<a href="#whole">{cover}</a>', "</svg>", ""])
+
+
+def thickness(edges: int) -> str:
+    """Return the SVG attribute that makes a line thicker the more edges it stands for."""
+    return f' style="stroke-width: {min(5, edges.bit_length())}"' if edges > 1 else ""
 
 
 def box_drawn(picture: Picture, node: str) -> str:
@@ -2750,7 +2768,9 @@ def check_call(call: Block, child: Config) -> Iterator[tuple[Path, str, str]]:
         if "default" not in variable.body and name not in call.body:
             yield (("}",), "Missing required argument",
                    f'{call.address} needs the argument "{name}".')
-    for name in sorted(aliases_wanted(child) - handed_over(call).keys()):
+    own = {block.address[len("provider."):] for block in child.of_kind("provider")
+           if block.body.keys() - {"alias"}}
+    for name in sorted(aliases_wanted(child) - own - handed_over(call).keys()):
         yield (("providers",) if "providers" in call.body else (), "Missing provider configuration",
                f"Add this to the call: providers = {{ {name} = ... }}.")
 
@@ -9034,6 +9054,10 @@ class Directories:
                  and files[0].body.get("skip") is not True}
         called = {module_place(block, place) for place, config in self.configs.items()
                   for block in config.of_kind("module")}
+        for place, files in self.units.items():  # a condition may choose between several sources
+            sources = str([settings_of(file.body, "terraform").get("source") for file in files])
+            called.update(os.path.normpath(os.path.join(place, name))
+                          for name in re.findall(r'"(\.[^"]*)"', sources))
         others = {*found.values(), *map(os.path.dirname, parents)}
         for place in sorted(self.configs.keys() - others - {self.top}):  # the top is never a stack
             is_called = place in called or NO_STACK.search(self.name(place))
@@ -10212,8 +10236,21 @@ def configuration(context: Setting, needed: bool = False, advice: str = "") -> C
     return config
 
 
+def warn_of_generated(view: View, directory: str, below: Optional[StackOrder] = None) -> None:
+    """Warn if Terragrunt adds files to the modules in question, because we do not read those."""
+    place = os.path.abspath(directory)
+    files = unit_files(os.path.join(place, UNIT), place, place, {})
+    texts = below.files.sources.values() if below else [read_settings(f.path).text for f in files]
+    if ".terragrunt-cache" not in place and re.search(r"(?m)^generate\b", "\n".join(texts)):
+        view.note(wrapped(
+            "Warning: Terragrunt generates files that minigraph does not read, so edges may be"
+            " missing and names may seem undeclared. For an exact answer, run terragrunt init and"
+            " ask in the directory that it fills, usually below .terragrunt-cache.") + "\n\n")
+
+
 def in_module(context: Setting) -> Setting:
     """In a Terragrunt unit, return the setting for its module. Otherwise, change nothing."""
+    warn_of_generated(context.view, context.directory)
     module = module_of_unit(context.directory)
     if not module:
         return context
@@ -10679,6 +10716,7 @@ AFTER_INIT = "Run terraform init to see which part waits for which."
 SMALL = 24  # up to this many nodes, each wave is shown on one line
 WIDEST_WAVE = 160  # the most characters of a wave that is shown on one line
 MOST_LINES = 4  # the most lines of names for one module in one wave
+WAVE_LINES = 6  # the most lines for one wave of a shortened order
 LONG_TEXT = 60  # an order with more lines than this is shortened
 
 
@@ -10693,7 +10731,7 @@ def order_lines(found: list[list[str]], path: list[str], noun: str, whole: bool)
     if sum(map(len, shown)) > LONG_TEXT and not whole:
         shown = [wave_lines(wave, False) for wave in found]
     if sum(map(len, shown)) > LONG_TEXT and not whole:
-        shown = [wave_lines(numbered_modules(wave), False) for wave in found]
+        shown = [short_wave(wave) for wave in found]
     lines = [f"{counted(total, noun)} in {counted(len(found), 'wave')}"]
     for number, (wave, text) in enumerate(zip(found, shown), 1):
         lines += ["", f"wave {number} ({len(wave)}):", *text]
@@ -10708,11 +10746,16 @@ def wave_lines(wave: list[str], whole: bool) -> list[str]:
             for line in module_lines(module, [*nodes], whole)]
 
 
-def numbered_modules(wave: list[str]) -> list[str]:
-    """Replace the nodes of each module by its name and their number, as in "module.a (7)"."""
-    homes = [".".join(module_of(node)[0].split(".")[:2]) for node in wave]
-    return [node for node, home in zip(wave, homes) if not home] + [
-        f"{home} ({count})" for home, count in Counter(homes).items() if home]
+def short_wave(wave: list[str]) -> list[str]:
+    """Return a wave in a few lines, folding modules to "module.a (7)" only as far as needed."""
+    lines = wave_lines(wave, False)
+    for box in foldings(wave):
+        if len(lines) <= WAVE_LINES:
+            break
+        sizes = Counter(box.values())
+        names = [name if name in box else f"{name} ({size})" for name, size in sizes.items()]
+        lines = wave_lines(sorted(names, key=lambda name: module_of(name)[0]), False)
+    return lines
 
 
 def module_lines(module: str, nodes: list[str], whole: bool) -> list[str]:
@@ -10723,7 +10766,7 @@ def module_lines(module: str, nodes: list[str], whole: bool) -> list[str]:
         name = module_of(node)[1] or node
         kind, dot, label = name.partition(" ")[0].rpartition(".")
         names.append(name[len(kind):] if dot and kind == before else name)  # aws_subnet.a, .b, .c
-        before = kind
+        before = "" if kind == "module" else kind
     indent = "    " if module else "  "
     lines = textwrap.wrap(", ".join(name.replace(" ", "\0") for name in names), WIDTH,
                           initial_indent=indent, subsequent_indent=indent,
@@ -10787,7 +10830,7 @@ def place_lines(name: str, found: list[Document], total: int) -> list[str]:
 
 
 def cmd_order(context: Setting) -> int:
-    """Show in what order things run: the waves and the critical path."""
+    """Show the waves and the critical path, or where one ADDRESS stands in them."""
     drawn, status = asked_graph(context, data=False)
     deps, knots = condensed(drawn.deps)
     found, path = waves(deps), critical_path(deps)
@@ -10828,16 +10871,16 @@ def cmd_graph(context: Setting) -> int:
     deps = {**dict.fromkeys(known, set()), **drawn.deps}
     if not options["full"] and not drawn.red:
         deps = reduced_around(deps)
-    if options["format"] in ("svg", "mermaid") and not (options["full"] or options["focus"]):
-        small = folded(drawn._replace(deps=deps))
+    focus = [matching(name, deps) for name in options["focus"]]
+    if focus:
+        deps = within(deps, near_nodes(deps, set().union(*focus), options["depth"] or len(deps)))
+    if options["format"] in ("svg", "mermaid") and not options["full"]:
+        small = folded(drawn._replace(deps=deps), focus)
         if len(small.deps) < len(deps):
             context.view.note(folding_note(deps, small))
             drawn, deps = small, reduced_around(small.deps)
-        elif len(deps) > MOST_BOXES:
+        elif len(deps) > MOST_BOXES and not focus:
             context.view.note(f"All {len(deps)} nodes are drawn. -focus=ADDRESS draws a part.\n")
-    if options["focus"]:
-        named = set().union(*(matching(name, deps) for name in options["focus"]))
-        deps = within(deps, near_nodes(deps, named, options["depth"] or len(deps)))
     text = FORMATS[options["format"] or "dot"](drawn._replace(deps=deps))
     if options["format"] == "mermaid" and (
             len(text) > MERMAID_TEXT or sum(map(len, deps.values())) > MERMAID_EDGES):
@@ -10850,7 +10893,7 @@ def cmd_graph(context: Setting) -> int:
 
 def folding_note(whole: Deps, small: Drawn) -> str:
     """Return the line that tells the user what a folded picture hides, and how to see it."""
-    sources = sum(map(is_data, whole))
+    sources = sum(map(is_data, whole.keys() - small.deps.keys()))
     hidden = [f"{counted(len(small.sizes), 'module')} folded"] if small.sizes else []
     hidden += [f"{counted(sources, 'data source')} left out"] if sources else []
     return (f"{len(whole)} nodes are drawn as {len(small.deps)}, with {' and '.join(hidden)}."
@@ -12156,6 +12199,7 @@ def asked_directories(context: Setting) -> dict[str, int]:
             raise MinigraphError(f"{path} does not exist", "Name an existing directory or file.")
         directory = path if os.path.isdir(path) else os.path.dirname(path)
         below = stacks_below(directory)  # None if it is a stack itself or has none below it
+        warn_of_generated(context.view, directory, below)
         modules = below.modules if below else []
         if below and not modules:
             raise ConfigError(

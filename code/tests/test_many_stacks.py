@@ -291,6 +291,19 @@ class Units(Many):
                     "modules/app/a.tf": 'output "a" { value = 1 }'})
         self.assertIn("Success!", run(os.path.relpath(self.path("live/app")), "validate").out)
 
+    def test_a_module_that_a_condition_may_choose_is_no_stack(self) -> None:
+        self.files({"live/terragrunt.hcl": 'terraform {\n  source = local.released ? "git::x" : "../aws//app"\n}\n',
+                    "aws/app/a.tf": 'output "a" { value = 1 }'})
+        self.assertEqual("live", self.stacks())
+
+    def test_an_answer_warns_that_generated_files_are_not_read(self) -> None:
+        self.files({"root.hcl": 'generate "provider" {\n  path = "p.tf"\n}\n', "app/a.tf": 'resource "x_y" "a" {}',
+                    "app/terragrunt.hcl": 'include {\n  path = "../root.hcl"\n}\n'})
+        for place, words in (("app", "order"), ("app", "why x_y.a"), ("app", "review"), ("", "validate")):
+            self.assertIn("Terragrunt generates", run(self.path(place), *words.split()).err, words)
+        self.files({"plain/terragrunt.hcl": "", "plain/a.tf": 'resource "x_y" "a" {}'})
+        self.assertEqual("", run(self.path("plain"), "order").err)
+
     def test_a_unit_whose_module_is_elsewhere_says_so(self) -> None:
         self.files({"terragrunt.hcl": 'terraform {\n  source = "git::https://example.com/m.git"\n}\n'})
         self.assertIn("This is a Terragrunt unit without .tf files.", self.refused("order"))

@@ -314,5 +314,20 @@ class WrongCalls(Stacks):
         self.assertIn("Change this source: it names a module that contains module.again.", self.refused("validate"))
 
 
+class AnAliasThatAModuleConfiguresItself(Stacks):
+
+    def test_it_need_not_be_passed_in(self) -> None:
+        self.files({"main.tf": 'module "m" { source = "./m" }', "m/main.tf": """terraform {
+  required_providers {
+    aws = { configuration_aliases = [aws.mail] }
+  }
+}
+provider "aws" {
+  alias  = "mail"
+  region = "eu-west-1"
+}"""})
+        self.assertIn("Success!", self.done("validate"))
+
+
 if __name__ == "__main__":
     unittest.main()

@@ -351,8 +351,14 @@ class LargeStacks(InStack):
     def test_else_a_module_is_a_name_and_a_number(self) -> None:
         lines = self.order(50)
         self.assertLess(len(lines), 20)
-        self.assertIn("  x_y.a, module.m0 (20), .m1 (20), ", "\n".join(lines))
+        self.assertIn("  x_y.a, module.m0 (20), module.m1 (20), ", "\n".join(lines))
         self.assertEqual(["   1 x_y.a", "   2 x_y.b", "", "-all shows every name."], lines[-4:])
+
+    def test_a_small_wave_keeps_its_names_beside_a_large_one(self) -> None:
+        large = [f"module.a.module.m{number}.x_y.{name}" for number in range(50) for name in "ab"]
+        lines = main.order_lines([large, ["module.a.x_y.c", "module.a.x_y.d"]], [large[0], "module.a.x_y.c"], "resource", False)
+        self.assertIn("wave 1 (100):\n  module.a:\n    module.m0 (2), module.m1 (2),", "\n".join(lines))
+        self.assertIn("wave 2 (2):\n  module.a:\n    x_y.c, .d\n", "\n".join(lines))
 
     def test_all_shows_every_name(self) -> None:
         self.assertEqual(1000, sum(len(re.findall(r"\.r\d", line)) for line in self.order(50, "-all")))

@@ -207,6 +207,21 @@ module "two" {
         write(self.directory, "more.tf", 'resource "x_y" "a" {}\nresource "x_y" "b" { depends_on = [x_y.a] }\n')
         self.assertEqual(1, self.picture(50).out.count('class="explicit"'))
 
+    def test_focus_opens_a_module_and_leaves_its_neighbors_folded(self) -> None:
+        labels = re.findall(r'<text x[^>]*>([^<]*)', self.picture(50, "-focus=module.two").out)
+        self.assertEqual({"module.one (50)", *(f"x_y.r{number}" for number in range(50))}, set(labels))
+
+    def test_a_data_source_in_focus_is_not_left_out(self) -> None:
+        self.stack({"x_y": {f"r{number}": {"v": "${data.x_y.d.id}"} for number in range(90)}}, data={"x_y": {"d": {}}})
+        self.assertIn(">data.x_y.d<", self.done("graph", "-format=svg", "-focus=data.x_y.d"))
+
+    def test_nothing_covers_the_link_that_enlarges_it(self) -> None:
+        self.assertTrue(self.picture(2).out.endswith("</a>\n</svg>\n"))
+
+    def test_a_long_thick_edge_is_thick_all_the_way(self) -> None:
+        picture = main.render_svg(main.Drawn(deps("c>b x, b>a"), weights={("c", "x"): 4}))
+        self.assertEqual(2, picture.count('style="stroke-width: 3"'))
+
     def test_full_draws_all_of_it(self) -> None:
         ran = self.picture(50, "-full")
         self.assertEqual(("", 102), (ran.err, ran.out.count('class="node"')))
