@@ -502,7 +502,7 @@ def faults(given: Input, got: Answer) -> list[str]:
 
 def _did_something(shown: str) -> bool:
     """Return whether the log shows that a step ran or that an earlier run was recovered."""
-    return any(word in shown for word in (": Creating...", ": Destroying...", ": Modifying...", "Recovered"))
+    return any(word in shown for word in (": Creating...", ": Destroying...", ": Modifying...", "journal of an interrupted run"))
 
 
 def _broken_state(files: Files) -> bool:

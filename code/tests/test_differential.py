@@ -12,7 +12,7 @@ import cases
 import differential
 import support
 
-STACKS = int(os.environ.get("MINIGRAPH_STACKS", "4"))
+STACKS = int(os.environ.get("MINIGRAPH_STACKS", "8"))
 
 
 def load_tests(loader: unittest.TestLoader, tests: unittest.TestSuite, pattern: Any) -> unittest.TestSuite:
@@ -45,8 +45,8 @@ class TheGenerator(unittest.TestCase):
         self.assertEqual(differential.moves(random.Random(7)), differential.moves(random.Random(7)))
 
     def test_nothing_is_triggered_by_what_a_destroy_may_have_taken_away(self) -> None:
-        behind = [after for seed in range(150) for before, after in self.pairs(seed) if before.command == "destroy"]
-        self.assertGreater(len(behind), 5)
+        behind = [after for seed in range(400) for before, after in self.pairs(seed) if before.command == "destroy"]
+        self.assertGreater(len(behind), 20)
         self.assertEqual([], [move for move in behind if "replace_triggered_by" in str(move.config)])
 
     @staticmethod
