@@ -1559,7 +1559,7 @@ def load_config(directory: str, texts: Optional[ModuleTexts] = None) -> Config:
                 files = texts[key] if texts else read_directory(real, child, place)
                 read_files(child, files, place)
                 pending.append((child, f"{key}.", place))
-            if relative and not is_there and not texts and ".terraform/" not in place:
+            if relative and not is_there and not texts and "/.terraform/" not in f"/{source}":
                 config.report(spot_inside(call, ("source",)), "Module not found",
                               f"There is no directory {place}." if not os.path.isdir(real) else
                               f"The directory {place} is empty. If it is a git submodule, run"
@@ -2319,7 +2319,7 @@ def matching(name: str, deps: Deps) -> set[str]:
         return {name}
     found = {node for node in deps if node.startswith((f"{name}[", f"{name}/"))
              or node.startswith(f"{name}.") and name.startswith("module.")}
-    if found:
+    if found and not any(node.endswith(f"/{name}") for node in deps):
         return found
     endings = tuple(f"{sign}{name}" for sign in "._/")
     ends = sorted(node for node in deps if node.endswith(endings)) or sorted(
@@ -6712,7 +6712,7 @@ HAPPENED = {"replace_because_tainted": "is tainted",
             "replace_by_request": "is replaced on request (-replace)"}
 EDITED, SUSPECTED = "was edited", "may have been edited"
 CHANGED_OUTSIDE = "was changed outside of Terraform and is set back"
-RETURNED, DOUBTED = "returns something else than before", "may return something else than before"
+RETURNED, DOUBTED = "has a different result than before", "may have a different result than before"
 BLOCK_GONE = ("delete_because_no_resource_config", "delete_because_no_module")
 HIDING = r"\b(merge|coalesce|try)\("  # functions in which one value can hide another
 ADDED_TAGS = {  # attribute with all tags  ->  where the resource and the provider set theirs
@@ -6868,10 +6868,11 @@ def computed_steps(name: str, code: str, key: str) -> Path:
     name = re.escape(name)
     found = re.search(
         rf"(?:{name}\[([^\]]*)\]|\blookup\({name},([^,)]*)[^)]*\))(?:\.({NAME}))?", code)
-    index = (found[1] or found[2]).strip() if found else ""
+    index = (found[1] or found[2] or "").strip() if found else ""
     if found and found[3]:
         return (key_value(key) if key and index in ("each.key", "count.index") else "*", found[3])
-    return (key_value(key),) if key and index == "each.key" else ()
+    is_own_key = set(re.findall(rf"{name}\b(\[each\.key\])?", code)) == {"[each.key]"}
+    return (key_value(key),) if key and is_own_key else ()
 
 
 def changed_parts(part: Altered, written: Value, in_block: bool = False) -> Iterator[Altered]:
@@ -6912,7 +6913,8 @@ def stood_beside(part: Altered) -> bool:
     if part.block.kind not in ("local", "variable") or len(part.path) < 2 or not part.exact:
         return False
     around = written_part(part.block.body, part.path[:-1])[0]
-    return part.was in (around.values() if isinstance(around, dict) else around or ())
+    others = [*around.values()] if isinstance(around, dict) else around
+    return isinstance(others, list) and part.was in others
 
 
 def moves(literal: Value, part: Altered) -> tuple[int, int, Sequence[str]]:
@@ -7008,6 +7010,9 @@ class WayBack:
                              if part.block.kind in RESOURCES and node not in hidden],
                             lambda pieces: None not in pieces)
         self.secret = hidden | reachable(self.deps, *hidden) - shown
+        self.secret |= {node for node, (_, what, part) in self.edits.items()
+                        if part and what == CHANGED_OUTSIDE
+                        and (self.is_secret(part) or SECRET_NAME.search(part.own_name))}
 
     def spread(self, nodes: list[str], passes: Callable[[Sequence[Part]], bool]) -> set[str]:
         """Return the nodes and what they need, but stop at templates that ``passes`` refuses."""
@@ -7100,6 +7105,8 @@ class WayBack:
         """Yield the causes of changes in the default tags or labels of an object's provider."""
         scope, address = provider_block(block.scope, provider_of(block.block))
         for name, (own, path) in ADDED_TAGS.items() if address else ():
+            if change.after.get(name) == self.drift.get(change.address, change).before.get(name):
+                continue  # the tags are unchanged, or only set back after a change outside
             part = Altered(scope, scope.prefix, scope.config.blocks[address], "", path,
                            change.before.get(name), change.after.get(name))
             tags = {*(change.before.get(own) or ()), *(change.after.get(own) or ())}
@@ -7200,8 +7207,6 @@ class WayBack:
             found.append(edit_of(part, what))
         elif part.becomes != LATER and (not found or not is_reference(value)):
             found.append(edit_of(part, SUSPECTED if found or not part.exact else EDITED))
-        elif self.is_other_name(part, value):
-            found.append(edit_of(part))
         return found
 
     def written(self, part: Altered) -> tuple[Value, Path]:
@@ -7210,20 +7215,6 @@ class WayBack:
         if part.block.kind == "variable" and not part.scope.parent and name in self.variables:
             return written_part(self.variables[name], part.path[1:])
         return written_part(part.block.body, part.path)
-
-    def is_other_name(self, part: Altered, value: str) -> bool:
-        """Return whether an argument was probably switched to another variable or local.
-
-        We assume so if a different one holds the old value, and the new one is used only here.
-        """
-        config = part.scope.config
-        name = re.fullmatch(r"\$\{\s*((?:var|local)\.[\w-]+)\s*\}", value)
-        if not (name and part.exact and isinstance(part.was, str) and len(part.was) > 2):
-            return False
-        others = [value for block in config.of_kind("variable", "local")
-                  if block.address != name[1] for value in block.body.values()]
-        return part.was in others and 1 == sum(
-            use.reference.target == name[1] for uses in config.uses.values() for use in uses)
 
     def inside(self, part: Altered, value: Value, rest: Path) -> list[Origin]:
         """Return what may have changed in a list or object of the configuration."""
@@ -7506,7 +7497,8 @@ def explain(way: WayBack) -> list[tuple[Edit, list[Planned]]]:
         heads = explains[node] & left
         if len(heads) == -count:
             addresses = sorted({heads_of[head] for head in heads})
-            equal = (edits[each] for each, others in explains.items() if others & left == heads)
+            rivals = {node, *reasons.get(min(heads), ())} & explains.keys()
+            equal = (edits[each] for each in rivals if explains[each] & left == heads)
             causes.append((around(edits[node], equal), [way.objects[each] for each in addresses]))
             left -= heads
         elif heads:
@@ -7540,10 +7532,11 @@ def edit_sentence(way: WayBack, edit: Edit, config: Config, changed: str = ":") 
     """Return what was edited, its old and new value, and where. Sensitive values are left out."""
     part, what = edit.part, f" {edit.what}"
     place = config.line_of(spot_inside(part.block, part.path)) if part else ""
-    if part and part.exact and edit.what in (EDITED, SUSPECTED, CHANGED_OUTSIDE, RETURNED):
+    # The results of data sources are never shown, because we cannot tell which are secrets.
+    if part and part.exact and edit.what in (EDITED, SUSPECTED, CHANGED_OUTSIDE):
         was, becomes = shown_values(part.was, part.becomes)
         is_guess = edit.what == SUSPECTED and is_literal(part)
-        what = f"{what}:" if is_guess or edit.what in (CHANGED_OUTSIDE, RETURNED) else changed
+        what = f"{what}:" if is_guess or edit.what == CHANGED_OUTSIDE else changed
         if node_of(edit) in way.secret:
             what += " another sensitive value"
         elif part.was in (LATER, None):
@@ -7775,7 +7768,7 @@ HIDDEN = [  # learned from public stacks, where depends_on was often added after
            r"google_(cloud_run(_v2)?_(job|service)|cloudfunctions2?_function)", each=True),
     Hidden("Kubernetes refuses new services until the AWS load balancer controller is ready.",
            "helm_release", SAME_MODULE, "helm_release",
-           waiter_says=r"\bchart = (?!\S*(crd|csi|raw))",
+           waiter_says=r"\bchart = (?!\S*(crd|csi|\braw\b))",
            needed_says=r"\A(?!.*MutatorWebhook).*chart = aws-load-balancer-controller"),
     Hidden("The release can time out while the cluster has no nodes to run the chart on.",
            "google_container_node_pool|aws_eks_node_group",
@@ -7787,7 +7780,7 @@ HIDDEN = [  # learned from public stacks, where depends_on was often added after
     Hidden("The apply fails while Azure is not allowed to use the key.",
            GRANT, "azurerm_key_vault(_key)?",
            "azurerm_(storage_account_customer_managed_key|mssql_server_transparent_data_encryption"
-           "|application_gateway)",
+           r"|databricks_workspace\w*_customer_managed_key|application_gateway)",
            "azurerm_key_vault_key", each=True),
     Hidden("The apply can fail while the identity of the cluster lacks these permissions.",
            GRANT, "azurerm_user_assigned_identity", "azurerm_kubernetes_cluster"),
@@ -7953,7 +7946,9 @@ def by_type(survey: Survey) -> Iterator[Missing]:
                          for user in survey.users(node, row.through)}
             users &= waiters
             if users and survey.says(needed, row.needed_says):
-                name = re.escape(own_name(survey.found[needed])[0]) or r"\B"
+                # In DNS, "@" is the domain itself, and Azure verifies a host by "asuid.HOST".
+                name = own_name(survey.found[needed])[0].removeprefix("asuid.")
+                name = r"\S+" if name in ("@", "asuid") else re.escape(name) or r"\B"
                 yield from (Missing(row, waiter, needed) for waiter in users
                             if survey.says(waiter, row.waiter_says.replace("NAME", name))
                             and survey.share(row.also, waiter, needed))
@@ -8393,7 +8388,7 @@ def gaps(survey: Survey, waiters: Optional[Collection[str]] = None) -> list[Gap]
         is_nearest = len(gap.waiter.scope.prefix) == nearest[target]
         if (gap.pair in connected or makes_loop or place in found or place[0] == place[1]
                 or not is_nearest or not can_meet(survey, gap.pair)
-                or not can_wait(survey, f"{gap.waiter.node}.")):
+                or gap.waiter.block.kind == "module" and not can_wait(survey, gap.waiter.node)):
             continue
         is_content = (row, gap.pair.waiter) in content
         found[place] = gap._replace(level="note") if is_content or is_minor(gap) else gap
@@ -8418,18 +8413,21 @@ def can_meet(survey: Survey, pair: Missing) -> bool:
     return fit and not contradictory(existence(waiter) + existence(needed))
 
 
-def can_wait(survey: Survey, module: str) -> bool:
+def can_wait(survey: Survey, call: str) -> bool:
     """Return whether Terraform would accept a depends_on on a module.
 
     It does not if the module configures a provider, or has a count that uses its own data sources.
     """
-    inside = [scope for prefix, scope in survey.causes.scopes.items() if prefix.startswith(module)]
-    data = {node for node in survey.found if node.startswith(module) and is_data(node)}
+    scopes = survey.causes.scopes
+    inside = [scopes[f"{call}."]]
+    for scope in inside:  # the list grows in the loop
+        inside += filter(None, (scopes.get(f"{scope.prefix}{m}.") for m in scope.config.modules))
+    data = {each.prefix + block.address for each in inside for block in each.config.of_kind("data")}
     counts = {scope.prefix + target for scope in inside for block in scope.config.blocks.values()
               for target, use in edges_of(scope.config, block.address)
               if use.path[0] in ("count", "for_each")}
     return not any(any(scope.config.of_kind("provider")) for scope in inside) and (
-        counts.isdisjoint(data | reachable(invert(survey.deps), *data)))
+        not data or data.isdisjoint(counts | reachable(survey.deps, *counts)))
 
 
 def without_loops(deps: Deps, found: Collection[Gap]) -> list[Gap]:

@@ -342,21 +342,12 @@ class NotEveryCauseIsAnEdit(unittest.TestCase):
         text = ('variable "net" { default = "a" }\ndata "x_net" "n" { name = var.net }\n'
                 'resource "x_y" "z" { net = data.x_net.n.all.id }')
         after = change("x_y.z", "update", {"net": "1"}, {"net": "2"})
-        for name, told in (("a", 'data.x_net.n.all.id returns something else than before: "1" is now "2" (main.tf:2)'),
+        for name, told in (("a", 'data.x_net.n.all.id has a different result than before (main.tf:2)'),
                            ("b", 'var.net: "b" is now "a" (main.tf:1)')):
             old, new = ({"attributes": {"name": name, "all": {"value": {"id": number}, "type": ["object", {"id": "string"}]}}}
                         for name, number in ((name, "1"), ("a", "2")))
             states = ({"resources": [{"mode": "data", "type": "x_net", "name": "n", "instances": [item]}]} for item in (old, new))
             self.assertEqual(causes(text, after, drift=[*main.data_read_anew(*states)]), f"{told}\n  updates 1: x_y.z")
-
-    def test_a_reference_to_another_name_is_no_edit_of_that_name(self) -> None:
-        text = ('variable "small" { default = "s-1" }\nvariable "large" { default = "l-1" }\n'
-                'resource "x_y" "z" { size = var.large }\n')
-        edited = change("x_y.z", "update", {"size": "s-1"}, {"size": "l-1"})
-        self.assertEqual(causes(text, edited), 'x_y.z.size: "s-1" is now "l-1" (main.tf:3)\n  updates 1: x_y.z')
-        other = change("x_y.o", "update", {"size": "s-1"}, {"size": "l-1"})  # var.large itself explains both
-        self.assertEqual(causes(text + 'resource "x_y" "o" { size = var.large }', edited, other),
-                         'var.large: "s-1" is now "l-1" (main.tf:2)\n  updates 2: x_y.o, x_y.z')
 
     def test_a_block_under_a_new_name_and_one_that_is_only_moved(self) -> None:
         text = 'resource "cloud_net" "new" { name = "n" }\nresource "x_y" "z" { net = cloud_net.new.id }'
@@ -395,6 +386,49 @@ LATE_CHANGES = (
     change("module.logs.aws_log.this", "update", {"days": 7}, {"days": 30}),
     change("module.access.data.aws_me.me", "read", {}, {"id": main.LATER}, reason="read_because_dependency_pending"),
     change("module.access.aws_entry.admin", "delete, create", {"arn": "me:admin"}, {"arn": main.LATER}, "arn"))
+
+
+class LookalikesDoNotMislead(unittest.TestCase):
+    def test_an_element_of_a_computed_list_leads_to_that_list(self) -> None:
+        text = 'locals { ports = concat([81], [443]) }\nresource "x_y" "a" { port = local.ports[0] }'
+        self.assertRegex(causes(text, change("x_y.a", "update", {"port": 80}, {"port": 81})), r"\Alocal.ports")
+
+    def test_another_variable_may_have_the_old_value_by_chance(self) -> None:
+        text = ('variable "a" { default = "large" }\nvariable "b" { default = "small" }\n'
+                'resource "x_y" "a" { size = var.a }')
+        self.assertRegex(causes(text, change("x_y.a", "update", {"size": "small"}, {"size": "large"})), r"\Avar.a: ")
+
+    def test_a_map_can_be_read_at_more_than_the_own_key(self) -> None:
+        text = 'locals {\n m = { b = "mid", z = "two" }\n k = "z"\n}\nresource "x_y" "a" { v = %s }'
+        for value, key, old, new in (('"${local.m[each.key]}-${local.m[local.k]}"', "b", "mid-one", "mid-two"),
+                                     ('lookup(local.m, each.key, "small")', "a", "big", "small")):
+            self.assertRegex(causes(text % value, change(f'x_y.a["{key}"]', "update", {"v": old}, {"v": new})), r"\Alocal.m")
+
+    def test_blocks_named_labels_are_no_default_labels(self) -> None:
+        sides = [{"image": image, "labels": [{"label": "a"}]} for image in "ab"]
+        found = causes('provider "x" {}\nresource "x_y" "a" { image = "b" }', change("x_y.a", "update", *sides))
+        self.assertIn('x_y.a.image: "a" is now "b"', found)
+
+    def test_a_default_tag_that_drifted_was_not_edited(self) -> None:
+        text = 'provider "x" {\n default_tags {\n  tags = { a = "1" }\n }\n}\nresource "x_y" "a" {}'
+        ours, theirs = ({"tags_all": {"a": value}} for value in "12")
+        self.assertIn("x_y.a.tags_all was changed outside", causes(
+            text, change("x_y.a", "update", theirs, ours), drift=[change("x_y.a", "update", ours, theirs)]))
+
+
+class SecretsFromOutsideAreNotShown(unittest.TestCase):
+    def test_a_sensitive_attribute_that_drifted(self) -> None:
+        ours, theirs = {"pin": "S1"}, {"pin": "S2"}
+        for body in ("", 'pin = "S1"'):
+            found = causes(f'resource "x_y" "a" {{ {body} }}', change("x_y.a", "update", theirs, ours, secret=frozenset(ours)),
+                           drift=[change("x_y.a", "update", ours, theirs)])
+            self.assertIn("is set back: another sensitive value", found)
+
+    def test_the_result_of_a_data_source_whatever_its_name(self) -> None:
+        found = causes('data "x_s" "s" {}\nresource "x_y" "a" { v = md5(data.x_s.s.value) }',
+                       change("x_y.a", "update", {"v": "a"}, {"v": "b"}),
+                       drift=[change("data.x_s.s", "read", {"value": "S1"}, {"value": "S2"})])
+        self.assertEqual("data.x_s.s.value has a different result than before (main.tf:1)\n  updates 1: x_y.a", found)
 
 
 class TheSentenceForAReview(unittest.TestCase):

@@ -315,6 +315,10 @@ class Stability(Many):
         self.files({"vpc/a.tf": keeps("v"), "app/a.tf": reads('"v"').encode("utf-16")})
         self.assertIn("on app/a.tf line 1:", self.refused("order"))
 
+    def test_the_name_of_a_stack_wins_over_that_of_a_directory_above_others(self) -> None:
+        self.files({"live/db/a.tf": keeps("d"), "db/tools/a.tf": keeps("t"), "app/a.tf": reads('"d"')})
+        self.assertIn("app needs live/db", self.done("why", "app", "db"))
+
     def test_a_name_may_be_the_end_of_a_path_as_a_shell_completes_it(self) -> None:
         self.files({"live/vpc/a.tf": keeps("v"), "live/app/a.tf": reads('"v"')})
         self.assertEqual(0, self.run_main("why", "app/", os.path.join("live", "vpc")).status)

@@ -289,6 +289,10 @@ class WrongCalls(Stacks):
         self.assertIn("on main.tf line 2:", errors)
         self.assertIn("There is no directory netwrok", errors)
 
+    def test_a_missing_directory_with_terraform_in_its_name(self) -> None:
+        self.root('module "x" {\n  source = "./infra.terraform/typo"\n}\n')
+        self.assertIn("Module not found", self.refused("validate"))
+
     def test_a_part_of_a_module_that_init_will_download(self) -> None:
         self.root('module "x" {\n  source = "git::https://example.com/x.git"\n}\n'
                   'module "y" {\n  source = "./.terraform/modules/x/part"\n}\n')

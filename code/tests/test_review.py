@@ -426,7 +426,7 @@ resource "aws_eks_addon" "a" {
     def test_a_host_name_needs_the_record_of_its_own_name(self) -> None:
         text = """
 resource "azurerm_linux_web_app" "app" {}
-resource "azurerm_dns_cname_record" "NAME" {
+resource "azurerm_dns_cname_record" "r" {
   name   = "NAME"
   record = azurerm_linux_web_app.app.default_hostname
 }
@@ -435,7 +435,8 @@ resource "azurerm_app_service_custom_hostname_binding" "www" {
   app_service_name = azurerm_linux_web_app.app.name
 }
 """
-        self.assertEqual([len(self.pairs(text.replace("NAME", name))) for name in ("www", "mail")], [1, 0])
+        names = ("www", "asuid.www", "@", "mail", "asuid.mail")
+        self.assertEqual([len(self.pairs(text.replace("NAME", name))) for name in names], [1, 1, 1, 0, 0])
 
     def test_a_private_gateway_needs_no_way_out(self) -> None:
         text = """
