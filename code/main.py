@@ -525,8 +525,7 @@ def scan_code(code: str, hidden: frozenset[str] = frozenset()) -> list[Reference
                 text, position = (quoted if kind == "string" else heredoc)(code, start)
                 found += references(text, inner.hidden)
             elif kind == "traversal" and token not in CONSTANTS:
-                is_key = (before == "start" and inner.sign == "{"
-                          and KEY_MARK.match(code, position))
+                is_key = before == "start" and inner.sign == "{" and KEY_MARK.match(code, position)
                 is_type = "convert" in inner.calls and token in TYPE_WORDS
                 if not (is_key or is_type or traversal_steps(token)[0] in inner.hidden):
                     found.append(parse_reference(token))
@@ -766,8 +765,7 @@ def native_body(text: str, position: int, file: str, stops: str) -> tuple[Writte
             if stops == "\n" and not on_one_line:
                 end_line(text, position, "an argument")
         if name in body and stops == "\n":
-            raise SyntaxProblem(spot.at, f'Argument "{name}" is set twice',
-                                "Remove one of the two.")
+            raise SyntaxProblem(spot.at, f'Argument "{name}" is set twice', "Remove one of them.")
         body[name], body.spots[name] = value, spot
 
 
@@ -1046,10 +1044,8 @@ def path_text(path: Path, value: Value) -> str:
         inside, value = value, value[step]
         if isinstance(step, int):
             text += "" if isinstance(inside, NestedBlocks) and len(inside) == 1 else f"[{step}]"
-        elif is_name(step):
-            text += f".{step}"
         else:
-            text += f'["{step}"]'
+            text += f".{step}" if is_name(step) else f'["{step}"]'
     return text.lstrip(".")
 
 
@@ -2226,12 +2222,10 @@ def reduced_around(deps: Deps) -> Deps:
     """Return the transitive reduction of a graph that may have loops. All edges in loops stay."""
     whole, knots = condensed(deps)
     reduced = transitive_reduction(whole)
-    home = {member: knot for knot, members in knots.items() for member in members}
-    result = {}
-    for node, found in deps.items():
-        place = home.get(node, node)
-        result[node] = {need for need in found if home.get(need, need) in {place, *reduced[place]}}
-    return result
+    home = {member: node for node in invert(whole) for member in knots.get(node, [node])}
+    return {node: {need for need in found
+                   if home[need] == home[node] or home[need] in reduced[home[node]]}
+            for node, found in deps.items()}
 
 
 def implied_edges(needs: list[list[int]], start: int) -> Iterator[tuple[int, int]]:
@@ -2491,7 +2485,7 @@ class Picture:
                     self.middle[node, column] = height + size / 2
                     height += size + GAP
                 bottom = max(bottom, height)
-            self.frames.append((module, top, bottom))
+            self.frames += [(module, top, bottom)] if module else []
             top = bottom + GAP
         return top
 
@@ -2574,8 +2568,6 @@ def frames_drawn(picture: Picture) -> Iterator[str]:
     """Yield a frame for each module, around its own rows and those of the modules in it."""
     from html import escape
     for module, top, _ in picture.frames:
-        if not module:
-            continue
         inside = [frame for frame in picture.frames if f"{frame[0]}.".startswith(f"{module}.")]
         columns = [column for name, _, _ in inside for column in picture.bands[name]]
         margin = 14 - 3 * module.count("module.")
@@ -2600,8 +2592,7 @@ def render_mermaid(drawn: Drawn) -> str:
     for module, nodes in frames(number):
         if module:
             lines.append(f'  subgraph "{mermaid_label(module)}"')
-        for node in nodes:
-            lines.append(f'  n{number[node]}["{mermaid_label(label_of(drawn, node))}"]')
+        lines += [f'  n{number[node]}["{mermaid_label(label_of(drawn, node))}"]' for node in nodes]
         if module:
             lines.append("  end")
     for node, need in edges:
@@ -5073,8 +5064,7 @@ def beside(path: str, suffix: str) -> str:
 
 def open_private(path: str) -> BinaryIO:
     """Open a file for writing. If it is new, only its owner can read it: it may hold secrets."""
-    flags = os.O_WRONLY | os.O_CREAT | os.O_TRUNC
-    return open(os.open(path, flags, 0o600), "wb")
+    return open(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb")
 
 
 def digest(data: bytes) -> str:
@@ -5131,11 +5121,9 @@ class StateFile:
         self.file = open(self.path, "a+b")
         if not lock:
             return True
-        try:
+        with suppress(BlockingIOError, PermissionError):
             fcntl.lockf(self.file, fcntl.LOCK_EX | fcntl.LOCK_NB)
             self.locked = not self.is_elsewhere()  # another command may have removed the file
-        except (BlockingIOError, PermissionError):
-            self.locked = False
         if not self.locked:
             self.file.close()
         return self.locked
@@ -5629,9 +5617,7 @@ class Apply:
 
     def key_of(self, step: Step) -> str:
         """Return the key of the deposed object that a step destroys, or else ""."""
-        if not step.destroys:
-            return ""
-        return step.deposed or self.new_keys.get(step.address, "")
+        return (step.deposed or self.new_keys.get(step.address, "")) if step.destroys else ""
 
     def apply_task(self, step: Step) -> Optional[Task]:
         """Return the task of a create or update, or None if an update has nothing to change."""
@@ -7869,9 +7855,7 @@ class Found(NamedTuple):
     def collection(self) -> str:
         """The value of its count or for_each, "" if it has neither."""
         value = self.block.body.get("for_each", self.block.body.get("count"))
-        if value is None:
-            return ""
-        return spelled(self.scope, value) or f"{self.scope.prefix}{value}"
+        return "" if value is None else spelled(self.scope, value) or f"{self.scope.prefix}{value}"
 
     def text(self, argument: str) -> str:
         """Return the text of an argument, with the values of locals and variables put in."""
@@ -7903,16 +7887,14 @@ class Survey:
         matches = re.compile(pattern).fullmatch
         return [node for kind, nodes in self.types.items() if matches(kind) for node in nodes]
 
-    def users(self, shared: str, through: str) -> set[str]:
-        """Return what uses the ``shared`` object, directly or by way of ``through`` types."""
-        if not through:
-            return self.used_by[shared]
+    def users(self, shared: str, passed: set[str]) -> set[str]:
+        """Return what uses the ``shared`` object, directly or by way of ``passed`` objects."""
         users: set[str] = set()
         pending = [shared]
         while pending:
             new = self.used_by[pending.pop()] - users
             users |= new
-            pending += [user for user in new if re.fullmatch(through, self.found[user].kind)]
+            pending += new & passed
         return users
 
     def says(self, node: str, pattern: str) -> bool:
@@ -7935,7 +7917,7 @@ def by_type(survey: Survey) -> Iterator[Missing]:
     """Yield the pairs of resources that need an order by one of the rules in HIDDEN."""
     for row in HIDDEN:
         waiters = set(survey.of_type(row.waiter))
-        objects = set(survey.of_type(row.shared))
+        objects, passed = set(survey.of_type(row.shared)), set(survey.of_type(row.through))
         for needed in survey.of_type(row.needed) if waiters else ():
             if row.shared == SAME_MODULE:
                 scope = survey.found[needed].scope
@@ -7943,12 +7925,12 @@ def by_type(survey: Survey) -> Iterator[Missing]:
             else:
                 users = {user for node in survey.uses[needed] & objects
                          if survey.says(node, row.shared_says)
-                         for user in survey.users(node, row.through)}
+                         for user in survey.users(node, passed)}
             users &= waiters
             if users and survey.says(needed, row.needed_says):
                 # In DNS, "@" is the domain itself, and Azure verifies a host by "asuid.HOST".
                 name = own_name(survey.found[needed])[0].removeprefix("asuid.")
-                name = r"\S+" if name in ("@", "asuid") else re.escape(name) or r"\B"
+                name = r"\S+" if name in ("@", "asuid") else re.escape(name) or "(?!)"
                 yield from (Missing(row, waiter, needed) for waiter in users
                             if survey.says(waiter, row.waiter_says.replace("NAME", name))
                             and survey.share(row.also, waiter, needed))
@@ -8013,11 +7995,9 @@ def everything_said(found: Found, *names: str) -> str:
         for argument, text in texts_in(value):
             line = text if text.endswith(" = false") else f"{argument} = {text}"
             if "{" in text and (scope.prefix, line) not in lines:
-                try:
+                with suppress(SyntaxProblem):  # it was reported when the configuration was read
                     behind = [value_behind(scope, item.text) for item in references(text)]
-                except SyntaxProblem:  # it was reported when the configuration was read
-                    behind = []
-                pending += [(known[0], {argument: known[1]}) for known in behind if known]
+                    pending += [(home, {argument: held}) for home, held in filter(None, behind)]
             lines[scope.prefix, line] = None
     return "\n".join(line for _, line in lines)
 
@@ -8296,10 +8276,9 @@ def existence(found: Found) -> list[Fact]:
         for name in {"count", "for_each"} & block.body.keys():
             with suppress(SyntaxProblem):  # it was reported when the configuration was read
                 result += facts(scope, code_of(block.body[name]), True)
-        parent, call = scope.parent, scope.call
-        if parent is None or call is None:
+        if scope.parent is None or scope.call is None:
             return result
-        scope, block = parent, call
+        block, scope = scope.call, scope.parent
 
 
 def alias_of(found: Found) -> str:
@@ -8465,8 +8444,7 @@ def hidden_dependencies(survey: Survey) -> Iterator[Located]:
     found = gaps(survey)
     wanted: dict[tuple[Spot, str], list[str]] = {}  # what the depends_on of each block lacks
     for gap in found:
-        needed = gap.needed.block.address
-        wanted.setdefault((gap.waiter.block.spot, gap.level), []).append(needed)
+        wanted.setdefault((gap.waiter.block.spot, gap.level), []).append(gap.needed.block.address)
     for gap in found:
         pair, (scope, block, _), needed_block = gap.pair, gap.waiter, gap.needed.block
         first = wanted.get((block.spot, "warning"), [])
@@ -9197,9 +9175,7 @@ def module_of_unit(directory: str) -> str:
     if configuration_files(directory or ".") or not os.path.isfile(file):
         return ""
     source = unit_source(unit_files(os.path.abspath(file), place, place, {}), place)
-    if not source:
-        return ""
-    return os.path.normpath(os.path.join(directory, os.path.relpath(source, place)))
+    return source and os.path.normpath(os.path.join(directory, os.path.relpath(source, place)))
 
 
 # --- two revisions --------------------------------------------------------------------
@@ -9493,9 +9469,8 @@ def planned_values(plan: Plan, host: str) -> Document:
     outputs = {output.name: OutputValue(output.after, is_hidden(output))
                for output in plan.outputs if output.verb != "delete"}
     forms = output_forms(outputs)
-    for name, output in outputs.items():
-        if not is_known(output.value):
-            forms[name] = {"sensitive": output.sensitive}
+    forms.update((name, {"sensitive": output.sensitive}) for name, output in outputs.items()
+                 if not is_known(output.value))
     resources = [
         {**object_head(change.address, provider_address(change.type, host)),
          "schema_version": 0, "values": known_part(change.after),
@@ -10705,9 +10680,7 @@ def unchecked(causes: Causes) -> list[str]:
     if others:
         types = counted(len(others), "resource type")
         notes.append(wrapped(f"Not checked: the arguments of {types}. Only providers know them."))
-    if causes.missing:
-        notes.append(missing_note(causes.missing))
-    return notes
+    return [*notes, missing_note(causes.missing)] if causes.missing else notes
 
 
 AFTER_INIT = "Run terraform init to see which part waits for which."
@@ -11149,13 +11122,11 @@ def event_lines(text: str) -> str:
         event = re.sub(r"[\r\n]+", "", text[start:end])
         for _ in range(LAYERS):
             event = unescaped(event) if re.match(r"\{\s*\\", event) else event
-        try:
+        with suppress(ValueError, KeyError, RecursionError):  # events may be cut off or lack keys
             found = decode(event)[0]
             message = " ".join(found["@message"].splitlines())
             lines.append(f"{found['@timestamp']} {before} {message}")
             lines.append(f"{before} with {found['diagnostic']['address']},")
-        except (ValueError, KeyError, RecursionError):
-            continue  # the JSON is cut off, not an event, or not an error with an address
     return "\n".join(lines)
 
 
