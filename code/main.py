@@ -282,7 +282,7 @@ def quoted(text: str, start: int) -> tuple[str, int]:
         match = STRING_MARK.search(text, position)
         if match is None or match[0] == "\n":
             raise SyntaxProblem(start, "Unterminated string",
-                                'End the string with a " on this line, and each ${ in it with a }.')
+                                'The closing quote is missing. A string must end on the same line.')
         pieces.append(text[position:match.start()])
         mark, position = match[0], match.end()
         if mark == '"':
@@ -595,7 +595,7 @@ def references(text: str, hidden: frozenset[str] = frozenset()) -> tuple[Referen
             end = opened[-1][0] if opened else ""
             if code not in (end, "else" if end == "endif" else end):
                 raise SyntaxProblem(0, f"Unexpected {code} directive", f"Write %{{ {end} }} first."
-                                    if end else "No unfinished %{ if } or %{ for } comes before.")
+                                    if end else "It has no matching %{ if } or %{ for }.")
             if code != "else":
                 hidden = opened.pop()[1]
             continue
@@ -681,8 +681,8 @@ def read_native(text: str, file: str) -> WrittenBody:
         head = BLOCK_HEAD.match(text, position)
         if head is None:
             raise SyntaxProblem(position, "Expected a block",
-                                "Only a block can stand here, such as locals { a = 1 }. The { has"
-                                " to be on the first line of the block.")
+                                "Only blocks are allowed here, such as locals { a = 1 }. Put the"
+                                " opening brace on the same line as the name of the block.")
         count = BLOCK_LABELS.get(head[1])
         if count is not None and count != len(labels_in(head[2])):
             raise SyntaxProblem(position, "Wrong number of labels",
@@ -1197,8 +1197,8 @@ def check_characters(text: str) -> None:
             called = name(found[2], "invisible character").lower()
             raise SyntaxProblem(
                 found.start(), "Invisible character",
-                f"The character {called} (U+{ord(found[2]):04X}) stands here. Such characters come"
-                " from web pages and word processors: delete it, or type an ordinary space.")
+                f"The {called} (U+{ord(found[2]):04X}) here was probably pasted from a web page"
+                " or a word processor. Delete it, or replace it with an ordinary space.")
         if found[3]:
             raise SyntaxProblem(found.start(), "Old Mac line endings",
                                 "Lines end in CR only. Save the file with LF or CRLF line endings.")
@@ -1220,7 +1220,7 @@ def declare_files(config: Config, texts: dict[str, str], shown: str) -> None:
             declare_all(config, Block("", "file", blocks, Spot(file)), is_override(name))
         except (SyntaxProblem, RecursionError) as error:
             if isinstance(error, RecursionError):
-                error = SyntaxProblem(0, "Nested too deeply", "Put fewer brackets into each other.")
+                error = SyntaxProblem(0, "Nested too deeply", "Use fewer levels of brackets.")
             config.report(Spot(file, error.position), error.summary, error.detail)
             config.incomplete = True
 
@@ -1515,7 +1515,7 @@ def bare_references(block: Block, path: Path, value: Value, config: Config) -> l
                       for reference in scan_code(text)]
         except SyntaxProblem:
             config.report(spot, "Invalid expression",
-                          f"{path[-1]} is a list of addresses, such as aws_vpc.main.")
+                          f"{path[-1]} must be a list of addresses, such as [aws_vpc.main].")
     return found
 
 
@@ -2016,7 +2016,7 @@ def called_scope(scope: Scope, call: Block) -> Optional[Scope]:
         above = above.parent
     if above.config is child:  # terraform init never ends for such a module
         scope.config.report(spot_inside(call, ("source",)), "Module calls itself",
-                            f"Change this source: it names a module that contains {call.address}.")
+                            f"{call.address} would include itself forever. Change its source.")
         return None
     node, gates = scope.prefix + call.address, scope.gates
     if len(call_settings(scope, call)) > len(gates):
@@ -2736,8 +2736,8 @@ def lacking_providers(config: Config) -> Iterator[Diagnostic]:
         if "." in name and name not in known and f"provider.{name}" not in config.blocks:
             known.add(name)  # report it only once
             yield wrong(block, ("provider",), NO_PROVIDER,
-                        f"Add a provider block for {name}, or let the parent module pass one: list"
-                        f" {name} in configuration_aliases of required_providers.")
+                        f"Add a provider block for {name}. If the parent module passes it in, list"
+                        " it under configuration_aliases in required_providers instead.")
 
 
 def aliases_wanted(config: Config) -> set[str]:
@@ -2770,7 +2770,7 @@ def variable_problems(variable: Block) -> Iterator[tuple[Path, str, str]]:
     """Yield what is wrong with the name of a variable or with its type."""
     name, kind = variable.address[len("var."):], str(variable.body.get("type", ""))
     if name in RESERVED:
-        yield (), f'"{name}" is a reserved name', "A module call has an argument of this name."
+        yield (), f'"{name}" is a reserved name', "Give the variable another name."
     if kind in TYPE_WORDS and not variable.spot.file.endswith(".json"):
         yield ("type",), "Quoted type", f"Types are written without quotes: type = {kind}."
     code = re.sub(r'"(?:[^"\\]|\\.)*"|(?:\#|//)[^\n]*', "", kind.strip("${}"))
@@ -2830,7 +2830,7 @@ def check_reference(config: Config, use: Use) -> Optional[Diagnostic]:
         return None
     if use.explicit and not reference.indexed:
         return Diagnostic("Invalid depends_on reference",
-                          f"Write only {target}: depends_on cannot wait for one attribute.")
+                          f"depends_on takes whole resources, not attributes. Write {target}.")
     repeated = "count" in block.body or "for_each" in block.body
     if repeated and not reference.indexed and steps[0] != "*":
         return Diagnostic("Missing instance key", f"{target} has count or for_each. Choose one"
@@ -2855,9 +2855,9 @@ def check_known(use: Use) -> Optional[Diagnostic]:
     root, steps = use.reference.root, use.reference.steps
     right = ""
     if root == "self" and SELF_PLACES.isdisjoint(use.path):
-        right = "Only provisioners, connections and postconditions have it."
+        right = "Only provisioners, connections and postconditions can use self."
     elif root in REPEATED_BY and REPEATED_BY[root] not in use.block.body:
-        right = f"It has a value only where the block sets {REPEATED_BY[root]}."
+        right = f"It can be used only in a block that sets {REPEATED_BY[root]}."
     elif root in KNOWN_BEFORE and (not steps or steps[0] not in KNOWN_BEFORE[root]):
         right = f"Write {' or '.join(f'{root}.{name}' for name in KNOWN_BEFORE[root])}."
     return Diagnostic(f'Invalid "{root}" reference', right) if right else None
@@ -3269,7 +3269,7 @@ def read_instance(type_name: str, raw: Document, provider: str) -> Instance:
     """Return an entry of "instances" as an Instance; ValueError if it does not fit the schema."""
     rest = dict(raw)
     if rest.pop("schema_version", 0) != 0:
-        raise ValueError("schema_version is not 0, so a newer provider wrote the object")
+        raise ValueError("a newer provider wrote the object (its schema_version is not 0)")
     found, kinds = rest.pop("attributes"), SCHEMAS[type_name].kinds
     rest.pop("deposed", None)
     return Instance(
@@ -3643,7 +3643,7 @@ def with_lifecycle(config: Config, resource: Resource) -> tuple[Resource, list[D
         again = isinstance(block.body["lifecycle"], Repeated)
         return resource, [
             wrong(block, ("lifecycle", 1) if again else ("lifecycle",), "Unsuitable lifecycle",
-                  f"Write all settings into one lifecycle block, not {len(blocks)}.")]
+                  f"Found {len(blocks)} lifecycle blocks. Put all settings in a single one.")]
     _, settings, path = blocks[0]
     problems = [wrong(block, (*path, name), "Unsupported argument",
                       f'lifecycle has no "{name}".{did_you_mean(name, LIFECYCLE_SETTINGS)}')
@@ -5406,8 +5406,8 @@ def newer_state(known: bytes, base: State) -> Optional[State]:
     if base.lineage and found.lineage not in ("", base.lineage):
         raise StateError(
             "Journal of another state",
-            "The journal beside the state file records a run with another state: the lineage"
-            " differs. Nothing was changed. Move the file that does not belong here elsewhere.")
+            "The state file and the journal beside it do not belong together: their lineages"
+            " differ. Nothing was changed. Restore the right state file, or move the journal away.")
     return found if found.serial > base.serial else None
 
 
@@ -5545,7 +5545,7 @@ class Apply:
                 raise StateError(
                     "The journal cannot be written",
                     f"{beside(self.file.path, 'journal')}: {reason_of(error)}. Nothing was"
-                    " changed: without a journal, nobody knows what a crashed run made.") from None
+                    " changed, because minigraph needs it to recover from a crash.") from None
         try:
             self.walked = walk(
                 self.graph.deps, self.work, parallelism, prepare=self.prepare, finish=self.finish,
@@ -5841,7 +5841,7 @@ FLAG_UNKNOWN = ("The output of show -json does not say which removed objects had
                 " create_before_destroy; this order assumes that none had it.")
 NO_CONFIGURATION = ("This plan comes without its configuration, so dependencies and causes may be"
                     " missing. Give the whole output of show -json.")
-HOW_TO_PLAN = ("Give the file that plan -out wrote, or what show -json prints for it:\n"
+HOW_TO_PLAN = ("Use a saved plan or its JSON form. These commands make them:\n"
                "  terraform plan -out=plan.out\n  terraform show -json plan.out > plan.json")
 NOT_PLANS = {  # what users give instead of a plan  ->  a pattern that matches it
     "an empty file": r"\s*\Z",
@@ -5872,10 +5872,10 @@ def plan_in(text: str, name: str) -> Document:
     if plans:
         return dict(plans[0])
     if re.match(r'(?s)\s*\{.*"(encrypted_data|encryption_version)"', text):
-        raise MinigraphError("The plan is encrypted", f"Where tofu has the key, run tofu show -json"
-                             f" {name} > plan.json. Then give plan.json to minigraph.")
+        raise MinigraphError("The plan is encrypted", "Decrypt it on a machine that has the key,"
+                             f" and use the result instead:\n  tofu show -json {name} > plan.json")
     kinds = [kind for kind, form in NOT_PLANS.items() if re.match(form, text)]
-    raise MinigraphError("Not a plan", f"{name} is {[*kinds, 'no plan file'][0]}. {HOW_TO_PLAN}")
+    raise MinigraphError("Not a plan", f"{name} is {[*kinds, 'of unknown type'][0]}. {HOW_TO_PLAN}")
 
 
 def read_shown_plan(data: bytes, name: str) -> RealPlan:
@@ -9219,8 +9219,8 @@ def commit_of(directory: str, revision: str) -> str:
         if name == "HEAD":
             return ""
         raise MinigraphError(f"git knows no revision {name}",
-                             "Name a branch, a tag or a commit. main... means the commit where"
-                             " this branch left main.") from None
+                             "Name a branch, a tag or a commit. To compare with the point where"
+                             ' your branch started, add three dots, as in "main...".') from None
 
 
 class Revision:
@@ -10186,8 +10186,8 @@ def check_workspace(directory: str) -> None:
     if name and name != "default":
         raise StateError(
             f'Workspace "{name}" is selected',
-            f"minigraph works only with the default workspace. To select that one, {how}. Or pass"
-            " the path of a state file, if this command accepts one.")
+            f"minigraph works only with the default workspace. To switch back to it, {how}. Some"
+            " commands also accept the path of a state file with -state=FILE.")
 
 
 PROTECTED = rf"{CONFIG_FILE}$|\.(lock\.hcl|journal|lock\.info)$"
@@ -10240,8 +10240,8 @@ def what_is_here(directory: str) -> str:
         return f"{renamed[0]} is not read because of its extension: rename it to {right}."
     below = directories_below(directory)
     if "terragrunt.hcl" in names:
-        return ("This is a Terragrunt unit without .tf files. Run minigraph in the directory that"
-                " its source names or, after terragrunt init, in the one below .terragrunt-cache.")
+        return ("This is a Terragrunt unit without .tf files. Run terragrunt init to download its"
+                " module into .terragrunt-cache, and then run minigraph in that module.")
     if below:
         nearest = os.path.normpath(os.path.join(directory, below[0]))
         return f"There are some in {some(below)}. Begin with -chdir={nearest}."
@@ -10466,7 +10466,7 @@ def load_plan(context: Setting, name: str) -> Plan:
     plan.timestamp = saved["timestamp"]
     if not does_as_saved(plan, saved):
         raise StateError(
-            "Saved plan is out of date", f"{name} would now make other changes. Make a new plan.")
+            "Saved plan is out of date", f"{name} now gives different changes. Make a new plan.")
     return plan
 
 
@@ -10906,8 +10906,8 @@ def cmd_show(context: Setting) -> int:
             view.show(plan_text(plan))
         return 0
     if context.arguments and first_bytes(path).startswith(b"PK"):
-        raise StateError(f"{path} is a plan of terraform or tofu", "To print the plan, use"
-                         " terraform show. To explain its changes: minigraph why -plan=FILE.")
+        raise StateError(f"{path} was saved by terraform or tofu", "To print the plan, use"
+                         " terraform show. To explain its changes, use minigraph why -plan=FILE.")
     state = present_state(context, path)
     if state is None and context.arguments:
         raise StateError(f"{path} cannot be shown", "There is no such file.")
@@ -12035,8 +12035,8 @@ def carry_out(context: Setting, operation: str) -> int:
     if not context.options["auto-approve"]:
         raise MinigraphError(
             "-auto-approve=false is not supported",
-            f"minigraph {operation} never asks for approval. To see changes first, run minigraph"
-            " plan [-destroy]. Then leave this option out. Nothing was done.")
+            f"minigraph {operation} never asks for approval. Nothing was done. To preview the"
+            " changes, run minigraph plan. To make them, run this again without the option.")
     view.stop = stop
     with Signals(stop) as signals, open_state(context) as file:
         signals.file = file
@@ -12173,8 +12173,8 @@ def asked_directories(context: Setting) -> dict[str, int]:
         if below and not modules:
             raise ConfigError(
                 f"The modules of {counted(len(below.deps), 'stack')} are not downloaded yet",
-                "Run terragrunt init in each one: it downloads them into .terragrunt-cache. To see"
-                " only the order of the stacks, use minigraph order, which needs no modules.")
+                "Run terragrunt init in each stack, then check its module in .terragrunt-cache."
+                " To see only the order of the stacks, use minigraph order.")
         places = [os.path.join(directory, module) for module in modules] or [
             module_of_unit(directory) or directory]
         found.update(Counter(map(os.path.normpath, places)))
@@ -12658,7 +12658,7 @@ OPTIONS = {
         "=false", "Trust the state, without checking the real objects", *SWITCHED_ON),
     "refresh-only": Option("", "Only update the state to match the real objects", *SWITCH),
     "replace": Option("=ADDRESS", "Replace this even if nothing changed; can be repeated", []),
-    "since": Option("=REVISION", "Only what is new since then; main...: since you left main"),
+    "since": Option("=REVISION", "Show only findings that are new since this git revision"),
     "state": Option("=FILE", "The state file; terraform.tfstate by default"),
     "state-out": Option("=FILE", "Write the new state there, and leave the old file alone"),
     "target": Option("=ADDRESS", "Only this and what it needs; can be repeated", []),
@@ -12771,8 +12771,8 @@ def help_text(name: str) -> str:
 def unknown_command(words: list[str]) -> MinigraphError:
     """Return the error for an unknown command. It suggests what the user probably meant."""
     if words[0].startswith("-"):
-        advice = "Only one -chdir=DIR can stand there. Write other options after the command."
-        return MinigraphError(f"{words[0]} cannot stand before the command", advice)
+        advice = "Write the command first and its options after it. Use -chdir only once."
+        return MinigraphError(f"{words[0]} cannot come before the command", advice)
     typed = " ".join(words[:2]) if words[0] == "state" else words[0]
     known = COMMANDS.keys() - {"state rm"}  # never suggested, as it drops objects from the state
     hint = "" if typed in INSTEAD else (
@@ -12867,7 +12867,7 @@ def run_command(argv: Sequence[str]) -> int:
         if directory and not os.path.isdir(directory):
             advice = "This is a file. Name its directory." if os.path.exists(directory) else (
                 "There is no such directory.")
-            raise MinigraphError(f"-chdir={directory} leads nowhere", advice)
+            raise MinigraphError(f"-chdir={directory} is not a directory", advice)
         view.doing(f"Reading {directory or os.getcwd()}")
         return COMMANDS[name].run(Setting(options, arguments, directory, view))
     except RecursionError:

@@ -227,12 +227,12 @@ class Chdir(Small):
 
     def test_a_directory_that_is_not_there_is_an_error(self) -> None:
         with mock.patch.object(self, "directory", "/nonexistent"):
-            self.assertIn("Error: -chdir=/nonexistent leads nowhere", self.refused("plan"))
+            self.assertIn("Error: -chdir=/nonexistent is not a directory", self.refused("plan"))
         with mock.patch.object(self, "directory", __file__):
             self.assertIn("This is a file. Name its directory.", self.refused("plan"))
 
     def test_a_second_directory_is_refused(self) -> None:
-        self.assertIn("Only one -chdir=DIR can stand there", self.refused("-chdir=x", "plan"))
+        self.assertIn("Use -chdir only once", self.refused("-chdir=x", "plan"))
 
 
 class Workspaces(Small):

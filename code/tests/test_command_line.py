@@ -98,7 +98,7 @@ class WordsAroundThem(InStack):
         self.assertIn("Use minigraph apply -refresh-only.", self.refused("refresh"))
 
     def test_an_option_of_a_command_does_not_go_before_it(self) -> None:
-        self.assertIn("Write other options after the command", self.refused("-no-color", "plan"))
+        self.assertIn("Write the command first and its options after it", self.refused("-no-color", "plan"))
 
     def test_too_many_and_too_few_arguments_are_refused(self) -> None:
         self.assertIn('Unexpected argument "b"', self.refused("apply", "a", "b"))

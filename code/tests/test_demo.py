@@ -230,7 +230,7 @@ class NothingButAClearError(unittest.TestCase):
 
     def test_an_unknown_file_or_directory(self) -> None:
         self.refused({}, ("apply", "nope.plan"), "nope.plan: no such file or directory")
-        self.refused({}, ("-chdir=nope", "plan"), "-chdir=nope leads nowhere")
+        self.refused({}, ("-chdir=nope", "plan"), "-chdir=nope is not a directory")
 
     def test_an_unreadable_file(self) -> None:
         with tempfile.TemporaryDirectory() as directory:

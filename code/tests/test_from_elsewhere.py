@@ -83,7 +83,7 @@ class Plans(InStack):
                 ('{"@level":"info","@message":"Plan: 1 to add"}', "the log of plan -json"),
                 ('{"version": 4, "terraform_version": "1.5.0", "serial": 1, "lineage": "x"}', "a state"),
                 ('{"remote_plan_format":1,"run_id":"run-x","hostname":"example.com"}', "in the cloud"),
-                ("a_b.c: Creating...\n", "the log of an apply"), ("hello", "no plan file")):
+                ("a_b.c: Creating...\n", "the log of an apply"), ("hello", "of unknown type")):
             with self.subTest(name):
                 write(self.directory, "plan", content)
                 error = " ".join(self.refused("order", "-plan=plan").split())

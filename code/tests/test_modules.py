@@ -315,7 +315,7 @@ class WrongCalls(Stacks):
     def test_a_module_that_calls_itself_ends(self) -> None:
         self.root('module "m" { source = "./m" }', m=plain("x") + 'module "again" { source = "../m" }')
         self.assertEqual("module.m.x", nodes(self.run_main("graph").out))
-        self.assertIn("Change this source: it names a module that contains module.again.", self.refused("validate"))
+        self.assertIn("module.again would include itself forever.", self.refused("validate"))
 
 
 class AnAliasThatAModuleConfiguresItself(Stacks):

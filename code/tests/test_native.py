@@ -241,7 +241,7 @@ class Mistakes(Stacks):
         ('variable "x" {\n  default = ["a" "b"]\n}', "main.tf line 2", "is not expected here"),
         ('variable "x" {\n  type = object({ a = string b = string })\n}', "main.tf line 2", '"b" is not expected here'),
         ('module "x" {\n  sorce = "./x"\n}', "main.tf line 1", "source"),
-        ("x = 1", "main.tf line 1", "Only a block can stand here"),
+        ("x = 1", "main.tf line 1", "Only blocks are allowed here"),
         ('resource "terraform_data" {}', "main.tf line 1", 'Write resource "TYPE" "NAME" { ... }.'),
         ("resources {}", "main.tf line 1", 'Did you mean "resource"?'),
     ]

@@ -79,7 +79,7 @@ class TheUsualSuspects(InStack):
         self.assertEqual(set(), pairs - self.findings())
 
     def test_review_names_no_pair_of_the_second(self) -> None:
-        pairs = set(table_below(SKILL, "These it cannot judge"))
+        pairs = set(table_below(SKILL, "It cannot judge the following"))
         self.assertGreater(len(pairs), 4)
         self.assertEqual(set(), pairs & self.findings())
         self.assertEqual(set(), {kind for pair in pairs for kind in pair if f'"{kind}"' not in SUSPECTS})

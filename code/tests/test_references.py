@@ -127,10 +127,10 @@ variable "region" { default = 1 }
 
     def test_depends_on_takes_whole_objects_without_braces(self) -> None:
         for written, advice in (("[terraform_data.a]", ""), ("[local.release, var.region]", ""), ("[]", ""),
-                                ("terraform_data.a", "depends_on is a list of addresses"),
-                                ('["x y"]', "depends_on is a list of addresses"),
-                                ("[terraform_data.a.id]", "Write only terraform_data.a"),
-                                ("[1]", "depends_on is a list of addresses"),
+                                ("terraform_data.a", "depends_on must be a list of addresses"),
+                                ('["x y"]', "depends_on must be a list of addresses"),
+                                ("[terraform_data.a.id]", "not attributes. Write terraform_data.a"),
+                                ("[1]", "depends_on must be a list of addresses"),
                                 ("[terraform_data.b]", "undeclared terraform_data.b")):
             with self.subTest(written):
                 errors = self.errors(written, "resource", "depends_on")

@@ -219,7 +219,7 @@ class Refusals(unittest.TestCase):
         form = '"instances" is not a list of objects with attributes'
         entries: dict[str, Any] = {
             "terraform_data.a is in the file twice": data(count=2),
-            "schema_version is not 0, so a newer provider wrote the object": data(schema_version=1),
+            "a newer provider wrote the object (its schema_version is not 0)": data(schema_version=1),
             "'bare' is not of the type 'dynamic'": data(attributes={"input": "bare"}),
             "a number is required": {**data(attributes={"length": True}), "type": "random_pet"},
             "'attributes' is missing": {**data(), "instances": [{}]},
