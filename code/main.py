@@ -24,8 +24,8 @@ The reading path: these functions, in this order, are the engine.
   walk                  workers take what is ready; what needs a failed step is skipped
   Apply                 each step: its entry in the journal, its provider, the state
 
-Elsewhere, read_native gives native syntax the form of JSON syntax. review_config collects what the
-functions in LOOKS find, gaps finds missing dependencies, and plan_findings the dangers in a plan.
+Two more starting points: read_native turns native syntax into the form of JSON syntax, and
+review_config explains how review decides what to report.
 
 Contents (search for the name of a section; each uses only what stands above it):
 
@@ -674,7 +674,11 @@ def skip_blanks(text: str, position: int, blanks: "re.Pattern[str]" = SKIPPED) -
 
 
 def read_native(text: str, file: str) -> WrittenBody:
-    """Parse a .tf file into the structure of a .tf.json file. Expressions become "${...}"."""
+    """Parse a .tf file into the structure of a .tf.json file.
+
+    Labels become nested keys, literals become Python values, and expressions become templates. So
+    resource "x" "a" { n = 1 + 2 } gives {"resource": [{"x": {"a": {"n": "${1 + 2}"}}}]}.
+    """
     blocks = WrittenBody()
     position = skip_blanks(text, 0)
     while position < len(text):
@@ -1167,8 +1171,8 @@ def read_directory(directory: str, config: Config, shown: str) -> dict[str, str]
 def encoding_problem(data: bytes) -> Optional[SyntaxProblem]:
     """Return an error if a configuration file is not valid UTF-8, else None."""
     if encoding_of(data) != "utf-8":
-        return SyntaxProblem(0, "The file is UTF-16", "Save the file as UTF-8. In PowerShell, write"
-                             " | Out-File -Encoding utf8 FILE instead of > FILE.")
+        return SyntaxProblem(0, "The file is UTF-16", "Save the file as UTF-8. In PowerShell, use"
+                             ' "| Out-File -Encoding utf8 FILE" instead of "> FILE".')
     try:
         data.decode("utf-8")
     except UnicodeDecodeError as error:
@@ -3687,7 +3691,7 @@ def read_ignored(block: Block, settings: Body,
 # a directory with terraform_data, locals and outputs  ->  Stack
 # one with a data source  ->  ConfigError that names it
 
-# What only the real tools can plan  ->  what the error message advises.
+# The advice to show for each feature that only terraform and tofu can plan.
 OUTSIDE = {
     "count": "Write one resource block for each object: minigraph plans only simple examples.",
     "for_each": "Write one resource block for each object: minigraph plans only simple examples.",
@@ -5116,8 +5120,8 @@ class StateFile:
             import fcntl
         except ImportError:
             raise StateError("This command needs macOS or Linux", "minigraph cannot lock the state"
-                             " file on Windows. validate, order, why, review, graph and timings"
-                             " work there too.") from None
+                             " file on Windows. These commands still work: validate, order, why,"
+                             " review, graph and timings.") from None
         self.file = open(self.path, "a+b")
         if not lock:
             return True
@@ -7250,7 +7254,7 @@ class WayBack:
                 yield origin
 
     def chosen(self, part: Altered, options: dict[str, Altered]) -> set[str]:
-        """Return the values that an expression only chooses between, so that they are not blamed.
+        """Return the inputs that an expression merely picks from. They did not cause its change.
 
         For example, local.sizes[var.env] changes from "small" to "large". If local.sizes holds both
         values, the edit must be in var.env.
@@ -7414,7 +7418,7 @@ def doubt_of(edit: Edit) -> int:
     """
     part = edit.part
     if part is None and edit.what == SUSPECTED:
-        return 3  # a file
+        return 3  # the suspect is a file that an expression reads
     if part is None or edit.what not in (EDITED, SUSPECTED, DOUBTED):
         return 4 if part and "{" in str(part.block.body.get("count")) else 0
     if edit.what == EDITED:
@@ -8338,11 +8342,11 @@ class Gap(NamedTuple):
 
 
 def gaps(survey: Survey, waiters: Optional[Collection[str]] = None) -> list[Gap]:
-    """Return each pair that needs an order and has none. Only ``waiters`` are checked, if given.
+    """Return the pairs of resources that need an order and have none.
 
-    RULES find the pairs. A pair is left out if one of the two waits for the other anyway, or if
-    depends_on would make a loop. If the waiter already waits for another resource that the same
-    rule asks for, that one is usually enough, so the gap is only a note.
+    The RULES propose pairs, mostly from the table HIDDEN. We drop those that are already ordered,
+    that never exist together, or that depends_on cannot fix. Doubtful pairs become notes, and the
+    rest warnings. If ``waiters`` is given, only those resources are checked.
     """
     pairs = sorted({pair for rule in RULES for pair in rule(survey)
                     if waiters is None or pair.waiter in waiters},
@@ -8354,8 +8358,8 @@ def gaps(survey: Survey, waiters: Optional[Collection[str]] = None) -> list[Gap]
     order = Order(survey.deps, {**names, **ends}, ends.keys() - survey.found.keys())
     connected = {pair for pair in pairs if order.waits(pair.waiter, pair.needed)
                  or order.waits(pair.needed, pair.waiter)}
-    content = {(pair.row, pair.waiter) for pair in connected if not pair.row.each}
-    nearest: dict[tuple[str, Spot], int] = {}
+    satisfied = {(pair.row, pair.waiter) for pair in connected if not pair.row.each}
+    nearest: dict[tuple[str, Spot], int] = {}  # of several calls of a module, the closest counts
     for gap in possible:
         target = gap.pair.waiter, survey.found[gap.pair.needed].block.spot
         nearest[target] = max(len(gap.waiter.scope.prefix), nearest.get(target, 0))
@@ -8369,8 +8373,8 @@ def gaps(survey: Survey, waiters: Optional[Collection[str]] = None) -> list[Gap]
                 or not is_nearest or not can_meet(survey, gap.pair)
                 or gap.waiter.block.kind == "module" and not can_wait(survey, gap.waiter.node)):
             continue
-        is_content = (row, gap.pair.waiter) in content
-        found[place] = gap._replace(level="note") if is_content or is_minor(gap) else gap
+        has_other = (row, gap.pair.waiter) in satisfied  # it waits for one of the alternatives
+        found[place] = gap._replace(level="note") if has_other or is_minor(gap) else gap
     return without_loops(survey.deps, found.values())
 
 
@@ -8545,7 +8549,7 @@ def file_and_line(spot: Spot, config: Config) -> tuple[str, int]:
 
 
 def ignored_lines(causes: Causes, config: Config) -> dict[tuple[str, int], tuple[str, int]]:
-    """Return the lines whose findings are ignored, each with the place of its minigraph:ignore."""
+    """Map each silenced (file, line) to the (file, line) of its minigraph:ignore comment."""
     found = {}
     for file, text in config.sources.items():
         lines = text.split("\n") if "minigraph:ignore" in text else ()
@@ -8561,7 +8565,11 @@ def ignored_lines(causes: Causes, config: Config) -> dict[tuple[str, int], tuple
 
 
 def review_config(config: Config) -> Reviewed:
-    """Return all findings in a configuration, except those that a minigraph:ignore silences."""
+    """Run the checks in LOOKS, and return the findings that no minigraph:ignore silences.
+
+    A loop is an error. A missing dependency is usually a warning, and ``gaps`` decides what counts
+    as one. A depends_on that is redundant or delays a data source is a note, shown only with -all.
+    """
     deps, causes = config_graph(config)
     survey, ignored = Survey(deps, causes), ignored_lines(causes, config)
     found, used = [], set()
@@ -9137,7 +9145,7 @@ def is_stack(directory: str) -> bool:
         except OSError:
             return True
         if any("data" not in found[0] for found in WORKING.finditer(text)):
-            return True  # data sources do not count, as they may be shared by the stacks below
+            return True  # it declares something other than a data source
     return False
 
 
@@ -11141,7 +11149,7 @@ def unescaped(text: str) -> str:
 
 def lines_within(line: str) -> list[str]:
     """Return the log lines that were joined into one ``line``, for example in a JSON string."""
-    least = min(map(len, re.findall(r"(\\+)[nr]", line)), default=1)  # \\n is a \n inside a value
+    least = min(map(len, re.findall(r"(\\+)[nr]", line)), default=1)  # backslashes in a line break
     parts = [line]
     for end in (r"\}\s*,\s*\{", r"""["'],\s*["']""", rf"<br\s*/?>|(?<!\\)\\{{{least}}}[nr]"):
         parts = [piece for part in parts
