@@ -55,7 +55,7 @@ import signal
 import sys
 
 if __name__ == "__main__":
-    gc.disable()  # saves a large apply a fifth of its CPU time, and exit frees the memory anyway
+    gc.disable()  # cuts the CPU time of a large apply by a fifth; memory is freed at exit anyway
     if signal.getsignal(signal.SIGINT) is signal.default_int_handler:
         signal.signal(signal.SIGINT, signal.SIG_DFL)  # no traceback for Ctrl-C during the imports
 import functools
@@ -77,8 +77,8 @@ from typing import (AbstractSet, Any, BinaryIO, Callable, Collection, Iterable, 
 # --- names, values, errors ------------------------------------------------------------
 # "local_file.a" needs "local.dir"  ->  Deps {"local_file.a": {"local.dir"}, "local.dir": set()}
 
-Deps = dict[str, set[str]]  # address -> the addresses that it needs; every graph has this shape
-# None, bool, int, Decimal, str (a template), list, dict, or the classes Map, Typed and Unknown.
+Deps = dict[str, set[str]]  # a graph: maps each address to the addresses that it needs
+# A value is None, a bool, int, Decimal, str (a template), list, dict, Map, Typed or Unknown.
 Value = Any
 Document = dict[str, Value]  # a JSON object
 Path = tuple[Any, ...]  # keys that lead to a part of a value: ("keepers", "a") or ("input", 0)
@@ -88,7 +88,7 @@ class Spot(NamedTuple):
     """A point in a file. Its line number is worked out only when it is shown."""
 
     file: str
-    at: int = 0  # its offset, in characters
+    at: int = 0  # the offset in the file, in characters
     near: str = ""  # if set, the point moves forward to the next occurrence of this text
     path: Path = ()  # in JSON files, the keys that lead to the point, instead of ``at``
 
@@ -109,8 +109,8 @@ class Diagnostic(NamedTuple):
     summary: str
     detail: str = ""
     spot: Optional[Spot] = None
-    place: Optional[Place] = None  # filled in by ``placed``
-    address: str = ""  # shown as "with ADDRESS,"
+    place: Optional[Place] = None  # ``placed`` computes this from ``spot``
+    address: str = ""  # the block at fault, printed on a line such as "with aws_vpc.main,"
     severity: str = "error"
 
 
@@ -121,14 +121,14 @@ class MinigraphError(Exception):
                  detail: str = "") -> None:
         if isinstance(problem, str):
             problem = Diagnostic(problem, detail)
-        self.trail: list[Any] = []  # where in its block the faulty text stands: ["keepers", "a"]
+        self.trail: list[Any] = []  # the path to the faulty value in its block: ["keepers", "a"]
         self.diagnostics = [problem] if isinstance(problem, Diagnostic) else list(problem)
         super().__init__("; ".join(f"{item.summary}: {item.detail}".rstrip(": ")
                                    for item in self.diagnostics))
 
 
 class ConfigError(MinigraphError):
-    """The configuration is refused."""
+    """The configuration is invalid, unreadable or unsupported."""
 
 
 class StateError(MinigraphError):
@@ -147,7 +147,7 @@ KEY = r'\[(?:\d+|"(?:[^"\\]|\\.)*")\]'  # the key of an instance: [0] or ["a"]
 
 
 def module_of(address: str) -> tuple[str, str]:
-    """Return the module path of an address and the rest: ("module.net", "aws_vpc.main")."""
+    """Split off the module path: module.net.aws_vpc.main gives ("module.net", "aws_vpc.main")."""
     if not address.startswith("module."):
         return "", address
     match = re.match(rf"(?:module\.[^.\[]+(?:{KEY})?\.)+", address)
@@ -162,7 +162,7 @@ comparisons_left = [20_000]
 
 def did_you_mean(name: str, candidates: Collection[str]) -> str:
     """Return ' Did you mean "x"?' for the most similar candidate, or "" if none is similar."""
-    import difflib  # only errors need it
+    import difflib  # imported here because it is only needed for error messages
     comparisons_left[0] -= len(candidates)
     if comparisons_left[0] < 0:
         return ""
@@ -171,7 +171,7 @@ def did_you_mean(name: str, candidates: Collection[str]) -> str:
 
 
 def some(names: Sequence[str], most: int = 5) -> str:
-    """Return the names as one text, cut after ``most``: a, b and 3 more."""
+    """Join the first ``most`` names with commas and count the rest, as in "a, b and 3 more"."""
     shown, more = ", ".join(names[:most]), len(names) - most
     return f"{shown} and {more} more" if more > 0 else shown
 
@@ -185,7 +185,7 @@ class Unreadable(ValueError):
 
 
 PRECISION = Context(prec=154)  # Terraform and OpenTofu keep 512 bits, about 154 decimal digits
-MAX_EXPONENT = 100_000  # numbers with more digits are refused, because every digit is written out
+MAX_EXPONENT = 100_000  # limits the digits of a number, because numbers are printed in full
 
 
 def read_number(text: str) -> Union[int, Decimal]:
@@ -206,12 +206,12 @@ def read_number(text: str) -> Union[int, Decimal]:
 # "a-${aws_vpc.x.id}"  ->  [("lit", "a-"), ("ref", "aws_vpc.x.id")], a reference to aws_vpc.x
 
 COMMENT = r"/\*(?:[^*]|\*(?!/))*\*/"
-# The pattern must be unambiguous, or it backtracks exponentially.
+# BLANKS must match any text in only one way; otherwise it backtracks exponentially.
 BLANKS = rf"(?:[ \t\r\n\f\v]|(?:\#|//)[^\n]*(?:\n|\Z)|{COMMENT})*"
 NAME = r"[^\W\d][\w-]*"
 STEP = rf'\s*(?:\.\s*(?:{NAME}|\d+|\*)|\[\s*(?:\d+|"[^"\\$%\n]*"|\*)\s*\])'
 TRAVERSAL = re.compile(rf"{NAME}(?:{STEP})*")
-DOTTED = re.compile(rf"{NAME}(?:\.{NAME})*")  # how most traversals are written
+DOTTED = re.compile(rf"{NAME}(?:\.{NAME})*")  # the common case: a traversal without indexes, a.b.c
 PLAIN_INTERPOLATION = re.compile(rf"(?<!\$)\$\{{({NAME}(?:\.{NAME})+)\}}")
 STEPS = re.compile(rf'\.\s*({NAME}|\*)|(?:\.|\[)\s*(\d+)|\[\s*(?:"([^"]*)"|(\*))\s*\]')
 HEREDOC = re.compile(rf"<<(-?)({NAME})\r?\n")
@@ -223,7 +223,7 @@ ESCAPES = {"n": "\n", "r": "\r", "t": "\t", '"': '"', "\\": "\\"}
 ESCAPE_ADVICE = "If a ${ is meant for another program, such as a shell, write $${ instead."
 CLOSING = {"(": ")", "[": "]", "{": "}"}
 CONSTANTS = {"true": True, "false": False, "null": None}
-# Matches a delimiter, or the start of something that can contain one, such as a string.
+# Matches what can end an expression, and also comments and the starts of strings and heredocs.
 END_MARK = re.compile(
     r'["(\[{)\]}\n,=:]|<<-?(?=[^\W\d])|#[^\n]*|//[^\n]*|/\*.*?(?:\*/|\Z)|\Z', re.DOTALL)
 
@@ -240,7 +240,7 @@ def code_end(text: str, start: int, stops: str) -> tuple[int, int]:
     """Return the end of an expression, and the position of the delimiter after it.
 
     Comments can lie between the two. A delimiter is a character in ``stops`` outside of brackets,
-    a closing bracket that nothing opened, or the end of the text.
+    an unmatched closing bracket, or the end of the text.
     """
     opened: list[tuple[str, int]] = []
     comments: list[tuple[int, int]] = []
@@ -271,7 +271,7 @@ def code_end(text: str, start: int, stops: str) -> tuple[int, int]:
 
 
 def unclosed(sign: str, position: int) -> SyntaxProblem:
-    """Return the error for a bracket that nothing closes."""
+    """Return the error for an unclosed bracket."""
     return SyntaxProblem(position, f'Unclosed "{sign}"', f'Add the missing "{CLOSING[sign]}".')
 
 
@@ -292,7 +292,7 @@ def quoted(text: str, start: int) -> tuple[str, int]:
         elif mark[0] == "\\":
             if mark[1] not in ESCAPES:
                 raise SyntaxProblem(match.start(), "Invalid escape sequence",
-                                    f'There is no escape "{mark}". Write "\\\\" for a backslash.')
+                                    f'Unknown escape "{mark}". For a backslash, write "\\\\".')
             pieces.append(ESCAPES[mark[1]])
         else:
             if len(mark) == 2:
@@ -324,7 +324,7 @@ def heredoc(text: str, start: int) -> tuple[str, int]:
         closing = mark_outside(text, opening.end(), mark)
     if closing is None:
         raise SyntaxProblem(start, "Unterminated heredoc",
-                            f"End the text with a line that holds only {opening[2]}.")
+                            f'End the heredoc with "{opening[2]}" on a line of its own.')
     content = text[opening.end():closing.start()]
     if opening[1]:
         lines = content.split("\n")
@@ -350,7 +350,7 @@ def template_parts(text: str) -> list[tuple[str, str]]:
     An interpolation that trims white space, such as ${~ x ~}, becomes ("trimming", "x"). The
     escapes $${ and %%{ become the plain texts ${ and %{.
     """
-    pieces = PLAIN_INTERPOLATION.split(text)  # a fast way: every second piece is a reference
+    pieces = PLAIN_INTERPOLATION.split(text)  # fast path: literals and references alternate
     if "{" not in "".join(pieces[::2]):
         return [("ref" if number % 2 else "lit", piece)
                 for number, piece in enumerate(pieces) if piece] or [("lit", "")]
@@ -381,12 +381,12 @@ class Reference(NamedTuple):
 
     text: str
     root: str  # "resource", "data", "local", "var", "module", or a built-in name such as "each"
-    target: str  # the address that it names, "" if it names no block
-    steps: Path = ()  # what follows the address
+    target: str  # the address of the referenced block, or "" if there is no block, as in each.key
+    steps: Path = ()  # the attribute names and indexes after the address: ("id",)
     indexed: bool = False  # whether a key or index follows the address: aws_vpc.main[0]
 
 
-# These names have a value although no block declares them.
+# Built-in names, which can be used without being declared.
 NO_BLOCK = ("caller", "count", "each", "path", "self", "terraform", "tofu")
 # The number of parts in each kind of address. For example, data.aws_ami.main has three.
 BLOCK_OBJECTS = {"action": 3, "data": 3, "ephemeral": 3, "local": 2, "module": 2, "var": 2}
@@ -460,12 +460,12 @@ TYPE_WORDS = {"string", "number", "bool", "any", "list", "set", "map", "object",
 
 
 class Bracket:
-    """What ``scan_code`` has to remember while it is inside a pair of brackets."""
+    """The state that ``scan_code`` keeps for each open bracket."""
 
     def __init__(self, sign: str, hidden: frozenset[str],
                  calls: frozenset[str] = frozenset()) -> None:
         self.sign, self.hidden, self.calls = sign, hidden, calls
-        self.variables: frozenset[str] = frozenset()  # declared by a for expression in this bracket
+        self.variables: frozenset[str] = frozenset()  # the loop variables of a "for" expression
         self.colons = 0  # how many colons are still expected; each "for" and each "?" needs one
         self.has_arrow = False  # whether we have seen the => that {for ...} requires
 
@@ -482,7 +482,7 @@ def scan_code(code: str, hidden: frozenset[str] = frozenset()) -> list[Reference
     before, position = "operator", 0
     while True:
         match = TOKEN.match(code, position)
-        assert match and match.lastgroup  # the last alternative takes any character
+        assert match and match.lastgroup  # TOKEN always matches, thanks to its "other" group
         kind, start, position = match.lastgroup, match.start(match.lastgroup), match.end()
         token, inner = code[start:position], opened[-1]
         if before == "operand" and kind in OPERANDS:
@@ -493,7 +493,7 @@ def scan_code(code: str, hidden: frozenset[str] = frozenset()) -> list[Reference
                 before = "start"  # a line break separates the members of an object
         if not has_place(kind, token, before, inner):
             advice = TOKEN_ADVICE.get(token, "")
-            if re.match(r":[-=?+\d]", code[start:]):  # ${VAR:-value} is how a shell writes it
+            if re.match(r":[-=?+\d]", code[start:]):  # looks like shell syntax: ${VAR:-value}
                 advice = f" {ESCAPE_ADVICE}"
             raise SyntaxProblem(
                 start, "Invalid expression", f'"{token}" is not expected here.{advice}' if token
@@ -519,7 +519,7 @@ def scan_code(code: str, hidden: frozenset[str] = frozenset()) -> list[Reference
             if kind == "close":
                 if inner.sign == "{" and inner.variables and not inner.has_arrow:
                     raise SyntaxProblem(start, "Invalid for expression",
-                                        "An object needs a key and a value: {for x in y : x => x}.")
+                                        'Use "=>" between key and value: {for x in y : x => x}.')
                 opened.pop()
             elif kind in ("string", "heredoc"):
                 text, position = (quoted if kind == "string" else heredoc)(code, start)
@@ -586,7 +586,7 @@ def plain_reference(kind: str, code: str) -> Optional[Reference]:
 def references(text: str, hidden: frozenset[str] = frozenset()) -> tuple[Reference, ...]:
     """Return the references in a template. ``hidden`` names the loop variables to skip."""
     found: list[Reference] = []
-    # Each open directive has its closing word here, and the loop variables from outside of it.
+    # A stack of open directives: ("endif" or "endfor", the loop variables of the outer scope).
     opened: list[tuple[str, frozenset[str]]] = []
     for kind, code in template_parts(text):
         if kind == "lit":
@@ -603,8 +603,8 @@ def references(text: str, hidden: frozenset[str] = frozenset()) -> tuple[Referen
         if kind == "directive":
             opening = FOR.match(code) or re.match(r"if\b", code)
             if opening is None:
-                raise SyntaxProblem(0, "Invalid template directive", "Write if, else, endif, for or"
-                                    " endfor after %{. If %{ is meant as plain text, write %%{.")
+                raise SyntaxProblem(0, "Invalid template directive", 'Expected "if", "else",'
+                                    ' "endif", "for" or "endfor". Escape a literal "%{" as "%%{".')
             opened.append(("endif" if opening[0] == "if" else "endfor", hidden))
             code = code[opening.end():]
             hidden = hidden.union(filter(None, opening.groups()))
@@ -625,7 +625,7 @@ Body = dict[str, Value]  # arguments by name, and nested blocks as lists: {"ingr
 
 
 class WrittenBody(dict[str, Any]):
-    """A body or an object as it stands in a file, with the spot of each argument."""
+    """A parsed block body or object that remembers where each argument is in the file."""
 
     __slots__ = ("spots",)
 
@@ -634,7 +634,7 @@ class WrittenBody(dict[str, Any]):
 
 
 class WrittenList(list[Any]):
-    """A list as it stands in a file, with the spot of each element."""
+    """A parsed list that remembers where each element is in the file."""
 
     def __init__(self) -> None:
         self.spots: list[Spot] = []
@@ -653,10 +653,10 @@ BLOCK_LABELS = {  # how many labels a block at the top level has
     "resource": 2, "data": 2, "ephemeral": 2, "action": 2, "list": 2, "module": 1, "variable": 1,
     "output": 1, "provider": 1, "check": 1, "locals": 0, "terraform": 0, "moved": 0, "import": 0,
     "removed": 0, "language": 0}
-BLOCK_FORMS = ("", '"NAME" ', '"TYPE" "NAME" ')  # how errors show zero, one and two labels
+BLOCK_FORMS = ("", '"NAME" ', '"TYPE" "NAME" ')  # placeholders for 0, 1 and 2 labels, for errors
 SKIPPED = re.compile(BLANKS)
 SPACE = re.compile(rf"(?:[ \t]|{COMMENT})*")
-# Reads most lines in one go: NAME = a plain string, a number, true, false, null or a reference.
+# A fast path for "NAME = VALUE" lines whose value is a simple literal or a reference.
 PLAIN_ARGUMENT = re.compile(
     rf'({NAME})[ \t]*=[ \t]*'
     rf'(?:"([^"\\$%\n]*)"|(-?\d+|true|false|null)|({NAME}(?:\.{NAME})+))[ \t]*(?=\r?\n)')
@@ -685,7 +685,7 @@ def read_native(text: str, file: str) -> WrittenBody:
         head = BLOCK_HEAD.match(text, position)
         if head is None:
             raise SyntaxProblem(position, "Expected a block",
-                                "Only blocks are allowed here, such as locals { a = 1 }. Put the"
+                                'Only blocks are allowed here, such as "locals { a = 1 }". Put the'
                                 " opening brace on the same line as the name of the block.")
         count = BLOCK_LABELS.get(head[1])
         if count is not None and count != len(labels_in(head[2])):
@@ -712,7 +712,7 @@ def nested_block(text: str, head: "re.Match[str]", file: str, body: WrittenBody)
     others = body.setdefault(head[1], NestedBlocks())
     if not isinstance(others, NestedBlocks):
         raise SyntaxProblem(spot.at, f'"{head[1]}" is an argument and a block',
-                            f"Write either {head[1]} = ... or {head[1]} {{ ... }}, not both.")
+                            f'Use either "{head[1]} = ..." or "{head[1]} {{ ... }}", not both.')
     body.spots.setdefault(head[1], spot)
     others.add(inner, spot)
     end_line(text, end, "a block")
@@ -786,7 +786,7 @@ def argument_name(text: str, position: int, file: str, opening: int, stops: str)
             return re.sub(r"(?s)\A\$\{\((.*)\)\}\Z", r"${\1}", str(value)), end + 1
     line = text[position:position + 40].partition("\n")[0]
     raise SyntaxProblem(position, "Expected an argument or a block",
-                        f'Found "{line}". An argument is written NAME = VALUE.')
+                        f'Found "{line}". Write an argument as "NAME = VALUE".')
 
 
 def constant(word: str, position: int = 0) -> Value:
@@ -823,7 +823,7 @@ def native_value(text: str, start: int, file: str, stops: str) -> tuple[Value, i
         raise SyntaxProblem(start, "Missing value", "Write a value here, or null for no value.")
     if code in CONSTANTS or NUMBER.fullmatch(code):
         return constant(code, start), stop
-    closing = "\n}" if "<<" in code else "}"  # the end mark of a heredoc stands alone on its line
+    closing = "\n}" if "<<" in code else "}"  # a heredoc's end marker needs a line of its own
     return "${" + code + closing, stop
 
 
@@ -844,7 +844,7 @@ def native_list(text: str, position: int, file: str) -> tuple[WrittenList, int]:
 
 
 # --- the JSON syntax ------------------------------------------------------------------
-# {"resource": {"aws_vpc": {"main": {...}}}} stays as it is. Line numbers are found when needed.
+# JSON files already have the structure that we need. Line numbers are computed only on demand.
 
 
 class Repeated(list[Any]):
@@ -852,7 +852,7 @@ class Repeated(list[Any]):
 
 
 def json_object(pairs: list[tuple[str, Value]]) -> Document:
-    """Make an object in which a repeated key keeps all its values: Terraform reads them all."""
+    """Build a dict that keeps every value of a duplicate key, because Terraform reads them all."""
     body = dict(pairs)
     if len(body) == len(pairs):
         return body
@@ -868,13 +868,13 @@ def refuse_constant(text: str) -> None:
 
 
 def exact_json(text: str, make: Optional[Callable[[Any], Value]] = None) -> Value:
-    """Parse JSON with exact numbers, or raise ValueError. ``make`` turns pairs into an object."""
+    """Parse JSON with numbers as int or Decimal, never float. Raise ValueError on bad input."""
     return json.loads(text, object_pairs_hook=make, parse_float=read_number,
                       parse_int=read_number, parse_constant=refuse_constant)
 
 
 def with_texts(value: Value, change: Callable[[str], str]) -> Value:
-    """Return a value with ``change`` applied to each text in it, including the keys of objects."""
+    """Return a copy of a value with ``change`` applied to every string, including object keys."""
     if isinstance(value, dict):
         return {change(key): with_texts(item, change) for key, item in value.items()}
     if isinstance(value, list):
@@ -883,15 +883,15 @@ def with_texts(value: Value, change: Callable[[str], str]) -> Value:
 
 
 def composed(text: str) -> str:
-    """Return a text as Terraform keeps it: in the Unicode form NFC, with surrogates replaced."""
+    """Normalize a string to Unicode NFC, as Terraform does, and replace any lone surrogates."""
     if text.isascii():
         return text
     from unicodedata import normalize
     return normalize("NFC", re.sub("[\ud800-\udfff]", "\ufffd", text))
 
 
-JSON_HINTS = {  # the character at which Python's reader gives up  ->  what to do
-    **dict.fromkeys("/#", 'JSON has no comments: a property named "//" may hold one.'),
+JSON_HINTS = {  # maps the character at which JSON parsing failed to a hint for the user
+    **dict.fromkeys("/#", 'JSON does not allow comments. Use a property named "//" instead.'),
     **dict.fromkeys("}],", "A value is missing, or there is one comma too many."),
     "'": "JSON strings need double quotes.",
     "\ufeff": "Save the file without a byte order mark."}
@@ -986,7 +986,7 @@ def place_of(spot: Spot, text: str) -> Place:
 
 
 def placed(diagnostics: Iterable[Diagnostic], sources: dict[str, str]) -> list[Diagnostic]:
-    """Return diagnostics with their places, without duplicates, sorted by file and line."""
+    """Add a line and column to each diagnostic, drop duplicates, and sort by file and line."""
     found: dict[Diagnostic, None] = {}
     for diagnostic in diagnostics:
         spot = diagnostic.spot
@@ -1017,7 +1017,7 @@ class Block(NamedTuple):
 
 
 class Use(NamedTuple):
-    """One reference of a block: where it stands, and whether it is an entry of depends_on."""
+    """One occurrence of a reference in a block. ``explicit`` means that it is in depends_on."""
 
     reference: Reference
     block: Block
@@ -1032,7 +1032,7 @@ class Use(NamedTuple):
 
     @property
     def spot(self) -> Spot:
-        """Where the reference stands."""
+        """The location of the reference in its file."""
         return spot_inside(self.block, self.path)._replace(near=self.reference.text)
 
 
@@ -1054,7 +1054,7 @@ def path_text(path: Path, value: Value) -> str:
 
 
 def spot_inside(block: Block, path: Path) -> Spot:
-    """Return the spot of the value at ``path``. If it has none, use that of its parent."""
+    """Return the location of the value at ``path``, falling back to the enclosing value."""
     spot, value = block.spot, block.body
     for number, step in enumerate(path):
         if isinstance(value, WrittenBody):
@@ -1075,14 +1075,14 @@ def wrong(block: Block, path: Path, summary: str, detail: str) -> Diagnostic:
 
 
 class Config:
-    """What the files of one directory declare, by address."""
+    """The configuration of one directory: its blocks, their references, and any errors."""
 
     def __init__(self, sources: dict[str, str]) -> None:
-        self.sources = sources  # {file name in messages: text of the file}, for all modules
+        self.sources = sources  # maps each file name to the file's text; shared by all modules
         self.blocks: dict[str, Block] = {}
         self.uses: dict[str, list[Use]] = {}  # the references of each block
         self.triggered: dict[str, list[Use]] = {}  # extra references, caused by action_trigger
-        self.modules: dict[str, Optional["Config"]] = {}  # by address, None where files are missing
+        self.modules: dict[str, Optional["Config"]] = {}  # a module with missing files maps to None
         self.others: list[Block] = []  # unnamed blocks: terraform, import, moved, removed
         self.expressions: list[tuple[Block, Path]] = []  # templates that minigraph cannot evaluate
         self.problems: list[Diagnostic] = []
@@ -1126,7 +1126,7 @@ def is_override(name: str) -> bool:
 
 
 def read_bytes(path: str) -> bytes:
-    """Return a file's content; raise OSError for a pipe or device, which may never end."""
+    """Return a file's content. Raise OSError for a pipe or device, as reading one could hang."""
     if is_waiting(path):
         raise OSError(errno.EINVAL, "it is a pipe or a device, not a file", path)
     with open(path, "rb") as file:
@@ -1209,7 +1209,7 @@ def check_characters(text: str) -> None:
 
 
 def declare_files(config: Config, texts: dict[str, str], shown: str) -> None:
-    """Add what the files of a directory declare; ``shown`` is the directory's name in messages."""
+    """Parse the files and add their blocks. ``shown`` is the directory's name in messages."""
     for name, text in texts.items():
         file = os.path.join(shown, name)
         native = not name.endswith(".json")
@@ -1241,7 +1241,7 @@ def read_files(config: Config, texts: dict[str, str], shown: str) -> None:
 def turn_triggers(block: Block, config: Config) -> None:
     """Make the actions that run after a resource has changed wait for that resource.
 
-    The resource no longer waits for these actions, but only for what they refer to.
+    The resource then waits for the blocks that these actions refer to, not for the actions.
     """
     late = {(*place, *path, "actions")
             for _, settings, place in nested_blocks(block.body, "lifecycle")
@@ -1295,7 +1295,7 @@ def declare(config: Config, labels: tuple[str, ...], block: Block, override: boo
                 local = Block(f"local.{name}", "local", value, value.spots[name])
                 add_block(config, local, (name,), override)
     elif kind not in ADDRESSES:
-        # References in an import block make its resource wait, so both get the same address.
+        # An import block takes the address of its target, so the target inherits its dependencies.
         target = re.sub(r"\[.*?\]", "", str(body.get("to", "")).strip("${} "))
         config.others.append(block._replace(address=target))
     else:
@@ -1404,16 +1404,16 @@ NO_REFERENCES = {  # arguments in which a name such as aws.west does not mean a 
     "provider": ("//", "alias", "version"), "import": ("//", "to", "provider")}
 LIFECYCLE_REFERENCES = ("precondition", "postcondition", "replace_triggered_by", "enabled",
                         "destroy", "prevent_destroy", "action_trigger")
-# These are lists of addresses, which JSON files write without ${ }.
+# These arguments are lists of addresses, which JSON files write without ${ }.
 BARE_REFERENCES = ("depends_on", "replace_triggered_by")
-# arguments of provisioners and action triggers whose values are keywords, as in when = destroy
+# These arguments take keywords, not references, as in a provisioner's "when = destroy".
 KEYWORDS = ("when", "on_failure", "events")
-# a template's path, its text, and the loop variables that are in scope there
+# A template found in a block: (its path, its text, the loop variables in scope).
 Text = tuple[Path, str, frozenset[str]]
 
 
 def referring_arguments(block: Block) -> Iterator[tuple[Path, Value]]:
-    """Yield the arguments whose references make edges, such as count but not ignore_changes."""
+    """Yield the arguments that can create dependencies: ``count``, but not ``ignore_changes``."""
     naming = NO_REFERENCES.get(block.kind, ())
     for name, value in block.body.items():
         if name == "lifecycle" and block.kind in RESOURCES:
@@ -1427,7 +1427,7 @@ def referring_arguments(block: Block) -> Iterator[tuple[Path, Value]]:
 
 
 def provider_keys(name: str, value: Value) -> Iterator[tuple[Path, Value]]:
-    """Yield the index in provider = aws.west[each.key], which can hold references."""
+    """Yield the index expressions of provider references: each.key for aws.west[each.key]."""
     if isinstance(value, str):
         key = re.search(r"\[(.*)\]", value)
         if key:
@@ -1449,18 +1449,18 @@ def uses_in(block: Block, config: Config) -> list[Use]:
         else:
             uses += argument_uses(block, path, value, config)
     if not block.spot.file.endswith(".json"):
-        for name in NO_REFERENCES.get(block.kind, ()):  # only their syntax is checked
+        for name in NO_REFERENCES.get(block.kind, ()):  # check these arguments for syntax only
             if name in block.body:
                 argument_uses(block, (name,), block.body[name], config)
     return uses
 
 
 def argument_uses(block: Block, path: Path, value: Value, config: Config) -> list[Use]:
-    """Return the references in one argument. A faulty template is reported and adds none."""
+    """Return the references in one argument. Invalid templates are reported and skipped."""
     uses: list[Use] = []
     for place, text, hidden in templates_of(path, value):
         parts = parse_template(text)
-        if None not in parts and not hidden:  # the fast way, for most texts
+        if None not in parts and not hidden:  # fast path: only text and plain references
             uses += [Use(part, block, place) for part in parts if isinstance(part, Reference)]
             continue
         config.expressions.append((block, place))
@@ -1526,7 +1526,7 @@ def bare_references(block: Block, path: Path, value: Value, config: Config) -> l
 # --- modules --------------------------------------------------------------------------
 # module "net" { source = "./net" }  ->  config.modules {"module.net": the configuration in ./net}
 
-# the files of each module: {"": {"main.tf": "..."}, "eks.kms": {...}}, where "" is the root
+# Maps each module path to its files: {"eks.kms": {"main.tf": "..."}}. The root's path is "".
 ModuleTexts = dict[str, dict[str, str]]
 
 
@@ -1534,14 +1534,14 @@ def load_config(directory: str, texts: Optional[ModuleTexts] = None) -> Config:
     """Return the configuration of a directory and of the modules that it calls.
 
     A directory is read only once, even if several modules call it. Downloaded modules are read
-    from where ``init`` or ``get`` put them. If ``texts`` are given, they are used instead of files.
+    from where ``terraform init`` put them. If ``texts`` is given, it replaces the files on disk.
     """
     root = Config({})
     read_files(root, texts[""] if texts else read_directory(directory or ".", root, ""), "")
     installed = {key: f".terraform/modules/{key}" for key in texts} if texts else (
         installed_modules(directory))
     known = {os.path.realpath(directory or "."): root}
-    # configurations whose module calls are not followed yet, with their module path and directory
+    # The modules still to be searched for module calls: (configuration, module path, directory).
     pending: list[tuple[Config, str, str]] = [(root, "", "")]
     while pending:
         config, path, shown = pending.pop()
@@ -1550,7 +1550,7 @@ def load_config(directory: str, texts: Optional[ModuleTexts] = None) -> Config:
             source, place = call.body.get("source"), installed.get(key, "")
             relative = re.match(r"\.\.?/[^{]*\Z", source) if isinstance(source, str) else None
             if relative:
-                named = re.sub("[\0\ud800-\udfff]", "?", str(source))  # os.path fails on these
+                named = re.sub("[\0\ud800-\udfff]", "?", str(source))  # not valid in paths
                 place = os.path.normpath(os.path.join(shown, named))
             real = os.path.realpath(os.path.join(directory, place))
             is_there = key in texts if texts else os.path.isdir(real) and bool(os.listdir(real))
@@ -1563,7 +1563,7 @@ def load_config(directory: str, texts: Optional[ModuleTexts] = None) -> Config:
                 config.report(spot_inside(call, ("source",)), "Module not found",
                               f"There is no directory {place}." if not os.path.isdir(real) else
                               f"The directory {place} is empty. If it is a git submodule, run"
-                              " git submodule update --init.")
+                              ' "git submodule update --init".')
             child_config = config.modules[call.address] = known.get(real) if place else None
             if child_config:
                 child_config.handed |= handed_over(call).keys()
@@ -1585,7 +1585,7 @@ def output_name(reference: Reference) -> str:
 def reference_target(reference: Reference, config: Config) -> str:
     """Return the address that a block with this reference waits for, or "" if there is none.
 
-    module.net.id waits only for the output "id". Other references to module.net wait for all of it.
+    For example, module.net.id waits only for the output "id", but module.net for the whole module.
     """
     if declared(config, reference) is None:
         return ""
@@ -1603,12 +1603,12 @@ def handed_over(call: Block) -> dict[str, str]:
 
 
 def provider_name(written: Value) -> str:
-    """Return the provider configuration that an argument names: aws.west for aws.west["a"]."""
+    """Strip the ${ } and any index from a provider reference: aws.west["a"] gives aws.west."""
     return str(written).strip("${}").partition("[")[0]
 
 
 def installed_modules(directory: str) -> dict[str, str]:
-    """Return where ``init`` put each module: {"eks.kms": ".terraform/modules/eks.kms"}."""
+    """Map each installed module to its directory: {"eks.kms": ".terraform/modules/eks.kms"}."""
     data = os.path.join(directory, os.environ.get("TF_DATA_DIR") or ".terraform")
     try:
         found = json.loads(read_bytes(os.path.join(data, "modules", "modules.json")))
@@ -1623,14 +1623,14 @@ def installed_modules(directory: str) -> dict[str, str]:
 # --- cycles, waves, paths -------------------------------------------------------------
 # {"a": {"b", "c"}, "b": {"d"}, "c": {"d"}}
 #   ->  waves [["d"], ["b", "c"], ["a"]], critical path ["d", "b", "a"]
-# "d" needs nothing, so it can do without an entry of its own.
+# A node without dependencies, such as "d", does not have to be a key of the graph.
 
-Edge = tuple[str, str]  # a name and what it needs
-LOOPS_A_TANGLE = 20  # the most loops to list for one tangle (names that all need each other)
+Edge = tuple[str, str]  # (a, b) means that a needs b
+LOOPS_A_TANGLE = 20  # the maximum number of loops to list per strongly connected component
 
 
 def invert(deps: Deps) -> Deps:
-    """Return the reversed graph: each name with the names that need it."""
+    """Return the reversed graph, which maps each node to the nodes that need it."""
     needed_by: Deps = {node: set() for node in deps}
     for node, found in deps.items():
         for dep in found:
@@ -1639,7 +1639,7 @@ def invert(deps: Deps) -> Deps:
 
 
 def waves(deps: Deps) -> list[list[str]]:
-    """Return the waves, sorted lists of names: each name needs only names in earlier waves.
+    """Group the nodes into waves (sorted lists), so that each needs only nodes in earlier waves.
 
     Kahn's algorithm, O(V log V + E). Raises CycleError with a loop, such as ["a", "b", "a"].
     """
@@ -1667,10 +1667,7 @@ def topological_order(deps: Deps) -> list[str]:
 
 
 def critical_path(deps: Deps) -> list[str]:
-    """Return the longest chain in which each name needs the one before: no two can run at once.
-
-    The search goes back from the last wave. If several names fit, the alphabetically first wins.
-    """
+    """Return the longest dependency chain, in execution order. Ties are broken alphabetically."""
     path: list[str] = []
     for wave in reversed(waves(deps)):
         found = deps[path[-1]].intersection(wave) if path else wave
@@ -1690,7 +1687,7 @@ def reachable(deps: Deps, *nodes: str) -> set[str]:
 
 
 def closure(deps: Deps, limit: int) -> Optional[dict[str, tuple[str, ...]]]:
-    """Return all direct and indirect needs of each name, or None if they exceed ``limit``."""
+    """Return the transitive closure of a graph, or None if it has more than ``limit`` edges."""
     result: dict[str, tuple[str, ...]] = {}
     interned: dict[tuple[str, ...], tuple[str, ...]] = {}  # to store equal tuples only once
     total = 0
@@ -1708,17 +1705,17 @@ def closure(deps: Deps, limit: int) -> Optional[dict[str, tuple[str, ...]]]:
 def shortest_paths(deps: Deps, starts: set[str], goals: set[str], most: int,
                    needed_by: Optional[Deps] = None) -> list[list[str]]:
     """Return up to ``most`` paths from one of the starts to one of the goals, shortest first."""
-    needed_by = needed_by or invert(deps)  # callers that ask many times pass it, to save time
+    needed_by = needed_by or invert(deps)  # callers can pass this in to avoid recomputing it
     tangled = {node for members in (tangles(deps) if most > 1 else ()) for node in members}
-    distance = dict.fromkeys(goals, 0)  # to the nearest goal
+    distance = dict.fromkeys(goals, 0)  # the number of edges from each node to the nearest goal
     found = list(goals)
-    for node in found:  # the list grows in the loop
+    for node in found:  # breadth-first search: the list grows during the loop
         for user in needed_by[node]:
             if user not in distance:
                 distance[user] = distance[node] + 1
                 found.append(user)
     paths: list[list[str]] = []
-    steps = [("", 0)]  # each step taken: its node, and the index in this list of the step before it
+    steps = [("", 0)]  # the search tree, as (node, index of its parent in this list)
     ahead = [(distance[start], distance[start], start, 0)
              for start in starts - goals if start in distance]
     heapify(ahead)  # items: (length of the path, edges left to go, node, index of the step before)
@@ -1741,7 +1738,7 @@ def shortest_paths(deps: Deps, starts: set[str], goals: set[str], most: int,
 
 
 def shortest_path(deps: Deps, start: str, goal: str, needed_by: Optional[Deps] = None) -> list[str]:
-    """Return the shortest path of needs from ``start`` to ``goal``, or [] if there is none."""
+    """Return the shortest dependency path from ``start`` to ``goal``, or [] if there is none."""
     found = shortest_paths(deps, {start}, {goal}, 1, needed_by)
     return found[0] if found else [start] if start == goal else []
 
@@ -1749,15 +1746,14 @@ def shortest_path(deps: Deps, start: str, goal: str, needed_by: Optional[Deps] =
 def find_cycle(deps: Deps) -> Optional[list[str]]:
     """Return any loop, such as ["a", "b", "a"], or None. ``find_cycles`` finds shorter ones.
 
-    A name is "visiting" while its needs are explored. If the walk meets such a name again, the path
-    from that name on is a loop.
+    This is a depth-first search. Reaching a node that is still on the current path closes a loop.
     """
     status: dict[str, str] = {}
     path: list[str] = []
     pending: list[Optional[str]] = [*sorted(deps, reverse=True)]
     while pending:
         node = pending.pop()
-        if node is None:  # everything that path[-1] needs is explored
+        if node is None:  # None marks that all dependencies of path[-1] have been explored
             status[path.pop()] = "done"
         elif node not in status:
             status[node] = "visiting"
@@ -1769,7 +1765,7 @@ def find_cycle(deps: Deps) -> Optional[list[str]]:
 
 
 def left_behind(graph: Mapping[str, Collection[str]]) -> list[str]:
-    """Return the names of a graph in depth-first postorder."""
+    """Return the nodes of a graph in depth-first postorder."""
     left: list[str] = []
     seen: set[str] = set()
     pending = [(node, False) for node in graph]
@@ -1805,7 +1801,7 @@ def components(deps: Deps) -> list[list[str]]:
 
 
 def tangles(deps: Deps) -> list[list[str]]:
-    """Return the components that contain a loop, each sorted, or [] if there is no loop."""
+    """Return the strongly connected components that contain a loop, as sorted lists."""
     if find_cycle(deps) is None:  # twice as fast as looking for components
         return []
     return sorted(sorted(members) for members in components(deps)
@@ -1813,7 +1809,7 @@ def tangles(deps: Deps) -> list[list[str]]:
 
 
 def condensed(deps: Deps) -> tuple[Deps, dict[str, list[str]]]:
-    """Return the graph with each tangle as one node, "a <-> b", and the members of these nodes."""
+    """Merge nodes that need each other into one, "a <-> b". Return the graph and the groups."""
     knots = {" <-> ".join(members): members for members in tangles(deps)}
     if not knots:
         return deps, knots
@@ -1827,19 +1823,19 @@ def condensed(deps: Deps) -> tuple[Deps, dict[str, list[str]]]:
 
 
 def within(deps: Deps, members: Iterable[str]) -> Deps:
-    """Return the graph of these members alone, without their edges to other names."""
+    """Return the subgraph that has only ``members`` and the edges between them."""
     together = frozenset(members)
     return {node: deps[node] & together for node in members}
 
 
 def loop_edges(deps: Deps) -> set[Edge]:
-    """Return every edge that lies on a loop: both of its ends are in the same tangle."""
+    """Return every edge that is part of a loop."""
     return {(node, dep) for members in tangles(deps)
             for node, found in within(deps, members).items() for dep in found}
 
 
 def find_cycles(deps: Deps) -> list[list[str]]:
-    """Return the loops as closed paths, shortest first, at most 20 for each tangle."""
+    """Return the loops, shortest first, at most 20 per strongly connected component."""
     loops: list[list[str]] = []
     for members in tangles(deps):
         tangle = within(deps, members)
@@ -1847,7 +1843,7 @@ def find_cycles(deps: Deps) -> list[list[str]]:
         for _ in range(LOOPS_A_TANGLE):
             if not uncovered:
                 break
-            node, dep = min(uncovered)  # list one loop for each edge, not all possible loops
+            node, dep = min(uncovered)  # pick an edge that is not yet in any listed loop
             ring = shortest_path(tangle, dep, node)
             first = ring.index(min(ring))
             loops.append([*ring[first:], *ring[:first], ring[first]])
@@ -1859,8 +1855,8 @@ def contract(deps: Deps, keep: Iterable[str]) -> Deps:
     """Return the graph of the names in ``keep``. A path through other names becomes one edge."""
     kept = frozenset(keep)
     others = {node: found - kept for node, found in deps.items() if node not in kept}
-    through: Deps = {}  # each name left out -> the kept names that it leads to
-    for members in components(others):  # a component comes after those that it needs
+    through: Deps = {}  # maps each dropped node to the kept nodes that it leads to
+    for members in components(others):  # dependencies come first
         beyond: set[str] = set()
         for member in members:
             beyond |= deps.get(member, set()) & kept
@@ -1889,7 +1885,7 @@ class Scope(NamedTuple):
 
 @functools.lru_cache(maxsize=None)
 def edges_of(config: Config, address: str) -> list[tuple[str, Use]]:
-    """Return the addresses that a block needs, each with the reference that leads there."""
+    """Return a block's dependencies as pairs of (target address, reference to that target)."""
     uses = config.uses[address] + config.triggered.get(address, [])
     found = ((reference_target(use.reference, config), use) for use in uses)
     return [(target, use) for target, use in found if target]
@@ -1898,15 +1894,15 @@ def edges_of(config: Config, address: str) -> list[tuple[str, Use]]:
 class Cause(NamedTuple):
     """Why an edge exists, such as vpc_id = aws_vpc.main.id in line 3 of main.tf."""
 
-    argument: str  # "vpc_id", or "" where ``text`` gives the reason in words
+    argument: str  # such as "vpc_id"; empty if ``text`` is an explanation rather than a reference
     text: str
     spot: Optional[Spot]
-    explicit: bool = False  # whether only depends_on makes the edge
+    explicit: bool = False  # whether the edge exists only because of depends_on
 
 
-# Everything in a module waits for what these settings of its call refer to.
+# A reference in one of these arguments of a module call makes the whole module wait.
 CALL_SETTINGS = ("count", "for_each", "depends_on", "lifecycle", "providers")
-CALL = " (call)"  # "module.net (call)" is the node that stands for these settings
+CALL = " (call)"  # the node "module.net (call)" represents the CALL_SETTINGS of module.net
 Needed = tuple[str, Optional[Use]]  # an address that a block needs, and the reference to it, if any
 
 
@@ -1917,13 +1913,13 @@ class Causes:
         self.scopes: dict[str, Scope] = {}
         self.uses: dict[Edge, Use] = {}
         self.between_stacks: dict[Edge, Cause] = {}
-        self.explicit: set[Edge] = set()  # the edges that depends_on alone makes
-        # For each module whose files are missing, what all of it is sure to wait for. Only settings
-        # such as count and depends_on are sure, because an input may affect just a part of it.
+        self.explicit: set[Edge] = set()  # the edges that exist only because of depends_on
+        # Maps each module with missing files to the dependencies from its count, depends_on, etc.
+        # Input variables are left out, because an input may affect only part of the module.
         self.missing: Deps = {}
 
     def edges(self, node: str, needed: Iterable[Needed]) -> set[str]:
-        """Return what a node needs, and remember the first reference to each need as its cause.
+        """Return a node's dependencies, and record the first reference to each as the edge's cause.
         A reference in depends_on is remembered only if there is no other.
         """
         found: set[str] = set()
@@ -1971,7 +1967,7 @@ def config_graph(config: Config) -> tuple[Deps, Causes]:
     """
     deps: Deps = {}
     causes = Causes()
-    may_use: Deps = {}  # provider -> the missing modules that may use it
+    may_use: Deps = {}  # maps each provider to the missing modules that may use it
     pending = [Scope("", config)]
     while pending:
         scope = pending.pop()
@@ -2001,7 +1997,7 @@ def config_graph(config: Config) -> tuple[Deps, Causes]:
                     (scope.prefix + target, use)
                     for target, use in edges_of(scope.config, block.address)])
     for provider, modules in may_use.items():
-        for node in modules - reachable(deps, provider):  # without those that would close a loop
+        for node in modules - reachable(deps, provider):  # skip modules that would form a loop
             deps[node].add(provider)
     return deps, causes
 
@@ -2012,13 +2008,13 @@ def certain(deps: Deps, causes: Causes) -> Deps:
 
 
 def called_scope(scope: Scope, call: Block) -> Optional[Scope]:
-    """Return the scope inside a module call, None if the module is missing or calls itself."""
+    """Return the scope inside a module call, or None if the module is missing or calls itself."""
     child, above = scope.config.modules.get(call.address), scope
     if child is None:
         return None
     while above.parent and above.config is not child:
         above = above.parent
-    if above.config is child:  # terraform init never ends for such a module
+    if above.config is child:  # a recursive module; "terraform init" would never finish
         scope.config.report(spot_inside(call, ("source",)), "Module calls itself",
                             f"{call.address} would include itself forever. Change its source.")
         return None
@@ -2029,14 +2025,14 @@ def called_scope(scope: Scope, call: Block) -> Optional[Scope]:
 
 
 def call_settings(scope: Scope, call: Block) -> list[Needed]:
-    """Return what a module call waits for: ``scope.gates`` and what its CALL_SETTINGS refer to."""
+    """Return the dependencies that a module call imposes on every block in the module."""
     return [(gate, None) for gate in scope.gates] + [
         (scope.prefix + target, use) for target, use in edges_of(scope.config, call.address)
         if use.path[0] in CALL_SETTINGS]
 
 
 def needs_of(scope: Scope, block: Block) -> list[Needed]:
-    """Return what a block refers to, and what its whole module waits for.
+    """Return the dependencies of a block, including those that apply to its whole module.
 
     A variable also needs the value that is passed in, and a resource needs its provider.
     """
@@ -2071,7 +2067,7 @@ def provider_of(block: Block) -> str:
 def providers_at_hand(scope: Scope, call: Block) -> set[str]:
     """Return the provider configurations that a module may use, passed by its call or inherited."""
     names = set(handed_over(call).values())
-    # A registry source names its provider last, as in "acme/vpc/aws". Add-ons may use others too.
+    # A source like "acme/vpc/aws" ends with the module's provider. "addon" modules may use any.
     for_one = re.fullmatch(r"(?!.*addon)(?:[^/]+/)?[^/.]+/[^/]+/([^/]+)(//.*)?",
                            str(call.body.get("source")))
     around: Optional[Scope] = scope
@@ -2090,7 +2086,7 @@ def provider_settings(scope: Scope, name: str) -> str:
 
 
 def provider_block(scope: Scope, name: str) -> tuple[Scope, str]:
-    """Return the scope and address of a provider's block, "" if the configuration has none."""
+    """Return the scope and address of a provider's block. The address is "" if there is none."""
     while f"provider.{name}" not in scope.config.blocks:
         if scope.call is None or scope.parent is None:
             return scope, ""
@@ -2099,7 +2095,7 @@ def provider_block(scope: Scope, name: str) -> tuple[Scope, str]:
             name = given[name]
         elif "." in name:
             return scope, ""
-        else:  # the caller may have another name for the same provider
+        else:  # the parent module may have another name for the same provider
             source = provider_sources(scope.config).get(name, f"hashicorp/{name}")
             others = provider_sources(scope.parent.config)
             name = next((other for other in others if others[other] == source), name)
@@ -2107,7 +2103,7 @@ def provider_block(scope: Scope, name: str) -> tuple[Scope, str]:
     return scope, f"provider.{name}"
 
 
-@functools.lru_cache(maxsize=None)  # it is called for each resource
+@functools.lru_cache(maxsize=None)  # cached because it is called for each resource
 def provider_sources(config: Config) -> dict[str, str]:
     """Return the source of each provider: {"github": "integrations/github"}."""
     found = {}
@@ -2146,7 +2142,7 @@ def explicit_edges(deps: Deps, causes: Causes, contracted: Deps) -> set[Edge]:
 
 
 def cycle_error(config: Config, deps: Deps, causes: Causes) -> Optional[CycleError]:
-    """Return the error that shows every loop with the cause of each edge, None if there is no loop.
+    """Return an error that lists the loops and the cause of each edge, or None if there are none.
 
     If loops run through a downloaded module, and removing one reference in the user's own files
     breaks them all, only the shortest of them is shown.
@@ -2175,7 +2171,7 @@ def own_cuts(tangle: Deps, loop: list[str], config: Config, causes: Causes) -> l
 
 
 def loop_shown(loop: list[str], config: Config, causes: Causes, cuts: list[str]) -> Diagnostic:
-    """Return an error with a line for each edge and its cause, and with a way to break the loop."""
+    """Return the error for one loop. It explains each edge and suggests how to break the loop."""
     lines = []
     hint = ("To break the loop, let both sides read a common local value, or split a resource in"
             " two, such as a security group and its rules. Adding a depends_on cannot help.")
@@ -2183,13 +2179,13 @@ def loop_shown(loop: list[str], config: Config, causes: Causes, cuts: list[str])
         cause = causes[node, need]
         lines.append(f"{node} needs {need}: {cause_text(cause, config)}")
         if cause.explicit:
-            hint = "A depends_on above can simply be removed."
+            hint = "To break the loop, remove a depends_on entry listed above."
     if cuts:
-        hint = ("A part of the loop is in a downloaded module. To break the loop in your own files,"
-                f" write a fixed value at {' or '.join(cuts)}, or leave the argument out.")
+        hint = ("Part of the loop is in a downloaded module. To break the loop in your own files,"
+                f" hard-code the value at {' or '.join(cuts)}, or omit that argument.")
     if causes.between_stacks:
-        hint = ("To break the loop, hand one of the values over in another way, such as a variable"
-                " or a data source of the provider, or split a directory in two.")
+        hint = ("To break the loop, pass one of the values through a variable or a provider's"
+                " data source instead, or split a directory in two.")
     lines += ["", f"No order exists: each of these needs the next one first. {hint}"]
     return Diagnostic("Cycle: " + " -> ".join(loop), "\n".join(lines))
 
@@ -2204,7 +2200,7 @@ def cause_text(cause: Cause, config: Config) -> str:
 # --- transitive reduction and pictures ------------------------------------------------
 # {"a": {"b", "c"}, "b": {"c"}, "c": set()}  ->  {"a": {"b"}, "b": {"c"}, "c": set()}  ->  digraph
 
-BITS = 8192  # how many names ``implied_edges`` checks in one pass; this limits its memory
+BITS = 8192  # nodes that ``implied_edges`` checks per pass; this limits memory use
 
 
 def transitive_reduction(deps: Deps) -> Deps:
@@ -2233,9 +2229,9 @@ def reduced_around(deps: Deps) -> Deps:
 
 
 def implied_edges(needs: list[list[int]], start: int) -> Iterator[tuple[int, int]]:
-    """Yield the implied edges that point into one batch of names, beginning at ``start``."""
+    """Yield the redundant edges whose target is among the ``BITS`` nodes from ``start`` on."""
     bits = {start + place: 1 << place for place in range(min(BITS, len(needs) - start))}
-    reach: dict[int, int] = {}  # position -> all that it needs, as the bits of an integer
+    reach: dict[int, int] = {}  # node number -> bit mask of the nodes that it can reach
     for position in range(start, len(needs)):
         direct = beyond = 0
         for target in needs[position]:
@@ -2249,19 +2245,19 @@ def implied_edges(needs: list[list[int]], start: int) -> Iterator[tuple[int, int
 
 
 def sort_key(address: str) -> tuple[Any, ...]:
-    """Return a key that sorts as Terraform does: by module, data sources first, type, name."""
+    """Return a key for Terraform's order: module, then data sources first, then type and name."""
     module, rest = module_of(address)
     kind, _, name = rest.removeprefix("data.").partition(".")
     return module.split("."), not rest.startswith("data."), kind, name
 
 
 def frames(order: Iterable[str]) -> Iterator[tuple[str, Iterator[str]]]:
-    """Return each module with its nodes. The path of the root module is ""."""
+    """Group sorted nodes by the path of their module, which is "" for the root module."""
     return itertools.groupby(order, lambda node: module_of(node)[0])
 
 
 def drawing_order(deps: Deps) -> tuple[dict[str, int], list[Edge]]:
-    """Return each name with its number in the sorted list, and the edges in the same order."""
+    """Sort the graph for drawing. Return the index of each node, and the sorted edges."""
     order = sorted(set(deps).union(*deps.values()), key=sort_key)
     rank = {node: position for position, node in enumerate(order)}
     return rank, [(node, need) for node in order
@@ -2269,7 +2265,7 @@ def drawing_order(deps: Deps) -> tuple[dict[str, int], list[Edge]]:
 
 
 def render_dot(deps: Deps, explicit: Collection[Edge] = (), red: Collection[Edge] = ()) -> str:
-    """Return the graph in DOT: edges from depends_on dashed, edges on loops red, modules framed."""
+    """Return the graph in DOT, with ``explicit`` edges dashed and a frame around each module."""
     order, edges = drawing_order(deps)
     names = {node: encode_basestring(node) for node in order}
     lines = ["digraph G {", '  rankdir = "RL";', '  node [shape = rect, fontname = "sans-serif"];']
@@ -2293,7 +2289,7 @@ def render_dot(deps: Deps, explicit: Collection[Edge] = (), red: Collection[Edge
     return "\n".join([*lines, "}", ""])
 
 
-BRING_MODULES = "terraform init or terraform get downloads them."
+BRING_MODULES = '"terraform init" or "terraform get" downloads them.'
 
 
 def near_nodes(deps: Deps, nodes: Iterable[str], depth: int) -> set[str]:
@@ -2311,7 +2307,7 @@ def near_nodes(deps: Deps, nodes: Iterable[str], depth: int) -> set[str]:
 
 
 def matching(name: str, deps: Deps) -> set[str]:
-    """Return the nodes that a user means by an address, a module or the end of an address."""
+    """Return the nodes that match ``name``: an address, a module, or a suffix of an address."""
     name = name.rstrip("/")  # a node can be a directory, and shells complete its name with a slash
     if name in deps:
         return {name}
@@ -2332,7 +2328,7 @@ def matching(name: str, deps: Deps) -> set[str]:
         module = module.rpartition(".module.")[0]
     if module and not any(node.startswith(f"{module}.") for node in deps):
         raise ConfigError(f"The files of {module} are not here",
-                          f"Without them, the contents of the module are unknown. {BRING_MODULES}")
+                          f"They are needed to look inside the module. Running {BRING_MODULES}")
     raise ConfigError(f'There is no "{name}"',
                       f"Nothing in the graph has this name.{did_you_mean(name, deps)}")
 
@@ -2340,7 +2336,7 @@ def matching(name: str, deps: Deps) -> set[str]:
 # --- pictures for browsers ------------------------------------------------------------
 # {"a": {"b"}}  ->  <svg> with b in the first column, a in the second, an arrow from a to b
 
-ROW, LANE, GAP, GUTTER = 22, 8, 8, 70  # box height, height of an edge's lane, row gap, column gap
+ROW, LANE, GAP, GUTTER = 22, 8, 8, 70  # in pixels: box height, lane height, row gap, column gap
 LETTER = 7.3  # width of a letter in the font below
 PICTURE_STYLE = """
 svg { background: #fff; font: 12px ui-monospace, Menlo, Consolas, monospace }
@@ -2373,14 +2369,14 @@ class Drawn(NamedTuple):
     deps: Deps
     explicit: set[Edge] = set()
     red: set[Edge] = set()  # edges on loops
-    actions: dict[str, str] = {}  # node -> what the plan does to it: "create"
+    actions: dict[str, str] = {}  # node -> its planned action, such as "create"
     notes: Sequence[str] = ()
     noun: str = "resource"
-    sizes: dict[str, int] = {}  # folded module -> how many nodes it stands for
-    weights: dict[Edge, int] = {}  # edge of the folded graph -> how many edges it stands for
+    sizes: dict[str, int] = {}  # collapsed module -> number of nodes inside it
+    weights: dict[Edge, int] = {}  # edge between boxes -> number of edges merged into it
 
 
-MOST_BOXES = 80  # as many as a person can take in
+MOST_BOXES = 80  # a picture with more boxes is too hard to read
 
 
 def modules_around(node: str) -> list[str]:
@@ -2389,10 +2385,10 @@ def modules_around(node: str) -> list[str]:
 
 
 def foldings(nodes: Iterable[str], opened: Sequence[Any] = ()) -> Iterator[dict[str, str]]:
-    """Yield ever coarser ways to fold modules, each as a map from every node to its box."""
+    """Yield maps from each node to its box, collapsing one more level of modules each time."""
     modules = {node: modules_around(node) for node in nodes}
     least = {node: max((len(os.path.commonprefix([found, path])) for path in opened), default=0)
-             for node, found in modules.items()}  # this many levels stay open, because of -focus
+             for node, found in modules.items()}  # how many module levels -focus keeps expanded
     for depth in range(max([1, *map(len, modules.values())]), 0, -1):
         cut = {node: max(depth, least[node] + 1) for node in modules}
         yield {node: ".".join(found[:cut[node]]) if len(found) >= cut[node] else node
@@ -2400,7 +2396,7 @@ def foldings(nodes: Iterable[str], opened: Sequence[Any] = ()) -> Iterator[dict[
 
 
 def folded(drawn: Drawn, focus: Sequence[set[str]] = ()) -> Drawn:
-    """Return a large graph in a readable size: modules become boxes, data sources are left out."""
+    """Shrink a large graph by dropping data sources and collapsing modules into single boxes."""
     if len(drawn.deps) <= MOST_BOXES or drawn.red:
         return drawn
     kept = [node for node in drawn.deps if not is_data(node) or {node} in focus]
@@ -2441,15 +2437,15 @@ def box_width(drawn: Drawn, node: str) -> float:
 
 
 class Picture:
-    """Where boxes and lines stand: each wave has a column, each module a band of rows.
+    """The layout of a graph: each wave gets a column, and each module gets a band of rows.
 
-    Where an edge passes a column, it runs in a lane between the boxes. Edges with the same left end
-    share their lanes. ``middle`` says how far down the center of each box or lane is.
+    An edge crosses a column in a lane, a thin row between the boxes. Edges with the same left end
+    share their lanes. ``middle`` holds the y coordinate of the center of each box and lane.
     """
 
     def __init__(self, drawn: Drawn) -> None:
         self.drawn, self.column = drawn, columns_of(drawn.deps)
-        self.links: dict[Edge, None] = {}  # (left node, right node): either may need the other
+        self.links: dict[Edge, None] = {}  # edges as (left node, right node), ignoring direction
         last = dict(self.column)  # node -> the rightmost column in which it needs a box or lane
         for node, found in sorted(drawn.deps.items()):
             for need in sorted(found):
@@ -2494,7 +2490,7 @@ class Picture:
         return top
 
     def wanted_height(self, node: str, column: int) -> float:
-        """Return how far down a box or lane should be, so that lines from the left run straight."""
+        """Return the y coordinate that best aligns a box or lane with the lines from its left."""
         if column > self.column[node]:
             return self.middle[node, column - 1]
         needs = [self.middle[need, column - 1] for need in self.drawn.deps.get(node, ())
@@ -2520,8 +2516,8 @@ def render_svg(drawn: Drawn) -> str:
              f' height="{height}" viewBox="0 0 {width} {height}">',
              f"<style>{PICTURE_STYLE}{FIT.format(width, height)}</style>",
              ARROW_HEAD.format(12 if drawn.weights else 7), *frames_drawn(picture)]
-    loads: dict[tuple[str, int], int] = Counter()  # lane -> how many folded edges run in it
-    passed: dict[tuple[str, int], set[str]] = {}  # lane -> how the edges in it are drawn
+    loads: dict[tuple[str, int], int] = Counter()  # lane -> total weight of the edges in it
+    passed: dict[tuple[str, int], set[str]] = {}  # lane -> CSS classes of the edges in it
     for left, right in picture.links:
         mark, last = link_mark(drawn, left, right), picture.column[right] - 1
         weight = drawn.weights.get((left, right), 0) + drawn.weights.get((right, left), 0)
@@ -2544,7 +2540,7 @@ def render_svg(drawn: Drawn) -> str:
 
 
 def thickness(edges: int) -> str:
-    """Return the SVG attribute that makes a line thicker the more edges it stands for."""
+    """Return the SVG attribute for the width of a line. More merged edges make it thicker."""
     return f' style="stroke-width: {min(5, edges.bit_length())}"' if edges > 1 else ""
 
 
@@ -2561,7 +2557,7 @@ def box_drawn(picture: Picture, node: str) -> str:
 
 
 def link_mark(drawn: Drawn, left: str, right: str) -> str:
-    """Return the style of an edge: "loop", "explicit" if only depends_on makes it, or "plain"."""
+    """Return the CSS class of an edge: "loop", "explicit" (from depends_on alone) or "plain"."""
     edge = (right, left) if left in drawn.deps.get(right, ()) else (left, right)
     if edge in drawn.red:
         return "loop"
@@ -2569,7 +2565,7 @@ def link_mark(drawn: Drawn, left: str, right: str) -> str:
 
 
 def frames_drawn(picture: Picture) -> Iterator[str]:
-    """Yield a frame for each module, around its own rows and those of the modules in it."""
+    """Yield an SVG frame around each module, including its nested modules."""
     from html import escape
     for module, top, _ in picture.frames:
         inside = [frame for frame in picture.frames if f"{frame[0]}.".startswith(f"{module}.")]
@@ -2585,7 +2581,7 @@ def frames_drawn(picture: Picture) -> Iterator[str]:
 
 
 def mermaid_label(text: str) -> str:
-    """Return a text for a Mermaid label, where quotes and the like are written as codes: #34;."""
+    """Escape text for a Mermaid label. For example, a double quote becomes "#34;"."""
     return re.sub(r"[^\w .\-:/,=@\[\]()]", lambda sign: f"#{ord(sign[0])};", text)
 
 
@@ -2612,7 +2608,7 @@ def render_mermaid(drawn: Drawn) -> str:
 # module "net" { cidr = "..." }, but the files of the module declare no variable "cidr"
 #   ->  Diagnostic("Unsupported argument", ...)
 
-KNOWN_BEFORE = {  # object -> its attributes, all known before anything runs
+KNOWN_BEFORE = {  # the attributes of built-in objects, which are known before anything runs
     "path": ("module", "root", "cwd"), "terraform": ("workspace", "applying"),
     "tofu": ("workspace", "applying")}
 TRUTHS = {True: True, False: False, "true": True, "false": False, "1": True, "0": False}
@@ -2622,7 +2618,7 @@ ROOT_HINTS = {  # wrong first word of a reference -> what to write instead
     "locals": "A local value is referred to as local.NAME.",
     "vars": "A variable is referred to as var.NAME.",
     "variable": "A variable is referred to as var.NAME.",
-    "output": "Outputs cannot be referred to: use what the output's own value refers to.",
+    "output": "A module cannot refer to its own outputs. Use the output's expression instead.",
     "env": "The environment cannot be read: pass the value in a variable."}
 # The arguments and inner blocks of each block type. "!" marks a required argument. After a block,
 # "*" means any number, "+" at least one, "?" at most one. "..." means that a provider or module
@@ -2646,7 +2642,7 @@ FORMS = {
     "precondition": CONDITION, "postcondition": CONDITION, "validation": CONDITION,
     "assert": CONDITION}
 RESERVED = {"source", "version", "count", "for_each", "depends_on", "providers", "lifecycle",
-            "locals", "provider", "_"}  # reserved for module calls, so not allowed for variables
+            "locals", "provider", "_"}  # module blocks use these names, so variables cannot
 
 
 def unexpected(body: Body, names: list[str], path: Path) -> Iterator[tuple[Path, str, str]]:
@@ -2658,7 +2654,7 @@ def unexpected(body: Body, names: list[str], path: Path) -> Iterator[tuple[Path,
 
 
 def form_problems(kind: str, body: Body, path: Path = ()) -> Iterator[tuple[Path, str, str]]:
-    """Yield what in a block does not fit FORMS: where it is, what is wrong, what would be right."""
+    """Check a block against ``FORMS``, and yield (path, summary, detail) for each problem."""
     words = FORMS[kind].split()
     names = [word.rstrip("!?*+") for word in words] + ["//"]
     if "..." not in words:
@@ -2670,9 +2666,9 @@ def form_problems(kind: str, body: Body, path: Path = ()) -> Iterator[tuple[Path
         inner = nested_blocks(body, name) if mark in "?*+" and name in body else []
         if mark == "?" and len(inner) > 1:
             yield ((*path, *inner[1].path), f"Duplicate {name} block",
-                   f"Each {kind} can have only one.")
+                   f"Only one {name} block is allowed in each {kind} block.")
         if mark == "+" and not inner:
-            yield (*path, "}"), f"Missing {name} block", f"Each {kind} needs at least one."
+            yield (*path, "}"), f"Missing {name} block", f"A {kind} block needs at least one."
         if name in FORMS:
             for found in inner:
                 yield from form_problems(name, found.body, (*path, *found.path))
@@ -2691,17 +2687,17 @@ def check_names(config: Config) -> list[Diagnostic]:
 
 
 def check_arguments_of(config: Config, block: Block) -> Iterator[tuple[Path, str, str]]:
-    """Yield the wrong arguments of a block: where they are, what is wrong, what would be right."""
+    """Check the arguments of a block, and yield (path, summary, detail) for each problem."""
     if block.kind in FORMS:
         yield from form_problems(block.kind, block.body)
     child = config.modules.get(block.address) if block.kind == "module" else None
     if child and not child.incomplete:
         yield from check_call(block, child)
     if block.kind in ("output", "variable"):
-        if block.body.get("sensitive", False) not in [*TRUTHS]:  # a list, as dicts cannot hash
-            yield ("sensitive",), "Unsuitable value", "Write sensitive as true or false."
+        if block.body.get("sensitive", False) not in [*TRUTHS]:  # the value may be unhashable
+            yield ("sensitive",), "Unsuitable value", 'Set "sensitive" to true or false.'
         if not isinstance(block.body.get("description", ""), (str, int)):
-            yield ("description",), "Unsuitable value", "description must be a string."
+            yield ("description",), "Unsuitable value", '"description" must be a string.'
     if block.kind == "variable":
         yield from variable_problems(block)
     yield from constant_conditions(config, block)
@@ -2710,7 +2706,7 @@ def check_arguments_of(config: Config, block: Block) -> Iterator[tuple[Path, str
         yield (), "Unsupported resource type", "The built-in provider has only terraform_data."
     repeats = [spot_inside(block, (name,)).file for name in ("count", "for_each")
                if name in block.body and block.kind in ("module", *RESOURCES)]
-    if len(repeats) == 2 and repeats[0] == repeats[1]:  # an override may add the second one
+    if len(repeats) == 2 and repeats[0] == repeats[1]:  # allowed if an override file adds one
         yield ("for_each",), "count and for_each together", "A block can have only one of the two."
 
 
@@ -2725,7 +2721,7 @@ def constant_conditions(config: Config, block: Block) -> Iterator[tuple[Path, st
         used = {use.path[:len(path) + 1] for use in config.uses.get(block.address, ())}
         if "condition" in body and (*path, "condition") not in used:
             yield ((*path, "condition"), "Constant condition",
-                   f"The condition of {name} refers to nothing, so it checks nothing.")
+                   f"This {name} block checks nothing, because its condition has no references.")
 
 
 NO_PROVIDER = "Provider configuration not present"
@@ -2755,7 +2751,7 @@ def aliases_wanted(config: Config) -> set[str]:
 
 
 def check_call(call: Block, child: Config) -> Iterator[tuple[Path, str, str]]:
-    """Yield the arguments that a module call lacks, or that the module has no variable for."""
+    """Check a module call for unknown arguments, missing arguments and missing providers."""
     variables = {block.address[len("var."):]: block for block in child.of_kind("variable")}
     names = [*variables, *(word.rstrip("!?*+") for word in FORMS["module"].split()), "//"]
     yield from unexpected(call.body, names, ())
@@ -2767,7 +2763,7 @@ def check_call(call: Block, child: Config) -> Iterator[tuple[Path, str, str]]:
            if block.body.keys() - {"alias"}}
     for name in sorted(aliases_wanted(child) - own - handed_over(call).keys()):
         yield (("providers",) if "providers" in call.body else (), "Missing provider configuration",
-               f"Add this to the call: providers = {{ {name} = ... }}.")
+               f"Add this to the module block: providers = {{ {name} = ... }}.")
 
 
 def variable_problems(variable: Block) -> Iterator[tuple[Path, str, str]]:
@@ -2809,7 +2805,7 @@ def check_reference(config: Config, use: Use) -> Optional[Diagnostic]:
         return Diagnostic("Invalid reference in a destroy provisioner",
                           "A destroy provisioner can use only self, count.index and each.key.")
     if "dynamic" in use.path and "content" in use.path:
-        return None  # Terraform checks it only if for_each has elements
+        return None  # Terraform checks a dynamic block's content only if for_each has elements
     if use.path[0] == "connection" and "provisioner" not in use.block.body:
         return None  # without provisioners, nothing uses the connection
     if root in NO_BLOCK:
@@ -2849,7 +2845,7 @@ DESTROY_ROOTS = ("self", "path", "terraform", "tofu", "count", "each")
 
 
 def runs_at_destroy(use: Use) -> bool:
-    """Return whether a reference stands in a provisioner with when = destroy."""
+    """Return whether a reference is inside a provisioner with when = destroy."""
     return any("destroy" in str(body.get("when")) for _, body, path in nested_blocks(
         use.block.body, "provisioner", 1) if use.path[:len(path)] == path)
 
@@ -2861,7 +2857,7 @@ def check_known(use: Use) -> Optional[Diagnostic]:
     if root == "self" and SELF_PLACES.isdisjoint(use.path):
         right = "Only provisioners, connections and postconditions can use self."
     elif root in REPEATED_BY and REPEATED_BY[root] not in use.block.body:
-        right = f"It can be used only in a block that sets {REPEATED_BY[root]}."
+        right = f'"{root}" can be used only in a block that sets {REPEATED_BY[root]}.'
     elif root in KNOWN_BEFORE and (not steps or steps[0] not in KNOWN_BEFORE[root]):
         right = f"Write {' or '.join(f'{root}.{name}' for name in KNOWN_BEFORE[root])}."
     return Diagnostic(f'Invalid "{root}" reference', right) if right else None
@@ -2895,7 +2891,7 @@ class Unknown:
     __slots__ = ("sample",)
 
     def __init__(self, sample: Value = None) -> None:
-        self.sample = sample  # so that a wrong type is refused before anything runs
+        self.sample = sample  # lets type errors be caught before the value is known
 
     def __repr__(self) -> str:
         return "UNKNOWN"
@@ -2905,7 +2901,7 @@ UNKNOWN = Unknown()
 
 
 class Map(dict[str, Any]):
-    """A map of strings, such as the keepers of a random_pet. A plain dict stands for an object."""
+    """A map of strings, such as the keepers of a random_pet. A plain dict represents an object."""
 
 
 class Typed(NamedTuple):
@@ -2948,7 +2944,7 @@ def type_of(value: Value) -> Value:
 
 
 def same(left: Value, right: Value) -> bool:
-    """Return whether two values are known and equal, also in type: 1 equals 1.0, but not "1"."""
+    """Return whether two values are known, equal and of the same Terraform type."""
     return bool(left == right) and is_known(left) and type_of(left) == type_of(right)
 
 
@@ -2956,7 +2952,7 @@ def same(left: Value, right: Value) -> bool:
 # {"length": "3"} of a random_pet
 #   ->  {"length": 3, "separator": "-", "prefix": None, "keepers": None}
 
-Attributes = dict[str, Value]  # attribute name -> value, of an object or a resource block
+Attributes = dict[str, Value]  # the attributes of an object or a resource block, by name
 
 
 class Schema(NamedTuple):
@@ -2964,15 +2960,15 @@ class Schema(NamedTuple):
 
     arguments: Attributes  # argument -> its default
     required: set[str]
-    force_new: set[str]  # a change of these replaces the object
+    force_new: set[str]  # changing one of these arguments replaces the object
     computed: set[str]  # set by the provider, so read-only in a configuration
-    stable: set[str] = set()  # those of ``computed`` that an in-place update keeps
+    stable: set[str] = set()  # computed attributes that an in-place update does not change
     kinds: dict[str, str] = {}  # every attribute -> "string", "number", "map" or "dynamic"
     sensitive: set[str] = set()
     source: str = ""  # "hashicorp/local", or "" for terraform_data, which is built in
-    forms: dict[str, tuple[str, str]] = {}  # argument -> a regex, and its meaning in words
-    choice: Sequence[str] = ()  # at least one of these has to be set
-    most: int = 1  # how many of ``choice`` may be set
+    forms: dict[str, tuple[str, str]] = {}  # argument -> (regex to match, description for errors)
+    choice: Sequence[str] = ()  # at least one of these arguments must be set
+    most: int = 1  # the maximum number of ``choice`` arguments that may be set
 
 
 class Problem(tuple[str, str, str]):
@@ -2988,7 +2984,7 @@ class Problem(tuple[str, str, str]):
     severity: str
 
 
-CHECKS: dict[str, Callable[[Attributes], list[Problem]]] = {}  # for resource types that users add
+CHECKS: dict[str, Callable[[Attributes], list[Problem]]] = {}  # validators for user-defined types
 
 CONTENTS = ("content", "content_base64", "source", "sensitive_content")
 PERMISSIONS = ("file_permission", "directory_permission")
@@ -3066,7 +3062,7 @@ CONVERSIONS: dict[str, Callable[[Value], Value]] = {
 
 
 def convert_arguments(type_name: str, body: Attributes) -> tuple[Attributes, list[Problem]]:
-    """Return all arguments in their right types, and the problems. Wrong values become unknown."""
+    """Convert arguments to their schema types. Invalid ones are reported and become unknown."""
     schema = SCHEMAS[type_name]
     args: Attributes = {}
     problems = [Problem(name, "Read-only attribute", f"Remove {name}: only the provider sets it.")
@@ -3086,7 +3082,7 @@ def convert_arguments(type_name: str, body: Attributes) -> tuple[Attributes, lis
 
 
 def check_arguments(type_name: str, args: Attributes) -> list[Problem]:
-    """Return what the provider would refuse in converted arguments. Unknown ones are skipped."""
+    """Validate converted arguments as the provider would, skipping unknown values."""
     schema = SCHEMAS[type_name]
     found = CHECKS[type_name](args) if type_name in CHECKS else []
     problems = [problem for problem in found if problem.severity == "error"]
@@ -3094,7 +3090,7 @@ def check_arguments(type_name: str, args: Attributes) -> list[Problem]:
     settled = all(is_known(args[name]) for name in given)
     if schema.choice and settled and not 0 < len(given) <= schema.most:
         wanted = "Exactly one" if schema.most == 1 else "At least one"
-        detail = f"{wanted} of {', '.join(schema.choice)} has to be set, not {len(given)}."
+        detail = f"{wanted} of {', '.join(schema.choice)} must be set (found {len(given)})."
         problems.append(Problem(schema.choice[0], "Invalid attribute combination", detail))
     for name, (pattern, words) in schema.forms.items():
         value = args[name]
@@ -3111,14 +3107,14 @@ def check_arguments(type_name: str, args: Attributes) -> list[Problem]:
 RECORDED_LIMIT = 1_000_000  # above this many dependencies, a state records only the direct ones
 DIRECT = "minigraph_dependencies"  # a state file with this key records only direct dependencies
 TERRAFORM_VERSION = "1.11.4"  # state files and JSON output have the format of this release
-VERSION = "1.1.0"  # of minigraph itself; the installed package takes it from here
+VERSION = "1.1.0"  # minigraph's own version, also used in the package metadata
 
 
 class Instance(NamedTuple):
     """One object that exists, as a state file records it."""
 
     type: str
-    attributes: Attributes  # in the types that the schema gives them
+    attributes: Attributes  # already converted to the types in the schema
     tainted: bool = False
     dependencies: tuple[str, ...] = ()
     create_before_destroy: bool = False
@@ -3149,7 +3145,7 @@ class State:
         self.direct = False  # whether only direct dependencies are recorded: see RECORDED_LIMIT
 
     def copy(self) -> "State":
-        """Return a copy that can change on its own. It shares the objects, which never change."""
+        """Return an independent copy. Instances are immutable, so they can be shared."""
         from copy import copy
         twin = copy(self)
         twin.objects, twin.outputs = dict(self.objects), dict(self.outputs)
@@ -3162,13 +3158,13 @@ class State:
         return {**current, **dict(sorted(self.deposed.get(address, {}).items()))}
 
     def every_object(self) -> list[tuple[str, str, Instance]]:
-        """Return (address, key, instance) of all current objects, then of all deposed ones."""
+        """Return (address, deposed key, instance) for every object, current objects first."""
         current = [(address, "", instance) for address, instance in self.objects.items()]
         return current + [(address, key, instance) for address, found in self.deposed.items()
                           for key, instance in found.items()]
 
     def put(self, instance: Instance, address: str, deposed: str = "") -> None:
-        """Store an object as the current one of its address, or under the key ``deposed``."""
+        """Store an object at an address. With a ``deposed`` key, store it as a deposed object."""
         if deposed:
             self.deposed.setdefault(address, {})[deposed] = instance
         else:
@@ -3201,7 +3197,7 @@ DAMAGE = (KeyError, TypeError, ValueError, AttributeError, ArithmeticError)  # r
 
 
 def damage(problem: Exception) -> str:
-    """Return in words what is wrong with a file, from the error that reading it raised."""
+    """Turn an exception from reading a file into a phrase for an error message."""
     if isinstance(problem, KeyError):
         return f"{problem} is missing"
     if isinstance(problem, OSError):
@@ -3243,15 +3239,15 @@ def read_state(text: str, path: str) -> State:
 
 
 def read_resource_entry(state: State, entry: Document) -> None:
-    """Add an entry of "resources" to a state, as raw JSON if minigraph cannot plan its objects."""
+    """Add an entry of "resources" to a state. Entries that cannot be planned stay raw JSON."""
     mode, kind, name, instances = (entry[key] for key in ("mode", "type", "name", "instances"))
     if not all(isinstance(text, str) for text in (entry.get("module", ""), mode, kind, name)):
-        raise ValueError("module, mode, type and name have to be strings")
+        raise ValueError('"module", "mode", "type" and "name" must be strings')
     if not (isinstance(instances, list) and all(map(is_instance, instances))):
         raise ValueError('"instances" is not a list of objects with attributes')
     known = kind in SCHEMAS and mode == "managed" and "module" not in entry
     if instances and all("provider" in item for item in instances):
-        known = False  # made by OpenTofu with for_each in a provider block: not planned here
+        known = False  # minigraph cannot plan resources that use OpenTofu's provider for_each
     if not known or any("index_key" in item for item in instances):
         state.foreign.append(entry)
         return
@@ -3270,7 +3266,7 @@ def is_instance(item: Value) -> bool:
 
 
 def read_instance(type_name: str, raw: Document, provider: str) -> Instance:
-    """Return an entry of "instances" as an Instance; ValueError if it does not fit the schema."""
+    """Parse an entry of "instances". Raise ValueError if it does not fit the schema."""
     rest = dict(raw)
     if rest.pop("schema_version", 0) != 0:
         raise ValueError("a newer provider wrote the object (its schema_version is not 0)")
@@ -3286,7 +3282,7 @@ def read_instance(type_name: str, raw: Document, provider: str) -> Instance:
 
 
 def decode(value: Value, kind: Value) -> Value:
-    """Convert a value of the type ``kind`` from a state file, for example a set to ``Typed``."""
+    """Decode a state file value of type ``kind``. For example, a set becomes a ``Typed``."""
     if value is None or TYPES.get(type(value)) == kind:
         return value
     if kind == "dynamic" and isinstance(value, dict):
@@ -3307,7 +3303,7 @@ def decode(value: Value, kind: Value) -> Value:
 
 
 def plain(value: Value) -> Value:
-    """Return a value with plain JSON data in place of each ``Typed`` and ``Map`` in it."""
+    """Convert a value to plain JSON data by unwrapping every ``Typed`` and ``Map`` in it."""
     if isinstance(value, Typed):
         return value.value
     if isinstance(value, dict):
@@ -3339,12 +3335,12 @@ def write_attribute(value: Value, kind: str) -> Value:
 
 
 def present(**pairs: Value) -> Document:
-    """Return the pairs whose values are not empty. The real tools leave out empty ones, too."""
+    """Return the keyword arguments that are not empty. Terraform omits empty fields too."""
     return {key: value for key, value in pairs.items() if value}
 
 
 def instance_document(instance: Instance, deposed: str = "") -> Document:
-    """Return an object as a state file holds it: as an entry of "instances"."""
+    """Serialize an object as an entry of "instances" in a state file."""
     kinds = SCHEMAS[instance.type].kinds
     return {
         "schema_version": 0,
@@ -3358,7 +3354,7 @@ def instance_document(instance: Instance, deposed: str = "") -> Document:
 
 
 def resource_document(state: State, address: str) -> Document:
-    """Return all objects of an address as a state file holds them: as an entry of "resources"."""
+    """Serialize all objects at an address as an entry of "resources" in a state file."""
     found = state.objects_of(address)
     first, *_ = found.values()
     kind, name = type_and_name(address)
@@ -3394,7 +3390,7 @@ def plain_number(value: Union[Decimal, Unknown]) -> Optional[float]:
     return float(value) if isinstance(value, Decimal) else None
 
 
-compact_json = json.JSONEncoder(  # a value as JSON on one line
+compact_json = json.JSONEncoder(  # serializes a value as one line of JSON
     ensure_ascii=False, check_circular=False, separators=(",", ":"), default=plain_number).encode
 
 
@@ -3457,13 +3453,13 @@ def carried_address(entry: Document) -> str:
 
 
 def key_text(key: Any) -> str:
-    """Return the key of an instance as it stands in an address: [0], ["a"] or nothing."""
+    """Format an instance key for an address, such as [0] or ["a"]. Return "" for None."""
     text = encode_basestring(key).replace("${", "$${") if isinstance(key, str) else key
     return "" if key is None else f"[{text}]"
 
 
 def objects_in(state: Document) -> Iterator[tuple[str, Document, str]]:
-    """Yield each object in a state file: its address, its entry of "instances", its provider."""
+    """Yield (address, raw instance, provider) for each object in a state file."""
     for entry in state["resources"]:
         for item in entry["instances"]:
             address = carried_address(entry) + key_text(item.get("index_key"))
@@ -3490,7 +3486,7 @@ def describe(value: Value) -> str:
 
 
 def stringify(value: Value, name: str) -> str:
-    """Return a value as text to put into a string; ConfigError for null, lists and objects."""
+    """Convert a value for interpolation. Raise ConfigError for null, a list or an object."""
     found = sample_of(value)
     if isinstance(found, str) or found is None and isinstance(value, Unknown):
         return found or ""
@@ -3501,7 +3497,7 @@ def stringify(value: Value, name: str) -> str:
 
 
 def follow(value: Value, steps: Sequence[Any], text: str) -> Value:
-    """Return the part of a value that ``steps`` lead to. For x.tags[0], they are ("tags", 0)."""
+    """Index into a value with each of ``steps`` in turn, such as ("tags", 0) for x.tags[0]."""
     for number, step in enumerate(steps):
         if isinstance(value, Unknown):
             inner = None if value.sample is None else follow(value.sample, steps[number:], text)
@@ -3519,7 +3515,7 @@ class Evaluator:
     """Evaluates arguments of the configuration, with the values planned or applied so far."""
 
     def __init__(self, cwd: str = "") -> None:
-        self.values: Document = {}  # address -> its value; other addresses have unknown values
+        self.values: Document = {}  # values by address; a missing address counts as unknown
         self.marks: dict[str, tuple[Path, ...]] = {}  # address -> the sensitive parts of its value
         self.known_before = {"module": ".", "root": ".", "cwd": cwd, "workspace": "default"}
 
@@ -3530,7 +3526,7 @@ class Evaluator:
             self.marks[address] = sensitive
 
     def resolve(self, part: Part) -> Value:
-        """Return the value of a part of a template; unknown if minigraph cannot compute it."""
+        """Evaluate one part of a template. The result is unknown if it cannot be computed."""
         if part is None or isinstance(part, str):
             return UNKNOWN if part is None else part
         if part.target:
@@ -3540,7 +3536,7 @@ class Evaluator:
         return UNKNOWN
 
     def evaluate(self, value: Value, path: Path = ()) -> Value:
-        """Return a value with its templates evaluated. Errors hold the path to the wrong text."""
+        """Evaluate all templates in a value. If one fails, the error's ``trail`` is its path."""
         if isinstance(value, str):
             try:
                 return self.template(value) if "{" in value else value
@@ -3597,11 +3593,11 @@ class Evaluator:
 # resource "terraform_data" "a" { input = 1, depends_on = [...] }
 #   ->  Resource("terraform_data.a", "terraform_data", {"input": 1}, ...)
 
-# minigraph plan refuses these arguments. terraform_data has "store" since Terraform 1.16.
+# minigraph cannot plan these arguments. Terraform 1.16 added "store" to terraform_data.
 UNPLANNED = ("count", "for_each", "provider", "provisioner", "connection", "store", "_")
 META_ARGUMENTS = ("depends_on", "lifecycle", *UNPLANNED, "//")
 LIFECYCLE_SETTINGS = (*LIFECYCLE_FLAGS, "ignore_changes", "replace_triggered_by")
-# Further settings in a lifecycle block. minigraph plan refuses all of them except "//".
+# Lifecycle settings that are valid but cannot be planned. "//" is a JSON comment and is ignored.
 OTHER_SETTINGS = ("precondition", "postcondition", "enabled", "destroy", "action_trigger", "//")
 
 
@@ -3610,7 +3606,7 @@ class Resource(NamedTuple):
 
     address: str
     type: str
-    body: Attributes  # its arguments, not yet evaluated; without meta-arguments such as count
+    body: Attributes  # the unevaluated arguments, excluding meta-arguments such as count
     block: Block
     create_before_destroy: bool = False
     prevent_destroy: bool = False
@@ -3619,7 +3615,7 @@ class Resource(NamedTuple):
 
 
 def parse_resource(config: Config, block: Block) -> tuple[Resource, list[Diagnostic]]:
-    """Return the resource that a block declares, and errors for arguments that it cannot have."""
+    """Parse a resource block. Return the resource and the errors for any invalid arguments."""
     kind, _ = type_and_name(block.address)
     names = SCHEMAS[kind].kinds
     body = {name: value for name, value in block.body.items() if name not in META_ARGUMENTS}
@@ -3633,7 +3629,7 @@ def parse_resource(config: Config, block: Block) -> tuple[Resource, list[Diagnos
                                   f'An argument named "{name}" is not expected here.{hint}'))
         elif isinstance(value, NestedBlocks):
             problems.append(wrong(block, (name,), "Unsupported block",
-                                  f'"{name}" is an argument: write {name} = ...'))
+                                  f'"{name}" is an argument, not a block. Write "{name} = ...".'))
     return resource, problems
 
 
@@ -3670,7 +3666,7 @@ def with_lifecycle(config: Config, resource: Resource) -> tuple[Resource, list[D
 
 def read_ignored(block: Block, settings: Body,
                  path: Path) -> tuple[tuple[Path, ...], list[Diagnostic]]:
-    """Return the paths to the arguments that ignore_changes names, and errors for wrong names."""
+    """Parse ignore_changes. Return the ignored paths and the errors for any unknown names."""
     names, found, problems = settings.get("ignore_changes", []), [], []
     schema = SCHEMAS[type_and_name(block.address)[0]]
     if names in ("all", "${all}"):
@@ -3680,7 +3676,7 @@ def read_ignored(block: Block, settings: Body,
         steps = traversal_steps(text) if TRAVERSAL.fullmatch(text) else (text,)
         found.append(steps)
         if steps[0] not in schema.kinds:
-            detail = ("ignore_changes takes the word all, or a list of arguments such as [input]."
+            detail = ("ignore_changes takes a list of arguments, like [input], or the keyword all."
                       + did_you_mean(str(steps[0]), schema.arguments))
             place = (*path, "ignore_changes", number)
             problems.append(wrong(block, place, "Unsupported attribute", detail))
@@ -3689,7 +3685,7 @@ def read_ignored(block: Block, settings: Body,
 
 # --- what minigraph plans itself ------------------------------------------------------
 # a directory with terraform_data, locals and outputs  ->  Stack
-# one with a data source  ->  ConfigError that names it
+# a directory with a data source  ->  ConfigError that names the data source
 
 # The advice to show for each feature that only terraform and tofu can plan.
 OUTSIDE = {
@@ -3700,13 +3696,13 @@ OUTSIDE = {
     "module": "Put the resources of the module into this directory instead.",
     "expression": "Only plain references are computed, such as ${terraform_data.a.output}.",
     "resource type": f"For learning, minigraph plans only {', '.join(SCHEMAS)}. For other types,"
-                     " run terraform plan -out=plan.out, then minigraph order -plan=plan.out.",
-    "backend": "Remove it: minigraph keeps the state in the file terraform.tfstate.",
+                     ' run "terraform plan -out=plan.out", then "minigraph order -plan=plan.out".',
+    "backend": "Remove the block: minigraph keeps the state in the file terraform.tfstate.",
 }
 
 
 class Outside(NamedTuple):
-    """One thing that minigraph does not plan, such as "count", with its address and place."""
+    """One use of a feature that minigraph cannot plan, such as "count"."""
 
     what: str
     address: str
@@ -3714,7 +3710,7 @@ class Outside(NamedTuple):
 
 
 class Stack(NamedTuple):
-    """What minigraph can plan: a root module with types from ``SCHEMAS`` and plain references."""
+    """A root module that can be planned: it uses only ``SCHEMAS`` types and plain references."""
 
     config: Config
     resources: dict[str, Resource]
@@ -3723,7 +3719,7 @@ class Stack(NamedTuple):
 
 
 def plannable(config: Config) -> Stack:
-    """Return the configuration as a ``Stack``; ConfigError if minigraph cannot plan all of it."""
+    """Convert a configuration to a ``Stack``. Raise ConfigError if any part cannot be planned."""
     problems, resources = config.problems or refusals(outside(config)), {}
     if not problems:
         for block in config.of_kind("resource"):
@@ -3736,20 +3732,20 @@ def plannable(config: Config) -> Stack:
 
 
 def refusals(found: Sequence[Outside]) -> list[Diagnostic]:
-    """Return one error for each kind of thing in ``found``, at the place where it is first used."""
+    """Return one error for each unsupported feature in ``found``, pointing at its first use."""
     groups: dict[str, list[Outside]] = {}
     for item in found:
         groups.setdefault(item.what, []).append(item)
     problems = []
-    if "resource type" in groups:  # minigraph can never plan these, so other advice is useless
+    if "resource type" in groups:  # unsupported types have no workaround, so report only them
         groups = {"resource type": groups["resource type"]}
     for what, items in groups.items():
         names = list(dict.fromkeys(item.address for item in items))
         advice = OUTSIDE.get(what, "Remove this part to see a plan of the rest.")
         problems.append(Diagnostic(
             f"minigraph does not plan this: {what} ({some(names, 3)})",
-            f"{advice} Nothing was changed. validate, order, graph, why and review work on every"
-            " configuration.", items[0].spot))
+            f"{advice} Nothing was changed. The commands validate, order, graph, why and review"
+            " work on any configuration.", items[0].spot))
     return problems
 
 
@@ -3778,7 +3774,7 @@ def outside(config: Config) -> list[Outside]:
 
 
 def outside_in(block: Block) -> list[Outside]:
-    """Return what minigraph does not plan inside one block, such as count or a precondition."""
+    """Return the features in a block that minigraph cannot plan, such as count."""
     refused = {"resource": UNPLANNED, "output": ("precondition",)}.get(block.kind, ())
     places: list[Path] = [(name,) for name in refused if name in block.body]
     places += [(*path, name) for _, settings, path in nested_blocks(block.body, "lifecycle")
@@ -3912,7 +3908,7 @@ class Change(NamedTuple):
     address: str
     type: str
     verb: str  # create, update, replace, delete or noop
-    reason: str  # in words, such as "the object is tainted"
+    reason: str  # why the object is replaced, such as "the object is tainted"
     before: Optional[Attributes]  # None if there was no object
     after: Optional[Attributes]  # None after a delete; may hold unknown values
     create_before_destroy: bool = False
@@ -3936,7 +3932,7 @@ class OutputChange(NamedTuple):
 
 def with_unknown_computed(type_name: str, args: Attributes,
                           before: Optional[Attributes] = None) -> Attributes:
-    """Return the arguments and the computed attributes, which are unknown if they can change."""
+    """Return ``args`` plus the computed attributes. Attributes that may change are unknown."""
     schema = SCHEMAS[type_name]
     attributes = dict(args)
     for name in schema.computed:
@@ -3952,14 +3948,14 @@ def with_unknown_computed(type_name: str, args: Attributes,
 
 
 def hidden_paths(type_name: str, paths: Iterable[Path]) -> tuple[Path, ...]:
-    """Return ``paths`` and the paths that are sensitive in every object of the type, sorted."""
+    """Return ``paths`` plus the paths that the type's schema marks as sensitive, sorted."""
     own = [(name,) for name in SCHEMAS[type_name].sensitive]
     found = {repr(path): path for path in [*own, *paths]}
     return tuple(found[text] for text in sorted(found))
 
 
 def without_ignored(resource: Resource, args: Attributes, prior: Instance) -> Attributes:
-    """Return the arguments, but keep the prior values of those in ignore_changes."""
+    """Return the arguments, with everything listed in ignore_changes reset to its prior value."""
     for path in resource.ignored:
         if path[0] in args:
             args = {**args, path[0]: with_prior(args[path[0]], prior.attributes[path[0]], path[1:])}
@@ -3969,7 +3965,7 @@ def without_ignored(resource: Resource, args: Attributes, prior: Instance) -> At
 def with_prior(value: Value, prior: Value, path: Path) -> Value:
     """Return ``value`` with the part at ``path`` reset to what it was in ``prior``.
 
-    In a map, this can add or remove a key. Other values change only if both have that part.
+    A map may gain or lose a key. For other types, ``path`` must exist in both, or nothing changes.
     """
     if not path:
         return prior
@@ -3990,7 +3986,7 @@ def plan_resource(evaluator: Evaluator, resource: Resource, prior: Optional[Inst
     """Return the change that makes an object match its configuration.
 
     An unknown argument may turn out different, so it counts as changed and can force replacement.
-    ``requested``: -replace names the object. ``triggered``: replace_triggered_by applies.
+    Pass ``requested`` if -replace names the object, ``triggered`` if replace_triggered_by fires.
     """
     written, paths = evaluate_arguments(evaluator, resource)
     args = without_ignored(resource, written, prior) if prior else written
@@ -4029,7 +4025,7 @@ def plan_resource(evaluator: Evaluator, resource: Resource, prior: Optional[Inst
 
 
 class PlanOptions(NamedTuple):
-    """What the command line asks of a plan; mode is "normal", "destroy" or "refresh-only"."""
+    """The command-line options for a plan. ``mode`` is "normal", "destroy" or "refresh-only"."""
 
     mode: str = "normal"
     refresh: bool = True
@@ -4054,9 +4050,9 @@ class Plan:
         self.timestamp = ""
         self.kept: set[str] = set()  # the nodes that remain after -target or -exclude
         self.deps: Deps = {}  # what each resource, local and output needs
-        self.configured: Deps = {}  # which resources each resource needs, also through locals
-        self.uses_configured: set[str] = set()  # objects whose needs come from the configuration
-        self.uses_stored: set[str] = set()  # objects whose needs come from the state
+        self.configured: Deps = {}  # dependencies between resources, direct or through locals
+        self.uses_configured: set[str] = set()  # objects ordered by their configured dependencies
+        self.uses_stored: set[str] = set()  # objects ordered by their dependencies in the state
         self.create_before_destroy: set[str] = set()
         self.evaluator = Evaluator(cwd)
         self.steps: Optional[StepGraph] = None
@@ -4081,7 +4077,7 @@ def make_plan(stack: Stack, state: State, options: PlanOptions, read: Read, cwd:
     plan = Plan(stack, state, options, cwd)
     evaluates = options.mode != "destroy" or options.refresh and not state.holds_nothing()
     if options.refresh or options.mode != "destroy":
-        # Planning finds errors only in values that it evaluates. If it skips some, check all now.
+        # If planning will skip some values, it would miss their errors, so check all values now.
         unseen = (plan.partial or not evaluates or options.mode == "refresh-only"
                   or any(resource.triggers for resource in stack.resources.values()))
         plan.warnings += validated(stack.config, deps, causes, values=unseen)
@@ -4154,7 +4150,7 @@ def effective_cbd(stack: Stack, deps: Deps, kept: Optional[set[str]] = None) -> 
     """Return the resources that are replaced with create_before_destroy.
 
     The setting spreads from a resource to everything that it needs, even where it is set to false.
-    Otherwise the steps could form a loop. With ``kept``, it spreads only from those resources.
+    Otherwise the steps could form a loop. If given, ``kept`` limits where the spreading starts.
     """
     asking = {name for name, resource in stack.resources.items() if resource.create_before_destroy}
     if kept is not None:
@@ -4165,15 +4161,15 @@ def effective_cbd(stack: Stack, deps: Deps, kept: Optional[set[str]] = None) -> 
 def kept_nodes(plan: Plan) -> set[str]:
     """Return the nodes to plan: all, or those that remain after -target or -exclude.
 
-    -target keeps the targets and all that they need. -exclude drops the excluded resources and all
-    that needs them. An output is kept if it needs a resource and all that it needs is kept.
+    -target keeps the targets and their dependencies. -exclude drops the named resources and their
+    dependents. An output is kept if it depends on a resource and all its dependencies are kept.
     """
     deps = plan.deps
     everything = {*deps, *plan.prior.objects, *plan.prior.deposed}
     if not plan.partial:
         return everything
     kept = selected(plan, everything, invert(deps) if plan.options.excludes else deps)
-    backed = set(plan.stack.resources)  # resources, and the locals and outputs that need one
+    backed = set(plan.stack.resources)  # grows to include every node that depends on a resource
     for node in topological_order(deps):
         if node in plan.stack.resources:
             continue
@@ -4186,14 +4182,14 @@ def kept_nodes(plan: Plan) -> set[str]:
 
 
 def selected(plan: Plan, everything: set[str], taken_along: Deps) -> set[str]:
-    """Apply -target or -exclude to the named nodes and all they reach in ``taken_along``."""
+    """Filter by -target or -exclude. Each also covers the nodes reachable in ``taken_along``."""
     named = plan.options.excludes or plan.options.targets
     found = reachable(taken_along, *named).union(named)
     return everything - found if plan.options.excludes else everything & found
 
 
 def refresh(plan: Plan, read: Read) -> set[str]:
-    """Read the objects again to see which are gone. Return the addresses that failed."""
+    """Reread the objects to detect deleted ones. Return the addresses that could not be read."""
     failed: set[str] = set()
     objects = [item for item in plan.prior.every_object() if item[0] in plan.kept]
     for address, key, instance in sorted(objects, key=lambda item: (sort_key(item[0]), item[1])):
@@ -4208,7 +4204,7 @@ def refresh(plan: Plan, read: Read) -> set[str]:
 
 
 def plan_nodes(plan: Plan, failed: set[str]) -> None:
-    """Plan each node in ``plan.kept`` after all that it needs. Skip it if one of these failed."""
+    """Plan the kept nodes in dependency order. Skip a node if one of its dependencies failed."""
     planned: dict[str, Change] = {}
     only_shown = plan.mode == "refresh-only"
     for address in topological_order(plan.deps):
@@ -4249,8 +4245,8 @@ def leave_object(plan: Plan, address: str) -> None:
 def plan_node(plan: Plan, address: str, planned: dict[str, Change]) -> Change:
     """Return the change of one resource, and store its planned attributes in the evaluator.
 
-    As in the real engine, a changed object keeps the dependencies that the state records. Those in
-    the configuration are added, unless -refresh=false is given.
+    As in Terraform, a changed object keeps the dependencies recorded in the state. It also gets
+    the dependencies in the configuration, unless -refresh=false is given.
     """
     resource, prior = plan.stack.resources[address], plan.prior.objects.get(address)
     change = plan_resource(
@@ -4269,8 +4265,8 @@ def plan_node(plan: Plan, address: str, planned: dict[str, Change]) -> Change:
 def is_triggered(resource: Resource, planned: dict[str, Change], new: bool) -> bool:
     """Return whether a resource or attribute in replace_triggered_by is going to change.
 
-    As in OpenTofu 1.13, a create counts as a change, but not if ``resource`` itself is ``new``. An
-    attribute that appears or disappears also counts. One that never exists is an error.
+    As in OpenTofu 1.13, a create counts as a change unless ``resource`` is ``new`` too. Adding or
+    removing an attribute also counts. An attribute missing both before and after is an error.
     """
     for use in resource.triggers:
         reference = use.reference
@@ -4375,9 +4371,8 @@ def recorded_needs(plan: Plan) -> Deps:
 # replace a (create_before_destroy), update b that needs a
 #   ->  {"b": {"a"}, "a (destroy)": {"a", "b"}, "a": set()}
 
-# A plan is carried out in steps: each create, update or destroy is one. These rules say why one
-# step waits for another. If steps wait for each other in a loop, the rules in GIVING_WAY are
-# dropped between these steps, one by one, until the loop is gone. The other rules always hold.
+# Each create, update or destroy in a plan is one step. The rules below say why one step waits for
+# another. To break a loop, the rules in GIVING_WAY are dropped, one by one, for the steps in it.
 NEED_READY = "an object is created or updated after everything that it needs"
 USER_GONE = "an object is destroyed after the objects that used it"
 PLANNED_USER_GONE = "an object is destroyed after those that need it in the configuration"
@@ -4392,7 +4387,7 @@ GIVING_WAY = (PLANNED_USER_GONE, NEED_GONE, USER_GONE_FIRST, NEEDS_SETTLED, USER
 
 
 class Step(NamedTuple):
-    """One node that does work: the create or update of an object, or its destroy."""
+    """One unit of work in an apply: creating, updating or destroying an object."""
 
     name: str
     address: str
@@ -4400,32 +4395,32 @@ class Step(NamedTuple):
     late: bool = False  # whether this destroy comes last, as with create_before_destroy
     deposed: str = ""  # the key of an object that an earlier run has deposed
     provider: str = ""  # the provider that makes and destroys the object
-    settings: str = ""  # the node of the provider's configuration
+    settings: str = ""  # the graph node of the provider's configuration block
     change: Any = None  # the planned change that the step carries out
 
 
 class Needs(NamedTuple):
-    """Which objects need which, according to one source: the configuration or the state."""
+    """The dependencies between objects, taken from either the configuration or the state."""
 
     name: str
     first: Deps  # object -> the objects that it needs or needed
-    onward: Deps  # where to look up indirect needs; empty if ``first`` already has them
+    onward: Deps  # the graph to follow for indirect dependencies; empty if ``first`` has them
     rule: str = USER_GONE  # the rule that puts destroys in order
-    # Steps that must not wait for these objects to be destroyed. For example, a new cluster cannot
-    # wait for the destroy of a namespace, because that destroy needs the cluster.
+    # These steps do not wait for the objects in ``first`` to be destroyed. For example, a new
+    # cluster cannot wait for a namespace to be destroyed, because that needs the cluster.
     deaf: AbstractSet[str] = frozenset()
 
 
 class StepGraph(NamedTuple):
     """What each step waits for."""
 
-    deps: Deps  # besides the steps, it has extra nodes: each stands for a group of steps
+    deps: Deps  # contains the steps, plus helper nodes that each represent a group of steps
     steps: dict[str, Step]
-    rules: dict[str, Deps]  # rule -> what each step waits for because of it
+    rules: dict[str, Deps]  # maps each rule to the edges that it adds
     notes: list[str]  # such as "a does not wait for b: that would close a loop"
 
     def wait(self, step: Step, others: Iterable[str], rule: str) -> None:
-        """Let a step wait for other steps, because of a rule."""
+        """Make ``step`` wait for ``others``, and record ``rule`` as the reason."""
         if others:
             waits = self.rules.setdefault(rule, {})
             waits[step.name] = waits.get(step.name, set()).union(others) - {step.name}
@@ -4437,7 +4432,7 @@ def destroy_node(address: str, deposed: str = "") -> str:
 
 
 def apply_graph(steps: Sequence[Step], configured: Deps, sources: Sequence[Needs]) -> StepGraph:
-    """Return what each step waits for, by the rules of the real engine.
+    """Return what each step waits for, following Terraform's ordering rules.
 
     Creates and updates follow ``configured``, the graph of the configuration. Destroys follow
     ``sources``, which include the state, because an old object may no longer be configured. Rule 8
@@ -4463,11 +4458,11 @@ def apply_graph(steps: Sequence[Step], configured: Deps, sources: Sequence[Needs
         if step.address in made:
             graph.wait(made[step.address], [step.name], OLD_FIRST)
 
-    # 4. An object is created or updated after the destroys of the objects that it needs.
+    # 4. Creating or updating an object waits for any destroys among its dependencies.
     for needs in sources:
         wait_for_needs(graph, applies, early, needs, NEED_GONE)
 
-    # 5. An object is created or updated after the destroys of the objects that needed it.
+    # 5. Creating or updating an object waits for any destroys among its dependents.
     for needs in sources:
         wait_for_users(graph, applies, early, needs, USER_GONE_FIRST)
 
@@ -4480,7 +4475,7 @@ def apply_graph(steps: Sequence[Step], configured: Deps, sources: Sequence[Needs
         wait_for_needs(graph, late, heard, needs, NEEDS_SETTLED)
         wait_for_users(graph, late, applies, needs, USERS_MOVED)
 
-    # 7. A provider destroys objects only after everything that its settings refer to is ready.
+    # 7. A provider destroys objects only after the dependencies of its configuration are ready.
     for step in destroys:
         if step.settings in configured:
             graph.wait(step, [step.settings], PROVIDER_READY)
@@ -4488,20 +4483,19 @@ def apply_graph(steps: Sequence[Step], configured: Deps, sources: Sequence[Needs
 
 
 def joined(graph: StepGraph) -> StepGraph:
-    """Put the waits of all rules together in ``graph.deps``, and return the graph."""
+    """Merge the edges from all rules into ``graph.deps``, and return the graph."""
     for name in graph.steps:
         graph.deps[name] = set().union(*(waits.get(name, ()) for waits in graph.rules.values()))
     return graph
 
 
-# In a chain of 100,000 objects, each step waits for the steps of all objects further along. These
-# 5,000,000,000 waits are too many to list. So each object gets an extra node, which does no work
-# and leads on to the next object. A step that waits for one such node waits for all the rest.
+# Listing every indirect dependency in a chain of 100,000 objects would take 5 billion edges. So
+# each object gets a no-op helper node, and waiting for that node waits for the rest of the chain.
 
 
 def wait_for_users(graph: StepGraph, waiting: Sequence[Step], steps: Sequence[Step], needs: Needs,
                    rule: str) -> None:
-    """Make each ``waiting`` step wait for those ``steps`` whose objects depend on its object."""
+    """Make each step in ``waiting`` wait for its dependents among ``steps``."""
     if not waiting:
         return
     found: Deps = {}
@@ -4517,7 +4511,7 @@ def wait_for_users(graph: StepGraph, waiting: Sequence[Step], steps: Sequence[St
 
 def wait_for_needs(graph: StepGraph, waiting: Sequence[Step], steps: Sequence[Step], needs: Needs,
                    rule: str) -> None:
-    """Make each ``waiting`` step wait for those ``steps`` whose objects it depends on."""
+    """Make each step in ``waiting`` wait for its dependencies among ``steps``."""
     if not waiting or not steps:
         return
     found: Deps = {}
@@ -4531,7 +4525,7 @@ def wait_for_needs(graph: StepGraph, waiting: Sequence[Step], steps: Sequence[St
 
 
 def pass_on(graph: StepGraph, found: Deps, onward: Deps, label: str) -> None:
-    """Add the extra nodes through which a step waits for its indirect needs."""
+    """Add no-op helper nodes that pass the waits in ``found`` along the edges of ``onward``."""
     pending = list(found)
     while pending:
         name = pending.pop()
@@ -4546,11 +4540,11 @@ def pass_on(graph: StepGraph, found: Deps, onward: Deps, label: str) -> None:
 
 def between_providers(steps: Sequence[Step], configured: Deps,
                       sources: Sequence[Needs]) -> list[Needs]:
-    """Apply rule 8: a step that a provider needs never waits for that provider's destroys.
+    """Apply rule 8: a provider's dependencies never wait for that provider to destroy objects.
 
     For example, a Kubernetes namespace is destroyed through its cluster. If the cluster is
     replaced, the new one must not wait until the namespace is destroyed. To find such cases, this
-    function ignores create_before_destroy, as the real engine does.
+    function ignores create_before_destroy, as Terraform does.
     """
     made = {step.name for step in steps if not step.destroys}
     providers = {step.settings: step.provider for step in steps if step.destroys}
@@ -4565,7 +4559,7 @@ def between_providers(steps: Sequence[Step], configured: Deps,
 
 
 def parted(sources: Sequence[Needs], steps: Sequence[Step], deaf: Deps) -> list[Needs]:
-    """Split the sources by provider, so that each part can exempt its own steps from waiting."""
+    """Split each source by provider. ``deaf`` maps a provider to steps that don't wait for it."""
     found = []
     for needs in sources:
         rest = dict(needs.first)
@@ -4597,18 +4591,18 @@ def break_loops(graph: StepGraph) -> StepGraph:
 
 
 def give_way(waits: Deps, loop: set[str], passing: Deps) -> set[Edge]:
-    """Remove the waits that lie inside a loop, and return the removed edges."""
+    """Remove from ``waits`` the edges between members of ``loop``, and return those edges."""
     given_up = set()
     for name in loop & waits.keys():
         inside = waits[name] & loop
-        behind = (inside | reachable(passing, *inside)) - passing.keys()  # only real steps
+        behind = (inside | reachable(passing, *inside)) - passing.keys()  # skip helper nodes
         waits[name] = (waits[name] | behind) - loop
         given_up |= {(name, other) for other in behind & loop - {name}}
     return given_up
 
 
 def steps_of(changes: Iterable[Change]) -> list[Step]:
-    """Return the steps that carry out changes: two for a replacement, none for no change."""
+    """Return the steps that carry out the changes. A replacement takes two, a no-op none."""
     steps = []
     for change in changes:
         address, deposed = change.address, change.deposed
@@ -4652,11 +4646,11 @@ def destroy_graph(state: State) -> StepGraph:
 # --- the walk -------------------------------------------------------------------------
 # {"b": {"a"}, "a": set()}, visit  ->  visit("a"), then visit("b"); if a fails, b is skipped
 
-TURN = 1.0  # seconds that the walk waits for a step to end before it calls ``tick`` again
+TURN = 1.0  # the longest wait between two calls of ``tick``, in seconds
 
 
 class Walk:
-    """The progress of a walk: which nodes still wait, and what became of each."""
+    """The progress of a graph walk: which nodes are waiting, running, done, failed or skipped."""
 
     def __init__(self, deps: Deps, weigh: Callable[[str], float]) -> None:
         self.chains = dependent_chains(deps, weigh)
@@ -4667,8 +4661,8 @@ class Walk:
         self.running: set[str] = set()
         self.completed: list[str] = []
         self.failed: dict[str, BaseException] = {}
-        self.skipped: dict[str, str] = {}  # skipped node -> the failed node that it needs
-        self.unstarted: list[str] = []  # what was left when the walk was stopped
+        self.skipped: dict[str, str] = {}  # maps each skipped node to the failed node it needs
+        self.unstarted: list[str] = []  # nodes that never ran because the walk was stopped
 
     def start(self) -> str:
         """Start the ready node with the longest chain of dependents, and return it."""
@@ -4677,7 +4671,7 @@ class Walk:
         return node
 
     def end(self, node: str, error: Optional[BaseException] = None) -> None:
-        """Note how a node ended. If it did not fail, nodes that waited only for it become ready."""
+        """Record a node's result. On success, queue the dependents that are now ready."""
         self.running.remove(node)
         if error is not None:
             self.failed[node] = error
@@ -4689,7 +4683,7 @@ class Walk:
                 heappush(self.ready, (-self.chains[dependent], dependent))
 
     def close(self) -> None:
-        """Note why nodes never started: they need a failed node, or the walk was stopped first."""
+        """Classify each node that never ran as skipped (a dependency failed) or unstarted."""
         causes: dict[str, str] = {}
         for cause in sorted(self.failed):
             pending = [cause]
@@ -4703,7 +4697,7 @@ class Walk:
 
 
 def dependent_chains(deps: Deps, weigh: Callable[[str], float]) -> dict[str, float]:
-    """For each node, return the weight of the heaviest chain of dependents that starts with it."""
+    """Map each node to its own weight plus that of its heaviest chain of dependents."""
     weights = {node: weigh(node) for node in deps}
     chains = dict(weights)
     for node in reversed(topological_order(deps)):
@@ -4719,15 +4713,15 @@ def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = 10, *,
          stopped: Callable[[], bool] = lambda: False,
          weigh: Callable[[str], float] = lambda node: 1,
          instant: Callable[[str], bool] = lambda node: False) -> Walk:
-    """Visit every node after all that it needs, at most ``parallelism`` of them at once.
+    """Visit every node after its dependencies, running at most ``parallelism`` nodes at once.
 
     For each node, the walk calls ``prepare``, ``visit`` and ``finish``. If ``prepare`` returns
     false, the node has no work. If ``prepare`` or ``visit`` raises an error, the node fails:
     everything that needs it is skipped, and the rest goes on.
 
-    Only ``visit`` runs in a worker thread. ``instant`` nodes do without one, which saves 50 us
-    each. ``weigh`` estimates durations, so that the longest chain starts first. ``tick`` is called
-    regularly, and nothing starts once ``stopped`` returns true. It takes O((V + E) log V).
+    Only ``visit`` runs in a worker thread; ``instant`` nodes skip the thread to save 50 us each.
+    ``weigh`` estimates durations, so that the longest chain starts first. ``tick`` is called
+    regularly. No node starts once ``stopped`` returns true. The walk takes O((V + E) log V) time.
     """
     import queue
     from concurrent.futures import ThreadPoolExecutor
@@ -4773,7 +4767,7 @@ def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = 10, *,
 
 
 class StepError(MinigraphError):
-    """A provider call failed. ``attributes`` are set if it made an object anyway."""
+    """A provider call failed. If it still created an object, ``attributes`` describes it."""
 
     def __init__(self, summary: str, detail: str = "",
                  attributes: Optional[Attributes] = None) -> None:
@@ -4782,16 +4776,16 @@ class StepError(MinigraphError):
 
 
 class Runtime(NamedTuple):
-    """What a provider call gets besides the attributes of the object. Times are in seconds."""
+    """The context passed to every provider call. Times are in seconds."""
 
     sleep: Callable[[float], None]  # raises an error if the run stops; providers must not catch it
-    now: Callable[[], float]  # since the epoch
-    directory: str = ""  # relative file names start here; "" is the working directory
-    shared: bool = False  # another object owns the same file
+    now: Callable[[], float]  # returns the current Unix time
+    directory: str = ""  # the base for relative paths; "" means the working directory
+    shared: bool = False  # whether another local_file object manages the same file
 
 
 class Provider:
-    """Makes and reads the objects of one type. By default, they exist only in the state."""
+    """Manages the objects of one resource type. By default, they exist only in the state."""
 
     instant = False  # whether all calls are so quick that they need no worker thread
 
@@ -4811,12 +4805,12 @@ class Provider:
         """Remove the object. If this raises no error, the object is also removed from the state."""
 
     def recover(self, planned: Attributes, runtime: Runtime) -> tuple[str, Optional[Attributes]]:
-        """Return what a crashed create left ("absent", "whole" or "partial") and its attributes."""
+        """Return (outcome, attributes) for a crashed create. Outcomes: absent, whole or partial."""
         return "absent", None
 
 
 class LocalFile(Provider):
-    """A file with given content. If the content has changed, the object counts as gone."""
+    """The local_file resource. A file whose content has changed on disk counts as deleted."""
 
     instant = True  # one thread makes all calls, so two objects never write the same file at once
 
@@ -4841,7 +4835,7 @@ class LocalFile(Provider):
         try:
             make_directories(os.path.dirname(path), int(planned["directory_permission"], 8))
             if runtime.shared and os.path.isfile(path):
-                os.unlink(path)  # a new file gets this resource's mode
+                os.unlink(path)  # recreate the file so that it gets this resource's permissions
             with open(os.open(path, flags, int(planned["file_permission"], 8)), "wb") as file:
                 file.write(content)
         except (OSError, ValueError) as error:
@@ -4858,7 +4852,7 @@ class LocalFile(Provider):
             raise file_failure("Delete", f"remove {prior['filename']}", error) from None
 
     def recover(self, planned: Attributes, runtime: Runtime) -> tuple[str, Optional[Attributes]]:
-        """After a crash, return "whole", "partial" or "absent" for the file, and its attributes."""
+        """Check how much of the file an interrupted create wrote; see ``Provider.recover``."""
         try:
             wanted = content_of(planned, runtime)
             found = read_file(planned["filename"], runtime)
@@ -4875,14 +4869,14 @@ class RandomPet(Provider):
     instant = True
 
     def create(self, planned: Attributes, runtime: Runtime) -> Attributes:
-        """Make a random name in lower case, and put the prefix before it unchanged."""
+        """Generate a random lowercase name as the id. The prefix, if any, keeps its case."""
         prefix, separator = planned["prefix"], planned["separator"]
         name = separator.lower().join(pet_words(planned["length"]))
         return {**planned, "id": f"{prefix}{separator}{name}" if prefix else name}
 
 
 class TerraformData(Provider):
-    """A value kept in the state. Whenever its input changes, it is copied to the output."""
+    """The terraform_data resource, which copies its input to its output in the state."""
 
     instant = True
 
@@ -4922,7 +4916,7 @@ PROVIDERS: dict[str, Provider] = {
 
 
 def file_failure(verb: str, doing: str, error: Exception) -> StepError:
-    """Return the error of a local_file step: what was tried, with which file, why it failed."""
+    """Build the error for a failed local_file operation, such as ``doing="open a.txt"``."""
     return StepError(f"{verb} local file error", f"Original Error: {doing}: {reason_of(error)}")
 
 
@@ -4989,7 +4983,7 @@ SECONDS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1, "m": 60, "h": 3600}
 
 
 def parse_duration(text: str) -> float:
-    """Return the seconds of a duration such as "1h30m"; ValueError for other texts."""
+    """Convert a duration such as "1h30m" to seconds. Raise ValueError if it is malformed."""
     part = r"([0-9]+(?:\.[0-9]+)?)(ns|us|ms|s|m|h)"
     if not re.fullmatch(f"(?:{part})+", text):
         raise ValueError(f'"{text}" is not a duration such as "90s" or "1h30m"')
@@ -4997,14 +4991,14 @@ def parse_duration(text: str) -> float:
 
 
 def pet_words(length: int) -> list[str]:
-    """Return random words that end with an animal. A length below 1 gives two words."""
+    """Return ``length`` random words, the last an animal name. A length below 1 counts as 2."""
     import random
     length = length if length > 0 else 2
     lists = [PET_ADVERBS] * (length - 2) + [PET_ADJECTIVES, PET_NAMES][-length:]
     return [random.choice(words.split()) for words in lists]
 
 
-# Our own words for random_pet, not the provider's. Each has 3 to 10 letters.
+# The word lists for random_pet. They differ from those of the real provider.
 PET_ADVERBS = """
 ably actively amply aptly ardently boldly bravely briefly brightly briskly broadly calmly candidly
 carefully certainly cheerily clearly cleverly closely cordially curiously daringly dearly decently
@@ -5067,7 +5061,7 @@ def beside(path: str, suffix: str) -> str:
 
 
 def open_private(path: str) -> BinaryIO:
-    """Open a file for writing. If it is new, only its owner can read it: it may hold secrets."""
+    """Open a file for writing. New files get mode 0600 because they may hold secrets."""
     return open(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb")
 
 
@@ -5078,7 +5072,7 @@ def digest(data: bytes) -> str:
 
 
 def remove_quietly(path: str) -> None:
-    """Remove a file if that is possible."""
+    """Remove a file, ignoring errors."""
     with suppress(OSError):
         os.unlink(path)
 
@@ -5133,18 +5127,18 @@ class StateFile:
         return self.locked
 
     def contention(self) -> StateError:
-        """Return the error for a lock that is taken. It says who has the lock, if that is known."""
+        """Build the error for a state that is already locked, naming the lock holder if known."""
         holder = "none"
         with suppress(OSError, *DAMAGE):
             found = json.loads(read_bytes(self.info_path))
             holder = "".join(f"\n  {name}: {found[name]}" for name in found)
         return StateError(
             "Error acquiring the state lock",
-            f"Another process uses {self.path}.\n\nLock Info: {holder}\n\n"
-            "Wait until that process has ended, or let minigraph wait with -lock-timeout=60s.")
+            f"Another process is using {self.path}.\n\nLock Info: {holder}\n\n"
+            "Wait for that process to finish, or pass -lock-timeout=60s to keep retrying.")
 
     def write_info(self, operation: str) -> None:
-        """Write down who holds the lock, in the file where Terraform and OpenTofu look for that."""
+        """Write the lock.info file, which tells Terraform and OpenTofu who holds the lock."""
         info = {
             "ID": new_id(), "Operation": operation, "Info": "",
             "Who": f"{os.environ.get('USER', os.getuid())}@{os.uname().nodename}",
@@ -5160,12 +5154,12 @@ class StateFile:
             return True
 
     def read(self) -> bytes:
-        """Return what the file holds."""
+        """Return the contents of the file."""
         self.file.seek(0)
         return self.file.read()
 
     def copy_to(self, other: BinaryIO) -> None:
-        """Copy the content to another file, a part at a time, because it may be 120 MB."""
+        """Copy the contents to another file in chunks, because a state can exceed 100 MB."""
         self.file.seek(0)
         other.writelines(iter(lambda: self.file.read(1 << 20), b""))
 
@@ -5174,7 +5168,7 @@ class StateFile:
         return os.fstat(self.file.fileno()).st_size
 
     def write(self, state: State) -> None:
-        """Rewrite the file and wait until the disk has it."""
+        """Overwrite the file with ``state`` and sync it to disk."""
         self.file.truncate(0)
         self.file.writelines(piece.encode("utf-8", "replace") for piece in state_pieces(state))
         self.file.flush()
@@ -5207,13 +5201,13 @@ class Entry(NamedTuple):
     step: str
     address: str
     verb: str  # create, update, delete, read
-    deposed: str = ""  # the key, if the step works on a deposed object
-    depose: str = ""  # the key for the old object, if a create deposes it
-    instance: Optional[Instance] = None  # the object after the step; in a start entry, as planned
+    deposed: str = ""  # the deposed key of the step's object; "" for a current object
+    depose: str = ""  # if this create deposes an old object, the deposed key to give that object
+    instance: Optional[Instance] = None  # the resulting object; "start" has the planned object
 
 
 def record(state: State, entry: Entry) -> None:
-    """Apply one entry to the state, during a run or when its journal is read after a crash."""
+    """Apply one journal entry to the state. Both live runs and crash recovery use this."""
     if entry.did == "start":
         if entry.verb == "create":
             old = state.take(entry.address)
@@ -5223,17 +5217,14 @@ def record(state: State, entry: Entry) -> None:
         state.put(entry.instance, entry.address)
     elif entry.did == "end":
         state.take(entry.address, entry.deposed)
-    elif entry.depose:  # nothing was made: the old object is the current one again
+    elif entry.depose:  # the create failed, so make the deposed object current again
         old = state.take(entry.address, entry.depose)
         if old:
             state.put(old, entry.address)
 
 
 class Journal:
-    """The file for recovery after a crash: a copy of the old state, then each step's start and end.
-
-    Each line is written at once, in case this process is killed. Saving the state removes the file.
-    """
+    """A write-ahead log for crash recovery: the old state, then each step's start and end."""
 
     def __init__(self, file: StateFile) -> None:
         self.path, self.synced = beside(file.path, "journal"), 0.0
@@ -5243,12 +5234,12 @@ class Journal:
         self.sync()
 
     def note(self, document: Document) -> None:
-        """Append one line."""
+        """Append one JSON line, and flush it at once in case this process is killed."""
         self.file.write(compact_json(document).encode("utf-8", "replace") + b"\n")
         self.file.flush()
 
     def append(self, entry: Entry) -> None:
-        """Append an entry. Callers do so before a step starts, and before they report its end."""
+        """Append an entry. Call this before starting a step and before reporting its result."""
         document = entry._asdict()
         if entry.instance:
             document["provider"] = entry.instance.provider
@@ -5256,7 +5247,7 @@ class Journal:
         self.note(document)
 
     def sync(self, every: float = 0) -> None:
-        """Make the lines safe from a power cut, but do so at most once in ``every`` seconds."""
+        """Sync the journal to disk, unless the last sync was less than ``every`` seconds ago."""
         if not every or time.monotonic() - self.synced >= every:
             self.file.flush()
             os.fsync(self.file.fileno())
@@ -5269,7 +5260,7 @@ class Journal:
 
 
 def keep_backup(file: StateFile, path: str) -> None:
-    """Copy a state file to ``path``, unless the file or the path is empty."""
+    """Back up the state file to ``path``. Do nothing if the file is empty or ``path`` is ""."""
     if path and file.size():
         with open(path, "wb") as copy:
             file.copy_to(copy)
@@ -5306,7 +5297,7 @@ def entries_of_first_release(known: bytes, header: Document,
 
 
 def plan_of_first_release(data: bytes) -> Document:
-    """Convert a saved plan from format 1 to format 2; ValueError if it is damaged."""
+    """Convert a saved plan from format 1 to format 2. Raise ValueError if it is damaged."""
     body, _, seal = data.rpartition(b',"digest":"')
     if seal.rstrip() != digest(body + b"}").encode() + b'"}':
         raise ValueError("its checksum does not match")
@@ -5320,11 +5311,11 @@ def plan_of_first_release(data: bytes) -> Document:
 
 
 # --- recovery -------------------------------------------------------------------------
-# a run was killed while it wrote a.txt: its journal and a.txt  ->  State with that file
+# If a run is killed, its state is rebuilt from the journal and from the files it was writing.
 
 
 def recover(path: str, known: bytes, runtime: Runtime) -> Optional[tuple[State, list[str]]]:
-    """Return the state that a killed run left and notes for the user, or None without a journal.
+    """Rebuild the state of a killed run. Return (state, messages), or None if there is no journal.
 
     ``path`` is the journal, and ``known`` is the content of the state file. If the state file is
     newer than the journal, only the objects that it lacks are added. No file is written.
@@ -5340,7 +5331,7 @@ def recover(path: str, known: bytes, runtime: Runtime) -> Optional[tuple[State, 
         if len(rest) < length:
             return None  # the run was killed before its first step
         state = read_state(rest[:length].decode(), path)
-        lines = rest[length:].split(b"\n")[:-1]  # the last one is empty or cut off
+        lines = rest[length:].split(b"\n")[:-1]  # drop the last line, which is empty or truncated
         documents, written_by_run = [exact_json(line.decode()) for line in lines], False
         if header["minigraph_journal"] == 1:
             documents, written_by_run = entries_of_first_release(known, header, documents)
@@ -5371,7 +5362,7 @@ def read_entry(document: Document) -> Entry:
 
 
 def replay(state: State, entries: list[Entry], runtime: Runtime) -> list[str]:
-    """Apply the entries of a journal to the state. Return lines that tell the user the result."""
+    """Apply the journal's entries to the state, and return summary lines for the user."""
     for entry in entries:
         record(state, entry)
     last = {entry.step: entry for entry in entries}
@@ -5381,7 +5372,7 @@ def replay(state: State, entries: list[Entry], runtime: Runtime) -> list[str]:
 
 
 def settle(state: State, entry: Entry, runtime: Runtime) -> str:
-    """Record what an interrupted step has left, and return a line for the user about it."""
+    """Record the outcome of an interrupted step, and return a message that describes it."""
     if entry.verb != "create":
         return f"its {entry.verb} was interrupted and will be done again"
     made = recovered_file(entry.instance, runtime) if entry.instance else None
@@ -5394,7 +5385,7 @@ def settle(state: State, entry: Entry, runtime: Runtime) -> str:
 
 
 def recovered_file(planned: Instance, runtime: Runtime) -> Optional[Instance]:
-    """Return the object that an interrupted create made, at least in part, or else None."""
+    """Return the (possibly partial) object left by an interrupted create, or None."""
     outcome, attributes = PROVIDERS[planned.type].recover(planned.attributes, runtime)
     if attributes is None:
         return None
@@ -5409,14 +5400,14 @@ def newer_state(known: bytes, base: State) -> Optional[State]:
         return None  # a crash cut off the file while it was being written
     if base.lineage and found.lineage not in ("", base.lineage):
         raise StateError(
-            "Journal of another state",
+            "Journal belongs to a different state",
             "The state file and the journal beside it do not belong together: their lineages"
             " differ. Nothing was changed. Restore the right state file, or move the journal away.")
     return found if found.serial > base.serial else None
 
 
 def add_missing(newer: State, rebuilt: State, made: set[str]) -> list[str]:
-    """If ``newer`` lacks objects that the run made, add them, and return a line about each."""
+    """Add to ``newer`` any missing objects that the killed run created. Return a note for each."""
     remarks = []
     for address in sorted(made & rebuilt.objects.keys()):
         found, other = rebuilt.objects[address], newer.objects.get(address)
@@ -5430,7 +5421,7 @@ def add_missing(newer: State, rebuilt: State, made: set[str]) -> list[str]:
 
 
 # --- applying -------------------------------------------------------------------------
-# a Plan  ->  its steps are done, and terraform.tfstate has the new state
+# Runs the steps of a plan and writes the resulting state to terraform.tfstate.
 
 Emit = Callable[..., None]  # emit(kind, **what) reports progress, as text or as JSON lines
 
@@ -5444,12 +5435,12 @@ class Stop:
 
     def sleep(self, seconds: float) -> None:
         """Sleep, or raise StepError when told to stop."""
-        if self.event.wait(min(seconds, 1e9)):  # wait() raises an error for much longer times
+        if self.event.wait(min(seconds, 1e9)):  # cap the timeout, since huge values overflow
             raise StepError("Interrupted", "The run was told to stop.")
 
 
 def reader(stack: Stack, runtime: Runtime, emit: Emit) -> Read:
-    """Return the function that reads an object during planning and tells the user about it."""
+    """Return a callback that refreshes one object during planning and reports its progress."""
     def read(address: str, key: str, instance: Instance) -> Optional[Attributes]:
         entry = Entry("start", "", address, "read", key)
         emit("refresh_start", entry=entry, attributes=instance.attributes)
@@ -5464,19 +5455,19 @@ def reader(stack: Stack, runtime: Runtime, emit: Emit) -> Read:
 
 
 def with_key(address: str, deposed: str) -> str:
-    """Return an address as users see it: with the key, if the object is deposed."""
+    """Format an address for display, adding the deposed key if there is one."""
     return f"{address} (deposed object {deposed})" if deposed else address
 
 
 def provider_address(type_name: str, host: str) -> str:
-    """Return a type's provider as a state file names it: provider["HOST/hashicorp/local"]."""
+    """Return a resource type's provider in state-file form: provider["HOST/hashicorp/local"]."""
     source = SCHEMAS[type_name].source
     name = f"{host}/{source}" if source else "terraform.io/builtin/terraform"
     return f'provider["{name}"]'
 
 
 def provider_host(state: State) -> str:
-    """Return the registry host that the state names. The default is Terraform's registry."""
+    """Return the registry host of the state's providers, by default registry.terraform.io."""
     named = [instance.provider for _, _, instance in state.every_object()]
     named += [str(entry.get("provider")) for entry in state.foreign]
     found = re.search('"([^/"]+)/hashicorp/', " ".join(named))
@@ -5484,7 +5475,7 @@ def provider_host(state: State) -> str:
 
 
 def recorded_dependencies(plan: Plan, state: State) -> dict[str, tuple[str, ...]]:
-    """Return the dependencies to record: only the direct ones if there are too many in total."""
+    """Return the transitive dependencies to store, or just direct ones above RECORDED_LIMIT."""
     needs = closure(plan.configured, RECORDED_LIMIT)
     state.direct = needs is None
     if needs is not None:
@@ -5494,17 +5485,17 @@ def recorded_dependencies(plan: Plan, state: State) -> dict[str, tuple[str, ...]
 
 
 class Task(NamedTuple):
-    """A step that is running: its journal entry, and the object as planned or to be destroyed."""
+    """A running step, with its journal entry and the object it creates, updates or destroys."""
 
     entry: Entry
     instance: Instance
     shared: bool = False  # whether another object owns the same file
     started: float = 0.0
-    told: int = 0  # the seconds in its last message, such as "Still creating... [10s elapsed]"
+    told: int = 0  # the elapsed seconds last reported, as in "Still creating... [10s elapsed]"
 
 
 def updated(provider: Provider, prior: Instance, planned: Instance, runtime: Runtime) -> Attributes:
-    """Call a provider's update. Providers written for the first release also take ``prior``."""
+    """Call ``provider.update``, also supporting its old signature (prior, planned, runtime)."""
     update: Callable[..., Attributes] = provider.update
     if update.__code__.co_argcount > 3:
         return update(prior.attributes, planned.attributes, runtime)
@@ -5512,7 +5503,7 @@ def updated(provider: Provider, prior: Instance, planned: Instance, runtime: Run
 
 
 class Apply:
-    """One run over the steps of a plan: each goes through ``prepare``, ``work`` and ``finish``."""
+    """Applies a plan by passing each step through ``prepare``, ``work`` and ``finish``."""
 
     def __init__(self, plan: Plan, file: StateFile, runtime: Runtime, emit: Emit, stop: Stop,
                  backup: str = "") -> None:
@@ -5522,10 +5513,10 @@ class Apply:
         self.clock, self.ticked = time.monotonic, 0.0
         self.graph, self.state = plan_steps(plan), plan.prior.copy()
         self.host = provider_host(plan.before_refresh)
-        self.needs: dict[str, tuple[str, ...]] = {}  # address -> the dependencies to record
-        self.cbd = effective_cbd(plan.stack, plan.configured)  # of all resources, even with -target
-        self.owners: dict[str, int] = {}  # file -> how many objects own it
-        self.new_keys: dict[str, str] = {}  # address -> the key of the object that this run deposed
+        self.needs: dict[str, tuple[str, ...]] = {}  # each resource's dependencies, for the state
+        self.cbd = effective_cbd(plan.stack, plan.configured)  # includes untargeted resources
+        self.owners: dict[str, int] = {}  # the number of objects that manage each file path
+        self.new_keys: dict[str, str] = {}  # the deposed keys assigned in this run, by address
         self.settled: set[str] = set()  # the locals that are already evaluated
         self.tasks: dict[str, Task] = {}
         self.counts = {"create": 0, "update": 0, "delete": 0}
@@ -5549,7 +5540,7 @@ class Apply:
                 raise StateError(
                     "The journal cannot be written",
                     f"{beside(self.file.path, 'journal')}: {reason_of(error)}. Nothing was"
-                    " changed, because minigraph needs it to recover from a crash.") from None
+                    " changed, because crash recovery is impossible without a journal.") from None
         try:
             self.walked = walk(
                 self.graph.deps, self.work, parallelism, prepare=self.prepare, finish=self.finish,
@@ -5570,7 +5561,7 @@ class Apply:
             self.state.put(new, address)
 
     def weigh(self, node: str) -> float:
-        """Estimate how many seconds a step takes: its sleep time, if known, and a little more."""
+        """Estimate a step's duration in seconds: its sleep time, if known, plus a millisecond."""
         step = self.graph.steps.get(node)
         if step is None:
             return 0.0
@@ -5582,7 +5573,7 @@ class Apply:
             return 0.001
 
     def prepare(self, node: str) -> bool:
-        """Start a step: note it in the journal, tell the user. Return false if there is no work."""
+        """Journal and announce the start of a step. Return False if it has nothing to do."""
         step = self.graph.steps.get(node)
         if step is None:
             return False
@@ -5599,7 +5590,7 @@ class Apply:
         return True
 
     def own(self, instance: Instance, number: int) -> int:
-        """Change the count of objects that own a file. Return how many other owners it has."""
+        """Add ``number`` to the owner count of the object's file. Return how many others own it."""
         path = os.path.normpath(instance.attributes.get("filename") or "")
         before = self.owners.get(path, 0)
         self.owners[path] = before + number
@@ -5620,7 +5611,7 @@ class Apply:
         return Task(entry, self.state.objects_of(step.address)[key])
 
     def key_of(self, step: Step) -> str:
-        """Return the key of the deposed object that a step destroys, or else ""."""
+        """Return the deposed key of the object that a step destroys, or "" if there is none."""
         return (step.deposed or self.new_keys.get(step.address, "")) if step.destroys else ""
 
     def apply_task(self, step: Step) -> Optional[Task]:
@@ -5635,7 +5626,7 @@ class Apply:
                 "Planned update turned into a replacement",
                 f"Now that all values are known, {change.reason}. Plan and apply again.")
         if prior and change.verb == "noop":  # with all values known, nothing changes
-            added = self.needs[address] if plan.options.refresh else ()  # as in Terraform
+            added = self.needs[address] if plan.options.refresh else ()  # this matches Terraform
             self.keep(address, sorted({*prior.dependencies, *added}))
             plan.evaluator.learn(address, prior.attributes, prior.sensitive)
             return None
@@ -5649,7 +5640,7 @@ class Apply:
             key = self.new_keys[address] = os.urandom(4).hex()
             entry = entry._replace(depose=key)
         if type(PROVIDERS[change.type]).recover is not Provider.recover:
-            entry = entry._replace(instance=instance)  # after a crash, ``recover`` needs it
+            entry = entry._replace(instance=instance)  # ``recover`` needs the planned object
         return Task(entry, instance)
 
     def settle_locals(self, address: str) -> None:
@@ -5681,7 +5672,7 @@ class Apply:
                error: Optional[BaseException]) -> None:
         """Record in the state and in the journal how a step ended, and tell the user.
 
-        A failed step leaves the state as it was, unless it made an object: that is kept as tainted.
+        A failed step leaves the state unchanged, but any object it created is saved as tainted.
         """
         task = self.tasks.pop(node)
         instance = task.instance
@@ -5718,7 +5709,7 @@ class Apply:
         self.status(self)
 
     def store_outputs(self) -> None:
-        """Store all known outputs, even after a failed step. The others keep their old values."""
+        """Store the outputs, even after a failure. Outputs still unknown keep their old values."""
         plan, state = self.plan, self.state
         if plan.mode == "destroy" and not plan.partial:
             state.outputs.clear()
@@ -5744,7 +5735,7 @@ class Apply:
             self.broken = error
 
     def explained(self) -> Iterator[Diagnostic]:
-        """Yield an error for each failed step, but raise unexpected exceptions: they are bugs."""
+        """Yield a diagnostic for each failed step. Re-raise exceptions that indicate a bug."""
         for node, error in self.walked.failed.items():
             if isinstance(error, OSError):
                 continue  # the journal failed, which is reported below
@@ -5764,7 +5755,7 @@ class Apply:
 
 
 # --- plans of real stacks -------------------------------------------------------------
-# plan.out, or what show -json prints for it  ->  RealPlan(changes, objects, files, ...)
+# Reads a plan made by Terraform or OpenTofu (a plan file or ``show -json`` output) into a RealPlan.
 
 
 class Location(NamedTuple):
@@ -5773,7 +5764,7 @@ class Location(NamedTuple):
     module: str  # module.m["a"].
     resource: str  # aws_x.y
     key: str  # [0]
-    block: str  # module.m.aws_x.y: without keys, like the dependencies in a state
+    block: str  # module.m.aws_x.y (no instance keys, the form a state uses for dependencies)
 
 
 @functools.lru_cache(maxsize=None)
@@ -5786,17 +5777,17 @@ def location_of(address: str) -> Location:
 
 
 def without_keys(address: str) -> str:
-    """Return an address without the keys of modules and resources."""
+    """Strip all instance keys from an address: module.m["a"].x.y[0] becomes module.m.x.y."""
     return re.sub(KEY, "", address)
 
 
 def provider_source(recorded: str) -> str:
-    """Return the SOURCE in the recorded name of a provider: provider["SOURCE"].alias."""
+    """Extract SOURCE from a provider address of the form provider["SOURCE"].alias."""
     return recorded.partition('["')[2].partition('"]')[0]
 
 
-# In a plan, this stands for a value that is known only after apply. An empty tuple is false, like
-# null, and differs from every real value, because those are never tuples.
+# The placeholder for "(known after apply)" in a plan. An empty tuple is falsy, like None, and
+# cannot be mistaken for a real value, because real values are never tuples.
 LATER: Value = ()
 
 
@@ -5808,9 +5799,9 @@ class Planned(NamedTuple):
     deposed: str = ""  # the key of an object that an earlier run has deposed
     previous: str = ""  # the old address, if the object was moved
     provider: str = ""  # provider["registry.terraform.io/hashicorp/aws"].alias
-    before: Attributes = {}  # {} where the object does not exist
-    after: Attributes = {}  # LATER stands for what is known only after apply
-    reason: str = ""  # the action_reason of show -json
+    before: Attributes = {}  # empty if the object does not exist yet
+    after: Attributes = {}  # values known only after apply appear as LATER
+    reason: str = ""  # the "action_reason" field in the plan's JSON
     forced: tuple[str, ...] = ()  # the arguments that force a replacement
     secret: frozenset[str] = frozenset()  # the attributes that contain something sensitive
 
@@ -5828,43 +5819,43 @@ class Recorded(NamedTuple):
 
 
 class RealPlan(NamedTuple):
-    """A plan that Terraform or OpenTofu made, with all that decides the order of its steps."""
+    """A plan made by Terraform or OpenTofu, with everything needed to order its steps."""
 
     changes: list[Planned]
-    objects: dict[str, Recorded]  # what the state records, by address
+    objects: dict[str, Recorded]  # each object's metadata from the state, by address
     files: ModuleTexts  # the configuration
-    targets: list[str]  # what -target named
-    notes: list[str]  # for the user: which information the plan lacks
+    targets: list[str]  # the addresses passed to -target
+    notes: list[str]  # warnings about information missing from the plan
     is_shown: bool = False  # whether the plan was read from the output of show -json
-    drift: Sequence[Planned] = ()  # what changed outside Terraform, and new results of data sources
+    drift: Sequence[Planned] = ()  # changes made outside Terraform, and changed data sources
     variables: Attributes = {}  # the values given for the root module's variables
 
 
-CUT_SHORT = "An error ended the planning early, so there may be more to change."
-FLAG_UNKNOWN = ("The output of show -json does not say which removed objects had"
+CUT_SHORT = "Planning stopped early with an error, so some changes may be missing."
+FLAG_UNKNOWN = ('The output of "show -json" does not say which removed objects had'
                 " create_before_destroy; this order assumes that none had it.")
 NO_CONFIGURATION = ("This plan comes without its configuration, so dependencies and causes may be"
-                    " missing. Give the whole output of show -json.")
+                    ' missing. Pass the complete output of "show -json".')
 HOW_TO_PLAN = ("Use a saved plan or its JSON form. These commands make them:\n"
                "  terraform plan -out=plan.out\n  terraform show -json plan.out > plan.json")
-NOT_PLANS = {  # what users give instead of a plan  ->  a pattern that matches it
+NOT_PLANS = {  # files often mistaken for a plan, each with a regex that recognizes it
     "an empty file": r"\s*\Z",
-    "a link to a plan in the cloud, which show -json can follow": r'\s*\{\s*"remote_plan_format"',
+    'a link to a cloud plan, which "show -json" can fetch': r'\s*\{\s*"remote_plan_format"',
     "a state": r'(?s)\s*\{.{0,500}"(serial|lineage)"',
-    "the log of plan -json or apply -json": r'(?s).{0,500}\{"@level"',
+    'the log of "plan -json" or "apply -json"': r'(?s).{0,500}\{"@level"',
     "the text of a plan": r"(?s).*(will perform the following|Plan: \d+ to |No changes\.)",
-    "the log of an apply (minigraph timings reads it)": r"(?s).*(Apply complete!|: Creating\.\.\.)"}
+    'the log of an apply (try "minigraph timings")': r"(?s).*(Apply complete!|: Creating\.\.\.)"}
 
 
 def plan_in(text: str, name: str) -> Document:
-    """Return the parsed plan in a text. Lines that a script printed around it are ignored."""
+    """Find and parse the JSON plan in ``text``, ignoring any other output around it."""
     with suppress(ValueError):  # there may be other text around the plan, or no plan at all
         whole = json.loads(text)
         if isinstance(whole, dict) and {"planned_values", "resource_changes"} & whole.keys():
             return whole
     plans, end = [], 0
     for found in re.finditer(r'\{\s*"format_version"\s*:', text):
-        if found.start() >= end:  # otherwise it is inside the previous plan
+        if found.start() >= end:  # skip matches nested inside the previous plan
             try:
                 plan, end = json.JSONDecoder().raw_decode(text, found.start())
             except ValueError as error:
@@ -5872,7 +5863,7 @@ def plan_in(text: str, name: str) -> Document:
             if {"planned_values", "resource_changes"} & plan.keys():
                 plans.append(plan)
     if len(plans) > 1:
-        raise MinigraphError(f"{name} holds {len(plans)} plans", "Give a file that holds only one.")
+        raise MinigraphError(f"{name} holds {len(plans)} plans", "Pass a file with a single plan.")
     if plans:
         return dict(plans[0])
     if re.match(r'(?s)\s*\{.*"(encrypted_data|encryption_version)"', text):
@@ -5889,7 +5880,7 @@ def read_shown_plan(data: bytes, name: str) -> RealPlan:
     version = str(plan.get("format_version"))
     if not version.startswith(("0.", "1.")):
         raise MinigraphError("Unsupported plan format", f"{name} has format {version}, but only 0"
-                             " and 1 are supported. Give the file that plan -out wrote instead.")
+                             ' and 1 are supported. Pass the file saved by "plan -out" instead.')
     notes = [FLAG_UNKNOWN] if '"delete"' in text else []
     notes += [CUT_SHORT] if plan.get("errored") else []
     notes += [] if "configuration" in plan else [NO_CONFIGURATION]
@@ -5904,7 +5895,7 @@ def read_shown_plan(data: bytes, name: str) -> RealPlan:
 
 
 def shown_files(plan: Document) -> ModuleTexts:
-    """Return the configuration in a plan's JSON as the text of a .tf.json file for each module."""
+    """Convert the configuration in a JSON plan to one .tf.json text per module."""
     whole = plan.get("configuration") or {}
     providers = (whole.get("provider_config") or {}).items()
     handed_on = {key: key for key, _ in providers if ":" not in key}
@@ -5963,7 +5954,7 @@ def shown_value(value: Value) -> Value:
 
 
 def whole_references(texts: Sequence[str]) -> list[str]:
-    """Return references without their prefixes. For a.b.id, a plan's JSON also lists a.b."""
+    """Drop redundant references: a JSON plan lists both a.b.id and a.b, so keep only a.b.id."""
     return [text for before, text in zip(["", *texts], texts)
             if not before.startswith((f"{text}.", f"{text}["))]
 
@@ -5983,7 +5974,7 @@ def shown_change(item: Document) -> Planned:
 
 
 def with_later(value: Value, unknown: Value) -> Value:
-    """Return a value with LATER in each place where the plan's after_unknown has true."""
+    """Replace the parts of ``value`` that the plan's after_unknown mask marks true with LATER."""
     if unknown is True:
         return LATER
     if unknown and isinstance(unknown, dict):
@@ -5996,7 +5987,7 @@ def with_later(value: Value, unknown: Value) -> Value:
 
 
 def shown_objects(plan: Document) -> dict[str, Recorded]:
-    """Return what the state in a plan's JSON records about each object."""
+    """Return each object's recorded dependencies, from the prior state in a JSON plan."""
     objects = {}
     pending = [((plan.get("prior_state") or {}).get("values") or {}).get("root_module") or {}]
     while pending:
@@ -6008,7 +5999,7 @@ def shown_objects(plan: Document) -> dict[str, Recorded]:
 
 
 # --- plan files -----------------------------------------------------------------------
-# protocol buffers: b"\x10\x05"  ->  (2, 5);  MessagePack in them: b"\x81\xa1a\x01"  ->  {"a": 1}
+# A plan file stores its changes as protocol buffers, with attribute values encoded in MessagePack.
 
 # The field numbers in the protocol buffer messages of a plan file.
 VARIABLES, RESOURCE_CHANGES, TARGETS, DRIFT, ERRORED = 2, 3, 5, 18, 20
@@ -6018,9 +6009,9 @@ ACTION, VALUES, SENSITIVE_PATHS = 1, 2, (3, 4)
 PLAN_ACTIONS = {0: "no-op", 1: "create", 2: "read", 3: "update", 5: "delete", 6: "delete, create",
                 7: "create, delete", 8: "forget", 9: "create, forget", 10: "forget, create"}
 OPENED = 9  # OpenTofu uses this action to open an ephemeral resource, which changes nothing
-# Before Terraform 1.1, a change had no field ADDRESS, but one for each part of it.
+# Before Terraform 1.1, each part of a change's address was stored in a separate field.
 OLD_MODULE, OLD_MODE, OLD_TYPE, OLD_NAME, OLD_KEY, OLD_NUMBER = 1, 2, 3, 4, 5, 6
-PLAN_REASONS = (  # a plan file holds an index into these names, which are those of show -json
+PLAN_REASONS = (  # the "action_reason" names, indexed by their numeric code in a plan file
     "", "replace_because_tainted", "replace_by_request", "replace_because_cannot_update",
     "delete_because_no_resource_config", "delete_because_wrong_repetition",
     "delete_because_count_index", "delete_because_each_key", "delete_because_no_module",
@@ -6028,7 +6019,7 @@ PLAN_REASONS = (  # a plan file holds an index into these names, which are those
 
 
 def read_plan_members(members: Mapping[str, bytes]) -> RealPlan:
-    """Return the plan in a plan file, which is a zip archive with these members."""
+    """Parse a binary plan file, given the members of its zip archive."""
     plan = list(fields(members["tfplan"]))
     # The lock file shows whether OpenTofu made the plan. The version number does not.
     by_tofu = b'"tofu init"' in members.get(".terraform.lock.hcl", b"")[:200]
@@ -6063,7 +6054,7 @@ def data_read_anew(before: Document, after: Document) -> Iterator[Planned]:
 
 
 def old_address(found: dict[int, Any]) -> str:
-    """Return the address of a change, put together from the parts in an old plan."""
+    """Assemble a change's address from the separate fields used before Terraform 1.1."""
     texts = {number: value.decode() if isinstance(value, bytes) else value
              for number, value in found.items() if number <= OLD_NUMBER}
     key = texts.get(OLD_KEY, texts.get(OLD_NUMBER))
@@ -6097,7 +6088,7 @@ def read_change(content: bytes, by_tofu: bool) -> Planned:
 
 
 def first_step(path: bytes) -> str:
-    """Return the attribute that a path begins with: "tags" for the bytes of tags["a"]."""
+    """Return the top-level attribute of a protobuf-encoded path, such as "tags" for tags["a"]."""
     steps = [dict(fields(step)) for _, step in fields(path)]
     return str(steps[0].get(1, b"").decode()) if steps else ""
 
@@ -6110,7 +6101,7 @@ def fields(content: bytes) -> Iterator[tuple[int, Any]]:
         number, kind = tag >> 3, tag & 7
         size, at = {1: (8, at), 5: (4, at)}.get(kind) or packed_number(content, at)
         if kind == 0:
-            yield number, size  # here, size is the value itself
+            yield number, size  # a varint has no length prefix, so ``size`` is its value
             continue
         if kind > 5 or at + size > len(content):
             raise ValueError("its list of changes is cut off or garbled")
@@ -6119,7 +6110,7 @@ def fields(content: bytes) -> Iterator[tuple[int, Any]]:
 
 
 def packed_number(content: bytes, at: int) -> tuple[int, int]:
-    """Return the number that starts at ``at``, and where it ends. The lowest 7 bits come first."""
+    """Decode the protobuf varint at offset ``at``. Return its value and the next offset."""
     number = shift = 0
     while content[at] > 127:
         number |= (content[at] & 127) << shift
@@ -6128,10 +6119,10 @@ def packed_number(content: bytes, at: int) -> tuple[int, int]:
     return number | content[at] << shift, at + 1
 
 
-# The first byte of a MessagePack value gives its kind. SIZED_KINDS also says how many bytes hold
-# the value's size. The kind "unknown" is a value that is known only after apply.
+# The first byte of a MessagePack value gives its type. SIZED_KINDS maps that byte to (type, width
+# of the length field). The type "unknown" marks a value that is known only after apply.
 CONSTANT_BYTES = {0xc0: None, 0xc2: False, 0xc3: True}
-NUMBER_FORMS = "fdBHIQbhiq"  # the struct module's formats for the first bytes 0xca to 0xd3
+NUMBER_FORMS = "fdBHIQbhiq"  # the ``struct`` format for each type byte from 0xca to 0xd3
 SIZED_KINDS = {0xc4: ("text", 1), 0xc5: ("text", 2), 0xc6: ("text", 4),
                0xc7: ("unknown", 1), 0xc8: ("unknown", 2), 0xc9: ("unknown", 4),
                0xd9: ("text", 1), 0xda: ("text", 2), 0xdb: ("text", 4),
@@ -6139,7 +6130,7 @@ SIZED_KINDS = {0xc4: ("text", 1), 0xc5: ("text", 2), 0xc6: ("text", 4),
 
 
 def unpack_value(content: bytes, at: int) -> tuple[Any, int]:
-    """Return the MessagePack value that starts at ``at``, and where it ends."""
+    """Decode the MessagePack value at offset ``at``. Return it and the next offset."""
     code = content[at]
     at += 1
     if code < 0x80:
@@ -6157,7 +6148,7 @@ def unpack_value(content: bytes, at: int) -> tuple[Any, int]:
         return content[at:at + size].decode("utf-8", "replace"), at + size
     if kind == "unknown":
         return LATER, at + 1 + size
-    typed = size == 2 and content[at] in (0xc4, 0xc5)  # a pair [type, value] stands for the value
+    typed = size == 2 and content[at] in (0xc4, 0xc5)  # dynamic values come as [type, value] pairs
     items = []
     for _ in range(size * 2 if kind == "object" else size):
         item, at = unpack_value(content, at)
@@ -6182,7 +6173,7 @@ def packed_size(content: bytes, code: int, at: int) -> tuple[str, int, int]:
 
 
 def recorded_objects(state: Document) -> dict[str, Recorded]:
-    """Return what a state records about each object, except for deposed ones."""
+    """Map the address of each non-deposed object in a state to its recorded metadata."""
     return {address: Recorded(tuple(item.get("dependencies") or ()),
                               bool(item.get("create_before_destroy")))
             for address, item, _ in objects_in(state) if "deposed" not in item}
@@ -6202,7 +6193,7 @@ def damaged(name: str, error: Exception) -> MinigraphError:
 
 
 def members_of(data: bytes, name: str) -> dict[str, bytes]:
-    """Unpack a zip or gzip file and return its files by name. Other data counts as one file."""
+    """Unpack zip or gzip data into {file name: contents}. Plain data gives {name: data}."""
     import gzip
     import io
     import zipfile
@@ -6220,7 +6211,7 @@ def members_of(data: bytes, name: str) -> dict[str, bytes]:
 
 
 def read_real_plan(data: bytes, name: str) -> RealPlan:
-    """Return the plan in a file that ``plan -out`` wrote, or in what ``show -json`` printed."""
+    """Parse a plan saved by ``plan -out`` or printed by ``show -json``."""
     members = members_of(data, name)
     inner = [each for each in members if members[each].startswith((b"PK", b"\x1f\x8b"))]
     if "tfplan" not in members and inner:
@@ -6234,15 +6225,15 @@ def read_real_plan(data: bytes, name: str) -> RealPlan:
 
 
 # --- the steps of a real plan ---------------------------------------------------------
-# a has count = 2, b uses a[0]  ->  {"a[0]": set(), "a[1]": set(), "b": {"a[0]"}}
+# If a has count = 2 and b uses a[0], the graph is {"a[0]": set(), "a[1]": set(), "b": {"a[0]"}}.
 
 
 class PlannedConfig(NamedTuple):
-    """The configuration of a plan: what needs what, and which provider each resource uses."""
+    """The dependency graph of a plan's configuration, and the provider each resource uses."""
 
     deps: Deps
-    settings: dict[str, str]  # each resource block  ->  the node of its provider's configuration
-    providers: dict[str, str]  # name in plans: provider["hashicorp/aws"]  ->  node: provider.aws
+    settings: dict[str, str]  # maps each resource block to its provider's graph node
+    providers: dict[str, str]  # maps a name like provider["hashicorp/aws"] to its graph node
     causes: Causes
 
 
@@ -6261,7 +6252,7 @@ def planned_configuration(config: Config) -> PlannedConfig:
                 _, name, *alias = block.address.split(".")
                 recorded = f'provider["{sources.get(name, f"hashicorp/{name}")}"]'
                 found.providers[scope.prefix + ".".join([recorded, *alias])] = node
-            single = single_instances(scope, block) if node in deps else {}  # a check has no node
+            single = single_instances(scope, block) if node in deps else {}  # skip check blocks
             for target, instances in single.items():
                 deps[node] = deps[node] - {target} | instances
                 deps.update((instance, {target}) for instance in instances)
@@ -6281,7 +6272,7 @@ def single_instances(scope: Scope, block: Block) -> Deps:
 
 
 def real_graph(plan: RealPlan, config: PlannedConfig) -> StepGraph:
-    """Return the steps of a plan and what each waits for, by the rules in ``apply_graph``."""
+    """Build the dependency graph of a plan's steps, using the rules in ``apply_graph``."""
     steps = real_steps(plan, config)
     needs = needs_of_objects(plan, steps, config.deps)
     configured = with_instances(steps, config.deps)
@@ -6292,7 +6283,7 @@ def real_graph(plan: RealPlan, config: PlannedConfig) -> StepGraph:
 
 
 def real_steps(plan: RealPlan, config: PlannedConfig) -> list[Step]:
-    """Return the steps of a plan. To replace an object takes two: a create and a destroy."""
+    """Return the steps of a plan. A replacement becomes two steps: a create and a destroy."""
     steps = []
     for change in plan.changes:
         address, action = change.address, change.action
@@ -6321,8 +6312,8 @@ def with_instances(steps: Iterable[Step], configured: Deps) -> Deps:
     only for that instance. If that instance is unchanged, it waits for all, as in Terraform.
     """
     graph = dict(configured)
-    every: Deps = {}  # aws_x.y -> all its instances, and what it needs itself
-    same_key: Deps = {}  # module.m.aws_x.y[0] -> {module.m["a"].aws_x.y[0], ...}
+    every: Deps = {}  # maps each block to its instances plus its own dependencies
+    same_key: Deps = {}  # groups the copies of aws_x.y[0] from all instances of its module
     for step in steps:
         if step.destroys:
             continue
@@ -6336,10 +6327,10 @@ def with_instances(steps: Iterable[Step], configured: Deps) -> Deps:
 
 
 def needs_of_objects(plan: RealPlan, steps: Sequence[Step], configured: Deps) -> Needs:
-    """Return what the object of each step needs, directly or indirectly.
+    """Return the direct and indirect dependencies of each step's object.
 
-    Existing objects take their needs from the state, and new ones from the configuration. A need
-    inside the same module stays inside the same instance of it, such as module.m["a"].
+    They come from the state for existing objects, and from the configuration for new ones. Within
+    a module, an object depends only on objects in the same module instance, such as module.m["a"].
     """
     where = {step.address: location_of(step.address) for step in steps}
     homes = {location.block: without_keys(location.module) for location in where.values()}
@@ -6365,7 +6356,7 @@ def needs_of_objects(plan: RealPlan, steps: Sequence[Step], configured: Deps) ->
 
 
 def targeted(graph: StepGraph, targets: Sequence[str], configured: Deps) -> StepGraph:
-    """Return the steps that run with -target: those of the targets, and all that these wait for."""
+    """Restrict the graph to the steps selected by -target and their dependencies."""
     named = [without_keys(target) for target in targets]
     blocks = [node for node in configured if is_part(node, named)]
     kept = reachable(configured, *blocks) & graph.steps.keys()
@@ -6393,20 +6384,20 @@ def rule_between(graph: StepGraph, name: str, other: str) -> str:
 
 
 # --- what is dangerous in a plan ------------------------------------------------------
-# aws_cert.c: delete, create; aws_listener.l stays  ->  "aws_cert.c is gone while in use by ..."
+# Finds risky changes, such as a certificate that is destroyed while a listener still uses it.
 
-IDENTITIES = ("id", "arn", "self_link", "name")  # other objects refer to an object by these
+IDENTITIES = ("id", "arn", "self_link", "name")  # attributes commonly used to refer to an object
 NAMES = ("name", "bucket", "function_name", "identifier", "cluster_identifier", "key_name",
          "filename")
-PLACES = (  # two objects may have the same name if one of these differs
+PLACES = (  # attributes that scope a name: two objects in different regions can share a name
     "namespace", "location", "region", "project", "zone", "zone_id", "resource_group_name",
     "vpc_id", "role", "user", "group", "cluster", "path", "parent", "type")
-OWN_WORDS = {*NAMES, "id", "arn", "tags", "tags_all", "labels"}  # these rarely name other objects
-# Destroying these does no harm: they exist only in the state, or what uses them keeps working.
+OWN_WORDS = {*NAMES, "id", "arn", "tags", "tags_all", "labels"}  # rarely refer to other objects
+# Resource type prefixes that are safe to destroy: they are state-only, or dependents keep working.
 ONLY_VALUES = ("random_", "null_", "time_", "tls_", "terraform_", "aws_ecs_task_definition",
                "aws_batch_job_definition")
 DESTROYING = ("delete", "delete, create", "create, delete")
-ONLY_ONE = {  # a type  ->  an argument whose value two objects cannot share
+ONLY_ONE = {  # maps a resource type to the argument whose value must be unique
     "aws_nat_gateway": "allocation_id", "aws_subnet": "cidr_block",
     "azurerm_subnet": "address_prefixes", "google_compute_subnetwork": "ip_cidr_range"}
 
@@ -6425,16 +6416,16 @@ class Finding(NamedTuple):
 
 
 class PlanReview(NamedTuple):
-    """What rules such as ``renamed`` need to know to find the dangers in a plan."""
+    """The input shared by the rules that check a plan for dangers, such as ``renamed``."""
 
     plan: RealPlan
     graph: StepGraph
     config: PlannedConfig
-    direct: Deps  # the resources that each block refers to, also through locals and outputs
-    holders: dict[str, list[Planned]]  # the name or id of a destroyed object  ->  what uses it
+    direct: Deps  # the resources each block refers to, directly or through locals and outputs
+    holders: dict[str, list[Planned]]  # maps a destroyed object's name or id to its users
 
     def users(self, change: Planned, *actions: str) -> list[Planned]:
-        """Return the users of a changed object whose own planned action is one of ``actions``."""
+        """Return the objects that use this change's object and have an action in ``actions``."""
         found = {user.address: user for text in identities(change.before)
                  for user in self.holders[text] if user.action in actions}
         return [found[address] for address in sorted(found)]
@@ -6459,7 +6450,7 @@ def plan_findings(plan: RealPlan, graph: StepGraph, config: PlannedConfig) -> li
 
 
 def one_a_block(findings: Iterable[Finding]) -> list[Finding]:
-    """Return only one finding where several instances of a block have the same problem."""
+    """Merge findings that report the same problem for several instances of a block."""
     groups: dict[tuple[str, str, str], list[Finding]] = {}
     for finding in findings:
         blocks = location_of(finding.address).block, location_of(finding.needs).block
@@ -6474,14 +6465,14 @@ def one_a_block(findings: Iterable[Finding]) -> list[Finding]:
 
 
 def real_changes(plan: RealPlan, *actions: str) -> list[Planned]:
-    """Return the changes with these actions that affect real, current infrastructure."""
+    """Filter changes by action, omitting data sources, deposed objects and ONLY_VALUES types."""
     return [change for change in plan.changes
             if change.action in actions and not change.deposed and not is_data(change.address)
             and not location_of(change.address).resource.startswith(ONLY_VALUES)]
 
 
 def lost_with_provider(review: PlanReview) -> Iterator[Finding]:
-    """Yield what is destroyed while a provider still needs it to reach other objects."""
+    """Report resources that are destroyed while a provider's configuration still needs them."""
     settings = review.config.settings
     made: dict[str, list[str]] = {}
     for address in sorted(review.plan.objects):
@@ -6505,7 +6496,7 @@ def lost_with_provider(review: PlanReview) -> Iterator[Finding]:
 
 
 def twins(plan: RealPlan) -> Iterator[tuple[Planned, Planned]]:
-    """Yield pairs of a destroyed and a new object that seem to be the same one, renamed."""
+    """Yield (destroyed, created) pairs that look like one object moved to a new address."""
     gone: dict[tuple[str, str], list[Planned]] = {}
     for old in real_changes(plan, "delete"):
         gone.setdefault(type_and_label(old.address, old.before), []).append(old)
@@ -6516,13 +6507,13 @@ def twins(plan: RealPlan) -> Iterator[tuple[Planned, Planned]]:
 
 
 def shared_alone(old: Planned, new: Planned) -> str:
-    """Return the argument that must be unique but is the same in both objects, "" if none is."""
+    """Return the name of a must-be-unique argument on which both objects clash, or ""."""
     name = ONLY_ONE.get(location_of(old.address).resource.partition(".")[0], "")
     return name if old.before.get(name) and old.before[name] == new.after.get(name) else ""
 
 
 def renamed(review: PlanReview) -> Iterator[Finding]:
-    """Yield objects that are recreated at another address, maybe before the old one is gone."""
+    """Report objects that may be recreated at a new address before the old copy is destroyed."""
     for old, new in twins(review.plan):
         if destroy_node(old.address) not in reachable(review.graph.deps, new.address):
             yield Finding(
@@ -6534,7 +6525,7 @@ def renamed(review: PlanReview) -> Iterator[Finding]:
 
 def removed_too_early(review: PlanReview) -> Iterator[Finding]:
     """Yield a finding for each object that is destroyed before its users stop using it."""
-    moved = {old.address for old, _ in twins(review.plan)}  # for these, a moved block is enough
+    moved = {old.address for old, _ in twins(review.plan)}  # the ``renamed`` rule handles these
     for change in real_changes(review.plan, "delete"):
         users = [user.address for user in review.users(change, "update")
                  if change.block in review.plan.objects.get(user.address, Recorded()).dependencies
@@ -6573,7 +6564,7 @@ def gone_while_used(review: PlanReview) -> Iterator[Finding]:
 
 
 def create_first(review: PlanReview, change: Planned) -> str:
-    """Return the advice to set create_before_destroy, and which other blocks that affects."""
+    """Return advice to set create_before_destroy, naming the blocks that would inherit it."""
     text = f"lifecycle {{ create_before_destroy = true }} in {change.block}"
     reach = reachable(review.config.deps, change.block) & review.config.settings.keys()
     spread = sorted(block for block in reach if not is_data(block))
@@ -6581,7 +6572,7 @@ def create_first(review: PlanReview, change: Planned) -> str:
         text += f"; it then applies to {some(spread)} too"
     name = same_name(change.address, change.before, change.after)
     if name:
-        text += f'. Two objects cannot both be named "{name}": let it change, as with name_prefix'
+        text += f'. Two objects cannot both be named "{name}": vary the name, e.g. with name_prefix'
     only = shared_alone(change, change)
     if only:
         return f"Give the new object another {only}: two objects cannot share one. Then set {text}."
@@ -6591,7 +6582,7 @@ def create_first(review: PlanReview, change: Planned) -> str:
 def who_asks(config: PlannedConfig, block: str) -> str:
     """Return the block whose create_before_destroy applies to ``block``, or "" if none does."""
     needed_by, nearest = invert(config.deps), [block]
-    for node in nearest:  # the list grows in the loop
+    for node in nearest:  # breadth-first search: the loop appends to this list
         found = config.causes.block_of(node)
         settings = settings_of(found.body, "lifecycle") if found else {}
         if settings.get("create_before_destroy") in (True, "true"):
@@ -6601,7 +6592,7 @@ def who_asks(config: PlannedConfig, block: str) -> str:
 
 
 def name_taken(review: PlanReview) -> Iterator[Finding]:
-    """Yield what is recreated under a name that the old object still has."""
+    """Report replacements that are created while the old object still has the same name."""
     for change in real_changes(review.plan, "create, delete"):
         name = same_name(change.address, change.before, change.after)
         if name:
@@ -6613,7 +6604,7 @@ def name_taken(review: PlanReview) -> Iterator[Finding]:
                 "name-taken", "warning" if because else "note", change.address, change.address,
                 f'The new {change.address} is created while the old one is still named "{name}"'
                 f"{because}. That fails if the name has to be unique.",
-                "Change the name too, for example by name_prefix, or remove create_before_destroy"
+                "Change the name too, for example with name_prefix, or remove create_before_destroy"
                 f" from {asking or change.block}.")
 
 
@@ -6629,25 +6620,25 @@ def order_lost(review: PlanReview) -> Iterator[Finding]:
         if users:
             yield Finding(
                 "order-lost", "warning", change.address, users[0],
-                f"{change.address} can be destroyed before {some(users)}. In the state, what uses"
-                f" {change.address} still depends on its old address, {change.previous}.",
+                f"{change.address} can be destroyed before {some(users)}. In the state, dependents"
+                f" of {change.address} still refer to its old address, {change.previous}.",
                 "Apply twice: first only the moved block, then the other changes.")
 
 
 def identities(attributes: Attributes) -> set[str]:
-    """Return the texts by which other resources refer to an object."""
+    """Return the strings that identify an object, such as its id, ARN and name."""
     found = [attributes.get(name) for name in IDENTITIES]
     return {text for text in found if text and isinstance(text, str)}
 
 
 def strings_in(attributes: Attributes) -> set[str]:
-    """Return all texts in the attributes of an object, except its own names and labels."""
+    """Return all strings in an object's attributes, except its own names, ids and tags."""
     others = {name: value for name, value in attributes.items() if name not in OWN_WORDS}
     return {text for _, text in texts_in(others)}
 
 
 def texts_in(value: Value) -> Iterator[tuple[str, str]]:
-    """Yield (argument, text) for each text in a value. {"a": False} yields ("a", "a = false")."""
+    """Yield (key, string) for each nested string. A false value gives (key, "KEY = false")."""
     pending = [("", value)]
     while pending:
         argument, value = pending.pop()
@@ -6662,7 +6653,7 @@ def texts_in(value: Value) -> Iterator[tuple[str, str]]:
 
 
 def with_metadata(attributes: Attributes) -> Attributes:
-    """Return the attributes, plus those in metadata, where Kubernetes objects have their name."""
+    """Merge the metadata block, where Kubernetes objects keep their name, into the attributes."""
     metadata = attributes.get("metadata")
     if isinstance(metadata, list) and metadata and isinstance(metadata[0], dict):
         return {**attributes, **metadata[0]}
@@ -6670,7 +6661,7 @@ def with_metadata(attributes: Attributes) -> Attributes:
 
 
 def type_and_label(address: str, attributes: Attributes) -> tuple[str, str]:
-    """Return the type of an object and its name: the first of NAMES that is set, or ""."""
+    """Return an object's (type, name). The name is the first NAMES attribute set, or ""."""
     attributes = with_metadata(attributes)
     names = [str(attributes[name]) for name in NAMES if attributes.get(name)]
     return location_of(address).resource.partition(".")[0], "".join(names[:1])
@@ -6704,12 +6695,12 @@ EDITED, SUSPECTED = "was edited", "may have been edited"
 CHANGED_OUTSIDE = "was changed outside of Terraform and is set back"
 RETURNED, DOUBTED = "has a different result than before", "may have a different result than before"
 BLOCK_GONE = ("delete_because_no_resource_config", "delete_because_no_module")
-HIDING = r"\b(merge|coalesce|try)\("  # functions in which one value can hide another
-ADDED_TAGS = {  # attribute with all tags  ->  where the resource and the provider set theirs
+HIDING = r"\b(merge|coalesce|try)\("  # in these calls, one argument can override another
+ADDED_TAGS = {  # each merged-tags attribute: (resource's argument, path in the provider)
     "tags_all": ("tags", ("default_tags", 0, "tags")),
     "terraform_labels": ("labels", ("default_labels",))}
 SECRET_NAME = re.compile("passw|secret|token|private_key|credential", re.IGNORECASE)
-MOST_SHOWN = 60  # characters; longer values are cut
+MOST_SHOWN = 60  # values with more characters than this are truncated
 OUTCOMES = {"update": "updates", "create": "adds", "delete": "removes", "forget": "forgets",
             "read": "reads"}  # all other actions are replacements
 ORDER = {"replaces": "is replaced", "removes": "is destroyed", "updates": "is updated",
@@ -6718,7 +6709,7 @@ ORDER = {"replaces": "is replaced", "removes": "is destroyed", "updates": "is up
 
 @functools.lru_cache(maxsize=None)
 def steps_text(path: Path) -> str:
-    """Return a path into a value as people write it: .tags["a b"][0]."""
+    """Format a path of keys and indexes in HCL syntax, such as .tags["a b"][0]."""
     return "".join(f".{step}" if is_name(str(step)) else key_text(step) for step in path)
 
 
@@ -6728,11 +6719,11 @@ class Altered(NamedTuple):
     scope: Scope
     home: str  # the module prefix with its instance keys, such as module.m["a"].
     block: Block
-    key: str = ""  # the block's own key: ["a"] or [0]
+    key: str = ""  # the instance key, such as ["a"] or [0]
     path: Path = ()
     was: Value = None  # the old value, LATER if it is unknown
     becomes: Value = None  # the new value, LATER if it is known only after apply
-    exact: bool = True  # if false, the two values belong to a larger expression, as JSON text
+    exact: bool = True  # if false, was and becomes hold the JSON result of an enclosing expression
     hidden: bool = False  # whether another value can override this one, as in merge(this, other)
 
     @property
@@ -6749,7 +6740,7 @@ class Altered(NamedTuple):
 
     @property
     def own_name(self) -> str:
-        """The text to search for words like "password". It omits the name of a resource."""
+        """The name to check for words like "password". For a resource, this is only the path."""
         owner = "" if self.block.kind in RESOURCES else self.block.address
         return owner + steps_text(self.path)
 
@@ -6772,7 +6763,7 @@ def edit_of(part: Altered, what: str = EDITED) -> Edit:
 
 
 def node_of(origin: Origin) -> str:
-    """Return the name of the graph node for a cause. All calls of a module share its edits."""
+    """Return the graph node for a cause. An edit in a module is one node for all its calls."""
     if isinstance(origin, str):
         return origin
     if isinstance(origin, Altered):
@@ -6807,12 +6798,12 @@ def levels(address: str) -> Iterator[tuple[str, str]]:
 
 
 def key_value(key: str) -> Any:
-    """Return the value of an instance's key: 0 for [0], "a" for ["a"], "" where there is none."""
+    """Parse an instance key: [0] gives 0, and ["a"] gives "a". An empty key gives ""."""
     return (*traversal_steps(f"x{key}"), "")[1]
 
 
 def instance_keys(changes: Iterable[Planned]) -> dict[str, tuple[set[str], set[str]]]:
-    """Return which instance keys each block and module call has before and after a plan."""
+    """Map each block and module call to its instance keys before and after the plan."""
     found: dict[str, tuple[set[str], set[str]]] = {}
     for change in changes:
         for level, key in levels(change.address):
@@ -6825,7 +6816,7 @@ def instance_keys(changes: Iterable[Planned]) -> dict[str, tuple[set[str], set[s
 
 
 def written_part(value: Value, path: Path) -> tuple[Value, Path]:
-    """Follow a path into a value as far as possible. Return what is there, and the path's rest."""
+    """Follow a path as far as possible. Return the value reached and the remaining steps."""
     for number, step in enumerate(path):
         is_there = step in value if isinstance(value, dict) else (
             isinstance(value, list) and isinstance(step, int) and step < len(value))
@@ -6842,7 +6833,7 @@ def ignored_arguments(body: Body) -> set[str]:
 
 
 def uses_at(part: Altered, rest: Path = ()) -> list[Use]:
-    """Return the references at the path of a part, ignoring its last steps (``rest``)."""
+    """Return the references written at ``part.path``, after dropping ``rest`` from its end."""
     place = part.path[:len(part.path) - len(rest)]
     return [use for use in part.scope.config.uses[part.block.address] if use.path == place]
 
@@ -6854,7 +6845,7 @@ def is_reference(template: str) -> bool:
 
 
 def computed_steps(name: str, code: str, key: str) -> Path:
-    """Return the steps after a name. x.y[f(1)].id gives ("*", "id"), as the key is unknown."""
+    """Return the path after ``name`` in ``code``. For x in x[f(1)].id, that is ("*", "id")."""
     name = re.escape(name)
     found = re.search(
         rf"(?:{name}\[([^\]]*)\]|\blookup\({name},([^,)]*)[^)]*\))(?:\.({NAME}))?", code)
@@ -6868,8 +6859,8 @@ def computed_steps(name: str, code: str, key: str) -> Path:
 def changed_parts(part: Altered, written: Value, in_block: bool = False) -> Iterator[Altered]:
     """Yield the smallest parts of a value that change: tags.Owner instead of all tags.
 
-    In a nested block, only arguments that the configuration sets count: the provider adds others.
-    A list of several elements stays whole: it may be a set, whose elements have no order.
+    Inside a nested block, arguments that only the provider sets are ignored.
+    A list of several elements is not split up, because it may be an unordered set.
     """
     was, becomes = part.was, part.becomes
     sides = [side for side in (was, becomes, written) if isinstance(side, list) and len(side) == 1]
@@ -6899,7 +6890,7 @@ def behind_function(part: Altered) -> Altered:
 
 
 def stood_beside(part: Altered) -> bool:
-    """Return whether the old value of an element is still in the same list or map."""
+    """Return whether an element's old value also appears in the list or map that contains it."""
     if part.block.kind not in ("local", "variable") or len(part.path) < 2 or not part.exact:
         return False
     around = written_part(part.block.body, part.path[:-1])[0]
@@ -6908,17 +6899,17 @@ def stood_beside(part: Altered) -> bool:
 
 
 def moves(literal: Value, part: Altered) -> tuple[int, int, Sequence[str]]:
-    """Count a literal in the old value and in the new one. Also split the new value at it."""
+    """Return a literal's counts in the old and new value, and new_value.split(literal)."""
     text = json_text(literal).strip('"')
     if not text or text not in part.was + part.becomes:
-        return 0, 0, []  # most literals of a large map end here
+        return 0, 0, []  # skip the regex, as most literals of a large map occur in neither value
     word = re.compile(rf"(?<!\w){re.escape(text)}(?!\w)")
     around = word.split(part.becomes)
     return len(word.findall(part.was)), len(around) - 1, around
 
 
 def literal_edit(part: Altered, literal: Value) -> list[Origin]:
-    """Return the edit of a literal, or nothing if it was not edited.
+    """Return a list with an ``Edit`` if the literal may have been edited, or else an empty list.
 
     A plan shows only the results of an expression, not the literals in it. So a literal counts as
     edited if it occurs more often in the new result than in the old one. If it occurs in neither,
@@ -6936,7 +6927,7 @@ def literal_edit(part: Altered, literal: Value) -> list[Origin]:
     start, size = len(around[0]), (len(part.was) - sum(map(len, around))) // after
     old: Value = part.was[start:start + max(size, 0)]
     if old.join(around) != part.was:
-        old = LATER  # the rest changed, too
+        old = LATER  # the surrounding text changed too, so the old literal is unknown
     elif not isinstance(literal, str) and re.fullmatch(r"\d+|true|false", old):
         old = json.loads(old)
     return [edit_of(part._replace(was=old, becomes=literal, exact=True),
@@ -6977,17 +6968,17 @@ class WayBack:
         self.objects = {change.address: change for change in plan.drift if is_data(change.address)}
         self.objects.update((change.address, change) for change in current)
         self.blocks: dict[str, list[Planned]] = {}
-        self.instances: dict[str, dict[str, Planned]] = {}  # aws_x.y  ->  {"[0]": its change}
+        self.instances: dict[str, dict[str, Planned]] = {}  # changes by resource, then by key
         for change in self.objects.values():
             where = location_of(change.address)
             self.blocks.setdefault(where.block, []).append(change)
             self.instances.setdefault(where.module + where.resource, {})[where.key] = change
         self.keys = instance_keys(self.objects.values())
         self.deps: Deps = {}
-        self.uses: dict[Edge, Use] = {}  # (block, node that it needs)  ->  the reference to it
+        self.uses: dict[Edge, Use] = {}  # the reference that creates each edge
         self.parts: dict[str, Altered] = {}
         self.edits: dict[str, Edit] = {}
-        self.heads: dict[str, str] = {}  # the node of each change  ->  the address of its object
+        self.heads: dict[str, str] = {}  # maps the node of each change to its object's address
         self.innocent: set[tuple[str, Path]] = set()  # parts that did not change
         self.acquit()
         self.explore([change.address for change in current])
@@ -7005,7 +6996,7 @@ class WayBack:
                         and (self.is_secret(part) or SECRET_NAME.search(part.own_name))}
 
     def spread(self, nodes: list[str], passes: Callable[[Sequence[Part]], bool]) -> set[str]:
-        """Return the nodes and what they need, but stop at templates that ``passes`` refuses."""
+        """Return all nodes reachable from ``nodes``, stopping where ``passes`` returns false."""
         found = set(nodes)
         for node in nodes:  # the list grows in the loop
             part = self.parts.get(node)
@@ -7045,21 +7036,21 @@ class WayBack:
             if not is_data(change.address):
                 head = f"{change.address} <- {number}"
                 self.heads[head], self.deps[head] = change.address, set(nodes)
-        # Users of a replaced object change because of the arguments that forced the replacement.
+        # If the object is replaced, blame changes downstream on the arguments that forced that.
         forcing = {node for node, each in found.items() if isinstance(each, Altered)
                    and not set(change.forced).isdisjoint(each.path)}
         self.deps[change.address] = forcing or set(found)
         return found
 
     def block_of(self, change: Planned) -> Optional[Altered]:
-        """Return the whole block of an object, None if the configuration has no such block."""
+        """Return the block that declares an object, or None if the configuration lacks it."""
         where = location_of(change.address)
         scope = self.scopes.get(without_keys(where.module))
         block = scope.config.blocks.get(where.resource) if scope else None
         return Altered(scope, where.module, block, where.key) if scope and block else None
 
     def call_of(self, part: Altered) -> Optional[Altered]:
-        """Return the call of the module that a part is in, None in the root."""
+        """Return the module call that encloses ``part``, or None in the root module."""
         scope = part.scope
         if scope.parent is None or scope.call is None:
             return None
@@ -7096,7 +7087,7 @@ class WayBack:
         scope, address = provider_block(block.scope, provider_of(block.block))
         for name, (own, path) in ADDED_TAGS.items() if address else ():
             if change.after.get(name) == self.drift.get(change.address, change).before.get(name):
-                continue  # the tags are unchanged, or only set back after a change outside
+                continue  # the tags are unchanged, or the plan only reverts drift
             part = Altered(scope, scope.prefix, scope.config.blocks[address], "", path,
                            change.before.get(name), change.after.get(name))
             tags = {*(change.before.get(own) or ()), *(change.after.get(own) or ())}
@@ -7130,14 +7121,14 @@ class WayBack:
             if part.was == part.becomes or name in skipped:
                 continue
             if not change.before and "[]" not in compact_json(part.becomes):
-                continue  # an argument delays a read only if it is unknown, which is [] in JSON
+                continue  # only unknown values (encoded as []) can delay reading a data source
             if drift and part.becomes == drift.before.get(name) and not is_data(change.address):
                 yield [edit_of(part, CHANGED_OUTSIDE)]
-            elif name in dynamic:  # a dynamic block makes some or all blocks of this name
+            elif name in dynamic:
                 written = [part] if name in body else []
                 yield [*written, behind_function(part._replace(path=dynamic[name]))]
             else:
-                parts = [*changed_parts(part, body[name], is_json)]  # without provider defaults
+                parts = [*changed_parts(part, body[name], is_json)]
                 for each in [part] if is_json and not parts else parts:
                     yield [each]
 
@@ -7200,7 +7191,7 @@ class WayBack:
         return found
 
     def written(self, part: Altered) -> tuple[Value, Path]:
-        """Return the value that is written for a part, and the steps that are left to follow."""
+        """Look up a part's configured value. Return it and any path steps not yet followed."""
         name = part.block.address[len("var."):]
         if part.block.kind == "variable" and not part.scope.parent and name in self.variables:
             return written_part(self.variables[name], part.path[1:])
@@ -7213,7 +7204,7 @@ class WayBack:
         if isinstance(value, dict) and isinstance(part.becomes, list):  # a list of for_each keys
             return [edit_of(part)] if part.was else []
         if not part.exact and isinstance(value, list) and (
-                compact_json(sorted(map(str, value))) == part.becomes):  # toset only sorted it
+                compact_json(sorted(map(str, value))) == part.becomes):  # as in toset(list)
             part = part._replace(was=json.loads(part.was), becomes=value, exact=True)
         uses = part.scope.config.uses[part.block.address]
         if part.exact and not any(use.path[:len(part.path)] == part.path for use in uses):
@@ -7226,15 +7217,15 @@ class WayBack:
         return found if part.becomes == LATER else [*found, edit_of(part, SUSPECTED)]
 
     def in_template(self, part: Altered, text: str, rest: Path) -> Iterator[Origin]:
-        """Yield the possible causes of a template's new value: what its references lead to."""
+        """Follow a template's references, and yield the possible causes of its new value."""
         is_alone = is_reference(text)
         inner = part if is_alone else behind_function(part)
         found: list[tuple[Use, Origin]] = []
         for use in uses_at(part, rest):
             steps = use.reference.steps
-            if is_alone and self.has_files or "merge(" in text:  # tags.a comes from var.tags.a
+            if is_alone and self.has_files or "merge(" in text:
                 steps = (*steps, *rest)
-            elif not steps:  # the reference in aws_x.y[each.key].id ends before the computed key
+            elif not steps:  # a parsed reference stops at a computed key, such as [each.key]
                 steps = computed_steps(use.reference.text, text, part.key)
             found += [(use, origin) for origin in self.referred(inner, use.reference, steps)
                       if "[" not in text or not isinstance(origin, Altered)
@@ -7274,7 +7265,7 @@ class WayBack:
         return chosen if lost and won and options.keys() - chosen else set()
 
     def referred(self, part: Altered, reference: Reference, steps: Path) -> list[Origin]:
-        """Follow a reference one step back, to a written value or to changed objects."""
+        """Resolve a reference to the configured values or changed objects that it points to."""
         if reference.root == "each" and steps[:1] == ("value",) and part.key:
             return [part._replace(path=("for_each", key_value(part.key), *steps[1:]))]
         block, outside = declared(part.scope.config, reference), part
@@ -7335,7 +7326,7 @@ class WayBack:
         return found
 
     def is_new_result(self, change: Planned) -> bool:
-        """Return whether a data source returns something else though its arguments are the same."""
+        """Return whether a data source's result changed although its arguments did not."""
         block = self.block_of(change)
         return (change is self.drift.get(change.address) and is_data(change.address)
                 and block is not None and not [*self.changed_arguments(block, change)])
@@ -7406,7 +7397,7 @@ class WayBack:
 
 
 def is_literal(part: Altered) -> bool:
-    """Return whether a part is written as one text, number or bool, without references."""
+    """Return whether a part is a literal string, number or bool, without interpolation."""
     value = written_part(part.block.body, part.path)[0]
     return not isinstance(value, (dict, list)) and "${" not in str(value)
 
@@ -7429,7 +7420,7 @@ def doubt_of(edit: Edit) -> int:
 
 
 def whole_cause(way: WayBack) -> Optional[Edit]:
-    """Return the single cause of a plan that creates or destroys everything, None for others."""
+    """Return the cause of a plan that creates or destroys everything, or else None."""
     changes = [way.objects[address] for address in set(way.heads.values())]
     if len(changes) > 1 and way.is_first and {"create", "read"}.issuperset(
             each.action for each in way.objects.values()):
@@ -7453,8 +7444,7 @@ def around(edit: Edit, equal: Iterable[Edit]) -> Edit:
 def explain(way: WayBack) -> list[tuple[Edit, list[Planned]]]:
     """Return a few edits that explain the whole plan, each with the changes that it explains.
 
-    This is a greedy set cover: take the edit that explains the most changes, then repeat with the
-    changes that are left.
+    This is a greedy set cover: repeatedly pick the edit that explains the most remaining changes.
     """
     whole = whole_cause(way)
     if whole:
@@ -7474,9 +7464,9 @@ def explain(way: WayBack) -> list[tuple[Edit, list[Planned]]]:
         given = [(node, edits[node].part) for node in proved]
         parts = {node for node, part in given
                  if part and part.was == LATER and part.block.kind == "variable"}
-        for node in proved or found:  # where some edits are certain, suspected ones do not count
+        for node in proved or found:  # prefer proven edits to suspected ones
             explains.setdefault(node, set()).add(head)
-            if node in parts and len(parts) > 1:  # several variables changed one text: list each
+            if node in parts and len(parts) > 1:  # report every variable that changed the string
                 explains[node].add(f"{head} {node}")
                 heads_of[f"{head} {node}"] = address
     ahead = [(-len(heads), doubt[node], node) for node, heads in explains.items()]
@@ -7497,7 +7487,7 @@ def explain(way: WayBack) -> list[tuple[Edit, list[Planned]]]:
 
 
 def shown_values(was: Value, becomes: Value) -> list[str]:
-    """Return an old and a new value as texts. Long ones are cut to the part that differs."""
+    """Format an old and a new value. Long values are shortened to the part that differs."""
     texts = ["(known after apply)" if side == LATER else compact_json(side)
              for side in (was, becomes)]
     if max(map(len, texts)) <= MOST_SHOWN:
@@ -7586,7 +7576,7 @@ def chain_of(way: WayBack, address: str, config: Config) -> tuple[list[str], str
 
 
 def order_asked(change: Planned, planned: PlannedConfig, config: Config) -> list[str]:
-    """Return which other block forces create_before_destroy on an object, and how to avoid it."""
+    """Return lines that say which block forces create_before_destroy on this object, and a fix."""
     asking = who_asks(planned, change.block) if change.action == "create, delete" else ""
     block = planned.causes.block_of(asking)
     name = same_name(change.address, change.before, change.after)
@@ -7601,7 +7591,7 @@ def order_asked(change: Planned, planned: PlannedConfig, config: Config) -> list
 
 
 def late_reads(way: WayBack) -> Iterator[Finding]:
-    """Yield what is replaced only because depends_on delays reading a data source until apply."""
+    """Report objects that are replaced only because depends_on delays reading a data source."""
     waits = {node for node, part in way.parts.items() if part.path == ("depends_on",)}
     at_once = {node: needs - waits for node, needs in way.deps.items()}
     explained = reachable(invert(at_once), *way.edits) if waits else set()
@@ -7614,47 +7604,47 @@ def late_reads(way: WayBack) -> Iterator[Finding]:
                     "late-read", "warning", address, data,
                     f"{address} is replaced only because the plan cannot read {data} yet. The"
                     f" depends_on in {where} delays reading it until other changes are done.",
-                    f"In {where}, replace depends_on by a reference in an argument.")
+                    f"In {where}, replace depends_on with a reference in an argument.")
 
 
 # --- hidden dependencies --------------------------------------------------------------
-# an instance must wait for the policy of its role, but refers only to the role
+# For example, an instance must wait for its role's policy, but refers only to the role.
 
 
 class Hidden(NamedTuple):
-    """A rule for an order that is needed although no reference expresses it.
+    """A rule that says one resource must wait for another, although it has no reference to it.
 
     For example, an instance (``waiter``) must wait for a policy (``needed``) if both use the same
     role (``shared``). These three fields are regular expressions for resource types.
     """
 
-    wrong: str  # what happens without the order
+    wrong: str  # a sentence that tells the user what goes wrong without the dependency
     needed: str = ""
     shared: str = ""
     waiter: str = ""
     through: str = ""  # types through which the waiter may use the shared object
-    also: str = ""  # both must also use the same object of this type
-    waiter_says: str = ""  # a pattern to find in its arguments; NAME is the needed object's name
+    also: str = ""  # if set, waiter and needed must also share a resource of this type
+    waiter_says: str = ""  # regex for the waiter's arguments; NAME means the needed object's name
     needed_says: str = ""
     shared_says: str = ""
     each: bool = False  # if true, wait for every matching resource; otherwise one is enough
-    weak: bool = False  # if true, most stacks work without this order, so only -all shows it
+    weak: bool = False  # if true, the dependency rarely matters and is reported only with -all
 
 
 SAME_MODULE = ""  # if ``shared`` is this, the two resources need only be in the same module
 ROLE = "aws_iam_role"
 POLICY = "aws_iam_role_policy(_attachment|_attachments_exclusive)?|aws_iam_policy_attachment"
-NO_AGENT = r"\A(?!.*(AmazonSSM|RoleforSSM|CloudWatchAgent))"  # agents retry, so they need no order
+NO_AGENT = r"\A(?!.*(AmazonSSM|RoleforSSM|CloudWatchAgent))"  # excludes agents, since they retry
 GRANT = "azurerm_role_assignment|azurerm_key_vault_access_policy"
 CLOSED = "public_network_access_enabled = false|default_action = Deny"
 
 HIDDEN = [  # learned from public stacks, where depends_on was often added after a failed apply
-    Hidden("The instance then starts without these permissions, which its user_data may need.",
+    Hidden("The instance then starts without the permissions that its user_data may need.",
            POLICY, ROLE, "aws_instance",
            "aws_iam_instance_profile", waiter_says=r"\buser_data\w* = ", needed_says=NO_AGENT),
     Hidden("Without these permissions, no node can join the cluster, and a destroy leaves network"
            " interfaces behind.", POLICY, ROLE, "aws_eks_(cluster|node_group)"),
-    Hidden("A destroy hangs if it deletes these permissions first.",
+    Hidden("Destroying the stack hangs if the role's permissions are deleted first.",
            POLICY, ROLE, "aws_(batch_compute_environment|ecs_service)"),
     Hidden("The apply fails while the role of the service lacks these permissions.",
            POLICY, ROLE, "aws_(apprunner_service|mwaa_environment)"),
@@ -7799,43 +7789,43 @@ HIDDEN = [  # learned from public stacks, where depends_on was often added after
            "google_logging_metric", SAME_MODULE, "google_monitoring_alert_policy",
            waiter_says=r"/user/NAME\b", each=True)]
 
-BY_NAME = Hidden("A name written as text does not make Terraform wait for the resource.", each=True)
+BY_NAME = Hidden("Terraform does not wait for a resource whose name is hard-coded.", each=True)
 LOOKED_UP = Hidden("The data source finds nothing, as the object does not exist yet.", each=True)
 OWN_LOG = Hidden("If AWS creates this log group by itself first, the apply fails.", each=True)
 BY_FILE = Hidden("The command needs a file that does not exist yet.", each=True)
 API_OFF = Hidden("The apply fails while the Google API is not enabled in the project.")
-NO_AGENT_YET = Hidden("Google creates the account of this member only when the API is enabled.")
+NO_AGENT_YET = Hidden("Google creates this service account only after its API is enabled.")
 UNKNOWN_KIND = Hidden("Kubernetes does not know the manifest's kind until the chart is installed.")
 
-# The APIs that are named differently from their Google types and accounts. "" means no API.
+# Maps the prefix of a Google resource type or service agent to its API ("" if it needs none).
 APIS = {
     "bigtable": "bigtableadmin", "cloudrun": "run", "gcfadminrobot": "cloudfunctions",
     "iampolicy": "", "identityplatform": "identitytoolkit", "kms": "cloudkms",
     "projectiamcustom": "iam", "scc": "securitycenter", "serverlessrobotprod": "run",
     "serviceaccount": "iam", "sql": "sqladmin", "vertexai": "aiplatform", "workbench": "notebooks"}
-# Every project has these APIs, or needs them to switch on others.
+# These APIs are enabled by default, or must already be enabled before any other can be.
 ALWAYS_ON = {"bigquery", "cloudresourcemanager", "logging", "monitoring", "serviceusage", "storage"}
-CHARTS = {  # a Helm chart  ->  the API group that it adds, if that is not named after the chart
+CHARTS = {  # maps a Helm chart to the Kubernetes API group it installs, where their names differ
     "argo-cd": "argoproj.io", "argo-events": "argoproj.io", "argo-rollouts": "argoproj.io",
     "argo-workflows": "argoproj.io", "aws-load-balancer-controller": "elbv2.k8s.aws",
     "base": "istio.io", "flux2": "toolkit.fluxcd.io", "istio-base": "istio.io",
     "kube-prometheus-stack": "monitoring.coreos.com", "rook-ceph": "ceph.rook.io",
     "prometheus-operator-crds": "monitoring.coreos.com", "sealed-secrets": "bitnami.com"}
-LOG_GROUPS = {  # a type  ->  the log group that AWS creates for it if that is missing
+LOG_GROUPS = {  # maps a resource type to the log group that AWS creates for it automatically
     "aws_codebuild_project": "/aws/codebuild/{}", "aws_eks_cluster": "/aws/eks/{}/cluster",
     "aws_lambda_function": "/aws/lambda/{}"}
-WITH_NAMES = {  # a text that spells out a type and a name  ->  the attribute to use instead
+WITH_NAMES = {  # maps a regex for a hard-coded ARN or IAM member to the attribute to use instead
     r"\w+_arn = arn:.*:([\w-]+)[:/]([^:/]+)": "arn",
     r"member = (serviceAccount):([^@]+)@.*": "member"}
 NO_USE = {"cidr_blocks", "count", "depends_on", "destination_cidr_block", "environment", "for_each",
-          "lifecycle", "provisioner", "tags", "triggers"}  # references here are not real uses
-WATCHERS = r"aws_cloudwatch_(dashboard|metric_alarm)|google_monitoring_\w+"  # they need no order
-# Two resources with different values for one of these do not belong together.
+          "lifecycle", "provisioner", "tags", "triggers"}  # Survey.uses skips these arguments
+WATCHERS = r"aws_cloudwatch_(dashboard|metric_alarm)|google_monitoring_\w+"  # skipped by by_name
+# Two resources are considered unrelated if they differ in one of these arguments.
 HOMES = ("cluster_name", "principal_arn", "project", "region", "resource_group_name", "resource_id")
 
 
 class Missing(NamedTuple):
-    """Two resources that need an order, and the rule that says so."""
+    """A dependency that a rule (``row``) requires: ``waiter`` must run after ``needed``."""
 
     row: Hidden
     waiter: str
@@ -7844,7 +7834,7 @@ class Missing(NamedTuple):
 
 
 class Found(NamedTuple):
-    """A resource or a module call. ``kind`` is its type, without an ending such as _v1."""
+    """A resource or a module call. ``kind`` is the resource type, without a suffix such as _v1."""
 
     scope: Scope
     block: Block
@@ -7852,22 +7842,22 @@ class Found(NamedTuple):
 
     @property
     def node(self) -> str:
-        """Its name in the graph."""
+        """The block's full address, which is its node in the graph."""
         return self.scope.prefix + self.block.address
 
     @property
     def collection(self) -> str:
-        """The value of its count or for_each, "" if it has neither."""
+        """The block's count or for_each expression, or "" if it has neither."""
         value = self.block.body.get("for_each", self.block.body.get("count"))
         return "" if value is None else spelled(self.scope, value) or f"{self.scope.prefix}{value}"
 
     def text(self, argument: str) -> str:
-        """Return the text of an argument, with the values of locals and variables put in."""
+        """Return an argument as a string, with locals and variables replaced by their values."""
         return spelled(self.scope, self.block.body.get(argument), self.collection)
 
 
 class Survey:
-    """What the rules for hidden dependencies ask about a configuration: types, uses and texts."""
+    """An index of a configuration's resources, used to search for hidden dependencies."""
 
     def __init__(self, deps: Deps, causes: Causes) -> None:
         self.deps, self.causes = deps, causes
@@ -7882,9 +7872,9 @@ class Survey:
                 self.types.setdefault(self.found[node].kind, []).append(node)
                 used[node] = {prefix + need for need, use in edges_of(scope.config, block.address)
                               if NO_USE.isdisjoint(use.path)}
-        self.uses = contract(used, self.found)  # each resource  ->  those that its arguments use
+        self.uses = contract(used, self.found)  # maps each resource to the resources it refers to
         self.used_by = invert(self.uses)
-        self.texts = functools.lru_cache(maxsize=None)(self.texts_of)  # many rules ask for the same
+        self.texts = functools.lru_cache(maxsize=None)(self.texts_of)
 
     def of_type(self, pattern: str) -> list[str]:
         """Return the resources whose type matches a pattern."""
@@ -7892,7 +7882,7 @@ class Survey:
         return [node for kind, nodes in self.types.items() if matches(kind) for node in nodes]
 
     def users(self, shared: str, passed: set[str]) -> set[str]:
-        """Return what uses the ``shared`` object, directly or by way of ``passed`` objects."""
+        """Return the resources that use ``shared``, directly or through those in ``passed``."""
         users: set[str] = set()
         pending = [shared]
         while pending:
@@ -7906,19 +7896,19 @@ class Survey:
         return not pattern or re.search(pattern, self.texts(node), re.DOTALL) is not None
 
     def texts_of(self, node: str) -> str:
-        """Return all texts of a resource and of the policies that it uses, one on each line."""
+        """Return the arguments of a resource and its IAM policies as "name = value" lines."""
         policies = [used for used in self.uses[node] if "aws_iam_policy" in self.found[used].kind]
         beyond = [used for policy in policies for used in self.uses[policy]]
         return "\n".join(everything_said(self.found[name]) for name in (node, *policies, *beyond))
 
     def share(self, kind: str, *nodes: str) -> bool:
-        """Return whether all nodes use the same object of a type. Without a type, this is true."""
+        """Return whether all nodes use a common resource of type ``kind``, if a type is given."""
         reached = [reachable(self.uses, node) for node in nodes if kind]
         return not kind or not set(self.of_type(kind)).isdisjoint(set.intersection(*reached))
 
 
 def by_type(survey: Survey) -> Iterator[Missing]:
-    """Yield the pairs of resources that need an order by one of the rules in HIDDEN."""
+    """Yield the dependencies that the rules in HIDDEN require."""
     for row in HIDDEN:
         waiters = set(survey.of_type(row.waiter))
         objects, passed = set(survey.of_type(row.shared)), set(survey.of_type(row.through))
@@ -7944,17 +7934,17 @@ MOST_STEPS = 5  # how far to follow variables and locals that refer to each othe
 
 
 def spelled(scope: Scope, value: Value, collection: str = "", left: int = MOST_STEPS) -> str:
-    """Return a text with the values of locals and variables put in, so that texts can be compared.
+    """Substitute locals and variables into a template, so that templates can be compared.
 
     Unknown values stay as expressions. each.key and count.index are tagged with the ``collection``
-    that they run over. The result is "" if the text cannot be compared.
+    that they iterate over. The result is "" if the template cannot be compared.
     """
     if isinstance(value, bool) or not isinstance(value, (str, int)):
         return ""
     pieces = []
     try:
         parts = template_parts(str(value))
-    except SyntaxProblem:  # it was reported when the configuration was read
+    except SyntaxProblem:  # already reported when the configuration was read
         return ""
     for kind, code in parts:
         varies = kind != "lit" and re.search(r"\b(each|count|self)\.", code)
@@ -7973,7 +7963,7 @@ def spelled(scope: Scope, value: Value, collection: str = "", left: int = MOST_S
 
 
 def value_behind(scope: Scope, code: str) -> Optional[tuple[Scope, Value]]:
-    """Return where a local or variable is set, and its value. For other code, return None."""
+    """Return the scope and value of the local or variable that ``code`` names, or else None."""
     if not TRAVERSAL.fullmatch(code):
         return None
     reference = parse_reference(code)
@@ -7990,7 +7980,7 @@ def value_behind(scope: Scope, code: str) -> Optional[tuple[Scope, Value]]:
 
 
 def everything_said(found: Found, *names: str) -> str:
-    """Return the arguments of a resource as lines to search, following locals and variables."""
+    """Return a resource's arguments as "name = value" lines, following locals and variables."""
     lines: dict[tuple[str, str], None] = {}
     body = found.block.body
     pending = [(found.scope, [body.get(name) for name in names] if names else body)]
@@ -7999,7 +7989,7 @@ def everything_said(found: Found, *names: str) -> str:
         for argument, text in texts_in(value):
             line = text if text.endswith(" = false") else f"{argument} = {text}"
             if "{" in text and (scope.prefix, line) not in lines:
-                with suppress(SyntaxProblem):  # it was reported when the configuration was read
+                with suppress(SyntaxProblem):  # already reported when the configuration was read
                     behind = [value_behind(scope, item.text) for item in references(text)]
                     pending += [(home, {argument: held}) for home, held in filter(None, behind)]
             lines[scope.prefix, line] = None
@@ -8007,7 +7997,7 @@ def everything_said(found: Found, *names: str) -> str:
 
 
 def own_name(found: Found) -> tuple[str, str]:
-    """Return a resource's name in the cloud and what sets it: ("web", "metadata[0].name")."""
+    """Return a resource's cloud name and the argument that sets it, such as ("logs", "bucket")."""
     metadata = settings_of(found.block.body, "metadata")
     if metadata:
         return spelled(found.scope, metadata.get("name"), found.collection), "metadata[0].name"
@@ -8017,7 +8007,7 @@ def own_name(found: Found) -> tuple[str, str]:
 
 
 def by_name(survey: Survey) -> Iterator[Missing]:
-    """Yield the resources that spell out the name of another one instead of referring to it.
+    """Yield the resources that hard-code the name of another one instead of referring to it.
 
     For example, role = "web" names the aws_iam_role that is called "web". The argument must be
     named after the type, like role or role_name. Names that two blocks share are skipped.
@@ -8056,14 +8046,14 @@ def by_name(survey: Survey) -> Iterator[Missing]:
 
 
 def project_of(found: Found) -> str:
-    """Return the Google project that a resource names, or else the one that its provider names."""
+    """Return a resource's Google project, falling back to the provider's project."""
     provider = found.scope.config.blocks.get("provider.google")
     own = found.text("project")
     return own or (spelled(found.scope, provider.body.get("project")) if provider else "")
 
 
 def named_in(argument: str, text: str) -> tuple[str, str, str]:
-    """Return the type, name and attribute that a text names, such as ("role", "app", "arn")."""
+    """Parse a hard-coded name or ARN into (type, name, attribute), like ("role", "app", "arn")."""
     for pattern, attribute in WITH_NAMES.items():
         match = re.fullmatch(pattern, f"{argument} = {text}")
         if match:
@@ -8091,7 +8081,7 @@ def by_look_up(survey: Survey) -> Iterator[Missing]:
 
 
 def by_own_log(survey: Survey) -> Iterator[Missing]:
-    """Yield resources that must come after their log group, or AWS creates the group itself."""
+    """Yield resources that must wait for their log group, because AWS would auto-create it."""
     groups = {survey.found[node].text("name"): node
               for node in survey.types.get("aws_cloudwatch_log_group", ())}
     for kind, pattern in LOG_GROUPS.items() if groups else ():
@@ -8103,7 +8093,7 @@ def by_own_log(survey: Survey) -> Iterator[Missing]:
 
 
 def by_file(survey: Survey) -> Iterator[Missing]:
-    """Yield the resources with a command that names a file which the same stack writes."""
+    """Yield the resources whose provisioner uses a file written by the same stack."""
     files = {node: survey.found[node].text("filename")
              for node in survey.of_type("local_(sensitive_)?file")}
     for waiter in survey.of_type("null_resource|terraform_data") if files else ():
@@ -8132,7 +8122,7 @@ def apis_switched_on(survey: Survey) -> dict[str, set[str]]:
             ending = r"(?=\"|$)"
         for api in set(re.findall(rf"(?m)(?:\"| = )([\w-]+){ending}", said)) - ALWAYS_ON:
             found.setdefault(api, set()).add(node)
-    # A data source that does not wait for its API shows that the API was on before this run.
+    # If a data source uses an API without waiting for it, the API must already be enabled.
     for kind, nodes in survey.types.items() if found else ():
         for api in [*found] if kind.startswith("data.google_") else ():
             if needs_api(kind[len("data.google_"):], api) and any(
@@ -8149,7 +8139,7 @@ def by_api(survey: Survey) -> Iterator[Missing]:
     for waiter in survey.of_type(r"google_(?!project_service)\w+") if services else ():
         found = survey.found[waiter]
         members = everything_said(found, "member", "members")
-        # the accounts of services, such as service-1@gcp-sa-pubsub.iam.gserviceaccount.com
+        # Find Google service agents, such as service-1@gcp-sa-pubsub.iam.gserviceaccount.com.
         agents = re.findall(r"@(?:gcp-sa-)?(?:cloud-)?([\w-]+)\.iam\.gservice", members)
         for api, nodes in services.items():
             row = API_OFF if needs_api(found.kind[len("google_"):], api) else NO_AGENT_YET
@@ -8176,7 +8166,7 @@ RULES = (by_type, by_name, by_look_up, by_own_log, by_file, by_api, by_kind)
 
 
 # --- what exists together -------------------------------------------------------------
-# count = var.new ? 1 : 0 beside count = var.new ? 0 : 1  ->  the two never exist together
+# A block with `count = var.new ? 1 : 0` never coexists with one with `count = var.new ? 0 : 1`.
 
 # A fact says whether two expressions are equal, as in ("var.env", '"test"', True). False, null and
 # empty values are all written as "0".
@@ -8207,7 +8197,7 @@ def divided(code: str) -> tuple[str, str, str]:
 
 
 def code_of(value: Value) -> str:
-    """Return a value as an expression: "${var.a}" gives var.a, anything else its JSON."""
+    """Return a value as source code: "${var.a}" becomes var.a, and other values become JSON."""
     parts = template_parts(value) if isinstance(value, str) else []
     return parts[0][1] if len(parts) == 1 and parts[0][0] == "ref" else json.dumps(value)
 
@@ -8219,7 +8209,7 @@ def given(scope: Scope, code: str) -> Optional[tuple[Scope, str]]:
 
 
 def settled(scope: Scope, code: str) -> str:
-    """Return an expression in a form that can be compared: its literal value, or else its code."""
+    """Normalize an expression for comparison, resolving it to a literal where possible."""
     for _ in range(MOST_STEPS):
         known = given(scope, code)
         if known is None:
@@ -8232,7 +8222,7 @@ def settled(scope: Scope, code: str) -> str:
 
 
 def facts(scope: Scope, code: str, holds: bool, left: int = MOST_STEPS) -> list[Fact]:
-    """Return the facts that follow if the truth value of an expression is ``holds``."""
+    """Return the facts implied by ``code`` being true (or false, if ``holds`` is false)."""
     before, sign, after = divided(code)
     bracket = re.fullmatch(r"(?:toset|tolist|tomap)?\((.*)\)", code, re.DOTALL)
     known = given(scope, code) if left else None
@@ -8278,7 +8268,7 @@ def existence(found: Found) -> list[Fact]:
     scope, block, _ = found
     while True:
         for name in {"count", "for_each"} & block.body.keys():
-            with suppress(SyntaxProblem):  # it was reported when the configuration was read
+            with suppress(SyntaxProblem):  # already reported when the configuration was read
                 result += facts(scope, code_of(block.body[name]), True)
         if scope.parent is None or scope.call is None:
             return result
@@ -8286,7 +8276,7 @@ def existence(found: Found) -> list[Fact]:
 
 
 def alias_of(found: Found) -> str:
-    """Return the root module's alias for the provider configuration of a resource: "west"."""
+    """Return the alias of a resource's provider, such as "west", as the root module names it."""
     scope = found.scope
     family = found.kind.rpartition(".")[2].partition("_")[0]
     name = provider_name(found.block.body.get("provider") or family)
@@ -8303,17 +8293,17 @@ def together(one: Found, other: Found) -> bool:
 
 
 # --- findings -------------------------------------------------------------------------
-# Missing(row, waiter, needed)  ->  Finding("hidden-dependency", ..., fix="depends_on = [...]")
+# Turn missing dependencies, loops and needless depends_on entries into findings, each with a fix.
 
 Located = tuple[Spot, Finding]
 LEVELS = ("error", "warning", "note")  # notes are shown only with -all
 
 
 class Order:
-    """Answers quickly whether one node waits for another, with a bit set for each node."""
+    """A reachability index. It stores each node's transitive dependencies as a bitmask."""
 
     def __init__(self, deps: Deps, names: Iterable[str], calls: Collection[str] = ()) -> None:
-        # A node that needs anything in one of these module ``calls`` counts as needing the call.
+        # Depending on a node inside one of the module ``calls`` counts as depending on that call.
         self.bits = {name: 1 << number for number, name in enumerate(names)}
         marks = dict(self.bits)
         for node in deps if calls else ():
@@ -8333,7 +8323,7 @@ class Order:
 
 
 class Gap(NamedTuple):
-    """A missing order, with the two blocks between which a depends_on would add it."""
+    """A missing dependency. The fix is to add ``needed`` to the depends_on of ``waiter``."""
 
     pair: Missing
     waiter: Found
@@ -8342,7 +8332,7 @@ class Gap(NamedTuple):
 
 
 def gaps(survey: Survey, waiters: Optional[Collection[str]] = None) -> list[Gap]:
-    """Return the pairs of resources that need an order and have none.
+    """Return the dependencies that the configuration needs but does not declare.
 
     The RULES propose pairs, mostly from the table HIDDEN. We drop those that are already ordered,
     that never exist together, or that depends_on cannot fix. Doubtful pairs become notes, and the
@@ -8359,11 +8349,11 @@ def gaps(survey: Survey, waiters: Optional[Collection[str]] = None) -> list[Gap]
     connected = {pair for pair in pairs if order.waits(pair.waiter, pair.needed)
                  or order.waits(pair.needed, pair.waiter)}
     satisfied = {(pair.row, pair.waiter) for pair in connected if not pair.row.each}
-    nearest: dict[tuple[str, Spot], int] = {}  # of several calls of a module, the closest counts
+    nearest: dict[tuple[str, Spot], int] = {}  # used to pick the module call nearest to the waiter
     for gap in possible:
         target = gap.pair.waiter, survey.found[gap.pair.needed].block.spot
         nearest[target] = max(len(gap.waiter.scope.prefix), nearest.get(target, 0))
-    found: dict[tuple[Spot, Spot], Gap] = {}  # by place, so that two calls of a module give one gap
+    found: dict[tuple[Spot, Spot], Gap] = {}  # keyed by source position to avoid duplicates
     for gap in possible:
         row, place = gap.pair.row, (gap.waiter.block.spot, gap.needed.block.spot)
         makes_loop = order.waits(gap.needed.node, gap.waiter.node)
@@ -8373,7 +8363,7 @@ def gaps(survey: Survey, waiters: Optional[Collection[str]] = None) -> list[Gap]
                 or not is_nearest or not can_meet(survey, gap.pair)
                 or gap.waiter.block.kind == "module" and not can_wait(survey, gap.waiter.node)):
             continue
-        has_other = (row, gap.pair.waiter) in satisfied  # it waits for one of the alternatives
+        has_other = (row, gap.pair.waiter) in satisfied
         found[place] = gap._replace(level="note") if has_other or is_minor(gap) else gap
     return without_loops(survey.deps, found.values())
 
@@ -8381,8 +8371,7 @@ def gaps(survey: Survey, waiters: Optional[Collection[str]] = None) -> list[Gap]
 def is_minor(gap: Gap) -> bool:
     """Return whether a gap is minor, so that only -all shows it.
 
-    That includes gaps between two modules, which are often false alarms, and gaps in downloaded
-    modules, which users cannot edit.
+    Gaps between modules are often false alarms, and users cannot fix gaps in downloaded modules.
     """
     siblings = gap.waiter.block.kind == gap.needed.block.kind == "module"
     return (gap.pair.row.weak or siblings and gap.pair.row is not BY_NAME
@@ -8414,19 +8403,19 @@ def can_wait(survey: Survey, call: str) -> bool:
 
 
 def without_loops(deps: Deps, found: Collection[Gap]) -> list[Gap]:
-    """Return the gaps that depends_on can close without making a loop."""
+    """Return the missing dependencies that can be added without creating a loop."""
     advised = dict(deps)
     for gap in found:
         waiter, needed = gap.waiter.node, {gap.needed.node}
         for node in deps if gap.waiter.block.kind == "module" else (waiter,):
-            if node == waiter or node.startswith(f"{waiter}."):  # everything in a module waits
+            if node == waiter or node.startswith(f"{waiter}."):
                 advised[node] = advised[node] | needed
     looped = loop_edges(advised) if found else set()
     return [gap for gap in found if (gap.waiter.node, gap.needed.node) not in looped]
 
 
 def seen_from(survey: Survey, node: str, other: str) -> Found:
-    """Return the resource or module call that stands for ``node`` in a fix about ``other``."""
+    """Return ``node``, or the call enclosing it, in the deepest module shared with ``other``."""
     found = survey.found[node]
     theirs = survey.found[other].scope.prefix
     while not theirs.startswith(found.scope.prefix) and found.scope.parent and found.scope.call:
@@ -8444,9 +8433,9 @@ def depends_on(block: Block, needs: Iterable[str]) -> str:
 
 
 def hidden_dependencies(survey: Survey) -> Iterator[Located]:
-    """Yield a finding for each gap. Addresses are relative to the module that holds both blocks."""
+    """Yield a finding for each missing dependency, with addresses relative to the fix's module."""
     found = gaps(survey)
-    wanted: dict[tuple[Spot, str], list[str]] = {}  # what the depends_on of each block lacks
+    wanted: dict[tuple[Spot, str], list[str]] = {}  # the entries to add to each block's depends_on
     for gap in found:
         wanted.setdefault((gap.waiter.block.spot, gap.level), []).append(gap.needed.block.address)
     for gap in found:
@@ -8461,7 +8450,7 @@ def hidden_dependencies(survey: Survey) -> Iterator[Located]:
 
 
 def reference_to(gap: Gap) -> str:
-    """Return a fix like "role = aws_iam_role.a.name", "" if only depends_on can close the gap."""
+    """Return a fix like "role = aws_iam_role.a.name", or "" if only depends_on would work."""
     waiter, needed = gap.waiter, gap.needed
     if not gap.pair.reference or "module" in (waiter.block.kind, needed.block.kind):
         return ""
@@ -8480,11 +8469,11 @@ def loops(survey: Survey) -> Iterator[Located]:
         yield cause.spot or Spot(""), Finding(
             "loop", "error", loop[0], loop[1],
             f"Each of these waits for the next one, so none can be first: {' -> '.join(loop)}.",
-            "Remove one of these references. minigraph validate shows the line of each.")
+            'Remove one of these references. Run "minigraph validate" to see where they are.')
 
 
 def written_twice(survey: Survey) -> Iterator[Located]:
-    """Yield the entries of depends_on that change nothing, as the block waits for them anyway."""
+    """Yield a finding for each depends_on entry that other dependencies already imply."""
     deps = certain(survey.deps, survey.causes)
     if find_cycle(deps):
         return
@@ -8501,8 +8490,8 @@ def written_twice(survey: Survey) -> Iterator[Located]:
         path = [node, *(shortest_path(deps, others[0], target, needed_by) if others else [target])]
         yield block.spot, Finding(
             "redundant-depends-on", "note", node, target,
-            f"{node} waits for {target} even without this entry in depends_on. The path that"
-            f" remains: {' -> '.join(path)}.",
+            f"{node} waits for {target} even without this entry in depends_on, through this"
+            f" path: {' -> '.join(path)}.",
             f"Remove {target[len(scope.prefix):]} from depends_on.")
 
 
@@ -8527,7 +8516,7 @@ LOOKS = (loops, hidden_dependencies, written_twice, delayed_reads)
 
 
 # --- reviewing directories ------------------------------------------------------------
-# "# minigraph:ignore REASON"  ->  no finding for a block that begins on this line or the next
+# A "# minigraph:ignore REASON" comment silences a block that begins on the same line or the next.
 
 IGNORE = r"(#|//)\s*minigraph:ignore\b"
 
@@ -8590,7 +8579,7 @@ def review_config(config: Config) -> Reviewed:
 
 
 def from_outside(item: Diagnostic, directory: str) -> Diagnostic:
-    """Return an error with ``directory`` put before the path of its file."""
+    """Return the diagnostic with ``directory`` prepended to its file path."""
     if item.place is None:
         return item._replace(summary=f"{directory}: {item.summary}")
     file = os.path.normpath(os.path.join(directory, item.place.file))
@@ -8598,7 +8587,7 @@ def from_outside(item: Diagnostic, directory: str) -> Diagnostic:
 
 
 def alike(findings: Iterable[Finding]) -> list[list[Finding]]:
-    """Return findings in groups that are shown as one: they have the same fix or the same cause."""
+    """Group findings that have the same fix or the same cause, so they can be shown together."""
     blocks: dict[tuple[str, int, str, str, str], list[Finding]] = {}
     for item in findings:
         mended = item.file, item.line, item.level, item.address, item.fix
@@ -8613,7 +8602,7 @@ def alike(findings: Iterable[Finding]) -> list[list[Finding]]:
 
 
 def review(directories: Iterable[str], load: Callable[[str], Config] = load_config) -> Reviewed:
-    """Return the findings in some directories, worst first; those in shared files only once."""
+    """Review each directory, and return the findings without duplicates, most severe first."""
     findings: dict[tuple[str, int, str, str], Finding] = {}
     checked, problems, missing = 0, [], 0
     for directory in directories:
@@ -8635,7 +8624,7 @@ def review(directories: Iterable[str], load: Callable[[str], Config] = load_conf
 
 
 def formatted(text: str, *values: str) -> str:
-    """Do what Terraform's function format does: formatted("%s/vpc", "prod") is "prod/vpc"."""
+    """Implement Terraform's format() for %s and %v: ("%s/vpc", "prod") gives "prod/vpc"."""
     first, *others = re.split("%[sv]", text)
     if len(others) != len(values):
         raise ValueError(text)
@@ -8643,7 +8632,7 @@ def formatted(text: str, *values: str) -> str:
 
 
 Functions = dict[str, Callable[..., Value]]
-# These are enough for nearly all paths and names of state files. Any other function gives UNKNOWN.
+# The functions that we evaluate: enough for nearly all paths and state names. Others give UNKNOWN.
 KNOWN_FUNCTIONS: Functions = {
     "abspath": os.path.abspath, "basename": os.path.basename, "dirname": os.path.dirname,
     "format": formatted, "join": lambda sign, texts: sign.join(texts),
@@ -8651,7 +8640,7 @@ KNOWN_FUNCTIONS: Functions = {
     "merge": lambda *tables: {key: table[key] for table in tables for key in table},
     "replace": str.replace, "tolist": list, "tomap": dict, "toset": list, "upper": str.upper}
 CALL_CODE = re.compile(rf"({NAME})\s*\((.*)\)((?:{STEP})*)", re.DOTALL)
-# Matches var.on ? MAP : {}. We assume MAP, because the dependency exists whenever it is on.
+# Matches "var.enabled ? MAP : {}". We assume the condition is true, so no dependency is missed.
 CONDITIONAL_MAP = re.compile(r"\$\{[^?]*\?(.*):\s*(?:\{\s*\}|\[\s*\])\s*\}", re.DOTALL)
 
 
@@ -8664,7 +8653,7 @@ class Names:
         self.values: Document = {}
 
     def value(self, written: Value) -> Value:
-        """Return a value with each name in it replaced by its value, or by UNKNOWN."""
+        """Evaluate the ${...} templates in a value. Any that cannot be evaluated become UNKNOWN."""
         if isinstance(written, dict):
             return {key: self.value(item) for key, item in written.items()}
         if isinstance(written, list):
@@ -8687,7 +8676,7 @@ class Names:
             reference = parse_reference(code)
             if reference.target or not reference.steps:
                 return value_inside(self.named(reference.target), reference.steps)
-            name = f"{reference.root}.{reference.steps[0]}"  # each.value, terraform.workspace
+            name = f"{reference.root}.{reference.steps[0]}"  # for example, each.value
             return value_inside(self.named(name), reference.steps[1:])
         call = CALL_CODE.fullmatch(code)
         if call is None or call[1] not in self.functions:
@@ -8736,7 +8725,7 @@ def as_map(value: Value) -> Document:
 
 
 class Settings(NamedTuple):
-    """What a file such as a.tfvars or terragrunt.hcl sets, its text, and its syntax error."""
+    """A parsed file such as a.tfvars or terragrunt.hcl, with its syntax error if it has one."""
 
     body: Body
     text: str = ""
@@ -8776,7 +8765,7 @@ class UnitFile(NamedTuple):
 
 
 def found_above(directory: str, name: str) -> str:
-    """Return the path of the nearest ``name`` in a directory or above it, "" if there is none."""
+    """Search a directory and then its parents for ``name``. Return the path found, or ""."""
     while not os.path.exists(os.path.join(directory, name)):
         if directory == os.path.dirname(directory):
             return ""
@@ -8785,7 +8774,7 @@ def found_above(directory: str, name: str) -> str:
 
 
 def unit_functions(directory: str, parent: str, top: str) -> Functions:
-    """Return KNOWN_FUNCTIONS and those with which a Terragrunt file finds directories and files."""
+    """Return KNOWN_FUNCTIONS plus Terragrunt's own functions, such as get_repo_root()."""
     root = os.path.dirname(found_above(directory, ".git")) or top
     return {
         **KNOWN_FUNCTIONS,
@@ -8837,7 +8826,7 @@ def unit_files(path: str, directory: str, top: str, given: Document) -> list[Uni
 
 
 def unit_needs(files: list[UnitFile], directory: str) -> Iterator[tuple[str, Cause]]:
-    """Yield each directory that a unit waits for ("" if it is not known), and the reason."""
+    """Yield (directory, cause) for each dependency of a unit. An unknown directory is ""."""
     for path, body, names in files:
         found = [(f"dependency.{labels[0]}", "config_path", settings, place)
                  for labels, settings, place in nested_blocks(body, "dependency", 1)
@@ -8868,7 +8857,7 @@ def unit_source(files: list[UnitFile], directory: str) -> str:
 
 def units_made(path: str, directory: str, top: str, given: Document,
                above: tuple[str, ...] = ()) -> Iterator[tuple[str, list[UnitFile]]]:
-    """Yield the units that a terragrunt.stack.hcl generates: the directory and files of each."""
+    """Yield (directory, files) for each unit that a terragrunt.stack.hcl generates."""
     file = unit_file(path, unit_functions(os.path.dirname(path), directory, top), given)
     for kind in ("unit", "stack"):
         for found in nested_blocks(file.body, kind, 1):
@@ -8889,9 +8878,9 @@ def units_made(path: str, directory: str, top: str, given: Document,
 # --- the order of many stacks ---------------------------------------------------------
 # app reads the state of vpc  ->  StackOrder({"app": {"vpc"}, "vpc": set()}, causes, ...)
 
-# What identifies a state: its backend, place and name, as in ("s3", "my-bucket", "vpc.tfstate").
+# A state is identified by its backend type and location: ("s3", "my-bucket", "vpc.tfstate").
 StateName = tuple[Value, ...]
-STATE_NAMES = {  # backend  ->  the arguments that identify a state
+STATE_NAMES = {  # for each backend type, the arguments that identify a state
     "azurerm": ("storage_account_name", "container_name", "key"), "consul": ("path",),
     "cos": ("bucket", "prefix", "key"), "gcs": ("bucket", "prefix"), "http": ("address",),
     "kubernetes": ("namespace", "secret_suffix"), "local": ("path",),
@@ -8903,7 +8892,7 @@ LEFT_OUT = ("example", "examples", "node_modules", "tests", ".git", ".terraform"
             ".terragrunt-cache", GENERATED)
 # Unless they have a backend, modules in these directories are tests or shared code, not stacks.
 NO_STACK = re.compile(r"(modules?|(^|/)test)(/|$)")
-# Only files with a match can affect the order between stacks.
+# A file can affect the order of stacks only if its text matches this pattern.
 DECIDING = re.compile(
     r'^\s*(terraform|module|locals|variable)\b|"(terraform|module|locals|variable)"\s*:'
     r'|terraform_remote_state|tfe_outputs', re.MULTILINE)
@@ -8918,9 +8907,9 @@ class StackOrder(NamedTuple):
 
     deps: Deps
     causes: Causes
-    files: Config  # the texts of the files that ``causes`` point to, and the errors in them
-    modules: list[str]  # the directory with the .tf files of each stack, unless they are remote
-    notes: dict[str, list[str]]  # a heading  ->  the lines below it
+    files: Config  # source texts and errors, used to show the file and line of each cause
+    modules: list[str]  # the directories of the stacks' root modules, except remote ones
+    notes: dict[str, list[str]]  # notes for the user, as lines grouped by heading
 
 
 def state_name(kind: Value, settings: Value, directory: str) -> StateName:
@@ -8936,7 +8925,7 @@ def state_name(kind: Value, settings: Value, directory: str) -> StateName:
 
 
 def states_kept(kind: Value, settings: Value, directory: str) -> StateName:
-    """Return the StateName of a backend. Its last part is a pattern that fits all workspaces."""
+    """Return a backend's StateName, ending in a regex that matches the name in any workspace."""
     *around, name = state_name(kind, settings, directory)
     settings = as_map(settings)
     prefix = settings_of(settings, "workspaces").get("prefix")
@@ -8952,7 +8941,7 @@ def states_kept(kind: Value, settings: Value, directory: str) -> StateName:
 
 
 def may_keep(kept: StateName, read: StateName) -> bool:
-    """Return whether the state ``read`` may be the one that a stack stores as ``kept``."""
+    """Return whether a data source's state (``read``) may match a backend's state (``kept``)."""
     return (len(read) == len(kept) and UNKNOWN not in (kept[-1], read[-1])
             and all(one == other or UNKNOWN in (one, other) for one, other in zip(read[:-1], kept))
             and re.fullmatch(kept[-1], read[-1]) is not None)
@@ -8991,7 +8980,7 @@ class Directories:
         self.working: set[str] = set()  # directories with resources, data, modules or outputs
         self.settings: dict[str, list[str]] = {}  # .tfvars files of a directory and its subfolders
         self.units: dict[str, list[UnitFile]] = {}
-        patterns = set()  # units that are not applied, but copied by a terragrunt.stack.hcl
+        patterns = set()  # directories that only serve as templates for a terragrunt.stack.hcl
         for place, below, names in os.walk(self.top):
             below[:] = sorted(name for name in below if name not in LEFT_OUT)
             is_module = not re.search(r"/\.[^/]", f"/{self.name(place)}") and any(
@@ -9009,7 +8998,7 @@ class Directories:
                 for unit, files in units_made(os.path.join(place, UNITS), place, self.top, {}):
                     self.units[unit] = files
                     patterns.add(os.path.dirname(files[0].path))
-        self.stacks = self.applied(patterns)  # a stack's directory  ->  its module's directory
+        self.stacks = self.applied(patterns)  # maps each stack to its root module's directory
         self.kept = {self.name(stack): self.state_kept(stack) for stack in self.stacks}
 
     def name(self, path: str) -> str:
@@ -9017,7 +9006,7 @@ class Directories:
         return os.path.relpath(path, self.top).replace(os.sep, "/").replace(f"{GENERATED}/", "")
 
     def config_in(self, directory: str) -> Config:
-        """Return what the files of a directory declare, as far as it can affect the order."""
+        """Load a directory's configuration, skipping files that cannot affect the stack order."""
         if directory not in self.configs:
             config = self.configs[directory] = Config(self.files.sources)
             config.problems = self.files.problems
@@ -9031,7 +9020,7 @@ class Directories:
         return self.configs[directory]
 
     def applied(self, patterns: set[str]) -> dict[str, str]:
-        """Return the stacks: Terragrunt units, and modules with a backend or without a caller."""
+        """Find the stacks: Terragrunt units, modules with a backend, and modules nobody calls."""
         parents = {file.path for files in self.units.values() for file in files[1:]}
         found = {place: unit_source(files, place) or place for place, files in self.units.items()
                  if files[0].path not in parents and place not in patterns
@@ -9050,7 +9039,7 @@ class Directories:
         return found
 
     def backend(self, directory: str) -> Optional[StateName]:
-        """Return the states of a module's backend or cloud block, None if it has no such block."""
+        """Return the StateName of a module's backend or cloud block, or None if it has neither."""
         for settings in self.config_in(directory).of_kind("terraform"):
             for labels, body, _ in nested_blocks(settings.body, "backend", 1):
                 return states_kept(labels[0], body, directory)
@@ -9059,7 +9048,7 @@ class Directories:
         return None
 
     def state_kept(self, stack: str) -> StateName:
-        """Return the states that a stack writes."""
+        """Return the StateName that says where a stack stores its state."""
         for file in self.units.get(stack, ()):
             state = file.names.value(settings_of(file.body, "remote_state"))
             if state:
@@ -9076,7 +9065,7 @@ class Directories:
         return Names(written, elsewhere=lambda name: self.variable(module, name))
 
     def given_to(self, stack: str) -> Document:
-        """Return the variables that a stack gets from its unit or a file like terraform.tfvars."""
+        """Return a stack's variables from auto-loaded .tfvars files and Terragrunt inputs."""
         given: Document = {}
         for path in self.settings.get(stack, ()):
             if READ_ALWAYS.fullmatch(os.path.basename(path)):
@@ -9107,7 +9096,7 @@ class Directories:
                 yield from (state_read(block, each, stack) for each in names.rounds(block))
 
     def needs(self, stack: str) -> Iterator[tuple[Optional[list[str]], Cause]]:
-        """Yield each need of a stack and its cause. [] means outside the tree, None unknown."""
+        """Yield (stacks, cause) per dependency. The list is empty if external, None if unknown."""
         for file in self.units.get(stack, ()):
             _, self.files.sources[self.name(file.path)], problem = read_settings(file.path)
             if problem:
@@ -9124,13 +9113,13 @@ class Directories:
         for state, cause in self.states_read(stack, self.stacks[stack], names):
             found = [name for name, kept in self.kept.items() if may_keep(kept, state)]
             is_known = state[-1] is not UNKNOWN and (found or ANY_WORKSPACE not in state[-1])
-            if len(found) > 1:  # unless all write the same state, it is unclear which one is meant
+            if len(found) > 1:  # several matches are ambiguous, unless they all share one state
                 is_known = len({self.kept[name] for name in found}) == 1 and (
                     UNKNOWN not in self.kept[found[0]])
             yield found if is_known else None, cause
 
     def repeated(self) -> list[str]:
-        """Return the stacks that are applied several times: for each workspace or .tfvars file."""
+        """Return the stacks that use terraform.workspace or have more than one .tfvars file."""
         by_workspace = {os.path.dirname(file) for file, text in self.files.sources.items()
                         if "terraform.workspace" in text}
         return sorted(self.name(stack) for stack, module in self.stacks.items()
@@ -9138,19 +9127,19 @@ class Directories:
 
 
 def is_stack(directory: str) -> bool:
-    """Return whether a directory has a resource, module call or output, or an unreadable file."""
+    """Return whether a directory declares a resource, module call or output."""
     for name in configuration_files(directory):
         try:
             text = read_bytes(os.path.join(directory, name)).decode("utf-8", "replace")
         except OSError:
-            return True
+            return True  # assume that an unreadable file declares a resource
         if any("data" not in found[0] for found in WORKING.finditer(text)):
-            return True  # it declares something other than a data source
+            return True
     return False
 
 
 def stacks_below(directory: str) -> Optional[StackOrder]:
-    """Return the order of the stacks below a directory, None if there are none or it is a stack."""
+    """Order the stacks under a directory. Return None if it has none or is itself a stack."""
     if is_stack(directory or "."):
         return None
     below = Directories(directory or ".")
@@ -9173,12 +9162,12 @@ def stacks_below(directory: str) -> Optional[StackOrder]:
     modules = [below.name(module) for module in below.stacks.values() if module in below.working]
     return StackOrder(deps, causes, below.files, sorted(modules), {
         "These stacks read a state that no stack here writes, so edges may be missing": elsewhere,
-        "These stacks need another one, but the files do not say which": unknown,
-        "These stacks are shown once, not for each workspace or variable file": below.repeated()})
+        "These stacks have a dependency that cannot be determined from the files": unknown,
+        "These stacks appear once, not once per workspace or variable file": below.repeated()})
 
 
 def module_of_unit(directory: str) -> str:
-    """Return the directory of the module that a Terragrunt unit runs, "" where there is none."""
+    """Return the directory of the local module that a Terragrunt unit points to, or else ""."""
     place, file = os.path.abspath(directory), os.path.join(directory, UNIT)
     if configuration_files(directory or ".") or not os.path.isfile(file):
         return ""
@@ -9191,7 +9180,7 @@ def module_of_unit(directory: str) -> str:
 #   ->  OrderChange(gone=[Told("aws_instance.app", "aws_iam_policy.p", "depends_on = ...")], ...)
 
 LINK, SUBMODULE = "120000", "160000"  # modes of entries in a git tree
-KEPT_FILES = re.compile(rf"{CONFIG_FILE}$|\.hcl$|\.tfvars(\.json)?$")  # Revision copies these
+KEPT_FILES = re.compile(rf"{CONFIG_FILE}$|\.hcl$|\.tfvars(\.json)?$")  # files to copy from git
 
 
 def git(directory: str, *words: str, given: bytes = b"") -> bytes:
@@ -9200,15 +9189,15 @@ def git(directory: str, *words: str, given: bytes = b"") -> bytes:
     try:
         done = subprocess.run(["git", "-C", directory or ".", *words], input=given,
                               stdout=subprocess.PIPE, stderr=subprocess.PIPE,
-                              env={**os.environ, "LC_ALL": "C"})  # English messages
+                              env={**os.environ, "LC_ALL": "C"})  # keep git's messages in English
     except OSError as error:
-        raise MinigraphError("git cannot run", "minigraph needs git to read old versions. Check"
+        raise MinigraphError("Cannot run git", "minigraph needs git to read old versions. Check"
                              f" that git is installed: {reason_of(error)}.") from None
     if done.returncode:
         said = done.stderr.decode("utf-8", "replace").strip()
         if "not a git repository" in said:
             raise MinigraphError("This is not a git repository",
-                                 "To compare two directories, write minigraph diff OLD NEW.")
+                                 'To compare two directories, run "minigraph diff OLD NEW".')
         raise MinigraphError(f"git {words[0]} failed", said.removeprefix("fatal: "))
     return done.stdout
 
@@ -9226,7 +9215,7 @@ def commit_of(directory: str, revision: str) -> str:
         git(directory, "rev-parse", "--show-toplevel")  # fails if there is no repository
         if name == "HEAD":
             return ""
-        raise MinigraphError(f"git knows no revision {name}",
+        raise MinigraphError(f'Unknown git revision "{name}"',
                              "Name a branch, a tag or a commit. To compare with the point where"
                              ' your branch started, add three dots, as in "main...".') from None
 
@@ -9254,11 +9243,11 @@ class Revision:
             position = start + size + 1
             self.keep(name, packed[start:start + size], modes[name] == LINK)
         for name, mode in modes.items():
-            if mode == SUBMODULE:  # a submodule's old files are not at hand, so use today's
+            if mode == SUBMODULE:  # the commit lacks a submodule's files, so use the current ones
                 self.keep(name, os.fsencode(os.path.join(self.top, name)), True)
 
     def keep(self, name: str, content: bytes, is_link: bool) -> None:
-        """Write a file, or a link to ``content``."""
+        """Write a file into the copy. If ``is_link``, create a symlink to ``content`` instead."""
         path = os.path.join(self.holder.name, name)
         os.makedirs(os.path.dirname(path), exist_ok=True)
         if is_link:
@@ -9270,7 +9259,7 @@ class Revision:
             file.write(content)
 
     def place(self, directory: str) -> str:
-        """Return the old version of a directory, with today's downloaded modules linked in."""
+        """Return a directory's path in the copy, and link the current .terraform into it."""
         here = os.path.realpath(directory or ".")
         there = os.path.join(self.holder.name, os.path.relpath(here, os.path.realpath(self.top)))
         there = os.path.normpath(there)
@@ -9294,14 +9283,14 @@ class OrderChange(NamedTuple):
 
     came: list[Told]
     gone: list[Told]
-    now_waits: Deps  # what each resource waits for now, but not before
+    now_waits: Deps  # for each resource, the resources that it has started to wait for
     no_longer: Deps  # what each resource no longer waits for
-    added: list[str]  # new resources, except those in ``came``
+    added: list[str]  # new resources that are not part of any edge in ``came``
     removed: list[str]
 
 
 def moved_names(deps: Deps, causes: Causes) -> dict[str, str]:
-    """Return the nodes that a later revision renames with ``moved`` blocks, and their new names."""
+    """Map old node names to new ones, using the ``moved`` blocks of the newer revision."""
     moves = [(scope.prefix + without_keys(str(block.body.get("from")).strip("${}")),
               scope.prefix + without_keys(str(block.body.get("to")).strip("${}")))
              for scope in causes.scopes.values() for block in scope.config.of_kind("moved")]
@@ -9317,7 +9306,7 @@ def order_change(old: Config, new: Config) -> OrderChange:
     for config, (deps, causes), names in (
             (old, before, moved_names(before[0], after[1])), (new, after, {})):
         deciding = {node for node in deps if is_resource(node)}.union(causes.missing)
-        leading = reachable(invert(deps), *deciding) | deciding  # other nodes lead to no resource
+        leading = reachable(invert(deps), *deciding) | deciding  # resources and their dependents
         told = [Told(names.get(node, node), names.get(need, need),
                      cause_text(causes[node, need], config))
                 for node, found in deps.items() for need in found & leading
@@ -9342,7 +9331,7 @@ def order_change(old: Config, new: Config) -> OrderChange:
 
 
 def finding_keys(findings: Iterable[Finding], top: str) -> dict[tuple[str, ...], Finding]:
-    """Return findings by keys that stay the same when a block moves within its directory."""
+    """Index findings by a key that does not change when a block moves within its directory."""
     top = os.path.realpath(top)
     return {(os.path.relpath(os.path.realpath(os.path.dirname(finding.file)), top), finding.rule,
              finding.address, finding.needs): finding for finding in findings}
@@ -9367,7 +9356,7 @@ ACTIONS = {
 
 
 def known_part(value: Value) -> Value:
-    """Return a value without unknown parts: objects leave them out, and lists have null instead."""
+    """Strip the unknown parts of a value: drop them from objects, and make them null in lists."""
     if isinstance(value, Unknown):
         return None
     if isinstance(value, dict):
@@ -9398,14 +9387,14 @@ def hidden_names(type_name: str, paths: Iterable[Path]) -> set[str]:
 
 def sensitive_part(type_name: str, attributes: Optional[Attributes],
                    paths: Iterable[Path]) -> Value:
-    """Return which attributes are sensitive, as in {"content": true}, or false for no object."""
+    """Mark the sensitive attributes, as in {"content": True}. Return False for a missing object."""
     if attributes is None:
         return False
     return dict.fromkeys(sorted(hidden_names(type_name, paths) & attributes.keys()), True)
 
 
 def object_head(address: str, provider: str) -> Document:
-    """Return the first keys of an object in JSON; ``provider`` is written as in a state file."""
+    """Return the JSON fields that identify a resource. ``provider`` is in state file syntax."""
     *data, kind, name = location_of(address).resource.split(".")
     return {
         "address": address, "mode": "data" if data else "managed", "type": kind, "name": name,
@@ -9419,7 +9408,7 @@ def output_forms(outputs: dict[str, OutputValue]) -> Document:
 
 
 def state_document(state: State) -> Document:
-    """Return what show -json prints for a state."""
+    """Return a state in the format of "show -json"."""
     if state.holds_nothing():
         return {"format_version": "1.0"}
     return {
@@ -9438,7 +9427,7 @@ def state_objects(state: State) -> list[Document]:
 
 
 def object_form(address: str, raw: Document, provider: str) -> Document:
-    """Return an object of a state file in the form that show -json prints."""
+    """Convert a resource instance from the state file format to that of "show -json"."""
     head = object_head(address, str(provider))
     schema = SCHEMAS.get(head["type"])
     values = {
@@ -9455,7 +9444,7 @@ def object_form(address: str, raw: Document, provider: str) -> Document:
 
 
 def plan_document(plan: Plan) -> Document:
-    """Return what show -json prints for a plan: Terraform's keys, except those that nobody uses."""
+    """Return a plan in the format of "terraform show -json", without its rarely used keys."""
     host = provider_host(plan.before_refresh)
     return {
         "format_version": "1.2", "terraform_version": TERRAFORM_VERSION,
@@ -9517,7 +9506,7 @@ def output_change_form(change: OutputChange) -> Document:
 
 
 def configured_part(stack: Stack, host: str) -> Document:
-    """Return the providers, and the arguments of resources and outputs with their references."""
+    """Return the "configuration" section of a JSON plan: providers, resources and outputs."""
     def expression(block: Block, name: str) -> Document:
         found = [text for use in stack.config.uses[block.address] if use.path[0] == name
                  for text in (use.reference.text, use.reference.target)]
@@ -9543,7 +9532,7 @@ def configured_part(stack: Stack, host: str) -> Document:
 
 
 def relevant_attributes(plan: Plan) -> list[Document]:
-    """Return each attribute that a changed object or output refers to, also through locals."""
+    """Return the attributes that changed resources and outputs refer to, directly or indirectly."""
     changed = [change.address for change in plan.changed()]
     changed += [f"output.{output.name}" for output in plan.outputs if output.verb != "noop"]
     uses = [use for node in {*changed, *reachable(plan.deps, *changed)}
@@ -9564,7 +9553,7 @@ def counted(number: int, noun: str) -> str:
 
 
 def text_of(lines: Iterable[str]) -> str:
-    """Return lines as a text."""
+    """Join lines into one string, ending each with a newline."""
     return "".join(f"{line}\n" for line in lines)
 
 
@@ -9574,7 +9563,7 @@ def indented(lines: Iterable[str]) -> list[str]:
 
 
 def value_lines(value: Value) -> list[str]:
-    """Return a value as Terraform code: each element and each line of a text has its own line."""
+    """Format a value as lines of Terraform code. A multi-line string becomes a heredoc."""
     if isinstance(value, Unknown):
         return ["(known after apply)"]
     if isinstance(value, str) and "\n" in value:
@@ -9594,9 +9583,9 @@ def value_lines(value: Value) -> list[str]:
 
 
 def change_lines(before: Value, after: Value) -> list[str]:
-    """Return how one value becomes another, line by line if both are collections or texts."""
+    """Format a change as "old -> new", or as a diff for multi-line values of the same type."""
     old, new = value_lines(before), value_lines(after)
-    if old == new:  # the texts differ only in their last line break
+    if old == new:  # the two strings differ only by a trailing newline
         old, new = [json_text(before)], [json_text(after)]
     if len(old) > 1 and old[0] == new[0]:
         return [old[0], *line_changes(old[1:-1], new[1:-1]), old[-1]]
@@ -9634,7 +9623,7 @@ class Row(NamedTuple):
     name: str
     before: Value
     after: Value
-    hidden: bool  # whether it is sensitive
+    hidden: bool  # whether the value is sensitive
     remark: str = ""
 
 
@@ -9664,7 +9653,7 @@ COLORED = r"(?m)^ *(?:[-+~]|-/\+|\+/-)(?= )|^  # .*|^(?:Error|Warning): .*|^Plan
 
 
 def painted(text: str) -> str:
-    """Return a text with colors for its signs, its headings and the first lines of errors."""
+    """Add terminal colors to change symbols (+, -, ~), headings, and error and warning titles."""
     def paint(found: "re.Match[str]") -> str:
         return f"\033[{COLORS.get(found[0].strip()[0], '1')}m{found[0]}\033[0m"
     return re.sub(COLORED, paint, text)
@@ -9674,7 +9663,7 @@ def painted(text: str) -> str:
 # Change("random_pet.a", ..., "create", ...)  ->  "  # random_pet.a will be created\n  + ..."
 
 WIDTH = 77  # the longest line of a paragraph
-PLANNED = {  # the verb or the reason of a change  ->  what a plan says about the resource
+PLANNED = {  # how a plan describes a resource, keyed by the action or by the reason for it
     "create": "will be created",
     "update": "will be updated in-place",
     "delete": "will be destroyed",
@@ -9682,17 +9671,17 @@ PLANNED = {  # the verb or the reason of a change  ->  what a plan says about th
     "replace_because_tainted": "is tainted, so it must be replaced",
     "replace_by_request": "will be replaced, as requested",
     "replace_by_triggers": "will be replaced due to changes in replace_triggered_by"}
-SYMBOLS = {  # the verb of a change  ->  the symbol before the resource, and its meaning
+SYMBOLS = {  # for each action, its symbol in a plan and its description in the legend
     "create": ("  +", "create"),
     "update": ("  ~", "update in-place"),
     "delete": ("  -", "destroy"),
     "replace": ("-/+", "destroy and then create replacement"),
     "create_before_destroy": ("+/-", "create replacement and then destroy")}
-SUMMARIES = {  # the operation  ->  its summary, with counts of added, changed and destroyed objects
+SUMMARIES = {  # each summary is filled in with the counts of added, changed and destroyed objects
     "plan": "Plan: {} to add, {} to change, {} to destroy.",
     "apply": "Apply complete! Resources: {} added, {} changed, {} destroyed.",
     "destroy": "Destroy complete! Resources: {2} destroyed."}
-NO_CHANGES = {  # the mode of a plan  ->  what it says if there is nothing to do
+NO_CHANGES = {  # for each planning mode, the message shown when there is nothing to do
     "normal": "Your infrastructure matches the configuration.",
     "destroy": "No objects need to be destroyed.",
     "refresh-only": "Your infrastructure still matches the configuration."}
@@ -9711,7 +9700,7 @@ def symbol_of(change: Change) -> tuple[str, str]:
 
 
 def change_text(change: Change) -> str:
-    """Return a change as a block of text, below a comment that says what is done and why."""
+    """Format one resource change for a plan, with a heading such as "# a.b will be created"."""
     planned = PLANNED[change.verb]
     if change.verb != "create":  # even a new object can have the reason "replace_by_triggers"
         planned = PLANNED.get(change.action_reason, planned)
@@ -9824,7 +9813,7 @@ def state_shown(state: State) -> str:
 
 
 # --- errors and warnings --------------------------------------------------------------
-# Diagnostic("Bad", "Mend it.", place=Place("a.tf.json", 3))  ->  "\nError: Bad\n\n  on a.tf..."
+# Diagnostic("Bad", "Fix it.", place=Place("a.tf.json", 3))  ->  "\nError: Bad\n\n  on a.tf..."
 
 LAID_OUT = r"\s|\S+ needs \S+: "  # lines not to wrap: indented ones, and "a needs b: ..."
 SOURCE_WIDTH = 68  # the most characters to show of a source line, so that it fits a terminal
@@ -9879,7 +9868,7 @@ def diagnostic_document(diagnostic: Diagnostic) -> Document:
 # --- progress -------------------------------------------------------------------------
 # "apply_start" of local_file.a  ->  "local_file.a: Creating..."
 
-LOG_ACTIONS = {  # action  ->  the log's words for its start and end
+LOG_ACTIONS = {  # for each action, the words logged when it starts and when it ends
     "create": ("Creating", "Creation"), "update": ("Modifying", "Modifications"),
     "delete": ("Destroying", "Destruction"), "read": ("Refreshing state", "Refresh")}
 REASONS = {"replace_by_request": "requested", "replace_by_triggers": "replace_triggered_by"}
@@ -9962,7 +9951,7 @@ def summary_event(operation: str, counts: tuple[int, int, int]) -> Document:
 
 
 def plan_events(plan: Plan) -> Iterator[Document]:
-    """Yield a plan's log lines: changes made outside minigraph, planned ones, counts, outputs."""
+    """Yield the -json log events of a plan: drift, planned changes, the summary and outputs."""
     for change in plan.drift:
         yield change_event("resource_drift", change)
     for change in plan.changed():
@@ -10002,16 +9991,16 @@ def status_text(run: Apply) -> str:
 class View:
     """Where a command prints. Results go to stdout, and errors, warnings and remarks to stderr.
 
-    With ``log``, errors and warnings go to stdout too, as JSON lines. If the reader of stdout goes
-    away, an apply stops as it does after Ctrl-C.
+    With ``log``, errors and warnings go to stdout too, as JSON lines. A broken pipe on stdout
+    stops an apply gracefully, as Ctrl-C does.
     """
 
     def __init__(self, log: bool = False) -> None:
         self.log, self.color = log, not os.environ.get("NO_COLOR")
         self.compact = False  # show only the first line of each warning
         self.steps: list[tuple[float, str]] = []  # time and text of each log line about a step
-        self.broken = self.busy = False  # ``busy`` is true while ``doing`` has an alarm pending
-        self.status, self.drawn = "", 0.0  # the line below the log of a run, and when it was drawn
+        self.broken = self.busy = False  # ``busy`` means that ``doing`` has scheduled a SIGALRM
+        self.status, self.drawn = "", 0.0  # the live status line, and when it was last drawn
         self.stop: Optional[Stop] = None
         if log:
             self.event(event("version", f"minigraph {VERSION}", minigraph=VERSION, ui="1.2"))
@@ -10078,7 +10067,7 @@ class View:
                 self.note(diagnostic_text(diagnostic))
 
     def emit(self, kind: str, entry: Entry, attributes: Attributes, elapsed: int = 0) -> None:
-        """Show that a refresh or a step has started, goes on or has ended."""
+        """Log the start, progress or end of a refresh or an apply step."""
         line = kind, entry, shown_id(kind, entry, attributes), elapsed
         text = progress_line(*line)
         if entry.step:
@@ -10089,7 +10078,7 @@ class View:
             self.write(text + "\n")
 
     def draw_status(self, run: Apply) -> None:
-        """On a terminal, show below the log how far a run is, at most four times a second."""
+        """Redraw the status line if stdout is a terminal, at most four times a second."""
         live = sys.stdout.isatty() and not self.log and os.environ.get("TERM") != "dumb"
         if live and time.monotonic() - self.drawn > 0.25:
             self.drawn = time.monotonic()
@@ -10113,7 +10102,7 @@ class Signals:
 
     ONCE = ("\nInterrupt received.\nPlease wait for minigraph to exit or data loss may occur.\n"
             "Gracefully shutting down...\n")
-    TWICE = "\nTwo interrupts received. Exiting immediately. The next run knows what was done.\n"
+    TWICE = "\nTwo interrupts received. Exiting immediately. The next run will recover the state.\n"
 
     def __init__(self, stop: Stop) -> None:
         self.stop, self.received = stop, 0
@@ -10132,7 +10121,7 @@ class Signals:
 
     def handle(self, number: int, frame: Any) -> None:
         """Handle a signal. It may have interrupted a write to sys.stderr, so use os.write here."""
-        self.received += 1  # first, because another signal can interrupt this function
+        self.received += 1  # count it right away, because another signal can interrupt us
         with suppress(OSError):
             os.write(2, (self.ONCE if self.received == 1 else self.TWICE).encode())
         if self.received > 1:
@@ -10185,7 +10174,7 @@ class Setting(NamedTuple):
 
 
 def check_workspace(directory: str) -> None:
-    """Refuse to go on if a workspace other than default is selected: its state is elsewhere."""
+    """Raise an error if a non-default workspace is selected, because its state is elsewhere."""
     name, how = os.environ.get("TF_WORKSPACE"), "unset the environment variable TF_WORKSPACE"
     data = os.path.join(directory, os.environ.get("TF_DATA_DIR") or ".terraform", "environment")
     if not name and os.path.exists(data):
@@ -10218,19 +10207,19 @@ def configuration(context: Setting, needed: bool = False, advice: str = "") -> C
 
 
 def warn_of_generated(view: View, directory: str, below: Optional[StackOrder] = None) -> None:
-    """Warn if Terragrunt adds files to the modules in question, because we do not read those."""
+    """Warn if Terragrunt has a "generate" block, because we do not read the generated files."""
     place = os.path.abspath(directory)
     files = unit_files(os.path.join(place, UNIT), place, place, {})
     texts = below.files.sources.values() if below else [read_settings(f.path).text for f in files]
     if ".terragrunt-cache" not in place and re.search(r"(?m)^generate\b", "\n".join(texts)):
         view.note(wrapped(
             "Warning: Terragrunt generates files that minigraph does not read, so edges may be"
-            " missing and names may seem undeclared. For an exact answer, run terragrunt init and"
-            " ask in the directory that it fills, usually below .terragrunt-cache.") + "\n\n")
+            ' missing and names may seem undeclared. For an exact answer, run "terragrunt init",'
+            " then run minigraph in the generated module, usually in .terragrunt-cache.") + "\n\n")
 
 
 def in_module(context: Setting) -> Setting:
-    """In a Terragrunt unit, return the setting for its module. Otherwise, change nothing."""
+    """Return the context, switched to the module's directory if we are in a Terragrunt unit."""
     warn_of_generated(context.view, context.directory)
     module = module_of_unit(context.directory)
     if not module:
@@ -10240,7 +10229,7 @@ def in_module(context: Setting) -> Setting:
 
 
 def what_is_here(directory: str) -> str:
-    """Return a hint for a directory without configuration, such as which subdirectory has some."""
+    """Return advice for the "No configuration files" error, based on the directory's contents."""
     names = sorted(os.listdir(directory))
     renamed = [name for name in names if re.search(rf"{CONFIG_FILE}\.\w+\Z", name)]
     if renamed:
@@ -10248,11 +10237,11 @@ def what_is_here(directory: str) -> str:
         return f"{renamed[0]} is not read because of its extension: rename it to {right}."
     below = directories_below(directory)
     if "terragrunt.hcl" in names:
-        return ("This is a Terragrunt unit without .tf files. Run terragrunt init to download its"
+        return ('This is a Terragrunt unit without .tf files. Run "terragrunt init" to download its'
                 " module into .terragrunt-cache, and then run minigraph in that module.")
     if below:
         nearest = os.path.normpath(os.path.join(directory, below[0]))
-        return f"There are some in {some(below)}. Begin with -chdir={nearest}."
+        return f"Found configuration files in {some(below)}. Try the option -chdir={nearest}."
     return "No file here ends with .tf, .tofu or .tf.json. Is this the right directory?"
 
 
@@ -10276,7 +10265,7 @@ def held_state(context: Setting, path: str, data: bytes, busy: bool = False) -> 
             raise state_error(path, "the file is not UTF-8") from None
     state, remarks = found
     if remarks:
-        context.view.note("\nCompleted the state from the journal of an interrupted run:\n"
+        context.view.note("\nRecovered the state from the journal of an interrupted run:\n"
                           + text_of(f"  {remark}" for remark in remarks))
     return state, True
 
@@ -10331,7 +10320,7 @@ def load_state(context: Setting, file: StateFile, settle: bool) -> State:
         start_elsewhere(context, file)
     state, found = held_state(context, file.path, file.read())
     if found:
-        state.serial += 1  # also in a plan, so that its serial matches that of the later apply
+        state.serial += 1  # do this even when only planning, so the serial matches at apply time
     if found and settle:
         file.write(state)
     if settle:
@@ -10340,7 +10329,7 @@ def load_state(context: Setting, file: StateFile, settle: bool) -> State:
 
 
 def start_elsewhere(context: Setting, file: StateFile) -> None:
-    """Start the -state-out file as a copy of the state, unless an interrupted run has done so."""
+    """Copy the state to the -state-out file, unless an interrupted run has already done so."""
     if not os.path.exists(beside(file.path, "journal")):
         state = present_state(context) or State()
         keep_backup(file, backup_path(context))
@@ -10349,7 +10338,7 @@ def start_elsewhere(context: Setting, file: StateFile) -> None:
 
 
 def backup_path(context: Setting, timed: bool = False) -> str:
-    """Return the path for a backup of the state, "" if none is wanted. ``timed`` adds the time."""
+    """Return the state's backup path, or "" if backups are off. ``timed`` adds a timestamp."""
     given, state = context.options.get("backup"), context.output_path()
     if given == "-":
         return ""
@@ -10381,7 +10370,7 @@ def change_state(context: Setting, change: Callable[[State], str], timed: bool =
 
 
 # --- making and saving plans ----------------------------------------------------------
-# Plan  ->  a line with a checksum, then what the plan is made from: configuration, options, state
+# A plan file holds a checksum line, followed by the plan's inputs: configuration, options, state.
 
 PLAN_START = b'{"minigraph_plan": 2, "digest": "'
 OWN_PLANS = (PLAN_START, FIRST_PLAN)
@@ -10393,7 +10382,7 @@ def sealed(content: bytes) -> bytes:
 
 
 def complete_plan(stack: Stack, state: State, options: PlanOptions, read: Read) -> Plan:
-    """Return a plan, with notes on the dependencies that its steps ignore to avoid a loop."""
+    """Make a plan. Add a note to it for any dependency that must be ignored to avoid a cycle."""
     plan = make_plan(stack, state, options, read, os.getcwd())
     if any(change.verb in ("delete", "replace") for change in plan.changes):
         plan_steps(plan)
@@ -10435,7 +10424,7 @@ def is_own_plan(path: str) -> bool:
 
 
 def read_plan_file(data: bytes) -> Document:
-    """Return what a saved plan of minigraph holds; ValueError if it is damaged."""
+    """Parse one of minigraph's own plan files. Raise ValueError if it is damaged."""
     if data.startswith(FIRST_PLAN):
         return plan_of_first_release(data)
     start, _, content = data.partition(b"\n")
@@ -10454,16 +10443,16 @@ def does_as_saved(plan: Plan, saved: Document) -> bool:
 
 
 def load_plan(context: Setting, name: str) -> Plan:
-    """Rebuild a saved plan from its file. Refuse a file that is no plan, damaged or out of date."""
+    """Rebuild a saved plan. Raise StateError if the file is invalid, damaged or out of date."""
     summary = f'Failed to load "{name}" as a plan file'
     data = read_bytes(context.path(name))
     if not data.startswith(OWN_PLANS):
-        raise StateError(summary, "Name a file that minigraph plan -out=FILE has written.")
+        raise StateError(summary, 'Pass a file written by "minigraph plan -out=FILE".')
     try:
         saved = read_plan_file(data)
     except DAMAGE as problem:
         raise StateError(summary, f"The file is damaged: {damage(problem)}. Make a new plan with"
-                         " minigraph plan -out=FILE.") from None
+                         ' "minigraph plan -out=FILE".') from None
     gone = set(map(tuple, saved["gone"]))
 
     def read(address: str, deposed: str, instance: Instance) -> Optional[Attributes]:
@@ -10473,13 +10462,13 @@ def load_plan(context: Setting, name: str) -> Plan:
     plan = complete_plan(stack, state, PlanOptions(**saved["options"]), read)
     plan.timestamp = saved["timestamp"]
     if not does_as_saved(plan, saved):
-        raise StateError(
-            "Saved plan is out of date", f"{name} now gives different changes. Make a new plan.")
+        raise StateError("Saved plan is out of date",
+                         f"{name} no longer produces the changes it showed. Make a new plan.")
     return plan
 
 
 def current_plan(context: Setting, state: State) -> Plan:
-    """Return the saved plan that is to be applied; StateError if the state has changed since."""
+    """Load the saved plan to apply. Raise StateError if the state has changed since planning."""
     plan = load_plan(context, context.arguments[0])
     planned = plan.before_refresh
     if (planned.lineage, planned.serial) != (state.lineage, state.serial):
@@ -10489,7 +10478,7 @@ def current_plan(context: Setting, state: State) -> Plan:
 
 
 def refuse_output_path(context: Setting, name: str, starts: tuple[bytes, ...]) -> None:
-    """Refuse to overwrite the state or an unrelated file. Our own files begin with ``starts``."""
+    """Refuse to overwrite the state, or a file whose content has none of the given prefixes."""
     path = context.path(name)
     refuse_to_write(path)
     if os.path.realpath(path) == os.path.realpath(context.state_path()):
@@ -10497,7 +10486,7 @@ def refuse_output_path(context: Setting, name: str, starts: tuple[bytes, ...]) -
     start = first_bytes(path)
     if start and not start.startswith(starts):
         raise StateError(f"Refusing to overwrite {name}",
-                         "The file holds something else. Choose another name or remove the file.")
+                         "The file has unrelated content. Choose another name or remove the file.")
 
 
 def first_bytes(path: str) -> bytes:
@@ -10515,7 +10504,7 @@ NO_STATE = "There is no state here, so this is the order of the configuration in
 
 
 def asked_steps(context: Setting) -> Optional[StepGraph]:
-    """Return the steps that the options ask for; None if the configuration decides the order."""
+    """Return the step graph that the options select, or None to use the configuration graph."""
     options = context.options
     if options["plan"]:
         return steps_of_plan(context, options["plan"])
@@ -10534,8 +10523,8 @@ def asked_steps(context: Setting) -> Optional[StepGraph]:
             raise MinigraphError(plan.errors)
         return plan_steps(plan)
     if options["type"] not in ("", "plan"):
-        raise MinigraphError(f'There is no graph of the type "{options["type"]}"',
-                             "The types are plan, plan-destroy and apply.")
+        raise MinigraphError(f'Unknown graph type "{options["type"]}"',
+                             'The valid types are "plan", "plan-destroy" and "apply".')
     return None
 
 
@@ -10553,19 +10542,16 @@ def steps_of_plan(context: Setting, name: str) -> StepGraph:
 
 
 LOCALS_UNKNOWN = (
-    "The output of show -json does not tell what local values refer to, so dependencies and causes"
-    " may be missing. Give the file that plan -out wrote, or run this where the plan was made.")
+    'The output of "show -json" omits local values, so dependencies and causes may be missing. Pass'
+    ' the file written by "plan -out", or run minigraph in the directory where the plan was made.')
 
 
 def planned_config(context: Setting, plan: RealPlan) -> Config:
-    """Return the configuration of a plan.
-
-    The output of show -json lacks local values, so prefer the files here if they match the plan.
-    """
+    """Return a plan's configuration. JSON plans omit locals, so prefer matching files on disk."""
     shown = load_config("", plan.files)
     if not plan.is_shown:
         return shown
-    shown.sources.clear()  # these files were made from the JSON, so no error may quote them
+    shown.sources.clear()  # we generated these sources from the JSON, so never quote them
     here = load_config(context.directory)
     if not same_blocks(here, shown):
         if any("${local." in text for files in plan.files.values() for text in files.values()):
@@ -10599,7 +10585,7 @@ def read_planned(context: Setting, name: str) -> tuple[RealPlan, Config]:
 
 
 def step_action(step: Step) -> str:
-    """Return create, update or destroy for a step."""
+    """Return a step's action: "create", "update" or "destroy"."""
     if step.destroys:
         return "destroy"
     action = step.change.verb if isinstance(step.change, Change) else step.change.action
@@ -10645,7 +10631,7 @@ def asked_graph(context: Setting, data: bool, needed: bool = True) -> tuple[Draw
     turned = of_destroy(context.options)
     if turned or not data:
         deps = contract(deps, [node for node in deps if not is_data(node)])
-    # A module without files is one node. If its arguments use its outputs, it seems to need itself.
+    # Drop self-edges. They occur when a module that is not downloaded is passed its own outputs.
     deps = {node: found - {node} for node, found in deps.items()}
     if turned:
         return turned_round(deps), status
@@ -10653,11 +10639,11 @@ def asked_graph(context: Setting, data: bool, needed: bool = True) -> tuple[Draw
 
 
 HIDES = "The errors can hide dependencies, so this order may be incomplete."
-MOST_NOTES = 5  # the most lines below a heading in the notes on stacks; -all shows all
+MOST_NOTES = 5  # maximum lines per note about stacks, unless -all is given
 
 
 def turned_round(deps: Deps) -> Drawn:
-    """Return the graph of a destroy: that of the configuration with every edge reversed."""
+    """Return the destroy graph, made by reversing every edge of the configuration graph."""
     deps = {destroy_node(node): set(map(destroy_node, users))
             for node, users in invert(deps).items()}
     return Drawn(deps, actions=dict.fromkeys(deps, "destroy"), notes=[NO_STATE])
@@ -10666,7 +10652,7 @@ def turned_round(deps: Deps) -> Drawn:
 def asked_stacks(context: Setting, below: StackOrder) -> tuple[Drawn, int]:
     """Return the graph of the stacks below a directory, and the exit status: 1 after errors."""
     cycle = cycle_error(below.files, below.deps, below.causes)
-    if cycle and context.options.get("draw-cycles") is False:  # only graph has this option
+    if cycle and context.options.get("draw-cycles") is False:  # only "graph" has this option
         raise cycle
     found = placed(below.files.problems, below.files.sources) + (cycle.diagnostics if cycle else [])
     context.view.diagnostics(found)
@@ -10687,16 +10673,16 @@ def unchecked(causes: Causes) -> list[str]:
     notes = []
     if others:
         types = counted(len(others), "resource type")
-        notes.append(wrapped(f"Not checked: the arguments of {types}. Only providers know them."))
+        notes.append(wrapped(f"Not checked: the arguments of {types} (no provider schemas)."))
     return [*notes, missing_note(causes.missing)] if causes.missing else notes
 
 
-AFTER_INIT = "Run terraform init to see which part waits for which."
+AFTER_INIT = 'Run "terraform init" to see which part waits for which.'
 SMALL = 24  # up to this many nodes, each wave is shown on one line
-WIDEST_WAVE = 160  # the most characters of a wave that is shown on one line
-MOST_LINES = 4  # the most lines of names for one module in one wave
-WAVE_LINES = 6  # the most lines for one wave of a shortened order
-LONG_TEXT = 60  # an order with more lines than this is shortened
+WIDEST_WAVE = 160  # maximum width, in characters, of a wave shown on one line
+MOST_LINES = 4  # maximum lines per module in each wave, when output is shortened
+WAVE_LINES = 6  # target number of lines per wave, when output is shortened
+LONG_TEXT = 60  # shorten the output if the waves take more lines than this
 
 
 def order_lines(found: list[list[str]], path: list[str], noun: str, whole: bool) -> list[str]:
@@ -10716,7 +10702,7 @@ def order_lines(found: list[list[str]], path: list[str], noun: str, whole: bool)
         lines += ["", f"wave {number} ({len(wave)}):", *text]
     lines += ["", f"critical path ({steps}):"]
     lines += [f"  {number:2} {name}" for number, name in enumerate(path, 1)]
-    return lines if shown == full else [*lines, "", "-all shows every name."]
+    return lines if shown == full else [*lines, "", "Use -all to show every name."]
 
 
 def wave_lines(wave: list[str], whole: bool) -> list[str]:
@@ -10726,7 +10712,7 @@ def wave_lines(wave: list[str], whole: bool) -> list[str]:
 
 
 def short_wave(wave: list[str]) -> list[str]:
-    """Return a wave in a few lines, folding modules to "module.a (7)" only as far as needed."""
+    """Shorten a wave by collapsing modules to a name and a node count, such as "module.a (7)"."""
     lines = wave_lines(wave, False)
     for box in foldings(wave):
         if len(lines) <= WAVE_LINES:
@@ -10738,13 +10724,14 @@ def short_wave(wave: list[str]) -> list[str]:
 
 
 def module_lines(module: str, nodes: list[str], whole: bool) -> list[str]:
-    """Return lines with the names of one module in a wave: all if ``whole``, else the first few."""
+    """List one module's nodes as wrapped lines. Truncate a long list unless ``whole`` is true."""
     import textwrap
     names, before = [], ""
     for node in nodes:
         name = module_of(node)[1] or node
         kind, dot, label = name.partition(" ")[0].rpartition(".")
-        names.append(name[len(kind):] if dot and kind == before else name)  # aws_subnet.a, .b, .c
+        # Omit a repeated resource type, as in "aws_subnet.a, .b, .c".
+        names.append(name[len(kind):] if dot and kind == before else name)
         before = "" if kind == "module" else kind
     indent = "    " if module else "  "
     lines = textwrap.wrap(", ".join(name.replace(" ", "\0") for name in names), WIDTH,
@@ -10761,7 +10748,7 @@ def module_lines(module: str, nodes: list[str], whole: bool) -> list[str]:
 
 
 def named_nodes(name: str, deps: Deps) -> set[str]:
-    """Return the nodes that a name stands for. A module stands for everything in it."""
+    """Return the nodes that match a name. A module's name matches every node inside it."""
     known = [each for each in (name, destroy_node(name)) if each in deps]
     found = matching(known[0] if known else without_keys(name), deps)
     modules = tuple(f"{node}." for node in found if re.search(r"(\A|\.)module\.[^.]+\Z", node))
@@ -10777,12 +10764,12 @@ def asked_nodes(context: Setting, name: str, deps: Deps) -> set[str]:
             config = read_planned(context, context.options["plan"])[1]
             named_nodes(name, config_graph(config)[0])
             raise ConfigError(f"The plan does not change {name}",
-                              "Leave -plan out to ask about the whole configuration.") from None
+                              "Omit the -plan option to query the whole configuration.") from None
         raise
 
 
 def places(named: set[str], deps: Deps, found: list[list[str]]) -> list[Document]:
-    """Return the wave of each ``named`` node, what runs before it and what waits for it."""
+    """Return the wave number, all dependencies and all dependents of each node in ``named``."""
     result: list[Document] = []
     needed_by = invert(deps)
     for node in sorted(named, key=sort_key):
@@ -10794,7 +10781,7 @@ def places(named: set[str], deps: Deps, found: list[list[str]]) -> list[Document
 
 
 def place_lines(name: str, found: list[Document], total: int) -> list[str]:
-    """Return lines on what ``places`` found for a name. ``total`` is the number of all waves."""
+    """Format the result of ``places`` as lines of text. ``total`` is the number of waves."""
     names, numbers = ([place[key] for place in found] for key in ("address", "wave"))
     lines = [f"{names[0]} is in wave {numbers[0]} of {total}."]
     if len(found) > 1:
@@ -10809,14 +10796,14 @@ def place_lines(name: str, found: list[Document], total: int) -> list[str]:
 
 
 def cmd_order(context: Setting) -> int:
-    """Show the waves and the critical path, or where one ADDRESS stands in them."""
+    """Show the waves and the critical path, or the position of one ADDRESS."""
     drawn, status = asked_graph(context, data=False)
     deps, knots = condensed(drawn.deps)
     found, path = waves(deps), critical_path(deps)
     if context.arguments:
         if is_data(context.arguments[0]):
-            raise ConfigError("minigraph order does not show data sources", "To see what this one"
-                              f" waits for, run minigraph why {context.arguments[0]}.")
+            raise ConfigError('"minigraph order" does not show data sources', "To see what this one"
+                              f' waits for, run "minigraph why {context.arguments[0]}".')
         asked = places(asked_nodes(context, context.arguments[0], deps), deps, found)
         context.answer({"places": asked},
                        text_of(place_lines(context.arguments[0], asked, len(found))))
@@ -10825,7 +10812,7 @@ def cmd_order(context: Setting) -> int:
     whole = context.options["all"] or noun == "stack"
     lines = order_lines(found, path, noun, whole) if path else ["nothing to order"]
     if knots and noun != "stack":
-        lines += ["", wrapped(f"<-> joins parts that refer to each other. {AFTER_INIT}")]
+        lines += ["", wrapped(f'Parts joined by "<->" refer to each other. {AFTER_INIT}')]
     lines += ["\n" + wrapped(f"Note: {note}") for note in drawn.notes]
     context.answer({
         "waves": [sorted(name for node in wave for name in knots.get(node, [node]))
@@ -10835,7 +10822,7 @@ def cmd_order(context: Setting) -> int:
     return status
 
 
-MERMAID_EDGES, MERMAID_TEXT = 500, 50_000  # Mermaid's limits, unless a page sets others
+MERMAID_EDGES, MERMAID_TEXT = 500, 50_000  # Mermaid's default limits on edges and characters
 FORMATS: dict[str, Callable[[Drawn], str]] = {
     "dot": lambda drawn: render_dot(drawn.deps, drawn.explicit, drawn.red),
     "svg": render_svg, "mermaid": render_mermaid,
@@ -10859,7 +10846,7 @@ def cmd_graph(context: Setting) -> int:
             context.view.note(folding_note(deps, small))
             drawn, deps = small, reduced_around(small.deps)
         elif len(deps) > MOST_BOXES and not focus:
-            context.view.note(f"All {len(deps)} nodes are drawn. -focus=ADDRESS draws a part.\n")
+            context.view.note(f"All {len(deps)} nodes are drawn. Use -focus=ADDRESS for fewer.\n")
     text = FORMATS[options["format"] or "dot"](drawn._replace(deps=deps))
     if options["format"] == "mermaid" and (
             len(text) > MERMAID_TEXT or sum(map(len, deps.values())) > MERMAID_EDGES):
@@ -10876,7 +10863,7 @@ def folding_note(whole: Deps, small: Drawn) -> str:
     hidden = [f"{counted(len(small.sizes), 'module')} folded"] if small.sizes else []
     hidden += [f"{counted(sources, 'data source')} left out"] if sources else []
     return (f"{len(whole)} nodes are drawn as {len(small.deps)}, with {' and '.join(hidden)}."
-            " -focus=ADDRESS draws a part, -full everything.\n")
+            " Use -focus=ADDRESS to draw one part, or -full to draw everything.\n")
 
 
 def graph_document(drawn: Drawn) -> Document:
@@ -10914,8 +10901,8 @@ def cmd_show(context: Setting) -> int:
             view.show(plan_text(plan))
         return 0
     if context.arguments and first_bytes(path).startswith(b"PK"):
-        raise StateError(f"{path} was saved by terraform or tofu", "To print the plan, use"
-                         " terraform show. To explain its changes, use minigraph why -plan=FILE.")
+        raise StateError(f"{path} was saved by terraform or tofu", 'Use "terraform show" to print'
+                         ' the plan, or "minigraph why -plan=FILE" to explain its changes.')
     state = present_state(context, path)
     if state is None and context.arguments:
         raise StateError(f"{path} cannot be shown", "There is no such file.")
@@ -10931,9 +10918,9 @@ def cmd_output(context: Setting) -> int:
     view, options = context.view, context.options
     outputs = (present_state(context) or State()).outputs
     if options["raw"] and (options["json"] or not context.arguments):
-        raise MinigraphError("-raw prints one output",
-                             "Write minigraph output -raw NAME, without -json.")
-    if context.arguments and (outputs or options["json"]):  # without outputs, a note says so
+        raise MinigraphError("-raw can print only a single output",
+                             'Use "minigraph output -raw NAME", without -json.')
+    if context.arguments and (outputs or options["json"]):
         text = output_text(context.arguments[0], outputs, options)
         (view.write_raw if options["raw"] or options["json"] else view.write)(text)
     elif options["json"]:
@@ -10965,7 +10952,7 @@ def no_such_object(address: str, known: Collection[str]) -> StateError:
 
 
 def objects_at(context: Setting) -> list[Document]:
-    """Return the objects that the arguments name, or all; StateError if one does not exist."""
+    """Return the state objects named on the command line, or all of them if none is named."""
     state = present_state(context)
     if state is None:
         raise StateError("No state file was found", f"{context.state_path()} does not exist.")
@@ -11006,8 +10993,8 @@ def cmd_version(context: Setting) -> int:
 LOGGED = {word.lower(): action for action, words in LOG_ACTIONS.items() for word in words}
 LOGGED.update(dict.fromkeys(("reading", "read", "refreshing"), "read"))
 LOGGED.update({"opening": "open", "closing": "close", "renewing": "renew", "renewal": "renew"})
-LOGGED.pop("refreshing state")  # planning prints this, not the apply
-READING = ("read", "open", "renew", "close")  # these also happen while planning
+LOGGED.pop("refreshing state")  # "Refreshing state..." is logged by the plan, not by the apply
+READING = ("read", "open", "renew", "close")  # actions that can also happen during planning
 FRESH = r"(?:(?<![\w.*\\])|(?<=\\[nrt]))"  # the start of a word, also right after an escaped \n
 MASK = r"\*|\[MASKED\]|\[REDACTED\]"  # what CI systems print instead of a secret
 MASKED_NAME = rf"(?:[^\W\d]|{MASK})(?:[\w-]|{MASK})*"
@@ -11017,7 +11004,7 @@ STEP_END = re.compile(  # the address before ": Creating..."
     rf"{MASKED_NAME}\.{MASKED_NAME}{MASKED_KEY})(?: \(deposed object (\w+)\))?\Z")
 ELAPSED = r"((?:[\d*]{1,9}h)?(?:[\d*]{1,9}m)?[\d*]{1,9}s)"
 STILL = re.compile(rf"{ELAPSED} elapsed[\])]")
-SIGN = re.compile(  # such as ": Creation complete after 5s", or a landmark like "Apply complete!"
+SIGN = re.compile(  # matches an event, such as ": Creation complete" or "Apply complete!"
     rf": (Still )?((?i:{'|'.join(LOGGED)}))(\.\.\.| complete| errored)(?![\w.]|\\*\"+\])"
     rf"(?: after {ELAPSED})?"
     r"|(Plan: (?=[\d*]+ to )|(?:Apply|Destroy) complete!|Error: |Error applying plan"
@@ -11026,20 +11013,20 @@ SIGNS = {
     "...": "start", " complete": "end", " errored": "failed", "Plan: ": "plan", "with ": "blamed",
     "Entering directory ": "place",
     "Apply complete!": "done", "Destroy complete!": "done"}  # everything else means "error"
-# These show that the rest of a line is quoted text, such as the output of a provisioner.
+# Matches the prefix of text that the log merely quotes, such as a provisioner's output.
 QUOTED = (
     r"\((?:\w+-exec|ansible|chef|file|habitat|puppet|salt-masterless)\): "
     r"""|\s=\s+\\*["']|[^\W\d]\Z(?<!\\[nrt])""")
 QUOTED_STEP = rf"""{QUOTED}|│|\\u2502|Error: |Warning: |[\w*]\[\\*"+[^"]*\Z"""
-TERMINAL = (  # color codes, some without their escape character, and invisible marks of CI systems
+TERMINAL = (  # matches ANSI color codes (even without the ESC character) and hidden CI markers
     r"(?:\x1b|\^\[|\\{1,4}(?:u001[bB]|x1[bB]|033|e))\[[\d;?]*[A-Za-z]"
     r"|\x1b[_\]][^\x07\x1b\r\n]*\x07?|\[\d\d?(?:;\d\d?)*m(?!\d)")
 TIME = r"(?<!\d)(\d\d):(\d\d):(\d\d(?:[.,]\d+)?)"
 STAMP = rf"\d{{4}}[-/]\d\d[-/]\d\dT?|{TIME}(?:Z|[+-]\d\d:?\d\d| [AP]M)?"
-LAYERS = 4  # how many times a log can be quoted, such as JSON within JSON
-REACH = 1000  # how many characters before and after a SIGN to look at
+LAYERS = 4  # the maximum levels of escaping to undo, as when JSON is nested in a JSON string
+REACH = 1000  # how many characters of context to read on each side of a log event
 DAY = 86400.0
-ROUNDING = 2.0  # how many seconds the times can be off in a log without time stamps
+ROUNDING = 2.0  # the margin of error, in seconds, for times in a log without time stamps
 
 
 class Mark(NamedTuple):
@@ -11048,7 +11035,7 @@ class Mark(NamedTuple):
     kind: str  # "still", "error" or a value of SIGNS
     number: int  # its index among all marks of the log
     stamp: Optional[float]  # the time of day in the line, in seconds
-    around: str  # the text before and after it in the line
+    around: str  # the text before and after the event on its log line
     text: str = ""  # an error's message or address, a directory, or the counts of a plan or apply
     address: str = ""
     action: str = ""
@@ -11064,14 +11051,14 @@ class Timed(NamedTuple):
     start: float
     end: Optional[float]  # None if the log does not show it
     seen: float  # the time at which the log last mentioned the step
-    began: float  # the position of its first event in the log, which breaks ties in time
-    ended: float = float("inf")  # the position of its last event, or infinity if it never ended
+    began: float  # the index of the step's first log event; used to order steps with equal times
+    ended: float = float("inf")  # the index of its last log event, or infinity if it never ended
     failed: bool = False
     deposed: str = ""
 
     @property
     def seconds(self) -> float:
-        """How long the step took, or had run when the log last mentioned it."""
+        """The step's duration. An unfinished step counts up to its last mention in the log."""
         return self.seen - self.start
 
     @property
@@ -11091,8 +11078,8 @@ class LoggedApply(NamedTuple):
     steps: list[Timed]
     unit: str  # the name of this apply, if several ran side by side
     clock: Optional[float]  # the time of day when it began, if known
-    errors: list[tuple[str, str]]  # the first line of each, and the address that it names
-    done: str  # what the log itself counts: "3 added, 0 changed, ..."
+    errors: list[tuple[str, str]]  # (first line of the message, resource address) for each error
+    done: str  # the summary after "Apply complete!", such as "3 added, 0 changed, ..."
     masked: bool  # whether the log hides how long steps took
 
 
@@ -11102,7 +11089,7 @@ def read_log(text: str) -> list[list[Timed]]:
 
 
 def logged_applies(text: str) -> list[LoggedApply]:
-    """Return each apply in a log, oldest first, without the reads made by its plan."""
+    """Return each apply in a log, oldest first. Ignore data sources read during planning."""
     marks = log_marks(event_lines(text) or text)
     runs: list[tuple[str, list[Mark]]] = []
     latest: dict[str, list[Mark]] = {}
@@ -11139,7 +11126,7 @@ def event_lines(text: str) -> str:
 
 
 def unescaped(text: str) -> str:
-    """Return a text without one layer of escapes: the "" of CSV or the backslashes of JSON."""
+    """Undo one level of escaping: CSV's doubled quotes or JSON's backslashes."""
     if '[""' in text:
         return text.replace('""', '"')
     text = re.sub(r"(?<!\\)\\[nrt]", "\n", text)
@@ -11149,19 +11136,19 @@ def unescaped(text: str) -> str:
 
 def lines_within(line: str) -> list[str]:
     """Return the log lines that were joined into one ``line``, for example in a JSON string."""
-    least = min(map(len, re.findall(r"(\\+)[nr]", line)), default=1)  # backslashes in a line break
+    least = min(map(len, re.findall(r"(\\+)[nr]", line)), default=1)
     parts = [line]
     for end in (r"\}\s*,\s*\{", r"""["'],\s*["']""", rf"<br\s*/?>|(?<!\\)\\{{{least}}}[nr]"):
         parts = [piece for part in parts
                  for piece in (re.split(end, part) if len(SIGN.findall(part)) > 1 else [part])]
-    return parts[:1] if re.search(r'\s=\s+"[^"]*\Z', parts[0]) else parts  # leave out quoted lines
+    return parts[:1] if re.search(r'\s=\s+"[^"]*\Z', parts[0]) else parts  # skip a multi-line value
 
 
 def log_marks(text: str) -> list[Mark]:
-    """Return the events of applies in a text log, which may have other text around them."""
+    """Extract the apply events from a text log, ignoring any unrelated output."""
     found: list[tuple[str, int, Mark]] = []
     least: dict[str, int] = {}
-    place = ""  # the directory in the last "Entering directory ..." that make printed
+    place = ""  # the current directory, from GNU Make's latest "Entering directory" message
     for line in re.finditer(r"[^\r\n]+", re.sub(TERMINAL, "", text)):
         signs = SIGN.findall(line[0])
         for part in lines_within(line[0]) if len(signs) > 1 else [line[0]] if signs else []:
@@ -11171,7 +11158,7 @@ def log_marks(text: str) -> list[Mark]:
                 found.append((word, margin, mark))
                 if mark.address:
                     least[word] = min(margin, least.get(word, margin))
-    # A value in the log can quote another log. Its lines are indented further, so leave them out.
+    # Drop events with extra indentation: they come from another log that is quoted in this one.
     return [mark for word, margin, mark in found
             if margin <= least.get(word, margin) + 1 or mark.kind in ("error", "blamed")]
 
@@ -11215,7 +11202,7 @@ def marks_in(line: str, number: int, place: str) -> Iterator[tuple[str, Mark]]:
 
 def step_at_end(text: str) -> tuple[str, str, str]:
     """Split "text aws_vpc.a (deposed object 1f2e)" into "text ", "aws_vpc.a" and "1f2e"."""
-    for _ in range(LAYERS):  # the quotes in ["key"] can be escaped that many times
+    for _ in range(LAYERS):  # each pass removes one level of escaping from ["key"]
         found = STEP_END.search(text)
         if found:
             return text[:found.start()], found[1], found[2] or ""
@@ -11242,8 +11229,8 @@ def time_in(text: str) -> Optional[float]:
 def units_of(marks: Sequence[Mark]) -> list[str]:
     """Return for each mark the name of its apply, or "" if no applies ran side by side.
 
-    Tools that run several applies print the name at the same place in each line. So look for a
-    place where the word differs between lines, but not between the start and end of a step.
+    Tools such as Terragrunt print the name at a fixed position in each line. So look for a word
+    that varies between steps but is the same on each step's start and end lines.
     """
     words = {around: words_around(around) for around in {mark.around for mark in marks}}
     steps = [mark for mark in marks if mark.address]
@@ -11256,14 +11243,14 @@ def units_of(marks: Sequence[Mark]) -> list[str]:
                 or beginnings_lost(steps, names) != lost):
             continue
         changes = sum(name != after for name, after in zip(names, names[1:]))
-        if changes >= units or not any(name[:1].isdigit() for name in names):  # rules out times
+        if changes >= units or not any(name[:1].isdigit() for name in names):  # not a timer
             places.append(place)
     return [" ".join(filter(None, (words[mark.around].get(place) for place in places)))
             for mark in marks]
 
 
 def words_around(around: str) -> dict[int, str]:
-    """Number the words around a step: from 0 up before it, and from -1 down at the line's end."""
+    """Index the words on a log line: 0, 1, ... before the event, and ..., -2, -1 after it."""
     before, _, behind = around.partition("\n")
     words = dict(enumerate(re.findall(r"[\w./@#-]+", before)))
     words.update((~place, word) for place, word in enumerate(
@@ -11272,7 +11259,7 @@ def words_around(around: str) -> dict[int, str]:
 
 
 def beginnings_lost(steps: Sequence[Mark], names: Sequence[str]) -> int:
-    """Count the events that would have no start if the log were split up by ``names``."""
+    """Group the events by ``names``, and count those whose start event is not in their group."""
     begun = set()
     lost = 0
     for step, name in zip(steps, names):
@@ -11285,7 +11272,7 @@ def beginnings_lost(steps: Sequence[Mark], names: Sequence[str]) -> int:
 
 
 def stamped_times(marks: Sequence[Mark]) -> list[float]:
-    """Return each mark's seconds since the first, or [] if the log has no usable time stamps."""
+    """Return the elapsed seconds at each mark, or [] if the log has no usable time stamps."""
     times: list[float] = []
     now, last, longest = 0.0, marks[0].stamp, 0.0
     begun = set()
@@ -11301,7 +11288,7 @@ def stamped_times(marks: Sequence[Mark]) -> list[float]:
             begun.add((mark.address, mark.action))
         elif (mark.address, mark.action) in begun:
             longest = max(longest, mark.seconds or 0.0)
-    # If the stamps cover less time than a single step, they were added later and mean nothing.
+    # If the whole log seems shorter than its longest step, the time stamps cannot be trusted.
     return times if now >= longest - ROUNDING else []
 
 
@@ -11327,12 +11314,11 @@ def timed_apply(unit: str, marks: Sequence[Mark]) -> LoggedApply:
 def timed_steps(marks: Sequence[Mark], times: Sequence[float]) -> list[Timed]:
     """Return the steps of one apply, in the order in which they began.
 
-    If the log has no time stamps, the time is estimated from lines such as "Still creating... [10s
-    elapsed]".
+    Without time stamps, times are estimated from lines like "Still creating... [10s elapsed]".
     """
     steps: list[Timed] = []
     running: dict[tuple[str, str], list[int]] = {}
-    unended: dict[int, int] = {}  # index of a step  ->  the number of its last mark
+    unended: dict[int, int] = {}  # maps each unfinished step's index to its latest mark's number
     now = 0.0
     for line, mark in enumerate(marks):
         now = times[line] if times else now
@@ -11342,14 +11328,14 @@ def timed_steps(marks: Sequence[Mark], times: Sequence[float]) -> list[Timed]:
             continue
         key = (mark.address, mark.action)
         if mark.kind == "still" and key in running and not running[key]:
-            continue  # the step has ended: some tools mix up the order of lines
+            continue  # ignore a "Still ..." line that was logged after its step ended
         numbers = running.setdefault(key, [])
         if mark.kind == "start" or not numbers:  # the log may lack the step's first line
             numbers.append(len(steps))
             start = now - (mark.seconds or 0.0)
             steps.append(Timed(mark.address, mark.action, start if times else max(0.0, start), None,
                                now, mark.number, deposed=mark.deposed))
-        number = numbers[-1 if mark.kind == "start" else 0]  # for repeated names, assume the oldest
+        number = numbers[-1 if mark.kind == "start" else 0]  # match duplicates oldest first
         step = steps[number]
         told = not times and mark.seconds is not None
         now = max(now, step.start + (mark.seconds or 0.0)) if told else now
@@ -11366,9 +11352,9 @@ def timed_steps(marks: Sequence[Mark], times: Sequence[float]) -> list[Timed]:
 
 
 def end_lost_steps(steps: list[Timed], unended: dict[int, int], now: float, failed: bool) -> None:
-    """End the steps whose end is not in the log: as failures if ``failed``, else as completed."""
-    # A text log has all errors at its end, so a step may have failed long before ``now``. But if
-    # all others had ended, the apply was only waiting for this one, so it ran until ``now``.
+    """Mark every unfinished step as completed, or as failed if ``failed`` is set."""
+    # Errors are printed last, so a step may have failed long before ``now``. But if it is the
+    # only unfinished step, assume that the apply was waiting for it and that it ran until ``now``.
     was_last = len(unended) == 1 and now > max(step.seen for step in steps)
     for number in unended:
         step = steps[number]
@@ -11388,7 +11374,7 @@ def starts_of(applies: Sequence[LoggedApply]) -> list[float]:
         if clock is not None and first is not None:
             starts.append((clock - first + DAY / 2) % DAY - DAY / 2)
             continue
-        # Without time stamps, assume that it began when the last step above it in the log ended.
+        # Without time stamps, assume that this apply began when the previous logged step ended.
         starts.append(max((
             start + step.seen for start, other in zip(starts, applies) for step in other.steps
             if step.ended < apply.steps[0].began), default=0.0))
@@ -11396,23 +11382,23 @@ def starts_of(applies: Sequence[LoggedApply]) -> list[float]:
 
 
 # --- what decided how long an apply took ----------------------------------------------
-# steps with times, {"aws_subnet.a": {"aws_vpc.v"}, ...}  ->  the chain that decided the total
+# Combine the logged step times with the dependency graph to find the critical path.
 
 WORKERS = (1, 2, 4, 6, 10, 20, 30, 50)
 
 
 class Timings(NamedTuple):
-    """Where an apply spent its time. Without a graph, ``needs`` and all fields below are empty."""
+    """Where an apply spent its time. The fields with defaults require a dependency graph."""
 
     steps: dict[str, Timed]  # by name, such as aws_vpc.a or aws_vpc.a (destroy)
     total: float
     work: float
-    rows: dict[str, int]  # each step's row in a chart that has a row for each worker
+    rows: dict[str, int]  # maps each step to its row in the timeline (one row per worker)
     needs: Deps = {}
     waited: dict[str, float] = {}  # how long a step waited for a worker
     slack: dict[str, float] = {}  # how much later a step could end without delaying the apply
-    chain: list[str] = []  # the steps that decided the total, as each waited for the one before
-    workers: dict[int, float] = {}  # number of workers  ->  how long the apply would take
+    chain: list[str] = []  # the critical path: each step in it waited for the previous one
+    workers: dict[int, float] = {}  # maps a worker count to the predicted duration of the apply
 
 
 def timings_of(logged: Sequence[Timed], graph: Optional[Deps] = None) -> Timings:
@@ -11427,7 +11413,7 @@ def timings_of(logged: Sequence[Timed], graph: Optional[Deps] = None) -> Timings
         steps[name] = step
     needs: Deps = {}
     decided: dict[str, str] = {}
-    if graph and any(without_keys(step.address) in graph for step in logged):  # log and graph match
+    if graph and any(without_keys(step.address) in graph for step in logged):
         needs = logged_needs(steps, graph)
         needs = {name: needs.get(name, set()) for name in topological_order(needs)}
         decided = last_needs(needs, steps)
@@ -11459,8 +11445,8 @@ def step_name(step: Timed) -> str:
 
 
 def worker_rows(steps: dict[str, Timed]) -> dict[str, int]:
-    """Return each step's row (1, 2, ...) in a chart where a row shows the work of one worker."""
-    busy: list[tuple[float, int]] = []  # when a row is free again, and its number
+    """Assign each step a timeline row (1, 2, ...) so that steps in the same row never overlap."""
+    busy: list[tuple[float, int]] = []  # a heap of (when the row becomes free, row number)
     free: list[int] = []
     rows = {}
     for name in sorted(steps, key=lambda name: steps[name].began):
@@ -11472,7 +11458,7 @@ def worker_rows(steps: dict[str, Timed]) -> dict[str, int]:
 
 
 def rebuilt_from_ends(steps: dict[str, Timed], decided: dict[str, str]) -> dict[str, Timed]:
-    """Estimate the times in a log without start lines. No step begins before its needs end."""
+    """Estimate step times when the log has only completion lines, respecting dependency order."""
     result = dict(steps)
     now = 0.0
     for name in sorted(steps, key=lambda name: steps[name].ended):
@@ -11484,7 +11470,7 @@ def rebuilt_from_ends(steps: dict[str, Timed], decided: dict[str, str]) -> dict[
 
 
 def logged_needs(steps: dict[str, Timed], graph: Deps) -> Deps:
-    """Return what each step has to wait for. Unlike ``graph``, this covers steps that destroy."""
+    """Build the dependency graph of the logged steps, including the destroy steps."""
     found, closing = [], []
     for name, step in steps.items():
         destroys = step.action == "delete"
@@ -11500,7 +11486,7 @@ def logged_needs(steps: dict[str, Timed], graph: Deps) -> Deps:
     for name in closing:  # an ephemeral resource stays open until its users are done
         address = steps[name].address
         needs[name] = {address, *reachable(users, address)} & set(needs)
-    for name, step in steps.items():  # a repeated step, such as X #2, needs the same as X
+    for name, step in steps.items():  # a repeated step ("X #2") has the same dependencies as X
         needs.setdefault(name, needs.get(step.address, set()))
     return needs
 
@@ -11509,13 +11495,13 @@ def last_needs(needs: Deps, steps: dict[str, Timed]) -> dict[str, str]:
     """Return the last step that each node had to wait for, or "" if it waited for none."""
     ends = {name: (step.ended if step.end is None else step.seen, step.ended, name)
             for name, step in steps.items()}
-    last: dict[str, tuple[float, float, str]] = {}  # when and by which step each node was done
+    last: dict[str, tuple[float, float, str]] = {}
     decided: dict[str, str] = {}
     for name in needs:
         began = float("inf")
         if name in steps and steps[name].began < steps[name].ended:  # its start is known
             began = steps[name].start + ROUNDING
-        # Skip needs that ended after the step began: they were added to the configuration later.
+        # A dependency that ended after this step began was added since the apply, so skip it.
         found = [last[need] for need in needs[name] if last[need][0] <= began]
         latest = max(found, default=(0.0, -1.0, ""))
         decided[name], last[name] = latest[2], ends.get(name, latest)
@@ -11551,7 +11537,7 @@ def predicted_times(needs: Deps, seconds: dict[str, float],
 
 
 def served(users: list[list[int]], counts: list[int], lengths: list[float], workers: int) -> float:
-    """Return when the last step ends. ``counts`` says how many others each step waits for."""
+    """Simulate an apply and return its duration. Step i has ``counts[i]`` dependencies."""
     waiting = list(counts)
     queue = [number for number, count in enumerate(waiting) if not count]
     running: list[tuple[float, int]] = []
@@ -11579,10 +11565,10 @@ def seconds_number(time: Optional[float]) -> Optional[Decimal]:
 
 
 # --- what a failed apply left ---------------------------------------------------------
-# Timings, the errors, what was planned  ->  Failure("aws_lb.app", 9.0, "no subnet", ...)
+# Work out which steps finished, which failed and why, and which never started.
 
 PLANNED_NAME = r'(?<!\S)((?:[^\s:"]|"(?:[^"\\\n]|\\.)*")+)'  # such as aws_vpc.a["two words"]
-LISTED = re.compile(  # the lines of a plan that say what it will do, as text or from a -json log
+LISTED = re.compile(  # matches a planned change, such as "# aws_vpc.a will be created"
     rf"(?m)# {PLANNED_NAME} (?:will|must) be (created|updated|destroyed|replaced)"
     rf"|# {PLANNED_NAME} is tainted, so must be (replaced)"
     rf"|{PLANNED_NAME}: Plan to (create|update|delete|replace)$")
@@ -11592,9 +11578,9 @@ class Race(NamedTuple):
     """Something that a failed step needed but did not wait for."""
 
     needed: str
-    outcome: str  # what became of it, such as "which failed too"
+    outcome: str  # what happened to the needed resource, such as "which failed too"
     fix: str  # the line to add to the configuration, so that the step waits
-    is_there: bool  # whether it exists by now, so that a second apply may succeed
+    is_there: bool  # True if the needed resource now exists, so a second apply may succeed
 
 
 class Failure(NamedTuple):
@@ -11602,7 +11588,7 @@ class Failure(NamedTuple):
 
     name: str
     seconds: Optional[float]  # None if the log does not say
-    error: str  # its first line
+    error: str  # the first line of the error message
     not_begun: list[str]  # the steps that could not begin because this one failed
     is_sure: bool  # False if the log just stops, without an error for this step
     races: list[Race] = []
@@ -11613,16 +11599,16 @@ class Ending(NamedTuple):
 
     done: list[str]
     failures: list[Failure]
-    others: list[str]  # planned steps that never began, although they needed no failed step
-    sure: bool  # whether the log includes the plan, so that we know which steps were due
-    errors: list[str]  # the messages that name no step
+    others: list[str]  # planned steps that never began but do not depend on a failed step
+    sure: bool  # True if the log includes the plan, so the planned steps are known
+    errors: list[str]  # error messages that are not tied to any step
 
 
 def listed_in(text: str) -> dict[str, str]:
-    """Return what the last plan of a log wants to do: {"aws_vpc.main": "create"}."""
+    """Map each address in the log's last plan to its action: {"aws_vpc.main": "create"}."""
     plans = re.split(r"(?m)^\W*Plan: \d+ to ", re.sub(TERMINAL, "", text))
     last = next(filter(None, map(LISTED.findall, reversed(plans))), [])
-    pairs = [filter(None, groups) for groups in last]  # an address and a word
+    pairs = [filter(None, groups) for groups in last]  # each pair is (address, verb)
     return {address: {"destroyed": "delete"}.get(word, word.rstrip("d")) for address, word in pairs}
 
 
@@ -11650,11 +11636,11 @@ def ending_of(apply: LoggedApply, timings: Timings, text: str, graph: Deps,
     changed = {step.address for step in steps.values() if step.action not in READING}
     listed = listed_in(event_lines(text) or text)
     sure = changed <= listed.keys()
-    if not sure:  # "apply plan.out" does not print the plan, so assume all resources were in it
+    if not sure:  # the log has no plan, so assume that every resource was planned
         blocks = {without_keys(address) for address in changed}
         listed = {node: "create" for node in graph
                   if is_resource(node) and not is_data(node) and node not in blocks}
-    refused = errors.keys() - {step.address for step in failed.values()}  # these never began
+    refused = errors.keys() - {step.address for step in failed.values()}  # rejected before start
     left = not_begun(steps, {**dict.fromkeys(refused, "create"), **listed})
     failed.update((address, left[address]) for address in sorted(refused & left.keys()))
     skipped = left.keys() - failed.keys()
@@ -11676,10 +11662,10 @@ def ending_of(apply: LoggedApply, timings: Timings, text: str, graph: Deps,
 
 def races_lost(step: Timed, steps: dict[str, Timed], skipped: Collection[str],
                survey: Survey) -> list[Race]:
-    """Return what a failed step should have waited for, if that came too late or never."""
+    """Return a failed step's undeclared dependencies that were created too late or not at all."""
     found = []
     block = without_keys(step.address)
-    # Include minor gaps (level "note"), which ``review`` hides: the log shows that they did harm.
+    # Unlike ``review``, include minor findings too, since this step really did fail.
     for gap in gaps(survey, [block]) if step.action == "create" and step.began < step.ended else ():
         needed, outcome, is_there = gap.pair.needed, "", False
         for other in steps.values():
@@ -11743,15 +11729,15 @@ def ending_document(ending: Ending) -> Document:
 
 
 # --- showing timings ------------------------------------------------------------------
-# Timings  ->  "Apply: 12m15s for 118 steps (30m37s of work, at most 10 at once)", the chain, ...
+# Report an apply's timings as text with a bar chart, as JSON, or as a browser trace.
 
 BAR = 24  # characters in a bar that covers the whole apply
 ROWS = 4
 LEGEND = "█ runs  ░ waits for a worker  · time to spare, given enough workers"
 NO_GRAPH = (
-    "A log does not say which step waited for which. Run this in the directory of the stack, after "
-    "terraform init, to see the chain that decided the time, which steps had time to spare, and "
-    "how long it would take with more or fewer workers.")
+    "A log does not record dependencies. Run this command in the stack's directory, after "
+    '"terraform init", to see the chain that decided the time, which steps had time to spare, and '
+    "how long the apply would take with more or fewer workers.")
 
 
 def timings_report(text: str, graph: Optional[Deps] = None, order: Callable[[], Deps] = dict,
@@ -11778,7 +11764,7 @@ def timings_report(text: str, graph: Optional[Deps] = None, order: Callable[[], 
 
 
 def units_needs(order: Deps, units: Collection[str]) -> Deps:
-    """Return the dependencies between the applies in a log, from those between their stacks."""
+    """Translate the dependencies between stacks into dependencies between their logged applies."""
     unit_of = {stack: unit for unit in units for stack in order
                if f"/{stack}".endswith(f"/{unit.strip('./')}") or unit.endswith(f"/{stack}")}
     return {unit_of[stack]: {unit_of[need] for need in found}
@@ -11795,7 +11781,7 @@ def units_report(logged: Sequence[LoggedApply], graph: Optional[Deps],
     fitting = [apply.unit for apply in applies if graph and {
         without_keys(step.address) for step in apply.steps} <= graph.keys()]
     for apply, start in zip(applies, starts_of(applies)):
-        known = graph if fitting == [apply.unit] else None  # if the graph fits this apply alone
+        known = graph if fitting == [apply.unit] else None  # the graph must match only this apply
         units[apply.unit] = found = timings_of(apply.steps, known)
         end = start + found.total
         whole[apply.unit] = Timed(apply.unit, "apply", start, end, end, start, end)
@@ -11895,7 +11881,7 @@ def render_timings(timings: Timings, remarks: Sequence[str] = (),
 
 
 def bar_lines(timings: Timings, names: Sequence[str]) -> list[str]:
-    """Return lines of duration, bar and name, sorted by start. Long names are cut on the left."""
+    """Return a bar chart line for each step, in start order. Truncate long names on the left."""
     room = 80 - BAR - 9
     lines = []
     for name in sorted(names, key=lambda name: timings.steps[name].began):
@@ -11906,7 +11892,7 @@ def bar_lines(timings: Timings, names: Sequence[str]) -> list[str]:
 
 
 def bar_of(timings: Timings, name: str) -> str:
-    """Return a bar that shows to scale how long a step waited, ran, and had time to spare."""
+    """Draw a step's timeline bar: waiting time (░), running time (█) and slack (·)."""
     step, scale = timings.steps[name], BAR / (timings.total or 1.0)
     waited = timings.waited.get(name, 0.0)
     slack = 0.0 if name in timings.chain else timings.slack.get(name, 0.0)
@@ -11922,7 +11908,7 @@ def decoded_log(data: bytes, name: str) -> str:
     members = members_of(data, name)  # some CI systems zip their logs
     if len(members) != 1:
         raise MinigraphError(f"{name} holds {counted(len(members), 'file')}",
-                             f"Unpack this archive, then name one log: {some([*members], 20)}."
+                             f"Unpack this archive and pass a single log: {some([*members], 20)}."
                              if members else "Name a file that holds the log of an apply.")
     data, = members.values()
     text = data.decode(encoding_of(data), "replace").removeprefix("\ufeff").replace("\u00a0", " ")
@@ -11937,7 +11923,7 @@ TRACE_START = b'{"displayTimeUnit"'
 def cmd_timings(context: Setting) -> int:
     """Show where an apply spent its time, from its log.
 
-    Name a file, or - for a pipe. The default is minigraph's last apply here.
+    LOG is a file, or "-" for stdin. It defaults to minigraph's last apply here.
     """
     import pathlib
     import stat
@@ -11948,7 +11934,7 @@ def cmd_timings(context: Setting) -> int:
         name = "-"  # as in: terraform apply | minigraph timings
         if not is_piped:
             raise MinigraphError(
-                "minigraph timings needs a log", "Save what an apply prints, then name the file:"
+                "minigraph timings needs a log", "Save the output of an apply, then pass that file:"
                 "\n  terraform apply 2>&1 | tee apply.log\n  minigraph timings apply.log")
     elif is_piped and not context.arguments:  # scripts often inherit a pipe that holds no log
         view.note('This is the last apply here. To read a pipe, use "minigraph timings -".\n\n')
@@ -11960,7 +11946,7 @@ def cmd_timings(context: Setting) -> int:
     log = decoded_log(data, name)
     planned = planned_configuration(load_config(context.directory))
     hidden = [module for module in planned.causes.missing if re.search(f"{module}[.[]", log)]
-    if hidden:  # the files of these modules are missing, so the order in them is unknown
+    if hidden:  # without these modules' files, the dependency graph is incomplete
         view.note(missing_note(hidden) + "\n\n")
     text, document, trace = timings_report(
         log, {} if hidden else planned.deps,
@@ -11978,11 +11964,11 @@ def cmd_timings(context: Setting) -> int:
 
 CLASHES = (("destroy", "refresh-only"), ("destroy", "replace"), ("refresh-only", "replace"),
            ("target", "exclude"))
-MOST_ERRORS = 10  # a failed run shows no more errors than this, except with -json
+MOST_ERRORS = 10  # the maximum number of errors shown after a failed run; -json shows all
 
 
 def plan_options(context: Setting) -> PlanOptions:
-    """Return the options that shape a plan. Refuse wrong addresses and options that clash."""
+    """Return the planning options. Reject invalid addresses and conflicting options."""
     given = context.options
     for one, other in CLASHES:
         if given[one] and given[other]:
@@ -12012,7 +11998,7 @@ def cmd_plan(context: Setting) -> int:
     view, out = context.view, context.options["out"]
     options = plan_options(context)
     if out:
-        refuse_output_path(context, out, (*OWN_PLANS, b"PK"))  # terraform's plans begin with PK
+        refuse_output_path(context, out, (*OWN_PLANS, b"PK"))  # terraform plans are ZIPs ("PK")
     with Signals(Stop()) as signals, open_state(context, "OperationTypePlan") as file:
         signals.file = file
         plan = new_plan(context, load_state(context, file, settle=False), options, view.emit)
@@ -12028,7 +12014,7 @@ def cmd_plan(context: Setting) -> int:
 
 
 def cmd_apply(context: Setting) -> int:
-    """Create, update and destroy objects until they are as configured."""
+    """Create, update and destroy objects to match the configuration."""
     return carry_out(context, "apply")
 
 
@@ -12043,8 +12029,8 @@ def carry_out(context: Setting, operation: str) -> int:
     if not context.options["auto-approve"]:
         raise MinigraphError(
             "-auto-approve=false is not supported",
-            f"minigraph {operation} never asks for approval. Nothing was done. To preview the"
-            " changes, run minigraph plan. To make them, run this again without the option.")
+            f'"minigraph {operation}" never asks for approval. Nothing was done. To preview the'
+            ' changes, run "minigraph plan". To make them, run this again without the option.')
     view.stop = stop
     with Signals(stop) as signals, open_state(context) as file:
         signals.file = file
@@ -12175,14 +12161,14 @@ def asked_directories(context: Setting) -> dict[str, int]:
         if not os.path.exists(path):
             raise MinigraphError(f"{path} does not exist", "Name an existing directory or file.")
         directory = path if os.path.isdir(path) else os.path.dirname(path)
-        below = stacks_below(directory)  # None if it is a stack itself or has none below it
+        below = stacks_below(directory)  # None unless this is a parent directory of stacks
         warn_of_generated(context.view, directory, below)
         modules = below.modules if below else []
         if below and not modules:
             raise ConfigError(
                 f"The modules of {counted(len(below.deps), 'stack')} are not downloaded yet",
-                "Run terragrunt init in each stack, then check its module in .terragrunt-cache."
-                " To see only the order of the stacks, use minigraph order.")
+                'Run "terragrunt init" in each stack, then check its module in .terragrunt-cache.'
+                ' To see only the order of the stacks, use "minigraph order".')
         places = [os.path.join(directory, module) for module in modules] or [
             module_of_unit(directory) or directory]
         found.update(Counter(map(os.path.normpath, places)))
@@ -12240,14 +12226,14 @@ RULES_TOLD = {
 
 
 def from_top(file: str) -> str:
-    """Return a file's path from the top of its repository, which GitHub code scanning expects."""
+    """Return a file's path relative to the repository root, as GitHub code scanning expects."""
     path = os.path.abspath(file)
     git_directory = found_above(os.path.dirname(path), ".git")
     return os.path.relpath(path, os.path.dirname(git_directory)) if git_directory else file
 
 
 def region_of(file: str, line: int) -> Document:
-    """Return the place of a line for SARIF, without the spaces at its start and end."""
+    """Return the SARIF region for a line, excluding leading and trailing whitespace."""
     try:
         text = read_bytes(file).decode("utf-8", "replace").split("\n")[line - 1].rstrip()
     except (OSError, IndexError):  # a saved plan can name files that are not here
@@ -12278,7 +12264,7 @@ def sarif_document(findings: Sequence[Finding]) -> Document:
 
 
 def review_plan(context: Setting, name: str) -> Reviewed:
-    """Return the dangers in a terraform plan, and the missing dependencies in its configuration."""
+    """Check a terraform plan for risky changes, and its configuration for missing dependencies."""
     plan, config = read_planned(context, name)
     planned = planned_configuration(config)
     found = []
@@ -12294,7 +12280,7 @@ def review_plan(context: Setting, name: str) -> Reviewed:
 def cmd_review(context: Setting) -> int:
     """Show which dependencies are missing, before an apply fails because of them.
 
-    A comment above a block silences its findings: # minigraph:ignore REASON
+    To silence a block's findings, put "# minigraph:ignore REASON" above it.
     """
     options = context.options
     directories = {} if options["plan"] else asked_directories(context)
@@ -12328,24 +12314,24 @@ def cmd_review(context: Setting) -> int:
     return 2 if shown else 0
 
 
-MOST_PATHS = 20  # the most that ``why -all`` shows
+MOST_PATHS = 20  # the maximum number of paths that ``minigraph why -all`` prints
 APART = ("neither reads the state of the other or names it as a dependency.\n"
          "If one of them looks up what the other creates, apply that one last.")
 EdgeCause = Callable[[Edge], str]  # explains an edge: "vpc_id = aws_vpc.b.id (main.tf:12)"
 
 
 class Question(NamedTuple):
-    """The graph in which ``why`` looks for paths, and the reason for each of its edges."""
+    """The graph that the ``why`` command searches, with an explanation for each edge."""
 
     deps: Deps
     cause: EdgeCause
-    doubtful: dict[Edge, str] = {}  # uncertain edge  ->  the missing module that would settle it
+    doubtful: dict[Edge, str] = {}  # maps each unconfirmed edge to the missing module it involves
     guessed: AbstractSet[Edge] = frozenset()  # doubtful edges between a module and a provider
     apart: str = "neither waits for the other: they can run at the same time"
 
 
 def compared(context: Setting) -> tuple[list[str], list[Revision]]:
-    """Return the two directories to compare, and the temporary copies that hold them."""
+    """Return the two directories to compare, and any temporary git checkouts made for them."""
     names = context.arguments or ["HEAD"]
     if len(names) == 2 and all(os.path.isdir(context.path(name)) for name in names):
         return [context.path(name) for name in names], []
@@ -12387,7 +12373,7 @@ def cmd_diff(context: Setting) -> int:
 
 
 def order_change_text(change: OrderChange, whole: bool) -> str:
-    """Return as text what a change does to the order. With ``whole``, no list is shortened."""
+    """Describe how the dependency order changed. If ``whole`` is set, do not truncate lists."""
     if not any(change):
         return "The order is the same.\n"
     lines = []
@@ -12409,7 +12395,7 @@ def order_change_text(change: OrderChange, whole: bool) -> str:
 
 
 def asked_causes(context: Setting) -> Question:
-    """Return the graph for ``why``, from a saved plan, from many stacks or from one."""
+    """Build the ``why`` command's graph from a saved plan, a tree of stacks or a single stack."""
     if context.options["plan"]:
         steps = steps_of_plan(context, context.options["plan"])
         return Question(contract(steps.deps, steps.steps), lambda edge: rule_between(steps, *edge))
@@ -12434,7 +12420,7 @@ def asked_causes(context: Setting) -> Question:
 
 
 def edges_out(deps: Deps, nodes: set[str]) -> list[Edge]:
-    """Return the edges that lead from ``nodes`` to any others."""
+    """Return the edges that start inside the set ``nodes`` and end outside it."""
     return [(node, need) for node in sorted(nodes) for need in sorted(deps[node] - nodes)]
 
 
@@ -12444,13 +12430,13 @@ def edge_documents(edges: Iterable[Edge], cause: EdgeCause) -> list[Document]:
 
 
 def edge_lines(context: Setting, edges: Iterable[Edge], cause: EdgeCause) -> str:
-    """Return a line per edge: aws_subnet.a needs aws_vpc.b: vpc_id = aws_vpc.b.id (main.tf:12)."""
+    """Format each edge as a line like "A needs B: vpc_id = B.id (main.tf:12)"."""
     verb = "waits for" if context.options["destroy"] or context.options["plan"] else "needs"
     return "\n".join(f"{edge[0]} {verb} {edge[1]}: {cause(edge)}" for edge in edges)
 
 
 def causes_text(causes: Sequence[Document]) -> str:
-    """Return the causes of a plan's changes as text, each with what it changes."""
+    """Format each root cause in a plan, followed by the resources that it changes."""
     changed = {address for cause in causes for outcome in ORDER
                for address in cause.get(outcome, ())}
     if not changed:
@@ -12480,7 +12466,7 @@ def why_changed(context: Setting) -> Document:
         return {"causes": explanation(way, config)}
     try:
         named = named_nodes(context.arguments[0], {address: set() for address in way.objects})
-    except ConfigError:  # the name of a variable, or of a step: "aws_vpc.a (destroy)"
+    except ConfigError:  # the argument is not a resource; it may name a variable or a step
         named = set()
     asked = [way.objects[address] for address in sorted(named)
              if way.objects[address].action != "no-op"]
@@ -12502,8 +12488,8 @@ def cmd_why(context: Setting) -> int:
     if not context.arguments:
         raise MinigraphError(
             "minigraph why needs a name",
-            "Name a resource to see what it waits for, or two to see why the first waits for the"
-            " second. You can leave the name out only with -plan=FILE.")
+            "Pass one resource address to see what it waits for, or two to see why the first waits"
+            " for the second. The address is optional only with -plan=FILE.")
     question = asked_causes(context)
     deps, cause, *_ = question
     first, *others = [asked_nodes(context, name, deps) for name in context.arguments]
@@ -12512,7 +12498,7 @@ def cmd_why(context: Setting) -> int:
     needs = edges_out(deps, first)
     users = [(user, node) for node, user in edges_out(invert(deps), first)]
     name = context.arguments[0]
-    brief = {edge[1]: edge for edge in reversed(needs)}  # show only one edge to each need
+    brief = {edge[1]: edge for edge in reversed(needs)}  # show only one edge per dependency
     above = edge_lines(context, reversed(brief.values()), cause) or f"{name} waits for nothing."
     if changed:
         lines = [*changed["because"], "", changed["sentence"], *changed["order"], "", ""]
@@ -12560,7 +12546,7 @@ def show_paths(context: Setting, question: Question, first: set[str], second: se
 
 
 def cmd_validate(context: Setting) -> int:
-    """Check syntax, names, blocks and loops; not the types and values of arguments."""
+    """Check syntax, names, blocks and loops, but not argument types or values."""
     found: list[Diagnostic] = []
     notes: list[str] = []
     directories = asked_directories(context)
@@ -12602,7 +12588,7 @@ def cmd_validate(context: Setting) -> int:
 
 
 class Command(NamedTuple):
-    """A command: its function, its arguments as the help shows them, the names of its options."""
+    """A subcommand. ``arguments`` is usage text, and ``options`` is a space-separated list."""
 
     run: Callable[[Setting], int]
     arguments: str
@@ -12610,14 +12596,14 @@ class Command(NamedTuple):
 
 
 def whole_number(text: str) -> int:
-    """Read a whole number that is not negative."""
+    """Parse a non-negative integer."""
     if not re.fullmatch(r"\+?[0-9]{1,9}", text):
         raise ValueError(text)
     return int(text)
 
 
 def yes_or_no(text: str) -> bool:
-    """Read the value of a switch, in any spelling that terraform accepts."""
+    """Parse a boolean option value, in any spelling that terraform accepts."""
     return {**dict.fromkeys(("true", "t", "1"), True),
             **dict.fromkeys(("false", "f", "0"), False)}[text.lower()]
 
@@ -12631,10 +12617,10 @@ def waiting_time(text: str) -> float:
 class Option(NamedTuple):
     """An option of a command."""
 
-    shown: str  # what follows its name in the help, such as =FILE
+    shown: str  # the text after the option's name in the help, such as "=FILE"
     about: str
     default: Value = ""  # a list, if the option can be repeated
-    read: Callable[[str], Value] = str  # turns the typed text into the value
+    read: Callable[[str], Value] = str  # parses the value given on the command line
 
 
 SWITCH, SWITCHED_ON = (False, yes_or_no), (True, yes_or_no)
@@ -12699,15 +12685,14 @@ COMMANDS = {
 FORMATS_OF = {  # the values of -format
     **dict.fromkeys(COMMANDS, ["json"]), "graph": [*FORMATS], "review": ["json", "sarif"]}
 LOGGING = ("plan", "apply", "destroy")  # with -json, these print a log of JSON lines
-INSTEAD = {  # commands of terraform that minigraph lacks  ->  what to do instead
-    "init": "minigraph installs nothing. If your stack has modules from elsewhere, terraform init"
-            " downloads them.",
-    "refresh": "Use minigraph apply -refresh-only.",
-    "state": "Use state list, state show or state rm. To move an object, use terraform state mv.",
+INSTEAD = {  # advice for each terraform command that minigraph does not have
+    "init": 'minigraph installs nothing. To download remote modules, run "terraform init".',
+    "refresh": 'Use "minigraph apply -refresh-only".',
+    "state": 'Use "state list", "state show" or "state rm". For moves, use "terraform state mv".',
     **dict.fromkeys(("console", "fmt", "force-unlock", "get", "import", "providers", "workspace"),
                     "Only terraform and tofu have it.")}
 HELP = {"-h", "-help", "--help"}
-JSON = re.compile(r"(?m)^--?(json(=(?i:true|t|1))?|format[=\n]json)$")  # each word is on one line
+JSON = re.compile(r"(?m)^--?(json(=(?i:true|t|1))?|format[=\n]json)$")  # one argument per line
 GENERAL_HELP = f"""\
 Usage: minigraph [-chdir=DIR] COMMAND [options]
 Any Terraform or OpenTofu stack, from its files alone:
@@ -12747,7 +12732,7 @@ def command_in(words: list[str]) -> str:
 
 
 def options_of(name: str) -> dict[str, Option]:
-    """Return the options of a command by name. If it has -json, it also has -format."""
+    """Return a command's options by name. Every command with -json also accepts -format."""
     names = f"{COMMANDS[name].options} no-color".split()
     if "json" in names:
         names.insert(names.index("json"), "format")
@@ -12755,7 +12740,7 @@ def options_of(name: str) -> dict[str, Option]:
 
 
 def settle_format(name: str, options: Document) -> None:
-    """Let -json and -format=json mean the same, and refuse a format that a command lacks."""
+    """Treat -json and -format=json as synonyms. Reject formats the command does not support."""
     if "json" in options:
         options["format"] = options["format"] or ("json" if options["json"] else "")
         options["json"] = options["format"] == "json"
@@ -12782,10 +12767,10 @@ def unknown_command(words: list[str]) -> MinigraphError:
         advice = "Write the command first and its options after it. Use -chdir only once."
         return MinigraphError(f"{words[0]} cannot come before the command", advice)
     typed = " ".join(words[:2]) if words[0] == "state" else words[0]
-    known = COMMANDS.keys() - {"state rm"}  # never suggested, as it drops objects from the state
+    known = COMMANDS.keys() - {"state rm"}  # never suggest this destructive command
     hint = "" if typed in INSTEAD else (
         did_you_mean(" ".join(words[:2]), known) or did_you_mean(typed, known))
-    advice = INSTEAD.get(words[0], "minigraph -help lists the commands.")
+    advice = INSTEAD.get(words[0], 'Run "minigraph -help" to list the commands.')
     return MinigraphError(f'minigraph has no command "{typed}".{hint}', advice)
 
 
@@ -12793,7 +12778,7 @@ def read_options(name: str, words: Sequence[str]) -> tuple[Document, list[str]]:
     """Split the words after a command into its options, by name, and its arguments."""
     known = options_of(name)
     options = {option: each.default for option, each in known.items()}
-    advice = f"See minigraph {name} -help."
+    advice = f'See "minigraph {name} -help".'
     arguments: list[str] = []
     rest = iter(words)
     for word in rest:
@@ -12809,7 +12794,7 @@ def read_options(name: str, words: Sequence[str]) -> tuple[Document, list[str]]:
             raise MinigraphError(f"minigraph {name} has no option -{option}.{hint}", advice)
         default, read = known[option].default, known[option].read
         try:
-            if not equals:  # the next word is the value, except after a switch
+            if not equals:  # the next word is the value, unless the option is a boolean flag
                 text = "true" if isinstance(default, bool) else next(rest)
             value = read(text)
         except (KeyError, ValueError, StopIteration):
@@ -12832,8 +12817,8 @@ def words_in_environment(name: str) -> list[str]:
 
 
 def count_arguments(name: str, arguments: list[str]) -> None:
-    """Refuse too few or too many arguments. Only ``version`` ignores them."""
-    shown, hint = COMMANDS[name].arguments, f"minigraph {name} -help shows its arguments."
+    """Reject too few or too many arguments. The ``version`` command ignores extra ones."""
+    shown, hint = COMMANDS[name].arguments, f'Run "minigraph {name} -help" for usage.'
     if shown and not shown.startswith("[") and not arguments:
         raise MinigraphError(f"minigraph {name} needs {shown}", hint)
     most = len(shown.split())
@@ -12847,7 +12832,7 @@ def run_command(argv: Sequence[str]) -> int:
     if len(words) > 2 and words[0].lstrip("-") == "chdir" != words[0]:
         words[:2] = [f"-chdir={words[1]}"]
     for word in [word for word in words if re.match("--?chdir=", word)][:1]:
-        words.remove(word)  # -chdir can stand anywhere
+        words.remove(word)  # -chdir may appear anywhere on the command line
         directory = word.partition("=")[2]
     if words[:1] == ["help"]:
         has_help = words[1:] in ([], ["help"], ["state"]) or command_in(words[1:])
@@ -12887,16 +12872,16 @@ def run_command(argv: Sequence[str]) -> int:
     except OSError as error:  # a file is missing or not accessible, or the disk is full
         where = error.filename or "writing"
         view.diagnostics([Diagnostic("File access failed", f"{where}: {reason_of(error)}.")])
-    return 2 if name == "why" else 1  # ``why`` uses 1 as an answer: A does not wait for B
+    return 2 if name == "why" else 1  # for the ``why`` command, status 1 already means "no"
 
 
 def open_streams() -> None:
-    """Let stdout and stderr write UTF-8 in every locale. Replace closed streams by the null device.
+    """Set stdout and stderr to UTF-8, and reopen any closed standard stream on the null device.
 
-    Otherwise a file opened later, such as the state, could take their place and get all output.
+    Otherwise the state file could reuse a closed stream's descriptor and receive its output.
     """
     for number, name in enumerate(("stdin", "stdout", "stderr")):
-        if getattr(sys, name) is None:  # os.open reuses the number of the closed stream
+        if getattr(sys, name) is None:  # os.open reuses the closed stream's file descriptor
             null = os.open(os.devnull, os.O_RDWR)
             setattr(sys, name, open(null, "w" if number else "r", closefd=False))
         stream = getattr(sys, name)
@@ -12905,7 +12890,7 @@ def open_streams() -> None:
 
 
 def leave(status: int) -> None:
-    """End the process at once: freeing a million objects one by one would take a second."""
+    """Exit without Python's cleanup, which would take a second to free a million objects."""
     for stream in (sys.stdout, sys.stderr):
         with suppress(OSError):
             stream.flush()
@@ -12918,14 +12903,14 @@ def main(argv: Optional[Sequence[str]] = None) -> int:
     try:
         return run_command(sys.argv[1:] if argv is None else argv)
     except BrokenPipeError:
-        os.dup2(os.open(os.devnull, os.O_WRONLY), 1)  # or the flush at exit fails, too
+        os.dup2(os.open(os.devnull, os.O_WRONLY), 1)  # keeps the flush at exit from failing too
         return 141
     except KeyboardInterrupt:
         return 130
 
 
 def command() -> None:
-    """Run the program and end the process. The installed ``minigraph`` calls this, too."""
+    """Run the program and exit. This is the entry point of the ``minigraph`` console script."""
     gc.disable()
     leave(main())
 

@@ -26,7 +26,7 @@ class WithoutConfiguration(InStack):
         for name in ("prod", ".terraform", "examples/one"):
             os.makedirs(self.path(name))
             write(self.path(name), "main.tf", "")
-        self.assertIn("There are some in prod, examples/one. Begin with -chdir=", self.said("order"))
+        self.assertIn("Found configuration files in prod, examples/one. Try the option -chdir=", self.said("order"))
         self.assertIn("/prod.", self.said("order"))
 
     def test_a_file_that_an_editor_renamed_is_named(self) -> None:
@@ -88,7 +88,7 @@ class PlansInJson(InStack):
     def test_local_values_are_not_in_it_and_a_line_says_so(self) -> None:
         for command in ("order", "why"):
             ran = self.run_main(command, "-plan=plan.json")
-            self.assertIn("does not tell what local values refer to", " ".join((ran.out + ran.err).split()))
+            self.assertIn("omits local values", " ".join((ran.out + ran.err).split()))
 
     def test_without_its_configuration_it_says_what_is_missing(self) -> None:
         write(self.directory, "plan.json", {name: part for name, part in SHOWN.items() if name != "configuration"})

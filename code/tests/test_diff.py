@@ -126,8 +126,8 @@ moved {
             self.assertEqual("same" in self.done("diff", *words), words == (".", "../other"), words)
 
     def test_without_git_or_with_an_unknown_revision(self) -> None:
-        self.assertIn("git knows no revision nope", self.refused("diff", "nope"))
-        self.assertIn("git knows no revision --output=x", self.refused("diff", "--", "--output=x"))
+        self.assertIn('Unknown git revision "nope"', self.refused("diff", "nope"))
+        self.assertIn('Unknown git revision "--output=x"', self.refused("diff", "--", "--output=x"))
 
 
 class OnlyWhatIsNew(InRepository):

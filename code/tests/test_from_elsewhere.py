@@ -80,9 +80,9 @@ class Plans(InStack):
     def test_anything_else_is_named_with_the_command_that_makes_a_plan(self) -> None:
         for content, name in (
                 ("", "an empty file"), ("\nTerraform will perform the following actions:\n", "the text of a plan"),
-                ('{"@level":"info","@message":"Plan: 1 to add"}', "the log of plan -json"),
+                ('{"@level":"info","@message":"Plan: 1 to add"}', 'the log of "plan -json"'),
                 ('{"version": 4, "terraform_version": "1.5.0", "serial": 1, "lineage": "x"}', "a state"),
-                ('{"remote_plan_format":1,"run_id":"run-x","hostname":"example.com"}', "in the cloud"),
+                ('{"remote_plan_format":1,"run_id":"run-x","hostname":"example.com"}', "a cloud plan"),
                 ("a_b.c: Creating...\n", "the log of an apply"), ("hello", "of unknown type")):
             with self.subTest(name):
                 write(self.directory, "plan", content)

@@ -589,7 +589,7 @@ class SavedPlans(InStack):
         for name, content in (("text", "hello"), ("empty", ""), ("json", {}), ("zip", b"PK\x03\x04"), ("bytes", b"\xff\xfe")):
             with self.subTest(name=name):
                 write(self.directory, "q", content)
-                self.assertIn("Name a file that minigraph plan -out=FILE has written.", self.refused("apply", "q"))
+                self.assertIn('Pass a file written by "minigraph plan -out=FILE".', self.refused("apply", "q"))
         self.assertIn("nofile: no such file or directory.\n", self.refused("apply", "nofile"))
         self.assertIn(".: is a directory", self.refused("apply", "."))
 

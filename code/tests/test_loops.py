@@ -113,7 +113,7 @@ class HowToBreakIt(unittest.TestCase):
         return [f"{found.summary}\n{found.detail}" for found in error.diagnostics]
 
     def test_a_depends_on_entry_can_simply_go(self) -> None:
-        self.assertIn("A depends_on above can simply be removed", self.details(
+        self.assertIn("remove a depends_on entry listed above", self.details(
             "", "input = terraform_data.b.id", "depends_on = [terraform_data.a]")[0])
 
     def test_two_loops_are_two_errors(self) -> None:

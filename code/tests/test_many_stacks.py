@@ -154,7 +154,7 @@ class KeysTell(Many):
     def test_the_state_of_a_workspace_is_that_of_its_stack(self) -> None:
         self.assertEqual("app>vpc", self.drawn({
             "vpc/a.tf": keeps("v"), "app/a.tf": reads('"env:/${terraform.workspace}/v"')}))
-        self.assertIn("These stacks are shown once, not for each workspace or variable file:\n    app\n",
+        self.assertIn("These stacks appear once, not once per workspace or variable file:\n    app\n",
                       self.run_main("order").err)
 
     def test_who_reads_its_own_state_does_not_wait_for_itself(self) -> None:
@@ -179,17 +179,17 @@ These stacks read a state that no stack here writes, so edges may be missing:
 
     def test_a_key_from_the_command_line_is_named(self) -> None:
         self.assertEqual("""\
-These stacks need another one, but the files do not say which:
+These stacks have a dependency that cannot be determined from the files:
     app: data.terraform_remote_state.other.key = ${var.key} (app/a.tf:6)
 
 """, self.said({"vpc/a.tf": keeps("v"), "app/a.tf": reads("var.key")}))
 
     def test_a_key_that_two_may_mean_is_neither(self) -> None:
-        self.assertIn("the files do not say which", self.said({
+        self.assertIn("cannot be determined from the files", self.said({
             "a/a.tf": keeps("v"), "b/a.tf": keeps("v").replace("states", "others"), "app/a.tf": reads('"v"', "var.b")}))
 
     def test_variable_files_that_disagree_give_no_value(self) -> None:
-        self.assertIn("the files do not say which", self.said({
+        self.assertIn("cannot be determined from the files", self.said({
             "a/a.tf": keeps("a"), "app/a.tf": reads("var.key"), "app/x.tfvars": 'key = "a"\n', "app/y.tfvars": 'key = "b"\n'}))
 
 

@@ -57,7 +57,7 @@ class TwoThatReferToEachOther(Stacks):
             self.assertTrue(ran.out.startswith("They refer to each other:\n"), ran.out)
             self.assertIn("module.cluster needs module.access: role = module.access.role (main.tf:4)", ran.out)
             self.assertIn("module.access needs module.cluster: issuer = module.cluster.issuer (main.tf:10)", ran.out)
-            self.assertIn("Run terraform init to see which part waits", " ".join(ran.out.split()))
+            self.assertIn('Run "terraform init" to see which part waits', " ".join(ran.out.split()))
 
     def test_why_lists_what_one_refers_to(self) -> None:
         above, below = self.done("why", "module.cluster").split("\n\n")
@@ -160,7 +160,7 @@ class ALoopThroughSomeoneElsesModule(Stacks):
               'output "id" {\n  value = cloud_node.n.id\n  depends_on = [cloud_door.d]\n}\n')
         error = " ".join(self.refused("validate").split())
         self.assertEqual(error.count("Error: Cycle"), 1)
-        self.assertIn("write a fixed value at main.tf:6 or main.tf:3", error)
+        self.assertIn("hard-code the value at main.tf:6 or main.tf:3", error)
 
 
 if __name__ == "__main__":

@@ -226,7 +226,7 @@ class Mistakes(Stacks):
         ('locals {\n  x = "a\n}', "main.tf line 2", "Unterminated string"),
         ('locals {\n  x = "${1"\n}', "main.tf line 2", "Unterminated string"),
         ('locals {\n  x = "\\d"\n}', "main.tf line 2", "Invalid escape sequence"),
-        ("locals {\n\n  x = <<E\n}", "main.tf line 3", "End the text with a line that holds only E."),
+        ("locals {\n\n  x = <<E\n}", "main.tf line 3", 'End the heredoc with "E" on a line of its own.'),
         ("locals {\n  x =\n}", "main.tf line 2", "Missing value"),
         ("locals {\n  x = 1\n  x = 2\n}", "main.tf line 3", 'Argument "x" is set twice'),
         ("locals {\n  x = 1 2\n}", "main.tf line 2", '"2" is not expected here'),

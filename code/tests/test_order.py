@@ -352,7 +352,7 @@ class LargeStacks(InStack):
         lines = self.order(50)
         self.assertLess(len(lines), 20)
         self.assertIn("  x_y.a, module.m0 (20), module.m1 (20), ", "\n".join(lines))
-        self.assertEqual(["   1 x_y.a", "   2 x_y.b", "", "-all shows every name."], lines[-4:])
+        self.assertEqual(["   1 x_y.a", "   2 x_y.b", "", "Use -all to show every name."], lines[-4:])
 
     def test_a_small_wave_keeps_its_names_beside_a_large_one(self) -> None:
         large = [f"module.a.module.m{number}.x_y.{name}" for number in range(50) for name in "ab"]

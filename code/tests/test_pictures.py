@@ -190,7 +190,7 @@ module "two" {
         self.assertEqual(["module.one (50)", "module.two (50)"], re.findall(r"<text[^>]*>(module[^<]*)", ran.out))
         self.assertIn("stroke-width: 5", ran.out)
         self.assertEqual("102 nodes are drawn as 2, with 2 modules folded and 2 data sources left out."
-                         " -focus=ADDRESS draws a part, -full everything.\n", ran.err)
+                         " Use -focus=ADDRESS to draw one part, or -full to draw everything.\n", ran.err)
 
     def test_the_line_names_no_modules_where_there_are_none(self) -> None:
         self.stack({"x_y": {f"r{number}": {} for number in range(80)}}, data={"x_y": {"d": {}}})
@@ -198,7 +198,7 @@ module "two" {
 
     def test_a_large_stack_with_nothing_to_fold_is_told_of_focus(self) -> None:
         self.stack({"x_y": {f"r{number}": {} for number in range(81)}})
-        self.assertEqual("All 81 nodes are drawn. -focus=ADDRESS draws a part.\n", self.run_main("graph", "-format=svg").err)
+        self.assertEqual("All 81 nodes are drawn. Use -focus=ADDRESS for fewer.\n", self.run_main("graph", "-format=svg").err)
 
     def test_mermaid_shows_the_size_of_a_folded_module_too(self) -> None:
         self.assertIn('["module.one (50)"]', self.picture(50, "-format=mermaid").out)

@@ -63,7 +63,7 @@ class JsonMistakes(Checked):
         ('{"a": 1\n"b": 2}', 2, "Invalid JSON", "','"),
         ('{"a":\n}', 1, "Invalid JSON", "A value is missing"),
         ("{'a': 1}", 1, "Invalid JSON", "JSON strings need double quotes"),
-        ("{\n// c\n}", 2, "Invalid JSON", 'JSON has no comments: a property named "//" may hold one'),
+        ("{\n// c\n}", 2, "Invalid JSON", 'JSON does not allow comments. Use a property named "//"'),
         ('{"a": local.x}', 1, "Invalid JSON", 'Write a reference inside a string: "${...}"'),
         ('{"a": NaN}', 1, "Invalid JSON", "NaN"),
         ('{"NaN": "NaN",\n"a": NaN}', 2, "Invalid JSON", "NaN"),

@@ -104,7 +104,7 @@ variable "region" { default = 1 }
                 ("module.m.o", "undeclared module.m", ""),
                 ("locals.release", "undeclared locals.release", "local.NAME"),
                 ("vars.region", "undeclared vars.region", "var.NAME"),
-                ("output.x", "undeclared output.x", "Outputs cannot be referred to"),
+                ("output.x", "undeclared output.x", "cannot refer to its own outputs"),
                 ("env.HOME", "undeclared env.HOME", "The environment cannot be read"),
                 ("HOME", "Invalid reference", "TYPE.NAME"),
                 ("data.x", "Invalid reference", ""),

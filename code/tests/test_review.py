@@ -48,7 +48,7 @@ class TheLessonsFirstTicket(InStack):
             "main.tf\n\n"
             "  line 39, warning:\n"
             "    aws_instance.app can run before aws_iam_role_policy_attachment.read_releases\n"
-            "    The instance then starts without these permissions, which its user_data may need\n"
+            "    The instance then starts without the permissions that its user_data may need\n"
             "    -> depends_on = [aws_iam_role_policy_attachment.read_releases]\n\n"
             "1 finding in 7 resources.\n"))
 

@@ -202,7 +202,7 @@ class ExactlyOneContent(unittest.TestCase):
         for body, count in (({"content": None}, 0), ({"content": "", "content_base64": ""}, 2),
                             ({"content": "a", "source": "b", "content_base64": "YQ=="}, 3)):
             self.assertEqual([detail for _, _, detail in refused("local_file", filename="f", **body)], [
-                f"Exactly one of content, content_base64, source, sensitive_content has to be set, not {count}."])
+                f"Exactly one of content, content_base64, source, sensitive_content must be set (found {count})."])
 
     def test_an_unknown_one_puts_it_off(self) -> None:
         self.assertEqual(refused("local_file", filename="f", content=UNKNOWN, source="x"), [])
@@ -246,7 +246,7 @@ class Durations(unittest.TestCase):
 
     def test_one_of_them_is_needed(self) -> None:
         self.assertEqual([detail for _, _, detail in refused("time_sleep", triggers={"a": "b"})], [
-            "At least one of create_duration, destroy_duration has to be set, not 0."])
+            "At least one of create_duration, destroy_duration must be set (found 0)."])
 
     def test_an_unknown_one_puts_it_off(self) -> None:
         self.assertEqual(refused("time_sleep", create_duration=UNKNOWN), [])

@@ -114,7 +114,7 @@ resource "local_file" "kept" {
                 write(self.directory, "more.tf",
                       f'resource "local_file" "kept" {{\n  filename = "kept.txt"\n  content = "x"\n  {change}\n}}')
                 self.check(f"minigraph does not plan this: {names}", "on more.tf line 4:", advice, "Nothing was changed",
-                           "work on every configuration")
+                           "work on any configuration")
 
     def test_any_other_block(self) -> None:
         os.makedirs(self.path("m"))

@@ -319,7 +319,7 @@ class TheReport(unittest.TestCase):
     def test_without_a_graph_of_these_steps_says_what_it_cannot_know(self) -> None:
         for graph in (None, deps("other.thing>local.l")):
             text, document, _ = main.timings_report(human(SHOP), graph)
-            self.assertIn("A log does not say which step waited for which.", text)
+            self.assertIn("A log does not record dependencies.", text)
             self.assertNotIn("workers:", text)
             self.assertEqual(([], {}, None), (document["chain"], document["workers"], document["steps"][0]["slack"]))
 

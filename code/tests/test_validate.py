@@ -17,7 +17,7 @@ REFUSED = {  # each one alone in main.tf, and a part of the error
     'resource "a_b" "c" {\n  a = 1 b = 2\n}\n': "Invalid expression",
     'locals {} locals {}\n': "Missing line break after a block",
     'locals {\n  a = <<EOT \nx\nEOT\n}\n': "Invalid heredoc",
-    'locals {\n  n = []\n  a = { for n in local.n : n }\n}\n': "An object needs a key and a value",
+    'locals {\n  n = []\n  a = { for n in local.n : n }\n}\n': "between key and value",
     'locals {\n  a = "%{ if true }x"\n}\n': "Unexpected end of template",
     'locals {\n  a = "x%{ endif }"\n}\n': "Unexpected endif directive",
     'locals {\n  a = "%{ for x in [] }%{ else }%{ endfor }"\n}\n': "Unexpected else directive",
@@ -33,7 +33,7 @@ REFUSED = {  # each one alone in main.tf, and a part of the error
     'variable "a" {\n  validation {\n    condition = var.a > 1\n  }\n}\n': 'validation needs the argument "error_message"',
     'variable "a" {\n  validation {\n    condition = true\n    error_message = "x"\n  }\n}\n': "Constant condition",
     'moved {\n  from = a_b.c\n}\n': 'moved needs the argument "to"',
-    'check "a" {}\n': "Each check needs at least one",
+    'check "a" {}\n': "A check block needs at least one",
 }
 TAKEN = (
     'output "s" {\n  type  = string\n  value = convert("1", number)\n}\n',
@@ -73,7 +73,7 @@ class OneFile(InStack):
         self.assertNotIn("Plan", self.done("validate"))
 
     def test_its_help_says_what_is_not_checked(self) -> None:
-        self.assertIn("not the types and values of arguments", self.done("validate", "-help"))
+        self.assertIn("not argument types or values", self.done("validate", "-help"))
 
 
 class ModulesAndProviders(InStack):
