@@ -282,7 +282,7 @@ def quoted(text: str, start: int) -> tuple[str, int]:
         match = STRING_MARK.search(text, position)
         if match is None or match[0] == "\n":
             raise SyntaxProblem(start, "Unterminated string",
-                                'The closing quote is missing. A string must end on the same line.')
+                                "A closing quote or a closing brace is missing on this line.")
         pieces.append(text[position:match.start()])
         mark, position = match[0], match.end()
         if mark == '"':
@@ -2308,12 +2308,12 @@ def near_nodes(deps: Deps, nodes: Iterable[str], depth: int) -> set[str]:
 
 def matching(name: str, deps: Deps) -> set[str]:
     """Return the nodes that match ``name``: an address, a module, or a suffix of an address."""
-    name = name.rstrip("/")  # a node can be a directory, and shells complete its name with a slash
+    typed, name = name, name.rstrip("/")  # shells complete the name of a directory with a slash
     if name in deps:
         return {name}
     found = {node for node in deps if node.startswith((f"{name}[", f"{name}/"))
              or node.startswith(f"{name}.") and name.startswith("module.")}
-    if found and not any(node.endswith(f"/{name}") for node in deps):
+    if found and not any(node.endswith(f"/{typed}") for node in deps):
         return found
     endings = tuple(f"{sign}{name}" for sign in "._/")
     ends = sorted(node for node in deps if node.endswith(endings)) or sorted(
@@ -2399,8 +2399,8 @@ def folded(drawn: Drawn, focus: Sequence[set[str]] = ()) -> Drawn:
     """Shrink a large graph by dropping data sources and collapsing modules into single boxes."""
     if len(drawn.deps) <= MOST_BOXES or drawn.red:
         return drawn
-    kept = [node for node in drawn.deps if not is_data(node) or {node} in focus]
-    deps = contract(drawn.deps, kept)
+    kept = {node for node in drawn.deps if not is_data(node)}
+    deps = contract(drawn.deps, kept.union(*filter(kept.isdisjoint, focus)))
     opened = [os.path.commonprefix([modules_around(node) for node in nodes]) for nodes in focus]
     for box in foldings(deps, opened):
         if len(set(box.values())) <= MOST_BOXES:
@@ -2412,7 +2412,7 @@ def folded(drawn: Drawn, focus: Sequence[set[str]] = ()) -> Drawn:
             if box[node] != box[need]:
                 result[box[node]].add(box[need])
                 weights[box[node], box[need]] += 1
-    sizes = {name: size for name, size in Counter(box.values()).items() if name not in deps}
+    sizes = Counter(name for node, name in box.items() if name != node)
     return drawn._replace(deps=result, sizes=sizes, weights=weights)
 
 
@@ -6852,7 +6852,7 @@ def computed_steps(name: str, code: str, key: str) -> Path:
     index = (found[1] or found[2] or "").strip() if found else ""
     if found and found[3]:
         return (key_value(key) if key and index in ("each.key", "count.index") else "*", found[3])
-    is_own_key = set(re.findall(rf"{name}\b(\[each\.key\])?", code)) == {"[each.key]"}
+    is_own_key = index == "each.key" and not re.search(rf"{name}\b(?![\[,]\s*each\.key)", code)
     return (key_value(key),) if key and is_own_key else ()
 
 
@@ -6992,8 +6992,8 @@ class WayBack:
                             lambda pieces: None not in pieces)
         self.secret = hidden | reachable(self.deps, *hidden) - shown
         self.secret |= {node for node, (_, what, part) in self.edits.items()
-                        if part and what == CHANGED_OUTSIDE
-                        and (self.is_secret(part) or SECRET_NAME.search(part.own_name))}
+                        if part and what == CHANGED_OUTSIDE and (self.is_secret(part)
+                        or SECRET_NAME.search(f"{part.own_name} {part.was} {part.becomes}"))}
 
     def spread(self, nodes: list[str], passes: Callable[[Sequence[Part]], bool]) -> set[str]:
         """Return all nodes reachable from ``nodes``, stopping where ``passes`` returns false."""
@@ -7227,6 +7227,10 @@ class WayBack:
                 steps = (*steps, *rest)
             elif not steps:  # a parsed reference stops at a computed key, such as [each.key]
                 steps = computed_steps(use.reference.text, text, part.key)
+                if "lookup(" in text and any(
+                        isinstance(each, Altered) and self.written(each)[1]
+                        for each in self.referred(inner, use.reference, steps)):
+                    steps = ()  # the key may have been removed, so examine the whole map
             found += [(use, origin) for origin in self.referred(inner, use.reference, steps)
                       if "[" not in text or not isinstance(origin, Altered)
                       or not stood_beside(origin)]
@@ -8848,7 +8852,10 @@ def unit_needs(files: list[UnitFile], directory: str) -> Iterator[tuple[str, Cau
 def unit_source(files: list[UnitFile], directory: str) -> str:
     """Return the directory of the module that a unit runs, "" if that module is not local."""
     for file in files:
-        source = file.names.value(settings_of(file.body, "terraform").get("source"))
+        written = settings_of(file.body, "terraform").get("source")
+        source = file.names.value(written)
+        if source is UNKNOWN:  # a condition may choose between a remote source and a local one
+            source = next(iter(re.findall(r'[?:]\s*"(\.[^"$]*)"', str(written))), source)
         if isinstance(source, str):
             place = os.path.normpath(os.path.join(directory, source.replace("//", "/")))
             return place if os.path.isdir(place) else ""
@@ -9027,10 +9034,6 @@ class Directories:
                  and files[0].body.get("skip") is not True}
         called = {module_place(block, place) for place, config in self.configs.items()
                   for block in config.of_kind("module")}
-        for place, files in self.units.items():  # a condition may choose between several sources
-            sources = str([settings_of(file.body, "terraform").get("source") for file in files])
-            called.update(os.path.normpath(os.path.join(place, name))
-                          for name in re.findall(r'"(\.[^"]*)"', sources))
         others = {*found.values(), *map(os.path.dirname, parents)}
         for place in sorted(self.configs.keys() - others - {self.top}):  # the top is never a stack
             is_called = place in called or NO_STACK.search(self.name(place))
@@ -12162,7 +12165,6 @@ def asked_directories(context: Setting) -> dict[str, int]:
             raise MinigraphError(f"{path} does not exist", "Name an existing directory or file.")
         directory = path if os.path.isdir(path) else os.path.dirname(path)
         below = stacks_below(directory)  # None unless this is a parent directory of stacks
-        warn_of_generated(context.view, directory, below)
         modules = below.modules if below else []
         if below and not modules:
             raise ConfigError(
@@ -12171,6 +12173,8 @@ def asked_directories(context: Setting) -> dict[str, int]:
                 ' To see only the order of the stacks, use "minigraph order".')
         places = [os.path.join(directory, module) for module in modules] or [
             module_of_unit(directory) or directory]
+        if os.path.normpath(places[0]) not in found:
+            warn_of_generated(context.view, directory, below)
         found.update(Counter(map(os.path.normpath, places)))
     return found
 

@@ -404,6 +404,10 @@ class LookalikesDoNotMislead(unittest.TestCase):
                                      ('lookup(local.m, each.key, "small")', "a", "big", "small")):
             self.assertRegex(causes(text % value, change(f'x_y.a["{key}"]', "update", {"v": old}, {"v": new})), r"\Alocal.m")
 
+    def test_lookup_leads_to_the_own_key_although_another_has_the_same_value(self) -> None:
+        text = 'locals { m = { a = "large", b = "large" } }\nresource "x_y" "z" { v = lookup(local.m, each.key, "") }'
+        self.assertRegex(causes(text, change('x_y.z["b"]', "update", {"v": "small"}, {"v": "large"})), r"\Alocal.m.b: ")
+
     def test_blocks_named_labels_are_no_default_labels(self) -> None:
         sides = [{"image": image, "labels": [{"label": "a"}]} for image in "ab"]
         found = causes('provider "x" {}\nresource "x_y" "a" { image = "b" }', change("x_y.a", "update", *sides))
@@ -423,6 +427,11 @@ class SecretsFromOutsideAreNotShown(unittest.TestCase):
             found = causes(f'resource "x_y" "a" {{ {body} }}', change("x_y.a", "update", theirs, ours, secret=frozenset(ours)),
                            drift=[change("x_y.a", "update", ours, theirs)])
             self.assertIn("is set back: another sensitive value", found)
+
+    def test_a_password_inside_a_map_that_drifted(self) -> None:
+        ours, theirs = ({"env": {"DB_PASSWORD": value}} for value in ("S1", "S2"))
+        self.assertIn("is set back: another sensitive value", causes(
+            'resource "x_y" "a" {}', change("x_y.a", "update", theirs, ours), drift=[change("x_y.a", "update", ours, theirs)]))
 
     def test_the_result_of_a_data_source_whatever_its_name(self) -> None:
         found = causes('data "x_s" "s" {}\nresource "x_y" "a" { v = md5(data.x_s.s.value) }',

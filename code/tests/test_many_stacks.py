@@ -295,12 +295,14 @@ class Units(Many):
         self.files({"live/terragrunt.hcl": 'terraform {\n  source = local.released ? "git::x" : "../aws//app"\n}\n',
                     "aws/app/a.tf": 'output "a" { value = 1 }'})
         self.assertEqual("live", self.stacks())
+        self.files({"aws/app/a.tf": 'output "a" { value = var.typo }'})
+        self.assertIn("var.typo", self.refused("validate"))
 
     def test_an_answer_warns_that_generated_files_are_not_read(self) -> None:
         self.files({"root.hcl": 'generate "provider" {\n  path = "p.tf"\n}\n', "app/a.tf": 'resource "x_y" "a" {}',
                     "app/terragrunt.hcl": 'include {\n  path = "../root.hcl"\n}\n'})
-        for place, words in (("app", "order"), ("app", "why x_y.a"), ("app", "review"), ("", "validate")):
-            self.assertIn("Terragrunt generates", run(self.path(place), *words.split()).err, words)
+        for place, words in (("app", "order"), ("app", "why x_y.a"), ("app", "review a.tf a.tf"), ("", "validate")):
+            self.assertEqual(1, run(self.path(place), *words.split()).err.count("Terragrunt generates"), words)
         self.files({"plain/terragrunt.hcl": "", "plain/a.tf": 'resource "x_y" "a" {}'})
         self.assertEqual("", run(self.path("plain"), "order").err)
 
@@ -318,6 +320,7 @@ class Stability(Many):
     def test_the_name_of_a_stack_wins_over_that_of_a_directory_above_others(self) -> None:
         self.files({"live/db/a.tf": keeps("d"), "db/tools/a.tf": keeps("t"), "app/a.tf": reads('"d"')})
         self.assertIn("app needs live/db", self.done("why", "app", "db"))
+        self.assertIn("db/tools is in wave 1", self.done("order", "db/"))
 
     def test_a_name_may_be_the_end_of_a_path_as_a_shell_completes_it(self) -> None:
         self.files({"live/vpc/a.tf": keeps("v"), "live/app/a.tf": reads('"v"')})

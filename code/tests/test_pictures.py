@@ -215,6 +215,14 @@ module "two" {
         self.stack({"x_y": {f"r{number}": {"v": "${data.x_y.d.id}"} for number in range(90)}}, data={"x_y": {"d": {}}})
         self.assertIn(">data.x_y.d<", self.done("graph", "-format=svg", "-focus=data.x_y.d"))
 
+    def test_a_module_of_data_sources_in_focus_is_not_left_out(self) -> None:
+        sources = {"module.m.data.x_y.a", "module.m.data.x_y.b"}
+        graph = {**{name: set() for name in sources}, **{f"x_y.r{number}": sources for number in range(90)}}
+        self.assertEqual(graph, main.folded(main.Drawn(graph), [sources]).deps)
+
+    def test_modules_are_counted_where_their_calls_are_nodes_too(self) -> None:
+        self.assertIn("with 2 modules folded", self.picture(50, "-type=plan").err)
+
     def test_nothing_covers_the_link_that_enlarges_it(self) -> None:
         self.assertTrue(self.picture(2).out.endswith("</a>\n</svg>\n"))
 
