@@ -1958,12 +1958,11 @@ class Causes:
 
 
 def config_graph(config: Config) -> tuple[Deps, Causes]:
-    """Return what each block of a configuration and of its modules needs, and why.
+    """Return the dependency graph of a configuration and its modules, and the cause of each edge.
 
-    As in Terraform, the nodes are resources, data sources, locals, variables, outputs, module calls
-    and provider configurations, and every reference makes an edge. A module call needs everything
-    in the module. If the module's files are missing, it is a single node, so its inputs and outputs
-    can seem to form a loop. ``certain`` returns the graph without such loops.
+    Each block is a node, and each reference is an edge: ``needs_of`` lists the addresses that a
+    block refers to, and they are stored as ``deps[node]``. A module call needs everything inside
+    it. A module whose files are missing is a single node, so some of its edges are guesses.
     """
     deps: Deps = {}
     causes = Causes()
@@ -3153,7 +3152,7 @@ class State:
         return twin
 
     def objects_of(self, address: str) -> dict[str, Instance]:
-        """Return the objects of an address by deposed key. The current object has the key ""."""
+        """Return all objects at an address, by key. Only deposed objects have a non-empty key."""
         current = {"": self.objects[address]} if address in self.objects else {}
         return {**current, **dict(sorted(self.deposed.get(address, {}).items()))}
 
@@ -4134,7 +4133,7 @@ def plan_warnings(options: PlanOptions, stack: Stack, state: State) -> list[Diag
             raise ConfigError(placed([Diagnostic(
                 "Instances with keys in the state",
                 f"The state holds {', '.join(keyed)}, but the resource has no count or for_each."
-                " minigraph does not plan this change. Apply the configuration with terraform or"
+                " minigraph cannot rename objects. Apply the configuration with terraform or"
                 f" tofu first, or run:\n    terraform state mv '{keyed[0]}' {resource.address}",
                 resource.block.spot, address=resource.address)], stack.config.sources))
     if others:
@@ -7368,7 +7367,7 @@ class WayBack:
                    for size in range(len(origin.path) + 1))
 
     def acquit(self) -> None:
-        """Mark everything that an unchanged argument uses as unchanged, too."""
+        """If an argument is unchanged, mark its inputs as unchanged too."""
         pending: list[Altered] = []
         for changes in self.blocks.values():
             block = self.block_of(min(changes))
@@ -11391,7 +11390,7 @@ WORKERS = (1, 2, 4, 6, 10, 20, 30, 50)
 
 
 class Timings(NamedTuple):
-    """Where an apply spent its time. The fields with defaults require a dependency graph."""
+    """Where an apply spent its time. Without a graph, only the first four fields are set."""
 
     steps: dict[str, Timed]  # by name, such as aws_vpc.a or aws_vpc.a (destroy)
     total: float
