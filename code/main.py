@@ -85,12 +85,12 @@ Path = tuple[Any, ...]  # keys that lead to a part of a value: ("keepers", "a") 
 
 
 class Spot(NamedTuple):
-    """A point in a file. Its line number is worked out only when it is shown."""
+    """A location in a file. Its line number is computed only when it has to be displayed."""
 
     file: str
     at: int = 0  # the offset in the file, in characters
-    near: str = ""  # if set, the point moves forward to the next occurrence of this text
-    path: Path = ()  # in JSON files, the keys that lead to the point, instead of ``at``
+    near: str = ""  # if set, the location is the next occurrence of this text after the offset
+    path: Path = ()  # JSON files use this key path to give the location, instead of ``at``
 
 
 class Place(NamedTuple):
@@ -109,7 +109,7 @@ class Diagnostic(NamedTuple):
     summary: str
     detail: str = ""
     spot: Optional[Spot] = None
-    place: Optional[Place] = None  # ``placed`` computes this from ``spot``
+    place: Optional[Place] = None  # the line and column, which ``placed()`` computes from ``spot``
     address: str = ""  # the block at fault, printed on a line such as "with aws_vpc.main,"
     severity: str = "error"
 
@@ -136,7 +136,7 @@ class StateError(MinigraphError):
 
 
 class CycleError(MinigraphError):
-    """A graph with a loop has no order. ``path`` is one loop, from a name back to itself."""
+    """The graph has a loop, so it cannot be ordered. ``path`` lists the loop: ["a", "b", "a"]."""
 
     def __init__(self, path: Sequence[str], diagnostics: Sequence[Diagnostic] = ()) -> None:
         self.path = list(path)
@@ -177,7 +177,7 @@ def some(names: Sequence[str], most: int = 5) -> str:
 
 
 class Unreadable(ValueError):
-    """Raised for a number with too many digits, or for a word that JSON lacks, such as NaN."""
+    """Raised for a number that has too many digits, or for NaN or Infinity in JSON."""
 
     def __init__(self, word: str, problem: str) -> None:
         self.word = word[:20]
@@ -220,16 +220,16 @@ STRING_MARK = re.compile(
 # In a run of dollar signs, only the first can start a match. That keeps the search linear.
 TEMPLATE_MARK = re.compile(r"(?<!\$)\$+\{|(?<!%)%+\{")
 ESCAPES = {"n": "\n", "r": "\r", "t": "\t", '"': '"', "\\": "\\"}
-ESCAPE_ADVICE = "If a ${ is meant for another program, such as a shell, write $${ instead."
+ESCAPE_ADVICE = 'If "${" is meant for another program, such as a shell, write "$${" instead.'
 CLOSING = {"(": ")", "[": "]", "{": "}"}
 CONSTANTS = {"true": True, "false": False, "null": None}
-# Matches what can end an expression, and also comments and the starts of strings and heredocs.
+# Matches the tokens needed to find an expression's end: delimiters, brackets, quotes, <<, comments.
 END_MARK = re.compile(
     r'["(\[{)\]}\n,=:]|<<-?(?=[^\W\d])|#[^\n]*|//[^\n]*|/\*.*?(?:\*/|\Z)|\Z', re.DOTALL)
 
 
 class SyntaxProblem(Exception):
-    """A text has invalid syntax. ``position`` is the offset of the fault."""
+    """A syntax error. ``position`` is its offset in the text being parsed."""
 
     def __init__(self, position: int, summary: str, detail: str = "") -> None:
         super().__init__(summary)
@@ -308,7 +308,7 @@ def closing_brace(text: str, start: int) -> int:
     end = code_end(text, start + 2, "")[1]
     if text[end:end + 1] != "}":
         raise SyntaxProblem(start, "Unclosed template interpolation",
-                            f"This {text[start:start + 2]} has no closing }}. {ESCAPE_ADVICE}")
+                            f'This "{text[start:start + 2]}" has no closing "}}". {ESCAPE_ADVICE}')
     return end + 1
 
 
@@ -473,8 +473,8 @@ class Bracket:
 def scan_code(code: str, hidden: frozenset[str] = frozenset()) -> list[Reference]:
     """Return the references in an expression, at any depth, or raise SyntaxProblem.
 
-    Loop variables and the keys of objects are not references. The call of an unknown function is
-    returned too, with the root "function", so that it is reported later.
+    Loop variables and object keys are not references. A call to an unknown function is returned
+    as a Reference with root="function", so that it can be reported later.
     """
     found: list[Reference] = []
     opened = [Bracket("", hidden)]
@@ -558,7 +558,7 @@ def after_operator(token: str, inner: Bracket) -> str:
     return {"...": "operand", ",": "start"}.get(token, "operator")
 
 
-# A part of a template: text, a reference, or None for an expression that only Terraform computes.
+# One part of a template: literal text, a reference, or None if minigraph cannot evaluate the part.
 Part = Union[str, Reference, None]
 
 
@@ -569,7 +569,7 @@ def parse_template(text: str) -> tuple[Part, ...]:
         found = template_parts(text)
     except SyntaxProblem:
         return (None,)
-    in_loop = "directive" in dict(found)  # in a loop, x.id may be a loop variable
+    in_loop = "directive" in dict(found)  # inside %{ for }, the x in x.id may be a loop variable
     return tuple(code if kind == "lit" else None if in_loop else plain_reference(kind, code)
                  for kind, code in found)
 
@@ -586,7 +586,7 @@ def plain_reference(kind: str, code: str) -> Optional[Reference]:
 def references(text: str, hidden: frozenset[str] = frozenset()) -> tuple[Reference, ...]:
     """Return the references in a template. ``hidden`` names the loop variables to skip."""
     found: list[Reference] = []
-    # A stack of open directives: ("endif" or "endfor", the loop variables of the outer scope).
+    # The stack of open directives, as (expected closing keyword, outer scope's loop variables).
     opened: list[tuple[str, frozenset[str]]] = []
     for kind, code in template_parts(text):
         if kind == "lit":
@@ -619,7 +619,7 @@ def references(text: str, hidden: frozenset[str] = frozenset()) -> tuple[Referen
 
 
 # --- the native syntax ----------------------------------------------------------------
-# input = a.b.id  ->  {"input": "${a.b.id}"}, which is how JSON files write it
+# Native syntax is converted to its JSON equivalent: input = a.b.id  ->  {"input": "${a.b.id}"}
 
 Body = dict[str, Value]  # arguments by name, and nested blocks as lists: {"ingress": [{...}]}
 
@@ -653,7 +653,7 @@ BLOCK_LABELS = {  # how many labels a block at the top level has
     "resource": 2, "data": 2, "ephemeral": 2, "action": 2, "list": 2, "module": 1, "variable": 1,
     "output": 1, "provider": 1, "check": 1, "locals": 0, "terraform": 0, "moved": 0, "import": 0,
     "removed": 0, "language": 0}
-BLOCK_FORMS = ("", '"NAME" ', '"TYPE" "NAME" ')  # placeholders for 0, 1 and 2 labels, for errors
+BLOCK_FORMS = ("", '"NAME" ', '"TYPE" "NAME" ')  # shown in errors; indexed by the number of labels
 SKIPPED = re.compile(BLANKS)
 SPACE = re.compile(rf"(?:[ \t]|{COMMENT})*")
 # A fast path for "NAME = VALUE" lines whose value is a simple literal or a reference.
@@ -765,7 +765,7 @@ def native_body(text: str, position: int, file: str, stops: str) -> tuple[Writte
                 position += 1
             if on_one_line and text[position:position + 1] != "}":
                 raise SyntaxProblem(opening, "Invalid block on one line",
-                                    "Put each argument and the closing } on a line of its own.")
+                                    "Put each argument and the closing brace on a line of its own.")
             if stops == "\n" and not on_one_line:
                 end_line(text, position, "an argument")
         if name in body and stops == "\n":
@@ -802,7 +802,7 @@ def constant(word: str, position: int = 0) -> Value:
 def native_value(text: str, start: int, file: str, stops: str) -> tuple[Value, int]:
     """Return the value of an argument or element, and the position of the delimiter after it.
 
-    Literals become Python values. Any other expression becomes a text, as in JSON files: "${...}".
+    Literals become Python values. Other expressions become "${...}" strings, as in JSON files.
     """
     start = skip_blanks(text, start, SPACE if "\n" in stops else SKIPPED)
     first = text[start:start + 1]
@@ -918,7 +918,7 @@ def read_json(text: str) -> Value:
     return blocks if text.isascii() and "\\u" not in text else with_texts(blocks, composed)
 
 
-# Maps each key or index of a JSON value to its occurrences, as pairs of offset and inner Places.
+# Maps each key or index of a JSON value to one (offset, nested Places) pair per occurrence.
 # The extra key "}" locates the closing bracket, so that errors can point at the end of a block.
 Places = dict[Any, list[tuple[int, Any]]]
 
@@ -1017,7 +1017,7 @@ class Block(NamedTuple):
 
 
 class Use(NamedTuple):
-    """One occurrence of a reference in a block. ``explicit`` means that it is in depends_on."""
+    """One occurrence of a reference in a block. ``explicit`` is true for a depends_on entry."""
 
     reference: Reference
     block: Block
@@ -1042,7 +1042,7 @@ def is_name(text: str) -> bool:
 
 
 def path_text(path: Path, value: Value) -> str:
-    """Return a path as text: ingress.from_port, or ingress[0].from_port if ingress is repeated."""
+    """Format a path, as in ingress[0].from_port. The index is omitted for an unrepeated block."""
     text = ""
     for step in path:
         inside, value = value, value[step]
@@ -1152,7 +1152,7 @@ def encoding_of(data: bytes) -> str:
 
 
 def read_directory(directory: str, config: Config, shown: str) -> dict[str, str]:
-    """Return the text of each configuration file by its name, and report unreadable files."""
+    """Map each configuration file's name to its text, and report unreadable files."""
     texts = {}
     for name in configuration_files(directory):
         file = os.path.join(shown, name)
@@ -1239,9 +1239,9 @@ def read_files(config: Config, texts: dict[str, str], shown: str) -> None:
 
 
 def turn_triggers(block: Block, config: Config) -> None:
-    """Make the actions that run after a resource has changed wait for that resource.
+    """Reverse the dependency between a resource and its "after" actions, such as after_create.
 
-    The resource then waits for the blocks that these actions refer to, not for the actions.
+    Each action waits for the resource, and the resource inherits the action's dependencies.
     """
     late = {(*place, *path, "actions")
             for _, settings, place in nested_blocks(block.body, "lifecycle")
@@ -1295,7 +1295,7 @@ def declare(config: Config, labels: tuple[str, ...], block: Block, override: boo
                 local = Block(f"local.{name}", "local", value, value.spots[name])
                 add_block(config, local, (name,), override)
     elif kind not in ADDRESSES:
-        # An import block takes the address of its target, so the target inherits its dependencies.
+        # Give an import block its target's address, so the target gets the import's dependencies.
         target = re.sub(r"\[.*?\]", "", str(body.get("to", "")).strip("${} "))
         config.others.append(block._replace(address=target))
     else:
@@ -1526,7 +1526,7 @@ def bare_references(block: Block, path: Path, value: Value, config: Config) -> l
 # --- modules --------------------------------------------------------------------------
 # module "net" { source = "./net" }  ->  config.modules {"module.net": the configuration in ./net}
 
-# Maps each module path to its files: {"eks.kms": {"main.tf": "..."}}. The root's path is "".
+# Maps each module path to its files: {"eks.kms": {"main.tf": "..."}}. The root has an empty path.
 ModuleTexts = dict[str, dict[str, str]]
 
 
@@ -1583,9 +1583,9 @@ def output_name(reference: Reference) -> str:
 
 
 def reference_target(reference: Reference, config: Config) -> str:
-    """Return the address that a block with this reference waits for, or "" if there is none.
+    """Return the address of the graph node that a reference depends on, or "" if there is none.
 
-    For example, module.net.id waits only for the output "id", but module.net for the whole module.
+    For example, module.net.id depends on one output, while module.net depends on the whole module.
     """
     if declared(config, reference) is None:
         return ""
@@ -1639,7 +1639,7 @@ def invert(deps: Deps) -> Deps:
 
 
 def waves(deps: Deps) -> list[list[str]]:
-    """Group the nodes into waves (sorted lists), so that each needs only nodes in earlier waves.
+    """Group the nodes into waves (sorted lists). A node depends only on nodes in earlier waves.
 
     Kahn's algorithm, O(V log V + E). Raises CycleError with a loop, such as ["a", "b", "a"].
     """
@@ -1662,7 +1662,7 @@ def waves(deps: Deps) -> list[list[str]]:
 
 
 def topological_order(deps: Deps) -> list[str]:
-    """Return all names, each after everything that it needs."""
+    """Return all nodes, ordered so that each node comes after its dependencies."""
     return [node for wave in waves(deps) for node in wave]
 
 
@@ -1781,7 +1781,7 @@ def left_behind(graph: Mapping[str, Collection[str]]) -> list[str]:
 
 
 def components(deps: Deps) -> list[list[str]]:
-    """Return the strongly connected components, each after all components that it needs.
+    """Return the strongly connected components, with dependencies before their dependents.
 
     This is Kosaraju's algorithm, which takes O(V + E).
     """
@@ -1809,7 +1809,7 @@ def tangles(deps: Deps) -> list[list[str]]:
 
 
 def condensed(deps: Deps) -> tuple[Deps, dict[str, list[str]]]:
-    """Merge nodes that need each other into one, "a <-> b". Return the graph and the groups."""
+    """Merge each loop into a node like "a <-> b". Return (new graph, {merged node: members})."""
     knots = {" <-> ".join(members): members for members in tangles(deps)}
     if not knots:
         return deps, knots
@@ -1878,8 +1878,8 @@ class Scope(NamedTuple):
     config: Config
     call: Optional[Block] = None
     parent: Optional["Scope"] = None
-    # The nodes that every block in this module waits for. They stand for the count, for_each and
-    # depends_on of the module calls around it.
+    # Every block in this module waits for these nodes, which represent the count, for_each and
+    # depends_on arguments of the enclosing module calls.
     gates: frozenset[str] = frozenset()
 
 
@@ -1902,8 +1902,8 @@ class Cause(NamedTuple):
 
 # A reference in one of these arguments of a module call makes the whole module wait.
 CALL_SETTINGS = ("count", "for_each", "depends_on", "lifecycle", "providers")
-CALL = " (call)"  # the node "module.net (call)" represents the CALL_SETTINGS of module.net
-Needed = tuple[str, Optional[Use]]  # an address that a block needs, and the reference to it, if any
+CALL = " (call)"  # suffix of the node for a module's CALL_SETTINGS, as in "module.net (call)"
+Needed = tuple[str, Optional[Use]]  # (address of a dependency, the reference causing it or None)
 
 
 class Causes:
@@ -1914,13 +1914,13 @@ class Causes:
         self.uses: dict[Edge, Use] = {}
         self.between_stacks: dict[Edge, Cause] = {}
         self.explicit: set[Edge] = set()  # the edges that exist only because of depends_on
-        # Maps each module with missing files to the dependencies from its count, depends_on, etc.
+        # Maps each missing module to its definite dependencies (from count, depends_on, etc.).
         # Input variables are left out, because an input may affect only part of the module.
         self.missing: Deps = {}
 
     def edges(self, node: str, needed: Iterable[Needed]) -> set[str]:
         """Return a node's dependencies, and record the first reference to each as the edge's cause.
-        A reference in depends_on is remembered only if there is no other.
+        A depends_on entry counts as the cause only if no other reference creates the same edge.
         """
         found: set[str] = set()
         for target, use in needed:
@@ -2052,7 +2052,7 @@ def needs_of(scope: Scope, block: Block) -> list[Needed]:
 
 
 def provider_node(scope: Scope, block: Block) -> str:
-    """Return the provider node that a resource waits for, or "" if there is nothing to wait for."""
+    """Return the node of a resource's provider, or "" if that provider has no dependencies."""
     return provider_settings(scope, provider_of(block))
 
 
@@ -2066,7 +2066,7 @@ def provider_of(block: Block) -> str:
 def providers_at_hand(scope: Scope, call: Block) -> set[str]:
     """Return the provider configurations that a module may use, passed by its call or inherited."""
     names = set(handed_over(call).values())
-    # A source like "acme/vpc/aws" ends with the module's provider. "addon" modules may use any.
+    # Assume a source like "acme/vpc/aws" uses only aws. A source with "addon" may use any provider.
     for_one = re.fullmatch(r"(?!.*addon)(?:[^/]+/)?[^/.]+/[^/]+/([^/]+)(//.*)?",
                            str(call.body.get("source")))
     around: Optional[Scope] = scope
@@ -2079,7 +2079,7 @@ def providers_at_hand(scope: Scope, call: Block) -> set[str]:
 
 
 def provider_settings(scope: Scope, name: str) -> str:
-    """Return the node of the provider called ``name``, or "" if there is nothing to wait for."""
+    """Return a provider's graph node, or "" if the provider depends on no other block."""
     scope, address = provider_block(scope, name)
     return f"{scope.prefix}{address}" if address and edges_of(scope.config, address) else ""
 
@@ -2199,7 +2199,7 @@ def cause_text(cause: Cause, config: Config) -> str:
 # --- transitive reduction and pictures ------------------------------------------------
 # {"a": {"b", "c"}, "b": {"c"}, "c": set()}  ->  {"a": {"b"}, "b": {"c"}, "c": set()}  ->  digraph
 
-BITS = 8192  # nodes that ``implied_edges`` checks per pass; this limits memory use
+BITS = 8192  # how many nodes ``implied_edges`` checks per pass; this limits memory use
 
 
 def transitive_reduction(deps: Deps) -> Deps:
@@ -2228,7 +2228,7 @@ def reduced_around(deps: Deps) -> Deps:
 
 
 def implied_edges(needs: list[list[int]], start: int) -> Iterator[tuple[int, int]]:
-    """Yield the redundant edges whose target is among the ``BITS`` nodes from ``start`` on."""
+    """Yield the redundant edges whose target's number is in ``range(start, start + BITS)``."""
     bits = {start + place: 1 << place for place in range(min(BITS, len(needs) - start))}
     reach: dict[int, int] = {}  # node number -> bit mask of the nodes that it can reach
     for position in range(start, len(needs)):
@@ -2371,8 +2371,8 @@ class Drawn(NamedTuple):
     actions: dict[str, str] = {}  # node -> its planned action, such as "create"
     notes: Sequence[str] = ()
     noun: str = "resource"
-    sizes: dict[str, int] = {}  # collapsed module -> number of nodes inside it
-    weights: dict[Edge, int] = {}  # edge between boxes -> number of edges merged into it
+    sizes: dict[str, int] = {}  # the number of nodes inside each collapsed module
+    weights: dict[Edge, int] = {}  # the number of edges merged into each line between two boxes
 
 
 MOST_BOXES = 80  # a picture with more boxes is too hard to read
@@ -2384,7 +2384,7 @@ def modules_around(node: str) -> list[str]:
 
 
 def foldings(nodes: Iterable[str], opened: Sequence[Any] = ()) -> Iterator[dict[str, str]]:
-    """Yield maps from each node to its box, collapsing one more level of modules each time."""
+    """Yield {node: name of its box} dicts, each with one more level of modules collapsed."""
     modules = {node: modules_around(node) for node in nodes}
     least = {node: max((len(os.path.commonprefix([found, path])) for path in opened), default=0)
              for node, found in modules.items()}  # how many module levels -focus keeps expanded
@@ -2416,7 +2416,7 @@ def folded(drawn: Drawn, focus: Sequence[set[str]] = ()) -> Drawn:
 
 
 def columns_of(deps: Deps) -> dict[str, int]:
-    """Return the column of each node, which is its wave. Edges that close a loop are ignored."""
+    """Map each node to its column, which is its wave number. Ignore edges that close a loop."""
     order = {node: sorted(deps[node], reverse=True) for node in sorted(deps, reverse=True)}
     place = {node: number for number, node in enumerate(left_behind(order))}
     without = {node: {need for need in found if place[need] < place[node]}
@@ -2425,7 +2425,7 @@ def columns_of(deps: Deps) -> dict[str, int]:
 
 
 def label_of(drawn: Drawn, node: str) -> str:
-    """Return the text in the box of a node. A folded module also shows how many nodes it has."""
+    """Return the label of a node's box. For a collapsed module, it includes the node count."""
     name = module_of(node)[1]
     return f"{name} ({drawn.sizes[node]})" if node in drawn.sizes else name
 
@@ -2438,20 +2438,20 @@ def box_width(drawn: Drawn, node: str) -> float:
 class Picture:
     """The layout of a graph: each wave gets a column, and each module gets a band of rows.
 
-    An edge crosses a column in a lane, a thin row between the boxes. Edges with the same left end
+    Long edges run through lanes: thin rows between the boxes. Edges from the same box on the left
     share their lanes. ``middle`` holds the y coordinate of the center of each box and lane.
     """
 
     def __init__(self, drawn: Drawn) -> None:
         self.drawn, self.column = drawn, columns_of(drawn.deps)
         self.links: dict[Edge, None] = {}  # edges as (left node, right node), ignoring direction
-        last = dict(self.column)  # node -> the rightmost column in which it needs a box or lane
+        last = dict(self.column)  # the rightmost column in which each node needs a box or lane
         for node, found in sorted(drawn.deps.items()):
             for need in sorted(found):
                 left, right = sorted((node, need), key=self.column.__getitem__)
                 self.links[left, right] = None
                 last[left] = max(last[left], self.column[right] - 1)
-        # module -> column -> the nodes whose box or lane is there
+        # bands[module][column] lists the nodes that have a box or lane in that column.
         self.bands: dict[str, dict[int, list[str]]] = {}
         for node in sorted(self.column, key=sort_key):
             band = self.bands.setdefault(module_of(node)[0], {})
@@ -2489,7 +2489,7 @@ class Picture:
         return top
 
     def wanted_height(self, node: str, column: int) -> float:
-        """Return the y coordinate that best aligns a box or lane with the lines from its left."""
+        """Return the ideal y coordinate of a box or lane: level with its neighbors on the left."""
         if column > self.column[node]:
             return self.middle[node, column - 1]
         needs = [self.middle[need, column - 1] for need in self.drawn.deps.get(node, ())
@@ -2613,7 +2613,7 @@ KNOWN_BEFORE = {  # the attributes of built-in objects, which are known before a
 TRUTHS = {True: True, False: False, "true": True, "false": False, "1": True, "0": False}
 REPEATED_BY = {"each": "for_each", "count": "count"}
 SELF_PLACES = {"provisioner", "connection", "postcondition"}
-ROOT_HINTS = {  # wrong first word of a reference -> what to write instead
+ROOT_HINTS = {  # advice for references with a mistaken prefix, such as "vars.x"
     "locals": "A local value is referred to as local.NAME.",
     "vars": "A variable is referred to as var.NAME.",
     "variable": "A variable is referred to as var.NAME.",
@@ -2705,7 +2705,7 @@ def check_arguments_of(config: Config, block: Block) -> Iterator[tuple[Path, str
         yield (), "Unsupported resource type", "The built-in provider has only terraform_data."
     repeats = [spot_inside(block, (name,)).file for name in ("count", "for_each")
                if name in block.body and block.kind in ("module", *RESOURCES)]
-    if len(repeats) == 2 and repeats[0] == repeats[1]:  # allowed if an override file adds one
+    if len(repeats) == 2 and repeats[0] == repeats[1]:  # an override file may add the second one
         yield ("for_each",), "count and for_each together", "A block can have only one of the two."
 
 
@@ -2780,7 +2780,7 @@ def variable_problems(variable: Block) -> Iterator[tuple[Path, str, str]]:
 
 
 def check_once(config: Config) -> Iterator[Diagnostic]:
-    """Yield an error for each repeated backend or similar block. Override files may repeat them."""
+    """Yield an error for each duplicate of a block such as backend, except in override files."""
     seen: dict[str, Spot] = {}
     for block in config.of_kind("terraform"):
         for name in ("backend", "cloud", "required_providers"):
@@ -2829,7 +2829,7 @@ def check_reference(config: Config, use: Use) -> Optional[Diagnostic]:
         return None
     if use.explicit and not reference.indexed:
         return Diagnostic("Invalid depends_on reference",
-                          f"depends_on takes whole resources, not attributes. Write {target}.")
+                          f'"depends_on" takes whole resources, not attributes. Write {target}.')
     repeated = "count" in block.body or "for_each" in block.body
     if repeated and not reference.indexed and steps[0] != "*":
         return Diagnostic("Missing instance key", f"{target} has count or for_each. Choose one"
@@ -2866,7 +2866,7 @@ def check_output(config: Config, use: Use) -> Optional[Diagnostic]:
     """Return what is wrong with a reference to an output of a module."""
     target, name = use.reference.target, output_name(use.reference)
     body, child = config.blocks[target].body, config.modules.get(target)
-    # With count or for_each, module.NAME is a collection: a name after it is a key, not an output.
+    # If the module has count or for_each, the "x" in module.NAME.x is a key, not an output.
     repeated = ("count" in body or "for_each" in body) and not use.reference.indexed
     tried = re.search(r"\b(try|can)\(", str(use.block.body.get(use.path[0])))
     if child is None or child.incomplete or not name or repeated or tried:
@@ -2885,7 +2885,7 @@ def check_output(config: Config, use: Use) -> Optional[Diagnostic]:
 
 
 class Unknown:
-    """A value that is not known yet. ``sample`` is any value of its type, if the type is known."""
+    """A value that is not known yet. If its type is known, ``sample`` is a value of that type."""
 
     __slots__ = ("sample",)
 
@@ -2904,7 +2904,7 @@ class Map(dict[str, Any]):
 
 
 class Typed(NamedTuple):
-    """A value from a state file whose type Python cannot express, such as ["set", "string"]."""
+    """A value paired with its Terraform type, for types like set(string) that JSON cannot show."""
 
     value: Value
     type: Value
@@ -3141,7 +3141,7 @@ class State:
         self.outputs: dict[str, OutputValue] = {}
         self.foreign: list[Document] = []  # resources that minigraph cannot plan or apply
         self.rest: Document = {"check_results": None}  # other top-level keys, written back as read
-        self.direct = False  # whether only direct dependencies are recorded: see RECORDED_LIMIT
+        self.direct = False  # True if indirect dependencies are omitted (see RECORDED_LIMIT)
 
     def copy(self) -> "State":
         """Return an independent copy. Instances are immutable, so they can be shared."""
@@ -3152,7 +3152,7 @@ class State:
         return twin
 
     def objects_of(self, address: str) -> dict[str, Instance]:
-        """Return all objects at an address, by key. Only deposed objects have a non-empty key."""
+        """Return the current and deposed objects at an address. The current one's key is empty."""
         current = {"": self.objects[address]} if address in self.objects else {}
         return {**current, **dict(sorted(self.deposed.get(address, {}).items()))}
 
@@ -3180,7 +3180,7 @@ class State:
         return instance
 
     def set_output(self, name: str, value: Value, sensitive: bool) -> None:
-        """Store an output; null removes it, and an unknown value changes nothing."""
+        """Store an output, or remove it if the value is null. Ignore unknown values."""
         if value is None:
             self.outputs.pop(name, None)
         elif is_known(value):
@@ -3206,7 +3206,7 @@ def damage(problem: Exception) -> str:
 
 
 def state_error(path: str, detail: str) -> StateError:
-    """Return the error for a state file that minigraph refuses and does not change."""
+    """Return the error to raise when minigraph cannot use a state file."""
     return StateError("Unsupported state file", f"{path}: {detail}. Nothing was changed.")
 
 
@@ -3238,7 +3238,7 @@ def read_state(text: str, path: str) -> State:
 
 
 def read_resource_entry(state: State, entry: Document) -> None:
-    """Add an entry of "resources" to a state. Entries that cannot be planned stay raw JSON."""
+    """Add a resource from a state file to ``state``. If unsupported, keep it as raw JSON."""
     mode, kind, name, instances = (entry[key] for key in ("mode", "type", "name", "instances"))
     if not all(isinstance(text, str) for text in (entry.get("module", ""), mode, kind, name)):
         raise ValueError('"module", "mode", "type" and "name" must be strings')
@@ -3452,7 +3452,7 @@ def carried_address(entry: Document) -> str:
 
 
 def key_text(key: Any) -> str:
-    """Format an instance key for an address, such as [0] or ["a"]. Return "" for None."""
+    """Format an instance key as [0] or ["a"]. If the key is None, return an empty string."""
     text = encode_basestring(key).replace("${", "$${") if isinstance(key, str) else key
     return "" if key is None else f"[{text}]"
 
@@ -3535,7 +3535,7 @@ class Evaluator:
         return UNKNOWN
 
     def evaluate(self, value: Value, path: Path = ()) -> Value:
-        """Evaluate all templates in a value. If one fails, the error's ``trail`` is its path."""
+        """Evaluate all templates in a value. On failure, ``error.trail`` locates the template."""
         if isinstance(value, str):
             try:
                 return self.template(value) if "{" in value else value
@@ -3551,7 +3551,7 @@ class Evaluator:
         return self.object(value, path) if isinstance(value, dict) else value
 
     def template(self, text: str) -> Value:
-        """Return the value of a template: a string, unless the template is a single reference."""
+        """Evaluate a template to a string. A lone reference such as "${a.b}" keeps its type."""
         parts = parse_template(text)
         if len(parts) == 1:
             return self.resolve(parts[0])
@@ -3693,7 +3693,7 @@ OUTSIDE = {
     "variable": "Put the value into locals: minigraph plans only simple examples.",
     "data": "Put the value into locals instead.",
     "module": "Put the resources of the module into this directory instead.",
-    "expression": "Only plain references are computed, such as ${terraform_data.a.output}.",
+    "expression": "minigraph evaluates only plain references, such as ${terraform_data.a.output}.",
     "resource type": f"For learning, minigraph plans only {', '.join(SCHEMAS)}. For other types,"
                      ' run "terraform plan -out=plan.out", then "minigraph order -plan=plan.out".',
     "backend": "Remove the block: minigraph keeps the state in the file terraform.tfstate.",
@@ -3736,7 +3736,7 @@ def refusals(found: Sequence[Outside]) -> list[Diagnostic]:
     for item in found:
         groups.setdefault(item.what, []).append(item)
     problems = []
-    if "resource type" in groups:  # unsupported types have no workaround, so report only them
+    if "resource type" in groups:  # this error has no workaround, so omit all the others
         groups = {"resource type": groups["resource type"]}
     for what, items in groups.items():
         names = list(dict.fromkeys(item.address for item in items))
@@ -3964,7 +3964,7 @@ def without_ignored(resource: Resource, args: Attributes, prior: Instance) -> At
 def with_prior(value: Value, prior: Value, path: Path) -> Value:
     """Return ``value`` with the part at ``path`` reset to what it was in ``prior``.
 
-    A map may gain or lose a key. For other types, ``path`` must exist in both, or nothing changes.
+    In a map, this can add or remove a key. Other types change only if both values contain ``path``.
     """
     if not path:
         return prior
@@ -4045,7 +4045,7 @@ class Plan:
         self.outputs: list[OutputChange] = []
         self.errors: list[Diagnostic] = []
         self.warnings: list[Diagnostic] = []
-        self.notes: list[str] = []  # such as "a does not wait for b: that would close a loop"
+        self.notes: list[str] = []  # messages about dependencies that were dropped to break loops
         self.timestamp = ""
         self.kept: set[str] = set()  # the nodes that remain after -target or -exclude
         self.deps: Deps = {}  # what each resource, local and output needs
@@ -4076,7 +4076,7 @@ def make_plan(stack: Stack, state: State, options: PlanOptions, read: Read, cwd:
     plan = Plan(stack, state, options, cwd)
     evaluates = options.mode != "destroy" or options.refresh and not state.holds_nothing()
     if options.refresh or options.mode != "destroy":
-        # If planning will skip some values, it would miss their errors, so check all values now.
+        # Planning finds errors only in the values it evaluates. If it may skip any, check them now.
         unseen = (plan.partial or not evaluates or options.mode == "refresh-only"
                   or any(resource.triggers for resource in stack.resources.values()))
         plan.warnings += validated(stack.config, deps, causes, values=unseen)
@@ -4140,7 +4140,7 @@ def plan_warnings(options: PlanOptions, stack: Stack, state: State) -> list[Diag
         found.append(Diagnostic(
             "Objects left alone",
             f"These objects stay as they are: {some(sorted(map(carried_address, others)), 3)}."
-            " minigraph does not plan modules, count, for_each and most resource types. To change"
+            " minigraph cannot plan modules, count, for_each or most resource types. To change"
             " these objects, use tofu or terraform."))
     return [item._replace(severity="warning") for item in found]
 
@@ -4148,8 +4148,8 @@ def plan_warnings(options: PlanOptions, stack: Stack, state: State) -> list[Diag
 def effective_cbd(stack: Stack, deps: Deps, kept: Optional[set[str]] = None) -> set[str]:
     """Return the resources that are replaced with create_before_destroy.
 
-    The setting spreads from a resource to everything that it needs, even where it is set to false.
-    Otherwise the steps could form a loop. If given, ``kept`` limits where the spreading starts.
+    A resource's dependencies inherit the setting, even if they set it to false. Otherwise the
+    steps could form a loop. If ``kept`` is given, read the setting only from those resources.
     """
     asking = {name for name, resource in stack.resources.items() if resource.create_before_destroy}
     if kept is not None:
@@ -4181,7 +4181,7 @@ def kept_nodes(plan: Plan) -> set[str]:
 
 
 def selected(plan: Plan, everything: set[str], taken_along: Deps) -> set[str]:
-    """Filter by -target or -exclude. Each also covers the nodes reachable in ``taken_along``."""
+    """Apply -target or -exclude to the named nodes and all nodes they reach in ``taken_along``."""
     named = plan.options.excludes or plan.options.targets
     found = reachable(taken_along, *named).union(named)
     return everything - found if plan.options.excludes else everything & found
@@ -4264,8 +4264,8 @@ def plan_node(plan: Plan, address: str, planned: dict[str, Change]) -> Change:
 def is_triggered(resource: Resource, planned: dict[str, Change], new: bool) -> bool:
     """Return whether a resource or attribute in replace_triggered_by is going to change.
 
-    As in OpenTofu 1.13, a create counts as a change unless ``resource`` is ``new`` too. Adding or
-    removing an attribute also counts. An attribute missing both before and after is an error.
+    As in OpenTofu 1.13, creating a listed resource counts, unless ``resource`` is also new. So does
+    adding or removing a listed attribute. An attribute missing both before and after is an error.
     """
     for use in resource.triggers:
         reference = use.reference
@@ -4371,7 +4371,7 @@ def recorded_needs(plan: Plan) -> Deps:
 #   ->  {"b": {"a"}, "a (destroy)": {"a", "b"}, "a": set()}
 
 # Each create, update or destroy in a plan is one step. The rules below say why one step waits for
-# another. To break a loop, the rules in GIVING_WAY are dropped, one by one, for the steps in it.
+# another. Steps that form a loop ignore the rules in GIVING_WAY, one by one, until it is broken.
 NEED_READY = "an object is created or updated after everything that it needs"
 USER_GONE = "an object is destroyed after the objects that used it"
 PLANNED_USER_GONE = "an object is destroyed after those that need it in the configuration"
@@ -4402,11 +4402,11 @@ class Needs(NamedTuple):
     """The dependencies between objects, taken from either the configuration or the state."""
 
     name: str
-    first: Deps  # object -> the objects that it needs or needed
-    onward: Deps  # the graph to follow for indirect dependencies; empty if ``first`` has them
+    first: Deps  # maps each object to its current or former dependencies
+    onward: Deps  # used to find indirect dependencies; empty if ``first`` already includes them
     rule: str = USER_GONE  # the rule that puts destroys in order
     # These steps do not wait for the objects in ``first`` to be destroyed. For example, a new
-    # cluster cannot wait for a namespace to be destroyed, because that needs the cluster.
+    # cluster cannot wait for a Kubernetes namespace to be deleted: deleting it needs the cluster.
     deaf: AbstractSet[str] = frozenset()
 
 
@@ -4416,7 +4416,7 @@ class StepGraph(NamedTuple):
     deps: Deps  # contains the steps, plus helper nodes that each represent a group of steps
     steps: dict[str, Step]
     rules: dict[str, Deps]  # maps each rule to the edges that it adds
-    notes: list[str]  # such as "a does not wait for b: that would close a loop"
+    notes: list[str]  # messages about dependencies that were dropped to break loops
 
     def wait(self, step: Step, others: Iterable[str], rule: str) -> None:
         """Make ``step`` wait for ``others``, and record ``rule`` as the reason."""
@@ -4489,7 +4489,7 @@ def joined(graph: StepGraph) -> StepGraph:
 
 
 # Listing every indirect dependency in a chain of 100,000 objects would take 5 billion edges. So
-# each object gets a no-op helper node, and waiting for that node waits for the rest of the chain.
+# each object gets a no-op helper node that represents the rest of the chain.
 
 
 def wait_for_users(graph: StepGraph, waiting: Sequence[Step], steps: Sequence[Step], needs: Needs,
@@ -4524,7 +4524,7 @@ def wait_for_needs(graph: StepGraph, waiting: Sequence[Step], steps: Sequence[St
 
 
 def pass_on(graph: StepGraph, found: Deps, onward: Deps, label: str) -> None:
-    """Add no-op helper nodes that pass the waits in ``found`` along the edges of ``onward``."""
+    """Propagate the dependencies in ``found`` along ``onward``, using no-op helper nodes."""
     pending = list(found)
     while pending:
         name = pending.pop()
@@ -4558,7 +4558,7 @@ def between_providers(steps: Sequence[Step], configured: Deps,
 
 
 def parted(sources: Sequence[Needs], steps: Sequence[Step], deaf: Deps) -> list[Needs]:
-    """Split each source by provider. ``deaf`` maps a provider to steps that don't wait for it."""
+    """Split each source by provider. Steps in ``deaf[p]`` don't wait for provider p's destroys."""
     found = []
     for needs in sources:
         rest = dict(needs.first)
@@ -4601,7 +4601,7 @@ def give_way(waits: Deps, loop: set[str], passing: Deps) -> set[Edge]:
 
 
 def steps_of(changes: Iterable[Change]) -> list[Step]:
-    """Return the steps that carry out the changes. A replacement takes two, a no-op none."""
+    """Return the steps that carry out the changes. A replacement needs two steps."""
     steps = []
     for change in changes:
         address, deposed = change.address, change.deposed
@@ -4615,7 +4615,7 @@ def steps_of(changes: Iterable[Change]) -> list[Step]:
 
 
 def needs_in_state(state: State, objects: Iterable[str]) -> Needs:
-    """Return what these objects need, as the state records it."""
+    """Return the dependencies that the state records for ``objects``."""
     stored = state_deps(state)
     first = {address: stored[address] for address in objects if address in stored}
     return Needs("recorded", first, stored if state.direct else {})
@@ -4643,7 +4643,7 @@ def destroy_graph(state: State) -> StepGraph:
 
 
 # --- the walk -------------------------------------------------------------------------
-# {"b": {"a"}, "a": set()}, visit  ->  visit("a"), then visit("b"); if a fails, b is skipped
+# Visits nodes in dependency order. If b needs a, then a runs first; if a fails, b is skipped.
 
 TURN = 1.0  # the longest wait between two calls of ``tick``, in seconds
 
@@ -4730,7 +4730,7 @@ def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = 10, *,
     def work(node: str) -> None:
         try:
             ended.put((node, visit(node), None))
-        except BaseException as error:  # bugs are caught too, and the caller raises them again
+        except BaseException as error:  # catch bugs too; the caller of ``walk`` re-raises them
             ended.put((node, None, error))
 
     with ThreadPoolExecutor(parallelism) as pool:
@@ -4777,7 +4777,7 @@ class StepError(MinigraphError):
 class Runtime(NamedTuple):
     """The context passed to every provider call. Times are in seconds."""
 
-    sleep: Callable[[float], None]  # raises an error if the run stops; providers must not catch it
+    sleep: Callable[[float], None]  # raises StepError if the run is stopped; do not catch it
     now: Callable[[], float]  # returns the current Unix time
     directory: str = ""  # the base for relative paths; "" means the working directory
     shared: bool = False  # whether another local_file object manages the same file
@@ -4804,7 +4804,7 @@ class Provider:
         """Remove the object. If this raises no error, the object is also removed from the state."""
 
     def recover(self, planned: Attributes, runtime: Runtime) -> tuple[str, Optional[Attributes]]:
-        """Return (outcome, attributes) for a crashed create. Outcomes: absent, whole or partial."""
+        """Inspect an interrupted create. Return ("absent", "whole" or "partial", attributes)."""
         return "absent", None
 
 
@@ -4915,7 +4915,7 @@ PROVIDERS: dict[str, Provider] = {
 
 
 def file_failure(verb: str, doing: str, error: Exception) -> StepError:
-    """Build the error for a failed local_file operation, such as ``doing="open a.txt"``."""
+    """Build the error for a failed file operation. ``doing`` describes it, e.g. "open a.txt"."""
     return StepError(f"{verb} local file error", f"Original Error: {doing}: {reason_of(error)}")
 
 
@@ -4990,7 +4990,7 @@ def parse_duration(text: str) -> float:
 
 
 def pet_words(length: int) -> list[str]:
-    """Return ``length`` random words, the last an animal name. A length below 1 counts as 2."""
+    """Return ``length`` random words (two if ``length`` < 1). The last word is an animal name."""
     import random
     length = length if length > 0 else 2
     lists = [PET_ADVERBS] * (length - 2) + [PET_ADJECTIVES, PET_NAMES][-length:]
@@ -5050,7 +5050,7 @@ wolf wombat woodcock wren yak zebra"""
 
 
 # --- the state file and its lock ------------------------------------------------------
-# StateFile("terraform.tfstate", "OperationTypeApply")  ->  the file, open and locked
+# Reads and writes terraform.tfstate, under a lock that keeps other commands from using it.
 
 
 def beside(path: str, suffix: str) -> str:
@@ -5200,9 +5200,9 @@ class Entry(NamedTuple):
     step: str
     address: str
     verb: str  # create, update, delete, read
-    deposed: str = ""  # the deposed key of the step's object; "" for a current object
-    depose: str = ""  # if this create deposes an old object, the deposed key to give that object
-    instance: Optional[Instance] = None  # the resulting object; "start" has the planned object
+    deposed: str = ""  # the deposed key, if the step acts on a deposed object
+    depose: str = ""  # the deposed key that a create step gives to the object it replaces
+    instance: Optional[Instance] = None  # the step's result, or the planned object if did="start"
 
 
 def record(state: State, entry: Entry) -> None:
@@ -5223,7 +5223,7 @@ def record(state: State, entry: Entry) -> None:
 
 
 class Journal:
-    """A write-ahead log for crash recovery: the old state, then each step's start and end."""
+    """A write-ahead log for crash recovery. It holds the old state and the progress of steps."""
 
     def __init__(self, file: StateFile) -> None:
         self.path, self.synced = beside(file.path, "journal"), 0.0
@@ -5259,7 +5259,7 @@ class Journal:
 
 
 def keep_backup(file: StateFile, path: str) -> None:
-    """Back up the state file to ``path``. Do nothing if the file is empty or ``path`` is ""."""
+    """Copy the state file to ``path``, unless the file is empty or no path is given."""
     if path and file.size():
         with open(path, "wb") as copy:
             file.copy_to(copy)
@@ -5317,7 +5317,7 @@ def recover(path: str, known: bytes, runtime: Runtime) -> Optional[tuple[State, 
     """Rebuild the state of a killed run. Return (state, messages), or None if there is no journal.
 
     ``path`` is the journal, and ``known`` is the content of the state file. If the state file is
-    newer than the journal, only the objects that it lacks are added. No file is written.
+    newer than the journal, return that state plus any new objects it lacks. No file is written.
     """
     if not os.path.exists(path):
         return None
@@ -5339,7 +5339,7 @@ def recover(path: str, known: bytes, runtime: Runtime) -> Optional[tuple[State, 
         raise StateError(
             "Journal cannot be read",
             f"{path}: {damage(problem)}. Nothing was changed. The journal records what an earlier"
-            " run did. Repair the file, or delete it to go on without this record.") from None
+            " run did. Repair the file, or delete it to continue without recovery.") from None
     newer = None if written_by_run else newer_state(known, state)
     remarks = replay(state, entries, runtime)
     if newer is None:
@@ -5353,7 +5353,7 @@ def read_entry(document: Document) -> Entry:
     provider = document.pop("provider", "")
     entry = Entry(**document)
     if {type(text) for name, text in document.items() if name != "instance"} != {str}:
-        raise ValueError("a name in the journal is not a string")
+        raise ValueError("an entry has a field that should be a string")
     if not entry.instance:
         return entry
     kind, _ = type_and_name(entry.address)
@@ -5415,7 +5415,7 @@ def add_missing(newer: State, rebuilt: State, made: set[str]) -> list[str]:
             continue
         key = digest(str(found.attributes["id"]).encode())[:8] if other else ""
         newer.put(found, address, key)
-        remarks.append(f"{address}: added; the interrupted run made it, but the state lacked it")
+        remarks.append(f"{address}: added to the state, because the interrupted run created it")
     return remarks
 
 
@@ -5474,7 +5474,7 @@ def provider_host(state: State) -> str:
 
 
 def recorded_dependencies(plan: Plan, state: State) -> dict[str, tuple[str, ...]]:
-    """Return the transitive dependencies to store, or just direct ones above RECORDED_LIMIT."""
+    """Return each resource's dependencies. Omit indirect ones if RECORDED_LIMIT is exceeded."""
     needs = closure(plan.configured, RECORDED_LIMIT)
     state.direct = needs is None
     if needs is not None:
@@ -5572,7 +5572,7 @@ class Apply:
             return 0.001
 
     def prepare(self, node: str) -> bool:
-        """Journal and announce the start of a step. Return False if it has nothing to do."""
+        """Log and report the start of a step. Return False if the step has nothing to do."""
         step = self.graph.steps.get(node)
         if step is None:
             return False
@@ -5589,7 +5589,7 @@ class Apply:
         return True
 
     def own(self, instance: Instance, number: int) -> int:
-        """Add ``number`` to the owner count of the object's file. Return how many others own it."""
+        """Adjust the owner count of the object's file. Return the number of other owners."""
         path = os.path.normpath(instance.attributes.get("filename") or "")
         before = self.owners.get(path, 0)
         self.owners[path] = before + number
@@ -5763,7 +5763,7 @@ class Location(NamedTuple):
     module: str  # module.m["a"].
     resource: str  # aws_x.y
     key: str  # [0]
-    block: str  # module.m.aws_x.y (no instance keys, the form a state uses for dependencies)
+    block: str  # module.m.aws_x.y (a state lists dependencies in this form, without keys)
 
 
 @functools.lru_cache(maxsize=None)
@@ -5973,7 +5973,7 @@ def shown_change(item: Document) -> Planned:
 
 
 def with_later(value: Value, unknown: Value) -> Value:
-    """Replace the parts of ``value`` that the plan's after_unknown mask marks true with LATER."""
+    """Put LATER in each part of ``value`` where ``unknown``, the after_unknown mask, is true."""
     if unknown is True:
         return LATER
     if unknown and isinstance(unknown, dict):
@@ -6311,8 +6311,8 @@ def with_instances(steps: Iterable[Step], configured: Deps) -> Deps:
     only for that instance. If that instance is unchanged, it waits for all, as in Terraform.
     """
     graph = dict(configured)
-    every: Deps = {}  # maps each block to its instances plus its own dependencies
-    same_key: Deps = {}  # groups the copies of aws_x.y[0] from all instances of its module
+    every: Deps = {}  # maps each block to a set of both its instances and its dependencies
+    same_key: Deps = {}  # maps module.m.x.y[0] to {module.m[0].x.y[0], module.m[1].x.y[0], ...}
     for step in steps:
         if step.destroys:
             continue
@@ -6391,8 +6391,8 @@ NAMES = ("name", "bucket", "function_name", "identifier", "cluster_identifier", 
 PLACES = (  # attributes that scope a name: two objects in different regions can share a name
     "namespace", "location", "region", "project", "zone", "zone_id", "resource_group_name",
     "vpc_id", "role", "user", "group", "cluster", "path", "parent", "type")
-OWN_WORDS = {*NAMES, "id", "arn", "tags", "tags_all", "labels"}  # rarely refer to other objects
-# Resource type prefixes that are safe to destroy: they are state-only, or dependents keep working.
+OWN_WORDS = {*NAMES, "id", "arn", "tags", "tags_all", "labels"}  # an object's own names and tags
+# Prefixes of resource types whose objects can be destroyed without breaking their dependents.
 ONLY_VALUES = ("random_", "null_", "time_", "tls_", "terraform_", "aws_ecs_task_definition",
                "aws_batch_job_definition")
 DESTROYING = ("delete", "delete, create", "create, delete")
@@ -6421,10 +6421,10 @@ class PlanReview(NamedTuple):
     graph: StepGraph
     config: PlannedConfig
     direct: Deps  # the resources each block refers to, directly or through locals and outputs
-    holders: dict[str, list[Planned]]  # maps a destroyed object's name or id to its users
+    holders: dict[str, list[Planned]]  # maps each destroyed name or id to the objects that use it
 
     def users(self, change: Planned, *actions: str) -> list[Planned]:
-        """Return the objects that use this change's object and have an action in ``actions``."""
+        """Return the users of the changed object whose planned action is one of ``actions``."""
         found = {user.address: user for text in identities(change.before)
                  for user in self.holders[text] if user.action in actions}
         return [found[address] for address in sorted(found)]
@@ -6490,7 +6490,7 @@ def lost_with_provider(review: PlanReview) -> Iterator[Finding]:
                 yield Finding(
                     "lost-with-provider", "error", change.address, lost[0],
                     f"{node} gets its settings from {change.address}. Once that resource is"
-                    f" destroyed, no step can reach {some(lost)}.",
+                    f" destroyed, the provider can no longer manage {some(lost)}.",
                     f"Apply twice: first remove what {node} manages, then change {change.address}.")
 
 
@@ -6506,7 +6506,7 @@ def twins(plan: RealPlan) -> Iterator[tuple[Planned, Planned]]:
 
 
 def shared_alone(old: Planned, new: Planned) -> str:
-    """Return the name of a must-be-unique argument on which both objects clash, or ""."""
+    """Return the argument that must be unique but is equal in both objects, if there is one."""
     name = ONLY_ONE.get(location_of(old.address).resource.partition(".")[0], "")
     return name if old.before.get(name) and old.before[name] == new.after.get(name) else ""
 
@@ -6533,10 +6533,10 @@ def removed_too_early(review: PlanReview) -> Iterator[Finding]:
         if users and change.address not in moved:
             yield Finding(
                 "removed-too-early", "warning", change.address, users[0],
-                f"{change.address} is destroyed while in use by {some(users)}. Only a later update"
-                " ends that use. Most clouds refuse to destroy what is in use.",
-                f"Apply twice: first keep {change.block}, with lifecycle {{ create_before_destroy ="
-                f" true }} in it, then remove {change.address}.")
+                f"{change.address} is destroyed before the update that makes {some(users)} stop"
+                " using it. Most clouds refuse to destroy an object that is in use.",
+                f'Apply twice: first keep {change.block} and add "lifecycle {{'
+                f' create_before_destroy = true }}" to it, then remove {change.address}.')
 
 
 def gone_while_used(review: PlanReview) -> Iterator[Finding]:
@@ -6608,7 +6608,7 @@ def name_taken(review: PlanReview) -> Iterator[Finding]:
 
 
 def order_lost(review: PlanReview) -> Iterator[Finding]:
-    """Yield a finding where a moved block lets an object be destroyed before its users."""
+    """Report objects that may be destroyed before their dependents because of a ``moved`` block."""
     moved = [change for change in real_changes(review.plan, *DESTROYING) if change.previous]
     for change in moved:
         old, users = without_keys(change.previous), []
@@ -6637,7 +6637,7 @@ def strings_in(attributes: Attributes) -> set[str]:
 
 
 def texts_in(value: Value) -> Iterator[tuple[str, str]]:
-    """Yield (key, string) for each nested string. A false value gives (key, "KEY = false")."""
+    """Yield (key, string) for each nested string. For {"a": False}, yield ("a", "a = false")."""
     pending = [("", value)]
     while pending:
         argument, value = pending.pop()
@@ -6660,14 +6660,14 @@ def with_metadata(attributes: Attributes) -> Attributes:
 
 
 def type_and_label(address: str, attributes: Attributes) -> tuple[str, str]:
-    """Return an object's (type, name). The name is the first NAMES attribute set, or ""."""
+    """Return an object's type and name. The name is the first non-empty attribute in NAMES."""
     attributes = with_metadata(attributes)
     names = [str(attributes[name]) for name in NAMES if attributes.get(name)]
     return location_of(address).resource.partition(".")[0], "".join(names[:1])
 
 
 def named_after(kind: str, arguments: Iterable[str]) -> list[str]:
-    """Return arguments that are named after the type: node_group_name in an aws_eks_node_group."""
+    """Return the arguments named after the type, such as node_group_name for aws_eks_node_group."""
     return [name for name in arguments if re.search("_(name|id|identifier)$", name)
             and f"_{kind}".endswith(f"_{name.rpartition('_')[0]}")]
 
@@ -6685,8 +6685,8 @@ def same_name(address: str, before: Attributes, after: Attributes) -> str:
 
 
 # --- why a plan changes what it changes -----------------------------------------------
-# subnet.a { vpc = vpc.v.id }, vpc.v { cidr = var.cidr }, both are replaced
-#   ->  var.cidr was edited. This replaces vpc.v, and the new vpc.v.id replaces subnet.a.
+# Example: subnet.a uses vpc.v.id, and vpc.v uses var.cidr. If a plan replaces both resources,
+# we follow these references backward and report the edit of var.cidr as the cause.
 
 HAPPENED = {"replace_because_tainted": "is tainted",
             "replace_by_request": "is replaced on request (-replace)"}
@@ -6695,7 +6695,7 @@ CHANGED_OUTSIDE = "was changed outside of Terraform and is set back"
 RETURNED, DOUBTED = "has a different result than before", "may have a different result than before"
 BLOCK_GONE = ("delete_because_no_resource_config", "delete_because_no_module")
 HIDING = r"\b(merge|coalesce|try)\("  # in these calls, one argument can override another
-ADDED_TAGS = {  # each merged-tags attribute: (resource's argument, path in the provider)
+ADDED_TAGS = {  # tags_all merges a resource's tags with its provider's default_tags
     "tags_all": ("tags", ("default_tags", 0, "tags")),
     "terraform_labels": ("labels", ("default_labels",))}
 SECRET_NAME = re.compile("passw|secret|token|private_key|credential", re.IGNORECASE)
@@ -6722,7 +6722,7 @@ class Altered(NamedTuple):
     path: Path = ()
     was: Value = None  # the old value, LATER if it is unknown
     becomes: Value = None  # the new value, LATER if it is known only after apply
-    exact: bool = True  # if false, was and becomes hold the JSON result of an enclosing expression
+    exact: bool = True  # False if ``was`` and ``becomes`` are an enclosing expression's JSON
     hidden: bool = False  # whether another value can override this one, as in merge(this, other)
 
     @property
@@ -6762,7 +6762,7 @@ def edit_of(part: Altered, what: str = EDITED) -> Edit:
 
 
 def node_of(origin: Origin) -> str:
-    """Return the graph node for a cause. An edit in a module is one node for all its calls."""
+    """Return a cause's graph node. All calls of a module share the node for an edit in it."""
     if isinstance(origin, str):
         return origin
     if isinstance(origin, Altered):
@@ -6797,7 +6797,7 @@ def levels(address: str) -> Iterator[tuple[str, str]]:
 
 
 def key_value(key: str) -> Any:
-    """Parse an instance key: [0] gives 0, and ["a"] gives "a". An empty key gives ""."""
+    """Parse an instance key such as [0] or ["a"] into its value. An empty key stays empty."""
     return (*traversal_steps(f"x{key}"), "")[1]
 
 
@@ -6844,7 +6844,7 @@ def is_reference(template: str) -> bool:
 
 
 def computed_steps(name: str, code: str, key: str) -> Path:
-    """Return the path after ``name`` in ``code``. For x in x[f(1)].id, that is ("*", "id")."""
+    """Return the path that follows ``name`` in ``code``: x[f(1)].id gives ("*", "id") for x."""
     name = re.escape(name)
     found = re.search(
         rf"(?:{name}\[([^\]]*)\]|\blookup\({name},([^,)]*)[^)]*\))(?:\.({NAME}))?", code)
@@ -6889,7 +6889,7 @@ def behind_function(part: Altered) -> Altered:
 
 
 def stood_beside(part: Altered) -> bool:
-    """Return whether an element's old value also appears in the list or map that contains it."""
+    """Return whether an element's old value is still present in the enclosing list or map."""
     if part.block.kind not in ("local", "variable") or len(part.path) < 2 or not part.exact:
         return False
     around = written_part(part.block.body, part.path[:-1])[0]
@@ -6898,7 +6898,7 @@ def stood_beside(part: Altered) -> bool:
 
 
 def moves(literal: Value, part: Altered) -> tuple[int, int, Sequence[str]]:
-    """Return a literal's counts in the old and new value, and new_value.split(literal)."""
+    """Search a part for a literal. Return (old count, new count, new value split at matches)."""
     text = json_text(literal).strip('"')
     if not text or text not in part.was + part.becomes:
         return 0, 0, []  # skip the regex, as most literals of a large map occur in neither value
@@ -7006,7 +7006,7 @@ class WayBack:
         return found
 
     def explore(self, planned: list[str]) -> None:
-        """Trace the changes back to edits. Exact values go first, as they explain edits best."""
+        """Trace the changes back to edits, visiting exact values first as the best evidence."""
         exact: list[tuple[str, Origin]] = [(address, address) for address in planned]
         vague: list[tuple[str, Origin]] = []
         while exact or vague:
@@ -7035,7 +7035,7 @@ class WayBack:
             if not is_data(change.address):
                 head = f"{change.address} <- {number}"
                 self.heads[head], self.deps[head] = change.address, set(nodes)
-        # If the object is replaced, blame changes downstream on the arguments that forced that.
+        # If some arguments force a replacement, only they count as causes of downstream changes.
         forcing = {node for node, each in found.items() if isinstance(each, Altered)
                    and not set(change.forced).isdisjoint(each.path)}
         self.deps[change.address] = forcing or set(found)
@@ -7054,7 +7054,7 @@ class WayBack:
         if scope.parent is None or scope.call is None:
             return None
         home = re.fullmatch(rf"(.*?)module\.[^.\[]+({KEY})?\.", part.home)
-        assert home  # only the root is in no module
+        assert home  # a child module's prefix always matches
         return part._replace(scope=scope.parent, home=home[1], block=scope.call, key=home[2] or "")
 
     def behind_object(self, change: Planned) -> Iterator[list[Origin]]:
@@ -7132,7 +7132,7 @@ class WayBack:
                     yield [each]
 
     def behind_instance(self, change: Planned, block: Optional[Altered]) -> list[Origin]:
-        """Return why an object is new or removed: count, for_each, or its block or module."""
+        """Return the reasons why an object is added or removed, such as a changed count."""
         if block is None and change.reason not in BLOCK_GONE and change.action != "forget":
             return []  # the plan was made from another configuration
         if block is None:
@@ -7140,7 +7140,7 @@ class WayBack:
             name = next(level for level in gone if f"{level}." not in self.scopes)
             return [Edit(name, "is no longer in the configuration")]
         side, call = 0 if change.action == "create" else 1, self.call_of(block)
-        while call and call.key not in self.keys[call.level][side]:  # its module is new or gone too
+        while call and call.key not in self.keys[call.level][side]:  # the module was added/removed
             block, call = call, self.call_of(call)
         found: list[Origin] = []
         name, what = without_keys(block.level), "has other instances than before"
@@ -7165,7 +7165,7 @@ class WayBack:
         return found if found and before else [*found, Edit(name, what, block)]
 
     def behind_part(self, part: Altered) -> list[Origin]:
-        """Return the causes of a part's new value: what it refers to, or an edit of the part."""
+        """Return why a part changed: either its inputs changed, or the part itself was edited."""
         if part.path[-1] in BARE_REFERENCES:
             return self.waited_for(part)
         value, rest = self.written(part)
@@ -7236,7 +7236,7 @@ class WayBack:
         options = {node_of(origin): origin for _, origin in found
                    if isinstance(origin, Altered) and not self.is_innocent(origin)}
         chosen = set() if inner.exact or part.becomes == LATER else self.chosen(inner, options)
-        # Only whole maps in a merge() can override each other, so ignore single values there.
+        # In merge(), only maps can override each other, so single values are not rivals.
         rivals = [value for value, missing in map(self.written, options.values())
                   if "merge(" not in text or isinstance(value, dict) or rest and not missing]
         is_hidden = " if " in text or len(rivals) > 1 and bool(re.search(HIDING, text))
@@ -7248,7 +7248,7 @@ class WayBack:
                 yield origin
 
     def chosen(self, part: Altered, options: dict[str, Altered]) -> set[str]:
-        """Return the inputs that an expression merely picks from. They did not cause its change.
+        """Return the inputs that serve only as lookup tables, and so did not cause the change.
 
         For example, local.sizes[var.env] changes from "small" to "large". If local.sizes holds both
         values, the edit must be in var.env.
@@ -7544,7 +7544,7 @@ def explanation(way: WayBack, config: Config) -> list[Document]:
 
 
 def chain_of(way: WayBack, address: str, config: Config) -> tuple[list[str], str]:
-    """Return lines that lead from a change back to its edit, and one sentence that sums them up."""
+    """Trace a change back to the edit that caused it. Return the steps and a summary sentence."""
     behind, whole = reachable(way.deps, address), whole_cause(way)
     state = ORDER[outcome_of(way.objects[address])]
     if whole:
@@ -7579,7 +7579,7 @@ def chain_of(way: WayBack, address: str, config: Config) -> tuple[list[str], str
 
 
 def order_asked(change: Planned, planned: PlannedConfig, config: Config) -> list[str]:
-    """Return lines that say which block forces create_before_destroy on this object, and a fix."""
+    """If an object inherits create_before_destroy, explain from where and suggest a fix."""
     asking = who_asks(planned, change.block) if change.action == "create, delete" else ""
     block = planned.causes.block_of(asking)
     name = same_name(change.address, change.before, change.after)
@@ -7615,7 +7615,7 @@ def late_reads(way: WayBack) -> Iterator[Finding]:
 
 
 class Hidden(NamedTuple):
-    """A rule that says one resource must wait for another, although it has no reference to it.
+    """A rule for a dependency between two resources that do not refer to each other.
 
     For example, an instance (``waiter``) must wait for a policy (``needed``) if both use the same
     role (``shared``). These three fields are regular expressions for resource types.
@@ -7625,33 +7625,33 @@ class Hidden(NamedTuple):
     needed: str = ""
     shared: str = ""
     waiter: str = ""
-    through: str = ""  # types through which the waiter may use the shared object
+    through: str = ""  # intermediate resource types that may link ``waiter`` to ``shared``
     also: str = ""  # if set, waiter and needed must also share a resource of this type
-    waiter_says: str = ""  # regex for the waiter's arguments; NAME means the needed object's name
+    waiter_says: str = ""  # regex for the waiter's arguments, with NAME for the name of ``needed``
     needed_says: str = ""
     shared_says: str = ""
     each: bool = False  # if true, wait for every matching resource; otherwise one is enough
     weak: bool = False  # if true, the dependency rarely matters and is reported only with -all
 
 
-SAME_MODULE = ""  # if ``shared`` is this, the two resources need only be in the same module
+SAME_MODULE = ""  # a value for Hidden.shared: being in the same module is enough
 ROLE = "aws_iam_role"
 POLICY = "aws_iam_role_policy(_attachment|_attachments_exclusive)?|aws_iam_policy_attachment"
-NO_AGENT = r"\A(?!.*(AmazonSSM|RoleforSSM|CloudWatchAgent))"  # excludes agents, since they retry
+NO_AGENT = r"\A(?!.*(AmazonSSM|RoleforSSM|CloudWatchAgent))"  # skip agent policies: agents retry
 GRANT = "azurerm_role_assignment|azurerm_key_vault_access_policy"
 CLOSED = "public_network_access_enabled = false|default_action = Deny"
 
 HIDDEN = [  # learned from public stacks, where depends_on was often added after a failed apply
-    Hidden("The instance then starts without the permissions that its user_data may need.",
+    Hidden("The instance would start without the permissions that its user_data may need.",
            POLICY, ROLE, "aws_instance",
            "aws_iam_instance_profile", waiter_says=r"\buser_data\w* = ", needed_says=NO_AGENT),
     Hidden("Without these permissions, no node can join the cluster, and a destroy leaves network"
            " interfaces behind.", POLICY, ROLE, "aws_eks_(cluster|node_group)"),
     Hidden("Destroying the stack hangs if the role's permissions are deleted first.",
            POLICY, ROLE, "aws_(batch_compute_environment|ecs_service)"),
-    Hidden("The apply fails while the role of the service lacks these permissions.",
+    Hidden("The apply fails while the service's IAM role lacks these permissions.",
            POLICY, ROLE, "aws_(apprunner_service|mwaa_environment)"),
-    Hidden("The role lacks permissions at first, so the AWS provider retries for some minutes.",
+    Hidden("The role lacks permissions at first, so the AWS provider retries for a few minutes.",
            POLICY, ROLE, "aws_(backup_selection|cloudtrail|codebuild_project|eks_fargate_profile"
            "|cloudwatch_log_(destination|subscription_filter)|codepipeline|datasync_location_s3"
            r"|dms_\w+|glue_crawler|kinesis_firehose_delivery_stream"
@@ -7689,10 +7689,10 @@ HIDDEN = [  # learned from public stacks, where depends_on was often added after
     Hidden("AWS refuses an integration response until the integration itself exists.",
            "aws_api_gateway_integration", "aws_api_gateway_method",
            "aws_api_gateway_integration_response"),
-    Hidden("API Gateway cannot write logs until aws_api_gateway_account gives it a role for that.",
+    Hidden("API Gateway cannot write logs until aws_api_gateway_account gives it a logging role.",
            "aws_api_gateway_account", SAME_MODULE, "aws_api_gateway_(stage|method_settings)",
            waiter_says="destination_arn|logging_level", each=True),
-    Hidden("If AWS creates this log group by itself first, the apply fails.",
+    Hidden("The apply fails if AWS has already auto-created this log group.",
            "aws_cloudwatch_log_group", "aws_api_gateway_rest_api", "aws_api_gateway_stage",
            needed_says="API-Gateway-Execution-Logs", each=True),
     Hidden("The apply fails while the AWS service is not enabled in the account.",
@@ -7708,7 +7708,7 @@ HIDDEN = [  # learned from public stacks, where depends_on was often added after
            waiter_says=r"addon_name = (?!vpc-cni|kube-proxy|\S*agent|\$)"),
     Hidden("AWS refuses the access policy until the IAM principal has an access entry.",
            "aws_eks_access_entry", SAME_MODULE, "aws_eks_access_policy_association", weak=True),
-    Hidden("The ECS service fails if no listener uses its target group within some minutes.",
+    Hidden("The ECS service fails if no listener uses its target group within a few minutes.",
            "aws_a?lb_listener(_rule)?", "aws_a?lb_target_group", "aws_ecs_service", weak=True),
     Hidden("AWS refuses the certificate until it is validated.",
            "aws_acm_certificate_validation", "aws_acm_certificate",
@@ -7794,7 +7794,7 @@ HIDDEN = [  # learned from public stacks, where depends_on was often added after
 
 BY_NAME = Hidden("Terraform does not wait for a resource whose name is hard-coded.", each=True)
 LOOKED_UP = Hidden("The data source finds nothing, as the object does not exist yet.", each=True)
-OWN_LOG = Hidden("If AWS creates this log group by itself first, the apply fails.", each=True)
+OWN_LOG = Hidden("The apply fails if AWS has already auto-created this log group.", each=True)
 BY_FILE = Hidden("The command needs a file that does not exist yet.", each=True)
 API_OFF = Hidden("The apply fails while the Google API is not enabled in the project.")
 NO_AGENT_YET = Hidden("Google creates this service account only after its API is enabled.")
@@ -7806,7 +7806,7 @@ APIS = {
     "iampolicy": "", "identityplatform": "identitytoolkit", "kms": "cloudkms",
     "projectiamcustom": "iam", "scc": "securitycenter", "serverlessrobotprod": "run",
     "serviceaccount": "iam", "sql": "sqladmin", "vertexai": "aiplatform", "workbench": "notebooks"}
-# These APIs are enabled by default, or must already be enabled before any other can be.
+# These APIs are on by default, or are prerequisites for enabling other APIs.
 ALWAYS_ON = {"bigquery", "cloudresourcemanager", "logging", "monitoring", "serviceusage", "storage"}
 CHARTS = {  # maps a Helm chart to the Kubernetes API group it installs, where their names differ
     "argo-cd": "argoproj.io", "argo-events": "argoproj.io", "argo-rollouts": "argoproj.io",
@@ -7905,7 +7905,7 @@ class Survey:
         return "\n".join(everything_said(self.found[name]) for name in (node, *policies, *beyond))
 
     def share(self, kind: str, *nodes: str) -> bool:
-        """Return whether all nodes use a common resource of type ``kind``, if a type is given."""
+        """Return whether the nodes share a resource of type ``kind``. An empty type gives True."""
         reached = [reachable(self.uses, node) for node in nodes if kind]
         return not kind or not set(self.of_type(kind)).isdisjoint(set.intersection(*reached))
 
@@ -7925,7 +7925,7 @@ def by_type(survey: Survey) -> Iterator[Missing]:
                          for user in survey.users(node, passed)}
             users &= waiters
             if users and survey.says(needed, row.needed_says):
-                # In DNS, "@" is the domain itself, and Azure verifies a host by "asuid.HOST".
+                # The DNS name "@" means the domain itself. "asuid.HOST" verifies HOST for Azure.
                 name = own_name(survey.found[needed])[0].removeprefix("asuid.")
                 name = r"\S+" if name in ("@", "asuid") else re.escape(name) or "(?!)"
                 yield from (Missing(row, waiter, needed) for waiter in users
@@ -8077,7 +8077,7 @@ def by_look_up(survey: Survey) -> Iterator[Missing]:
             continue
         for needed in made:
             other = survey.found[needed]
-            # With count or for_each, a stack often creates the object or looks it up, not both.
+            # Skip conditional resources, which are often an alternative to the data source.
             if asked <= other.block.body.keys() and not other.collection:
                 if texts == {name: other.text(name) for name in asked}:
                     yield Missing(LOOKED_UP, waiter, needed)
@@ -8109,7 +8109,7 @@ def by_file(survey: Survey) -> Iterator[Missing]:
 
 
 def needs_api(name: str, api: str) -> bool:
-    """Return whether a Google type (without google_) or service agent needs an API."""
+    """Return whether a resource type or service agent, such as "pubsub_topic", needs ``api``."""
     words = re.sub("[_-]", "", name)
     named = [APIS[start] for start in APIS if words.startswith(start)]
     return api in named if named else words.startswith(api)
@@ -8135,7 +8135,7 @@ def apis_switched_on(survey: Survey) -> dict[str, set[str]]:
 
 
 def by_api(survey: Survey) -> Iterator[Missing]:
-    """Yield resources that must wait for a Google API and for the time_sleep after it, if any."""
+    """Yield resources that must wait until a Google API is enabled, including any time_sleep."""
     services = apis_switched_on(survey)
     pauses = {need: sleep for sleep in survey.types.get("time_sleep", ())
               for need in survey.deps[sleep]}
@@ -8169,10 +8169,10 @@ RULES = (by_type, by_name, by_look_up, by_own_log, by_file, by_api, by_kind)
 
 
 # --- what exists together -------------------------------------------------------------
-# A block with `count = var.new ? 1 : 0` never coexists with one with `count = var.new ? 0 : 1`.
+# Detect mutually exclusive blocks, such as `count = var.a ? 1 : 0` and `count = var.a ? 0 : 1`.
 
-# A fact says whether two expressions are equal, as in ("var.env", '"test"', True). False, null and
-# empty values are all written as "0".
+# A fact is (left, right, is_equal). For example, ("var.n", "2", True) means var.n == 2.
+# False, null and empty values are all normalized to "0".
 Fact = tuple[str, str, bool]
 LITERAL = re.compile(r'-?\d+(\.\d+)?|true|"[^"$%]*"')
 NOTHING = {"false", "null", "[]", "{}", '""', '"0"', '"false"'}
@@ -8306,7 +8306,7 @@ class Order:
     """A reachability index. It stores each node's transitive dependencies as a bitmask."""
 
     def __init__(self, deps: Deps, names: Iterable[str], calls: Collection[str] = ()) -> None:
-        # Depending on a node inside one of the module ``calls`` counts as depending on that call.
+        # A dependency on module.m.x also counts as one on module.m, if module.m is in ``calls``.
         self.bits = {name: 1 << number for number, name in enumerate(names)}
         marks = dict(self.bits)
         for node in deps if calls else ():
@@ -8391,7 +8391,7 @@ def can_meet(survey: Survey, pair: Missing) -> bool:
 def can_wait(survey: Survey, call: str) -> bool:
     """Return whether Terraform would accept a depends_on on a module.
 
-    It does not if the module configures a provider, or has a count that uses its own data sources.
+    The module must not configure a provider, or use its own data sources in count or for_each.
     """
     scopes = survey.causes.scopes
     inside = [scopes[f"{call}."]]
@@ -8418,7 +8418,7 @@ def without_loops(deps: Deps, found: Collection[Gap]) -> list[Gap]:
 
 
 def seen_from(survey: Survey, node: str, other: str) -> Found:
-    """Return ``node``, or the call enclosing it, in the deepest module shared with ``other``."""
+    """Return ``node`` itself, or its module call, as seen from the two nodes' common module."""
     found = survey.found[node]
     theirs = survey.found[other].scope.prefix
     while not theirs.startswith(found.scope.prefix) and found.scope.parent and found.scope.call:
@@ -8436,7 +8436,7 @@ def depends_on(block: Block, needs: Iterable[str]) -> str:
 
 
 def hidden_dependencies(survey: Survey) -> Iterator[Located]:
-    """Yield a finding for each missing dependency, with addresses relative to the fix's module."""
+    """Yield a finding for each missing dependency, using module-relative addresses."""
     found = gaps(survey)
     wanted: dict[tuple[Spot, str], list[str]] = {}  # the entries to add to each block's depends_on
     for gap in found:
@@ -8499,7 +8499,7 @@ def written_twice(survey: Survey) -> Iterator[Located]:
 
 
 def delayed_reads(survey: Survey) -> Iterator[Located]:
-    """Yield each depends_on that can delay the reading of a data source whose values are used."""
+    """Report each depends_on that can delay reading a data source. Skip unused data sources."""
     for prefix, scope in survey.causes.scopes.items():
         for block in scope.config.of_kind("data", "module"):
             needs = [str(name).strip("${}") for name in block.body.get("depends_on") or ()]
@@ -8635,7 +8635,7 @@ def formatted(text: str, *values: str) -> str:
 
 
 Functions = dict[str, Callable[..., Value]]
-# The functions that we evaluate: enough for nearly all paths and state names. Others give UNKNOWN.
+# Supported functions, enough for nearly all paths and state names. Other calls evaluate to UNKNOWN.
 KNOWN_FUNCTIONS: Functions = {
     "abspath": os.path.abspath, "basename": os.path.basename, "dirname": os.path.dirname,
     "format": formatted, "join": lambda sign, texts: sign.join(texts),
@@ -8768,7 +8768,7 @@ class UnitFile(NamedTuple):
 
 
 def found_above(directory: str, name: str) -> str:
-    """Search a directory and then its parents for ``name``. Return the path found, or ""."""
+    """Find ``name`` in a directory or its parents. Return its path, or "" if it is not found."""
     while not os.path.exists(os.path.join(directory, name)):
         if directory == os.path.dirname(directory):
             return ""
@@ -8811,7 +8811,7 @@ def unit_file(path: str, functions: Functions, given: Document) -> UnitFile:
 
 
 def unit_files(path: str, directory: str, top: str, given: Document) -> list[UnitFile]:
-    """Return the file of a unit, followed by the files whose settings it includes."""
+    """Return a unit's own terragrunt.hcl, followed by the files that it inherits settings from."""
     own = unit_file(path, unit_functions(directory, directory, top), given)
     included = []
     for found in [*nested_blocks(own.body, "include"), *nested_blocks(own.body, "include", 1)]:
@@ -8829,7 +8829,7 @@ def unit_files(path: str, directory: str, top: str, given: Document) -> list[Uni
 
 
 def unit_needs(files: list[UnitFile], directory: str) -> Iterator[tuple[str, Cause]]:
-    """Yield (directory, cause) for each dependency of a unit. An unknown directory is ""."""
+    """Yield (directory, cause) for each dependency of a unit. The directory is "" if unknown."""
     for path, body, names in files:
         found = [(f"dependency.{labels[0]}", "config_path", settings, place)
                  for labels, settings, place in nested_blocks(body, "dependency", 1)
@@ -8849,7 +8849,7 @@ def unit_needs(files: list[UnitFile], directory: str) -> Iterator[tuple[str, Cau
 
 
 def unit_source(files: list[UnitFile], directory: str) -> str:
-    """Return the directory of the module that a unit runs, "" if that module is not local."""
+    """Return the directory of a unit's source module, or "" if that module is not local."""
     for file in files:
         written = settings_of(file.body, "terraform").get("source")
         source = file.names.value(written)
@@ -8892,11 +8892,11 @@ STATE_NAMES = {  # for each backend type, the arguments that identify a state
     "kubernetes": ("namespace", "secret_suffix"), "local": ("path",),
     "oss": ("bucket", "prefix", "key"), "pg": ("conn_str", "schema_name"),
     "remote": ("organization", "workspaces"), "s3": ("bucket", "key")}
-ANY_WORKSPACE = "*"  # stands for terraform.workspace in the name of a state
+ANY_WORKSPACE = "*"  # a placeholder for terraform.workspace in the name of a state
 READERS = ("data.terraform_remote_state.", "data.tfe_outputs.")
 LEFT_OUT = ("example", "examples", "node_modules", "tests", ".git", ".terraform", ".venv",
             ".terragrunt-cache", GENERATED)
-# Unless they have a backend, modules in these directories are tests or shared code, not stacks.
+# A module in a matching directory counts as a test or shared code, unless it has a backend.
 NO_STACK = re.compile(r"(modules?|(^|/)test)(/|$)")
 # A file can affect the order of stacks only if its text matches this pattern.
 DECIDING = re.compile(
@@ -8914,7 +8914,7 @@ class StackOrder(NamedTuple):
     deps: Deps
     causes: Causes
     files: Config  # source texts and errors, used to show the file and line of each cause
-    modules: list[str]  # the directories of the stacks' root modules, except remote ones
+    modules: list[str]  # the directory of each stack's root module, if that module is local
     notes: dict[str, list[str]]  # notes for the user, as lines grouped by heading
 
 
@@ -8931,7 +8931,7 @@ def state_name(kind: Value, settings: Value, directory: str) -> StateName:
 
 
 def states_kept(kind: Value, settings: Value, directory: str) -> StateName:
-    """Return a backend's StateName, ending in a regex that matches the name in any workspace."""
+    """Like ``state_name``, but the last item is a regex that matches the state in any workspace."""
     *around, name = state_name(kind, settings, directory)
     settings = as_map(settings)
     prefix = settings_of(settings, "workspaces").get("prefix")
@@ -8970,7 +8970,7 @@ def state_read(block: Block, names: Names, directory: str) -> tuple[StateName, C
 
 
 def module_place(block: Block, directory: str) -> str:
-    """Return the directory of the module that a block calls, "" if that module is not local."""
+    """Return the source directory of a module block, or "" if the source is not a local path."""
     source = block.body.get("source") if block.kind == "module" else None
     is_local = isinstance(source, str) and re.match(r"\.\.?(/|$)", source)
     return os.path.normpath(os.path.join(directory, str(source))) if is_local else ""
@@ -9034,7 +9034,7 @@ class Directories:
         called = {module_place(block, place) for place, config in self.configs.items()
                   for block in config.of_kind("module")}
         others = {*found.values(), *map(os.path.dirname, parents)}
-        for place in sorted(self.configs.keys() - others - {self.top}):  # the top is never a stack
+        for place in sorted(self.configs.keys() - others - {self.top}):  # skip the top directory
             is_called = place in called or NO_STACK.search(self.name(place))
             if self.backend(place) or place in self.working and not is_called:
                 found[place] = place
@@ -9098,7 +9098,7 @@ class Directories:
                 yield from (state_read(block, each, stack) for each in names.rounds(block))
 
     def needs(self, stack: str) -> Iterator[tuple[Optional[list[str]], Cause]]:
-        """Yield (stacks, cause) per dependency. The list is empty if external, None if unknown."""
+        """Yield (matching stacks, cause) for each dependency, or (None, cause) if it is unknown."""
         for file in self.units.get(stack, ()):
             _, self.files.sources[self.name(file.path)], problem = read_settings(file.path)
             if problem:
@@ -9169,7 +9169,7 @@ def stacks_below(directory: str) -> Optional[StackOrder]:
 
 
 def module_of_unit(directory: str) -> str:
-    """Return the directory of the local module that a Terragrunt unit points to, or else ""."""
+    """Return the directory of a Terragrunt unit's local source module, or "" if there is none."""
     place, file = os.path.abspath(directory), os.path.join(directory, UNIT)
     if configuration_files(directory or ".") or not os.path.isfile(file):
         return ""
@@ -9223,7 +9223,7 @@ def commit_of(directory: str, revision: str) -> str:
 
 
 class Revision:
-    """A copy of the configuration files of a revision. It is deleted together with this object."""
+    """A temporary copy of a git revision's configuration, deleted when this object is freed."""
 
     def __init__(self, directory: str, revision: str) -> None:
         import tempfile
@@ -9261,7 +9261,7 @@ class Revision:
             file.write(content)
 
     def place(self, directory: str) -> str:
-        """Return a directory's path in the copy, and link the current .terraform into it."""
+        """Return where ``directory`` is in the copy, after symlinking its .terraform there."""
         here = os.path.realpath(directory or ".")
         there = os.path.join(self.holder.name, os.path.relpath(here, os.path.realpath(self.top)))
         there = os.path.normpath(there)
@@ -9273,7 +9273,7 @@ class Revision:
 
 
 class Told(NamedTuple):
-    """An edge, and its cause as a text: "vpc_id = aws_vpc.main.id (main.tf:3)"."""
+    """A dependency edge with a printable cause, such as "vpc_id = aws_vpc.main.id (main.tf:3)"."""
 
     address: str
     needs: str
@@ -9285,7 +9285,7 @@ class OrderChange(NamedTuple):
 
     came: list[Told]
     gone: list[Told]
-    now_waits: Deps  # for each resource, the resources that it has started to wait for
+    now_waits: Deps  # maps each resource to the resources it waits for now but did not before
     no_longer: Deps  # what each resource no longer waits for
     added: list[str]  # new resources that are not part of any edge in ``came``
     removed: list[str]
@@ -9301,7 +9301,7 @@ def moved_names(deps: Deps, causes: Causes) -> dict[str, str]:
 
 
 def order_change(old: Config, new: Config) -> OrderChange:
-    """Return what a change of the configuration does to the order."""
+    """Compare two versions of a configuration and return how their dependencies differ."""
     after, before = config_graph(new), config_graph(old)
     graphs: list[Deps] = []
     edges: list[dict[Edge, Told]] = []
@@ -9380,7 +9380,7 @@ def unknown_part(value: Value, inside: bool = False) -> Value:
 
 
 def hidden_names(type_name: str, paths: Iterable[Path]) -> set[str]:
-    """Return the attributes with sensitive parts. In terraform_data, output is a copy of input."""
+    """Return the names of the attributes to hide. If "input" is hidden, so is its copy "output"."""
     names = {str(path[0]) for path in paths}
     if type_name in SCHEMAS:
         names |= SCHEMAS[type_name].sensitive
@@ -9389,7 +9389,7 @@ def hidden_names(type_name: str, paths: Iterable[Path]) -> set[str]:
 
 def sensitive_part(type_name: str, attributes: Optional[Attributes],
                    paths: Iterable[Path]) -> Value:
-    """Mark the sensitive attributes, as in {"content": True}. Return False for a missing object."""
+    """Return a sensitivity mask such as {"content": True}, or False if ``attributes`` is None."""
     if attributes is None:
         return False
     return dict.fromkeys(sorted(hidden_names(type_name, paths) & attributes.keys()), True)
@@ -9534,7 +9534,7 @@ def configured_part(stack: Stack, host: str) -> Document:
 
 
 def relevant_attributes(plan: Plan) -> list[Document]:
-    """Return the attributes that changed resources and outputs refer to, directly or indirectly."""
+    """Return the attributes used, directly or indirectly, by any changed resource or output."""
     changed = [change.address for change in plan.changed()]
     changed += [f"output.{output.name}" for output in plan.outputs if output.verb != "noop"]
     uses = [use for node in {*changed, *reachable(plan.deps, *changed)}
@@ -9738,7 +9738,7 @@ def attribute_lines(change: Change) -> list[str]:
 
 
 def plan_counts(plan: Plan) -> tuple[int, int, int]:
-    """Count added, changed and destroyed objects. A replaced one is both added and destroyed."""
+    """Count the objects to add, change and destroy. A replacement is an add plus a destroy."""
     verbs = [change.verb for change in plan.changes]
     replaced = verbs.count("replace")
     return verbs.count("create") + replaced, verbs.count("update"), verbs.count("delete") + replaced
@@ -9885,7 +9885,7 @@ def elapsed_text(seconds: int) -> str:
 
 
 def progress_line(kind: str, entry: Entry, object_id: str, elapsed: int) -> str:
-    """Return a line of the log in the words of terraform, such as "local_file.a: Creating..."."""
+    """Return a progress line worded like terraform's, such as "local_file.a: Creating..."."""
     starting, ending = LOG_ACTIONS[entry.verb]
     known = f" [id={object_id}]" if object_id else ""
     time = elapsed_text(elapsed)
@@ -10001,7 +10001,7 @@ class View:
         self.log, self.color = log, not os.environ.get("NO_COLOR")
         self.compact = False  # show only the first line of each warning
         self.steps: list[tuple[float, str]] = []  # time and text of each log line about a step
-        self.broken = self.busy = False  # ``busy`` means that ``doing`` has scheduled a SIGALRM
+        self.broken = self.busy = False  # ``busy`` is True once doing() has scheduled a SIGALRM
         self.status, self.drawn = "", 0.0  # the live status line, and when it was last drawn
         self.stop: Optional[Stop] = None
         if log:
@@ -10028,7 +10028,7 @@ class View:
                 self.stop.event.set()
 
     def doing(self, what: str) -> None:
-        """Say on a terminal what a command is doing, if it takes more than a second."""
+        """Print a progress message on the terminal if the command stays silent for a second."""
         if sys.stderr.isatty() and not self.log and hasattr(signal, "SIGALRM"):  # not on Windows
             signal.signal(signal.SIGALRM, lambda *_: os.write(2, f"{what}...\n".encode()))
             signal.alarm(1)
@@ -10122,7 +10122,7 @@ class Signals:
             signal.signal(number, handler)
 
     def handle(self, number: int, frame: Any) -> None:
-        """Handle a signal. It may have interrupted a write to sys.stderr, so use os.write here."""
+        """Handle a signal. Print with os.write, since we may have interrupted sys.stderr.write."""
         self.received += 1  # count it right away, because another signal can interrupt us
         with suppress(OSError):
             os.write(2, (self.ONCE if self.received == 1 else self.TWICE).encode())
@@ -10193,7 +10193,7 @@ PROTECTED = rf"{CONFIG_FILE}$|\.(lock\.hcl|journal|lock\.info)$"
 
 
 def refuse_to_write(path: str) -> None:
-    """Refuse an output file that has the name of a configuration, lock or journal file."""
+    """Raise StateError if an output path is named like a configuration, lock or journal file."""
     if re.search(PROTECTED, os.path.realpath(path)):
         raise StateError(
             f"Refusing to write {path}",
@@ -10258,7 +10258,7 @@ def directories_below(directory: str) -> list[str]:
 
 
 def held_state(context: Setting, path: str, data: bytes, busy: bool = False) -> tuple[State, bool]:
-    """Return the state and whether it had to be recovered. ``busy`` skips the recovery."""
+    """Return (state, whether it was recovered from the journal). If ``busy``, do not recover."""
     found = None if busy else recover(beside(path, "journal"), data, context.runtime())
     if found is None:
         try:
@@ -10322,7 +10322,7 @@ def load_state(context: Setting, file: StateFile, settle: bool) -> State:
         start_elsewhere(context, file)
     state, found = held_state(context, file.path, file.read())
     if found:
-        state.serial += 1  # do this even when only planning, so the serial matches at apply time
+        state.serial += 1  # also when planning, so a saved plan has the serial that apply will see
     if found and settle:
         file.write(state)
     if settle:
@@ -10336,7 +10336,7 @@ def start_elsewhere(context: Setting, file: StateFile) -> None:
         state = present_state(context) or State()
         keep_backup(file, backup_path(context))
         file.write(state)
-        context.options["backup"] = "-"  # the backup is already made
+        context.options["backup"] = "-"  # "-" turns backups off, so no second one is made
 
 
 def backup_path(context: Setting, timed: bool = False) -> str:
@@ -10392,7 +10392,7 @@ def complete_plan(stack: Stack, state: State, options: PlanOptions, read: Read) 
 
 
 def new_plan(context: Setting, state: State, options: PlanOptions, emit: Emit) -> Plan:
-    """Return the plan for a state and the present configuration. ``emit`` reports each refresh."""
+    """Plan the current configuration against a state. ``emit`` is called to log each refresh."""
     stack = plannable(configuration(
         context, needed=options.mode != "destroy",
         advice=" To remove everything in the state, use the destroy command."))
@@ -10403,7 +10403,7 @@ def new_plan(context: Setting, state: State, options: PlanOptions, emit: Emit) -
 
 
 def fingerprint(plan: Plan) -> str:
-    """Return a checksum of the text that shows a plan."""
+    """Return a checksum of a plan's printed text."""
     return digest(plan_text(plan).encode("utf-8", "replace"))
 
 
@@ -10480,7 +10480,7 @@ def current_plan(context: Setting, state: State) -> Plan:
 
 
 def refuse_output_path(context: Setting, name: str, starts: tuple[bytes, ...]) -> None:
-    """Refuse to overwrite the state, or a file whose content has none of the given prefixes."""
+    """Refuse to overwrite the state, or a file that does not begin with one of ``starts``."""
     path = context.path(name)
     refuse_to_write(path)
     if os.path.realpath(path) == os.path.realpath(context.state_path()):
@@ -10581,7 +10581,7 @@ def read_planned(context: Setting, name: str) -> tuple[RealPlan, Config]:
     """Return a plan and its configuration. For minigraph's own plans, the RealPlan is empty."""
     if is_own_plan(context.path(name)):
         return RealPlan([], {}, {}, [], []), load_plan(context, name).stack.config
-    with open(context.path(name), "rb") as file:  # it can be a pipe, which read_bytes refuses
+    with open(context.path(name), "rb") as file:  # not read_bytes, because it rejects pipes
         plan = read_real_plan(file.read(), name)
     return plan, planned_config(context, plan)
 
@@ -10604,8 +10604,8 @@ def missing_note(missing: Collection[str]) -> str:
 def asked_graph(context: Setting, data: bool, needed: bool = True) -> tuple[Drawn, int]:
     """Return the graph that the options ask for, and the exit status: 1 if errors were found.
 
-    Errors go to stderr, and the graph shows whatever could be read. If ``data`` is true, it
-    includes data sources. If ``needed`` is true, a directory without configuration is an error.
+    Errors go to stderr, and the graph shows whatever could be read. Data sources are included
+    if ``data`` is true. If ``needed`` is true, a directory without configuration is an error.
     """
     steps = asked_steps(context)
     if steps:
@@ -10633,7 +10633,7 @@ def asked_graph(context: Setting, data: bool, needed: bool = True) -> tuple[Draw
     turned = of_destroy(context.options)
     if turned or not data:
         deps = contract(deps, [node for node in deps if not is_data(node)])
-    # Drop self-edges. They occur when a module that is not downloaded is passed its own outputs.
+    # Drop self-edges. They occur when the inputs of a missing module refer to its own outputs.
     deps = {node: found - {node} for node, found in deps.items()}
     if turned:
         return turned_round(deps), status
@@ -10652,7 +10652,7 @@ def turned_round(deps: Deps) -> Drawn:
 
 
 def asked_stacks(context: Setting, below: StackOrder) -> tuple[Drawn, int]:
-    """Return the graph of the stacks below a directory, and the exit status: 1 after errors."""
+    """Return the dependency graph of the stacks, and the exit status (1 if there were errors)."""
     cycle = cycle_error(below.files, below.deps, below.causes)
     if cycle and context.options.get("draw-cycles") is False:  # only "graph" has this option
         raise cycle
@@ -10680,7 +10680,7 @@ def unchecked(causes: Causes) -> list[str]:
 
 
 AFTER_INIT = 'Run "terraform init" to see which part waits for which.'
-SMALL = 24  # up to this many nodes, each wave is shown on one line
+SMALL = 24  # graphs with at most this many nodes are printed with one line per wave
 WIDEST_WAVE = 160  # maximum width, in characters, of a wave shown on one line
 MOST_LINES = 4  # maximum lines per module in each wave, when output is shortened
 WAVE_LINES = 6  # target number of lines per wave, when output is shortened
@@ -10853,14 +10853,14 @@ def cmd_graph(context: Setting) -> int:
     if options["format"] == "mermaid" and (
             len(text) > MERMAID_TEXT or sum(map(len, deps.values())) > MERMAID_EDGES):
         context.view.note(wrapped(
-            f"GitHub cannot draw this: {MERMAID_EDGES} arrows and {MERMAID_TEXT} characters are the"
-            " limit. Use -focus=ADDRESS for a part, or -format=svg for all of it.") + "\n")
+            f"This graph exceeds GitHub's limit of {MERMAID_EDGES} arrows or {MERMAID_TEXT}"
+            " characters. Use -focus=ADDRESS to draw less, or switch to -format=svg.") + "\n")
     (context.view.write_raw if options["format"] == "json" else context.view.write)(text)
     return status
 
 
 def folding_note(whole: Deps, small: Drawn) -> str:
-    """Return the line that tells the user what a folded picture hides, and how to see it."""
+    """Return a note saying what was collapsed or left out of a picture, and how to see it."""
     sources = sum(map(is_data, whole.keys() - small.deps.keys()))
     hidden = [f"{counted(len(small.sizes), 'module')} folded"] if small.sizes else []
     hidden += [f"{counted(sources, 'data source')} left out"] if sources else []
@@ -10997,10 +10997,10 @@ LOGGED.update(dict.fromkeys(("reading", "read", "refreshing"), "read"))
 LOGGED.update({"opening": "open", "closing": "close", "renewing": "renew", "renewal": "renew"})
 LOGGED.pop("refreshing state")  # "Refreshing state..." is logged by the plan, not by the apply
 READING = ("read", "open", "renew", "close")  # actions that can also happen during planning
-FRESH = r"(?:(?<![\w.*\\])|(?<=\\[nrt]))"  # the start of a word, also right after an escaped \n
+FRESH = r"(?:(?<![\w.*\\])|(?<=\\[nrt]))"  # matches at the start of a word or after a literal \n
 MASK = r"\*|\[MASKED\]|\[REDACTED\]"  # what CI systems print instead of a secret
 MASKED_NAME = rf"(?:[^\W\d]|{MASK})(?:[\w-]|{MASK})*"
-MASKED_KEY = r'(?:\[(?:[\d*]+|"(?:[^"\\]|\\.)*")\]|\.\d+)?'  # before Terraform 0.12, [0] was .0
+MASKED_KEY = r'(?:\[(?:[\d*]+|"(?:[^"\\]|\\.)*")\]|\.\d+)?'  # an index: [0], ["key"] or legacy .0
 STEP_END = re.compile(  # the address before ": Creating..."
     rf"{FRESH}((?:module\.{MASKED_NAME}{MASKED_KEY}\.)*(?:data\.|ephemeral\.)?"
     rf"{MASKED_NAME}\.{MASKED_NAME}{MASKED_KEY})(?: \(deposed object (\w+)\))?\Z")
@@ -11034,11 +11034,11 @@ ROUNDING = 2.0  # the margin of error, in seconds, for times in a log without ti
 class Mark(NamedTuple):
     """One event in a log."""
 
-    kind: str  # "still", "error" or a value of SIGNS
+    kind: str  # the type of event: "still", "error" or a value of SIGNS, such as "start"
     number: int  # its index among all marks of the log
     stamp: Optional[float]  # the time of day in the line, in seconds
     around: str  # the text before and after the event on its log line
-    text: str = ""  # an error's message or address, a directory, or the counts of a plan or apply
+    text: str = ""  # the rest of the line after a phrase such as "Error: " or "Apply complete!"
     address: str = ""
     action: str = ""
     seconds: Optional[float] = None  # how long the step had run by then, if the log says so
@@ -11100,7 +11100,7 @@ def logged_applies(text: str) -> list[LoggedApply]:
         while mark.kind == "plan" and run and run[-1].action in READING:
             run.pop()
         last = run[-1].kind if run else "done"
-        after_errors = mark.kind == "start" and last in ("error", "blamed")  # errors end an apply
+        after_errors = mark.kind == "start" and last in ("error", "blamed")  # a new apply begins
         if last == "done" or mark.kind == "plan" or after_errors:
             run = latest[unit] = []
             runs.append((unit, run))
@@ -11110,7 +11110,7 @@ def logged_applies(text: str) -> list[LoggedApply]:
 
 
 def event_lines(text: str) -> str:
-    """Return the messages of a -json log as lines. Keep any text that precedes the JSON."""
+    """Convert a -json log to plain text lines, keeping any prefix before each JSON object."""
     decode = json.JSONDecoder(strict=False).raw_decode
     starts = [found.start() for found in re.finditer(r'\{\s*\\{0,7}"@', text)]
     lines = []
@@ -11173,7 +11173,7 @@ def margin_of(before: str) -> tuple[str, int]:
 
 
 def marks_in(line: str, number: int, place: str) -> Iterator[tuple[str, Mark]]:
-    """Yield each mark in a line with the text before it. Marks are numbered from ``number`` on."""
+    """Yield (preceding text, event) for each event in a log line, numbering from ``number``."""
     since = 0
     if "&" in line:
         line = re.sub("&(?:quot|#34);", '"', line)
@@ -11187,7 +11187,7 @@ def marks_in(line: str, number: int, place: str) -> Iterator[tuple[str, Mark]]:
         if (word and not address) or (
                 before and re.search(QUOTED_STEP if word else QUOTED, before)):
             continue
-        since = sign.end() if word else sign.start()  # steps named in an error do not count
+        since = sign.end() if word else sign.start()  # keep "Error: " in the next event's prefix
         if before.count('"') % 2 or before.endswith("'"):  # the line is quoted, as in JSON
             text, *rest = re.split(r"""\\*["'](?=[\s,})\]]|\Z)""", text, maxsplit=1)
             behind = "".join([*rest, place])
@@ -11229,7 +11229,7 @@ def time_in(text: str) -> Optional[float]:
 
 
 def units_of(marks: Sequence[Mark]) -> list[str]:
-    """Return for each mark the name of its apply, or "" if no applies ran side by side.
+    """Name the apply that logged each event. Names are empty unless applies ran in parallel.
 
     Tools such as Terragrunt print the name at a fixed position in each line. So look for a word
     that varies between steps but is the same on each step's start and end lines.
@@ -11245,14 +11245,14 @@ def units_of(marks: Sequence[Mark]) -> list[str]:
                 or beginnings_lost(steps, names) != lost):
             continue
         changes = sum(name != after for name, after in zip(names, names[1:]))
-        if changes >= units or not any(name[:1].isdigit() for name in names):  # not a timer
+        if changes >= units or not any(name[:1].isdigit() for name in names):  # skip counters
             places.append(place)
     return [" ".join(filter(None, (words[mark.around].get(place) for place in places)))
             for mark in marks]
 
 
 def words_around(around: str) -> dict[int, str]:
-    """Index the words on a log line: 0, 1, ... before the event, and ..., -2, -1 after it."""
+    """Map positions to a log line's words. Words after the event get negative positions."""
     before, _, behind = around.partition("\n")
     words = dict(enumerate(re.findall(r"[\w./@#-]+", before)))
     words.update((~place, word) for place, word in enumerate(
@@ -11261,7 +11261,7 @@ def words_around(around: str) -> dict[int, str]:
 
 
 def beginnings_lost(steps: Sequence[Mark], names: Sequence[str]) -> int:
-    """Group the events by ``names``, and count those whose start event is not in their group."""
+    """Count events with no matching start event, assuming event i is from apply ``names[i]``."""
     begun = set()
     lost = 0
     for step, name in zip(steps, names):
@@ -11274,7 +11274,7 @@ def beginnings_lost(steps: Sequence[Mark], names: Sequence[str]) -> int:
 
 
 def stamped_times(marks: Sequence[Mark]) -> list[float]:
-    """Return the elapsed seconds at each mark, or [] if the log has no usable time stamps."""
+    """Return the elapsed seconds at each log event, or [] if there are no usable time stamps."""
     times: list[float] = []
     now, last, longest = 0.0, marks[0].stamp, 0.0
     begun = set()
@@ -11295,7 +11295,7 @@ def stamped_times(marks: Sequence[Mark]) -> list[float]:
 
 
 def timed_apply(unit: str, marks: Sequence[Mark]) -> LoggedApply:
-    """Return the steps, errors and times of one apply, from all its marks."""
+    """Build one apply's steps, errors and times from its log events."""
     times = stamped_times(marks)
     steps = timed_steps(marks, times)
     first = min(step.start for step in steps)  # below 0 if a step began before the log
@@ -11320,7 +11320,7 @@ def timed_steps(marks: Sequence[Mark], times: Sequence[float]) -> list[Timed]:
     """
     steps: list[Timed] = []
     running: dict[tuple[str, str], list[int]] = {}
-    unended: dict[int, int] = {}  # maps each unfinished step's index to its latest mark's number
+    unended: dict[int, int] = {}  # maps each unfinished step to its latest event (both by index)
     now = 0.0
     for line, mark in enumerate(marks):
         now = times[line] if times else now
@@ -11337,7 +11337,7 @@ def timed_steps(marks: Sequence[Mark], times: Sequence[float]) -> list[Timed]:
             start = now - (mark.seconds or 0.0)
             steps.append(Timed(mark.address, mark.action, start if times else max(0.0, start), None,
                                now, mark.number, deposed=mark.deposed))
-        number = numbers[-1 if mark.kind == "start" else 0]  # match duplicates oldest first
+        number = numbers[-1 if mark.kind == "start" else 0]  # assume the oldest step ends first
         step = steps[number]
         told = not times and mark.seconds is not None
         now = max(now, step.start + (mark.seconds or 0.0)) if told else now
@@ -11390,7 +11390,7 @@ WORKERS = (1, 2, 4, 6, 10, 20, 30, 50)
 
 
 class Timings(NamedTuple):
-    """Where an apply spent its time. Without a graph, only the first four fields are set."""
+    """An apply's timing analysis. The fields from ``needs`` on are empty without a graph."""
 
     steps: dict[str, Timed]  # by name, such as aws_vpc.a or aws_vpc.a (destroy)
     total: float
@@ -11485,7 +11485,7 @@ def logged_needs(steps: dict[str, Timed], graph: Deps) -> Deps:
     if any(step.destroys for step in found):
         needs = break_loops(apply_graph(found, needs, [Needs("logged", needs, needs)])).deps
     users = invert(needs) if closing else {}
-    for name in closing:  # an ephemeral resource stays open until its users are done
+    for name in closing:  # an ephemeral resource closes after all the steps that use it
         address = steps[name].address
         needs[name] = {address, *reachable(users, address)} & set(needs)
     for name, step in steps.items():  # a repeated step ("X #2") has the same dependencies as X
@@ -11494,7 +11494,7 @@ def logged_needs(steps: dict[str, Timed], graph: Deps) -> Deps:
 
 
 def last_needs(needs: Deps, steps: dict[str, Timed]) -> dict[str, str]:
-    """Return the last step that each node had to wait for, or "" if it waited for none."""
+    """Map each node to the last step it waited for, or to an empty string if there was none."""
     ends = {name: (step.ended if step.end is None else step.seen, step.ended, name)
             for name, step in steps.items()}
     last: dict[str, tuple[float, float, str]] = {}
@@ -11503,7 +11503,7 @@ def last_needs(needs: Deps, steps: dict[str, Timed]) -> dict[str, str]:
         began = float("inf")
         if name in steps and steps[name].began < steps[name].ended:  # its start is known
             began = steps[name].start + ROUNDING
-        # A dependency that ended after this step began was added since the apply, so skip it.
+        # Skip dependencies that ended after this step began: the step did not wait for them.
         found = [last[need] for need in needs[name] if last[need][0] <= began]
         latest = max(found, default=(0.0, -1.0, ""))
         decided[name], last[name] = latest[2], ends.get(name, latest)
@@ -11642,7 +11642,7 @@ def ending_of(apply: LoggedApply, timings: Timings, text: str, graph: Deps,
         blocks = {without_keys(address) for address in changed}
         listed = {node: "create" for node in graph
                   if is_resource(node) and not is_data(node) and node not in blocks}
-    refused = errors.keys() - {step.address for step in failed.values()}  # rejected before start
+    refused = errors.keys() - {step.address for step in failed.values()}  # failed before starting
     left = not_begun(steps, {**dict.fromkeys(refused, "create"), **listed})
     failed.update((address, left[address]) for address in sorted(refused & left.keys()))
     skipped = left.keys() - failed.keys()
@@ -11664,7 +11664,7 @@ def ending_of(apply: LoggedApply, timings: Timings, text: str, graph: Deps,
 
 def races_lost(step: Timed, steps: dict[str, Timed], skipped: Collection[str],
                survey: Survey) -> list[Race]:
-    """Return a failed step's undeclared dependencies that were created too late or not at all."""
+    """Find resources that a failed step needed but did not wait for, and that were not ready."""
     found = []
     block = without_keys(step.address)
     # Unlike ``review``, include minor findings too, since this step really did fail.
@@ -11766,7 +11766,7 @@ def timings_report(text: str, graph: Optional[Deps] = None, order: Callable[[], 
 
 
 def units_needs(order: Deps, units: Collection[str]) -> Deps:
-    """Translate the dependencies between stacks into dependencies between their logged applies."""
+    """Convert the stack dependency graph ``order`` to use the stack names found in the log."""
     unit_of = {stack: unit for unit in units for stack in order
                if f"/{stack}".endswith(f"/{unit.strip('./')}") or unit.endswith(f"/{stack}")}
     return {unit_of[stack]: {unit_of[need] for need in found}
@@ -11783,7 +11783,7 @@ def units_report(logged: Sequence[LoggedApply], graph: Optional[Deps],
     fitting = [apply.unit for apply in applies if graph and {
         without_keys(step.address) for step in apply.steps} <= graph.keys()]
     for apply, start in zip(applies, starts_of(applies)):
-        known = graph if fitting == [apply.unit] else None  # the graph must match only this apply
+        known = graph if fitting == [apply.unit] else None  # use the graph if no other apply fits
         units[apply.unit] = found = timings_of(apply.steps, known)
         end = start + found.total
         whole[apply.unit] = Timed(apply.unit, "apply", start, end, end, start, end)
@@ -11804,7 +11804,7 @@ def units_report(logged: Sequence[LoggedApply], graph: Optional[Deps],
     documents = {unit: {"start": seconds_number(whole[unit].start), **timings_document(found)}
                  for unit, found in units.items()}
     events = [{**event, "pid": number, "ts": event["ts"] + round(whole[unit].start * 1e6)}
-              for number, (unit, found) in enumerate(units.items(), 1)  # the viewer groups by pid
+              for number, (unit, found) in enumerate(units.items(), 1)  # one process ID per apply
               for event in trace_document(found)["traceEvents"]]
     return (text_of(lines), {**timings_document(units[last]), "unit": last, "units": documents},
             {"displayTimeUnit": "ms", "traceEvents": events})
@@ -11925,7 +11925,7 @@ TRACE_START = b'{"displayTimeUnit"'
 def cmd_timings(context: Setting) -> int:
     """Show where an apply spent its time, from its log.
 
-    LOG is a file, or "-" for stdin. It defaults to minigraph's last apply here.
+    LOG is a file, or "-" for stdin. The default is minigraph's last apply log.
     """
     import pathlib
     import stat
@@ -11936,10 +11936,10 @@ def cmd_timings(context: Setting) -> int:
         name = "-"  # as in: terraform apply | minigraph timings
         if not is_piped:
             raise MinigraphError(
-                "minigraph timings needs a log", "Save the output of an apply, then pass that file:"
+                '"minigraph timings" needs a log', "Save the output of an apply and pass that file:"
                 "\n  terraform apply 2>&1 | tee apply.log\n  minigraph timings apply.log")
-    elif is_piped and not context.arguments:  # scripts often inherit a pipe that holds no log
-        view.note('This is the last apply here. To read a pipe, use "minigraph timings -".\n\n')
+    elif is_piped and not context.arguments:  # stdin may be an unrelated pipe, so do not read it
+        view.note('Showing the last saved apply. To read stdin, use "minigraph timings -".\n\n')
     path = pathlib.Path(context.path(name))
     if name == "-":
         data = sys.stdin.buffer.read()
@@ -11962,7 +11962,7 @@ def cmd_timings(context: Setting) -> int:
 
 
 # --- commands that change something ---------------------------------------------------
-# cmd_apply(Setting)  ->  exit status 0, the log on stdout, errors on stderr
+# These commands plan and apply changes, or edit the state directly.
 
 CLASHES = (("destroy", "refresh-only"), ("destroy", "replace"), ("refresh-only", "replace"),
            ("target", "exclude"))
@@ -12032,7 +12032,7 @@ def carry_out(context: Setting, operation: str) -> int:
         raise MinigraphError(
             "-auto-approve=false is not supported",
             f'"minigraph {operation}" never asks for approval. Nothing was done. To preview the'
-            ' changes, run "minigraph plan". To make them, run this again without the option.')
+            ' changes, run "minigraph plan". To apply them, omit -auto-approve=false.')
     view.stop = stop
     with Signals(stop) as signals, open_state(context) as file:
         signals.file = file
@@ -12082,7 +12082,7 @@ def show_end(view: View, run: Apply, operation: str) -> int:
 
 
 def show_failure(view: View, run: Apply) -> None:
-    """Show how the steps of an incomplete run ended, and then its errors."""
+    """Summarize the steps of a failed or interrupted run, then show the errors."""
     walked, steps = run.walked, run.graph.steps.keys()
     skipped = {step: walked.skipped[step] for step in sorted(steps & walked.skipped)}
     ends: Document = {
@@ -12152,7 +12152,7 @@ def mark_object(context: Setting, tainted: bool) -> int:
 
 
 # --- commands that answer questions ---------------------------------------------------
-# cmd_review(Setting)  ->  exit status 2, the findings on stdout as text, JSON or SARIF
+# The review, diff, why and validate commands analyze a configuration without changing it.
 
 
 def asked_directories(context: Setting) -> dict[str, int]:
@@ -12168,7 +12168,7 @@ def asked_directories(context: Setting) -> dict[str, int]:
         if below and not modules:
             raise ConfigError(
                 f"The modules of {counted(len(below.deps), 'stack')} are not downloaded yet",
-                'Run "terragrunt init" in each stack, then check its module in .terragrunt-cache.'
+                'Run "terragrunt init" in each stack, then run minigraph in its .terragrunt-cache.'
                 ' To see only the order of the stacks, use "minigraph order".')
         places = [os.path.join(directory, module) for module in modules] or [
             module_of_unit(directory) or directory]
@@ -12328,7 +12328,7 @@ class Question(NamedTuple):
 
     deps: Deps
     cause: EdgeCause
-    doubtful: dict[Edge, str] = {}  # maps each unconfirmed edge to the missing module it involves
+    doubtful: dict[Edge, str] = {}  # maps each uncertain edge to its module (not yet downloaded)
     guessed: AbstractSet[Edge] = frozenset()  # doubtful edges between a module and a provider
     apart: str = "neither waits for the other: they can run at the same time"
 
@@ -12453,7 +12453,7 @@ def causes_text(causes: Sequence[Document]) -> str:
 
 
 def why_changed(context: Setting) -> Document:
-    """Return what causes a plan's changes. If the user named an object, explain only its change."""
+    """Explain all the changes in a plan, or only those for the name on the command line."""
     name = context.options["plan"]
     if is_own_plan(context.path(name)):
         own = load_plan(context, name)
@@ -12490,7 +12490,7 @@ def cmd_why(context: Setting) -> int:
         return 0
     if not context.arguments:
         raise MinigraphError(
-            "minigraph why needs a name",
+            '"minigraph why" needs a name',
             "Pass one resource address to see what it waits for, or two to see why the first waits"
             " for the second. The address is optional only with -plan=FILE.")
     question = asked_causes(context)
@@ -12587,7 +12587,7 @@ def cmd_validate(context: Setting) -> int:
 
 
 # --- the command line -----------------------------------------------------------------
-# ["-chdir=stack", "plan", "-out=p"]  ->  cmd_plan(Setting({"out": "p", ...}, [], "stack", view))
+# Parse the arguments and options, then call the matching cmd_* function.
 
 
 class Command(NamedTuple):
@@ -12633,7 +12633,7 @@ OPTIONS = {
     "backup": Option("=FILE", "Where to keep the old state; - for no backup"),
     "compact-warnings": Option("", "Show only the first line of each warning", *SWITCH),
     "depth": Option("=N", "With -focus: at most N arrows away; all by default", 0, whole_number),
-    "destroy": Option("", "Destroy all objects; why and order only show the order", *SWITCH),
+    "destroy": Option("", "Destroy all objects ('why' and 'order' only preview)", *SWITCH),
     "detailed-exitcode": Option("", "Exit with 2 if there are changes", *SWITCH),
     "draw-cycles": Option("", "Draw a graph even if it has loops, with their edges red", *SWITCH),
     "dry-run": Option("", "Only show what would be removed from the state", *SWITCH),
@@ -12693,9 +12693,9 @@ INSTEAD = {  # advice for each terraform command that minigraph does not have
     "refresh": 'Use "minigraph apply -refresh-only".',
     "state": 'Use "state list", "state show" or "state rm". For moves, use "terraform state mv".',
     **dict.fromkeys(("console", "fmt", "force-unlock", "get", "import", "providers", "workspace"),
-                    "Only terraform and tofu have it.")}
+                    "Run this command with terraform or tofu instead.")}
 HELP = {"-h", "-help", "--help"}
-JSON = re.compile(r"(?m)^--?(json(=(?i:true|t|1))?|format[=\n]json)$")  # one argument per line
+JSON = re.compile(r"(?m)^--?(json(=(?i:true|t|1))?|format[=\n]json)$")  # -json or -format=json
 GENERAL_HELP = f"""\
 Usage: minigraph [-chdir=DIR] COMMAND [options]
 Any Terraform or OpenTofu stack, from its files alone:
@@ -12808,7 +12808,7 @@ def read_options(name: str, words: Sequence[str]) -> tuple[Document, list[str]]:
 
 
 def words_in_environment(name: str) -> list[str]:
-    """Return the options in TF_CLI_ARGS and in the command's variable, such as TF_CLI_ARGS_plan."""
+    """Read extra arguments from the TF_CLI_ARGS_<name> and TF_CLI_ARGS environment variables."""
     import shlex
     found: list[str] = []
     for variable in ("TF_CLI_ARGS_" + name.replace(" ", "_"), "TF_CLI_ARGS"):

@@ -236,7 +236,7 @@ class Mistakes(Stacks):
         ("locals {\n  x = 1 +\n}", "main.tf line 2", 'A value is missing at the end of the expression'),
         ("locals {\n  x = ${local.y}\n  y = 1\n}", "main.tf line 2", '"$" is not expected here'),
         ("locals {\n  x = true ? 1 : 2 : 3\n}", "main.tf line 2", "Write a condition as TEST ? A : B."),
-        ('locals {\n  x = "${HOME:-x}"\n}', "main.tf line 2", "write $${ instead"),
+        ('locals {\n  x = "${HOME:-x}"\n}', "main.tf line 2", 'write "$${" instead'),
         ("locals {\n  - x\n}", "main.tf line 2", "NAME = VALUE"),
         ('variable "x" {\n  default = ["a" "b"]\n}', "main.tf line 2", "is not expected here"),
         ('variable "x" {\n  type = object({ a = string b = string })\n}', "main.tf line 2", '"b" is not expected here'),

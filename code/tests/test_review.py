@@ -48,7 +48,7 @@ class TheLessonsFirstTicket(InStack):
             "main.tf\n\n"
             "  line 39, warning:\n"
             "    aws_instance.app can run before aws_iam_role_policy_attachment.read_releases\n"
-            "    The instance then starts without the permissions that its user_data may need\n"
+            "    The instance would start without the permissions that its user_data may need\n"
             "    -> depends_on = [aws_iam_role_policy_attachment.read_releases]\n\n"
             "1 finding in 7 resources.\n"))
 
@@ -72,7 +72,7 @@ class WhatCannotBeRead(InStack):
                  "change": {"actions": ["update"], "before": {"group": "g-1"}, "after": {"group": "g-2"}}}],
             "prior_state": {"values": {"root_module": {"resources": [rule], "child_modules": [{"resources": [group]}]}}}})
         ran = self.run_main("review", "-plan=plan.json")
-        self.assertIn("module.web.aws_group.lb is destroyed while in use by aws_rule.test", ran.out)
+        self.assertIn("module.web.aws_group.lb is destroyed before the update that makes aws_rule.test", ran.out)
         results = json.loads(self.run_main("review", "-plan=plan.json", "-format=sarif").out)["runs"][0]["results"]
         self.assertEqual([[]], [result["locations"] for result in results])  # it stands in no file any more
 

@@ -107,7 +107,7 @@ resource "local_file" "kept" {
         for change, names, advice in (
                 ("count = 1", "count (local_file.kept)", "one resource block for each object"),
                 ("for_each = toset([1])", "for_each (local_file.kept)", "one resource block for each object"),
-                ("file_permission = upper(1)", "expression (local_file.kept)", "lain references are computed"),
+                ("file_permission = upper(1)", "expression (local_file.kept)", "evaluates only plain references"),
                 ("provider = local.other", "provider (local_file.kept)", ""),
                 ("provisioner \"local-exec\" {\n  command = 1\n}", "provisioner (local_file.kept)", "")):
             with self.subTest(change):

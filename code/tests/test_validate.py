@@ -11,7 +11,7 @@ REFUSED = {  # each one alone in main.tf, and a part of the error
     'locals {\n  a = uper("x")\n}\n': 'Check the spelling. Did you mean "upper"?',
     'locals {\n  a = Upper("x")\n}\n': "There is no function Upper",
     'resource "a_b" "c" { lifecycle { prevent_destroy = true } }\n': "Invalid block on one line",
-    "locals { a = 1\n}\n": "the closing } on a line of its own",
+    "locals { a = 1\n}\n": "the closing brace on a line of its own",
     'resource "a_b" "c" { a = 1, b = 2 }\n': "Invalid expression",
     'resource "a_b" "c" {\n  input = 1 }\n': "Missing line break after an argument",
     'resource "a_b" "c" {\n  a = 1 b = 2\n}\n': "Invalid expression",
