@@ -504,6 +504,7 @@ def scan_code(code: str, hidden: frozenset[str] = frozenset()) -> list[Reference
             name = token[:-1].rstrip().removeprefix("core::")
             is_known = name in FUNCTIONS or name.startswith("provider::") or kind == "open" or (
                 "convert" in inner.calls and name in TYPE_WORDS)
+            # A call inside can(), try() or a conditional may never raise its error.
             if not is_known and inner.calls.isdisjoint(("can", "try", "?")):
                 found.append(Reference(name, "function", ""))
             opened.append(Bracket(token[-1], inner.hidden, inner.calls | {name}))
@@ -2371,7 +2372,7 @@ class Drawn(NamedTuple):
     actions: dict[str, str] = {}  # node -> its planned action, such as "create"
     notes: Sequence[str] = ()
     noun: str = "resource"
-    sizes: dict[str, int] = {}  # the number of nodes inside each collapsed module
+    sizes: dict[str, int] = {}  # the number of nodes inside each folded module
     weights: dict[Edge, int] = {}  # the number of edges merged into each line between two boxes
 
 
@@ -2384,7 +2385,7 @@ def modules_around(node: str) -> list[str]:
 
 
 def foldings(nodes: Iterable[str], opened: Sequence[Any] = ()) -> Iterator[dict[str, str]]:
-    """Yield {node: name of its box} dicts, each with one more level of modules collapsed."""
+    """Yield {node: name of its box} dicts, each with one more level of modules folded."""
     modules = {node: modules_around(node) for node in nodes}
     least = {node: max((len(os.path.commonprefix([found, path])) for path in opened), default=0)
              for node, found in modules.items()}  # how many module levels -focus keeps expanded
@@ -2395,11 +2396,12 @@ def foldings(nodes: Iterable[str], opened: Sequence[Any] = ()) -> Iterator[dict[
 
 
 def folded(drawn: Drawn, focus: Sequence[set[str]] = ()) -> Drawn:
-    """Shrink a large graph by dropping data sources and collapsing modules into single boxes."""
+    """Shrink a large graph by dropping data sources and folding modules into single boxes."""
     if len(drawn.deps) <= MOST_BOXES or drawn.red:
         return drawn
     kept = {node for node in drawn.deps if not is_data(node)}
-    deps = contract(drawn.deps, kept.union(*filter(kept.isdisjoint, focus)))
+    only_data = [nodes for nodes in focus if kept.isdisjoint(nodes)]  # a focus must not vanish
+    deps = contract(drawn.deps, kept.union(*only_data))
     opened = [os.path.commonprefix([modules_around(node) for node in nodes]) for nodes in focus]
     for box in foldings(deps, opened):
         if len(set(box.values())) <= MOST_BOXES:
@@ -2425,7 +2427,7 @@ def columns_of(deps: Deps) -> dict[str, int]:
 
 
 def label_of(drawn: Drawn, node: str) -> str:
-    """Return the label of a node's box. For a collapsed module, it includes the node count."""
+    """Return the label of a node's box. For a folded module, it includes the node count."""
     name = module_of(node)[1]
     return f"{name} ({drawn.sizes[node]})" if node in drawn.sizes else name
 
@@ -7226,7 +7228,7 @@ class WayBack:
                 steps = (*steps, *rest)
             elif not steps:  # a parsed reference stops at a computed key, such as [each.key]
                 steps = computed_steps(use.reference.text, text, part.key)
-                if "lookup(" in text and any(
+                if steps and "lookup(" in text and any(
                         isinstance(each, Altered) and self.written(each)[1]
                         for each in self.referred(inner, use.reference, steps)):
                     steps = ()  # the key may have been removed, so examine the whole map
@@ -9135,6 +9137,7 @@ def is_stack(directory: str) -> bool:
             text = read_bytes(os.path.join(directory, name)).decode("utf-8", "replace")
         except OSError:
             return True  # assume that an unreadable file declares a resource
+        # Data sources do not count, because a parent directory may hold them for its stacks.
         if any("data" not in found[0] for found in WORKING.finditer(text)):
             return True
     return False
@@ -10211,7 +10214,7 @@ def configuration(context: Setting, needed: bool = False, advice: str = "") -> C
 def warn_of_generated(view: View, directory: str, below: Optional[StackOrder] = None) -> None:
     """Warn if Terragrunt has a "generate" block, because we do not read the generated files."""
     place = os.path.abspath(directory)
-    files = unit_files(os.path.join(place, UNIT), place, place, {})
+    files = [] if below else unit_files(os.path.join(place, UNIT), place, place, {})
     texts = below.files.sources.values() if below else [read_settings(f.path).text for f in files]
     if ".terragrunt-cache" not in place and re.search(r"(?m)^generate\b", "\n".join(texts)):
         view.note(wrapped(
@@ -10714,11 +10717,10 @@ def wave_lines(wave: list[str], whole: bool) -> list[str]:
 
 
 def short_wave(wave: list[str]) -> list[str]:
-    """Shorten a wave by collapsing modules to a name and a node count, such as "module.a (7)"."""
+    """Shorten a wave by folding modules to a name and a node count, such as "module.a (7)"."""
     lines = wave_lines(wave, False)
-    for box in foldings(wave):
-        if len(lines) <= WAVE_LINES:
-            break
+    boxes = foldings(wave)
+    while len(lines) > WAVE_LINES and (box := next(boxes, None)):
         sizes = Counter(box.values())
         names = [name if name in box else f"{name} ({size})" for name, size in sizes.items()]
         lines = wave_lines(sorted(names, key=lambda name: module_of(name)[0]), False)
@@ -10860,7 +10862,7 @@ def cmd_graph(context: Setting) -> int:
 
 
 def folding_note(whole: Deps, small: Drawn) -> str:
-    """Return a note saying what was collapsed or left out of a picture, and how to see it."""
+    """Return a note saying what was folded or left out of a picture, and how to see it."""
     sources = sum(map(is_data, whole.keys() - small.deps.keys()))
     hidden = [f"{counted(len(small.sizes), 'module')} folded"] if small.sizes else []
     hidden += [f"{counted(sources, 'data source')} left out"] if sources else []
@@ -11138,6 +11140,7 @@ def unescaped(text: str) -> str:
 
 def lines_within(line: str) -> list[str]:
     """Return the log lines that were joined into one ``line``, for example in a JSON string."""
+    # Real line breaks have the fewest backslashes. Those with more are inside a quoted value.
     least = min(map(len, re.findall(r"(\\+)[nr]", line)), default=1)
     parts = [line]
     for end in (r"\}\s*,\s*\{", r"""["'],\s*["']""", rf"<br\s*/?>|(?<!\\)\\{{{least}}}[nr]"):
