@@ -29,21 +29,23 @@ review_config explains how review decides what to report.
 
 Contents (search for the name of a section; each uses only what stands above it):
 
-  READ  names, values, errors · expressions · the native syntax · the JSON syntax · places · the
-        configuration · modules
+  READ  limits · names, values, errors · expressions · the expression tree · the native syntax ·
+        the JSON syntax · places · the configuration · modules
+  VALUE known and unknown values · types and operators · formats and patterns · functions ·
+        evaluator · inputs · instances of modules and blocks · where a value comes from · loading a
+        stack
   ORDER cycles, waves, paths · the configuration graph · transitive reduction and pictures ·
         pictures for browsers · checking names
-  PLAN  known and unknown values · schemas · state · evaluator · the four types in a
-        configuration · what minigraph plans itself · checking values · the change of one object
-        · planning · the apply graph
+  PLAN  schemas · state · the four types in a configuration · what minigraph plans itself ·
+        checking values · the change of one object · planning · the apply graph
   RUN   the walk · providers · the state file and its lock · the journal · what the first release
         wrote · recovery · applying
-  ASK   plans of real stacks · plan files · the steps of a real plan · what is dangerous in a
-        plan · why a plan changes what it changes · hidden dependencies · what exists together ·
-        findings · reviewing directories · values found in files · Terragrunt units · the order
-        of many stacks · two revisions
-  SHOW  states and plans as JSON · values as text · plans and states as text · errors and warnings ·
-        progress · what a command works with · making and saving plans · commands that show
+  ASK   plans of real stacks · plan files · the steps of a real plan · what is dangerous in a plan
+        · why a plan changes what it changes · hidden dependencies · what exists together ·
+        findings · reviewing directories · Terragrunt units · the order of many stacks · two
+        revisions
+  SHOW  states and plans as JSON · values as text · plans and states as text · errors and warnings
+        · progress · what a command works with · making and saving plans · commands that show
         something · the log of an apply · what decided how long an apply took · what a failed apply
         left · showing timings · commands that change something · commands that answer questions ·
         the command line
@@ -61,17 +63,36 @@ if __name__ == "__main__":
 import functools
 import itertools
 import json
+import math
+import operator
 import re
 import time
 from collections import Counter
 from contextlib import suppress
 from decimal import Context, Decimal
+from functools import partial
 from heapq import heapify, heappop, heappush
 from json.encoder import encode_basestring  # writes a string as JSON and keeps non-ASCII characters
 from typing import (AbstractSet, Any, BinaryIO, Callable, Collection, Iterable, Iterator, Mapping,
                     NamedTuple, Optional, Sequence, Union)
 
 # === READ =============================================================================
+
+
+# --- limits ---------------------------------------------------------------------------
+# Every limit on input stands here. Each is far above what public stacks need.
+
+MAX_EXPONENT = 100_000  # limits the digits of a number, because numbers are printed in full
+MAX_NESTING = 100  # levels of brackets in one expression
+MAX_MODULE_BLOCKS = 500_000  # blocks in called modules, counted once for each call
+MAX_VARYING_MODULES = 10_000  # calls of modules that compute the source of another module
+MAX_INSTANCES = 100_000  # instances of one block, and of all modules together
+MAX_VALUE_SIZE = 20_000_000  # characters in one value, where an element counts as ELEMENT_SIZE
+ELEMENT_SIZE = 40
+MAX_STACK_FILES = 20  # levels of terragrunt.stack.hcl files inside each other
+MAX_MADE_UNITS = 10_000  # units that one terragrunt.stack.hcl generates
+MAX_STEPS = 1_000_000  # steps of evaluation in one stack; each character of its files adds one
+MAX_BACKTRACKING = 200_000_000  # the ways in which a regular expression could split up a text
 
 
 # --- names, values, errors ------------------------------------------------------------
@@ -144,6 +165,7 @@ class CycleError(MinigraphError):
 
 
 KEY = r'\[(?:\d+|"(?:[^"\\]|\\.)*")\]'  # the key of an instance: [0] or ["a"]
+KEY_ESCAPES = str.maketrans({"\n": r"\n", "\r": r"\r", "\t": r"\t", '"': r"\"", "\\": r"\\"})
 
 
 def module_of(address: str) -> tuple[str, str]:
@@ -176,6 +198,66 @@ def some(names: Sequence[str], most: int = 5) -> str:
     return f"{shown} and {more} more" if more > 0 else shown
 
 
+def counted(number: int, noun: str) -> str:
+    """Return "1 step" or "3 steps"."""
+    return f"{number} {noun}" if number == 1 else f"{number} {noun}s"
+
+
+def present(**pairs: Value) -> Document:
+    """Return the keyword arguments that are not empty. Terraform omits empty fields too."""
+    return {key: value for key, value in pairs.items() if value}
+
+
+def type_and_name(address: str) -> tuple[str, str]:
+    """Return the type and the name in an address such as local_file.a."""
+    kind, _, name = address.partition(".")
+    return kind, name
+
+
+def key_text(key: Any) -> str:
+    """Format an instance key as a plan does: [0] or ["a"]. If the key is None, return ""."""
+    if not isinstance(key, str):
+        return "" if key is None else f"[{key}]"
+    text = key.translate(KEY_ESCAPES).replace("${", "$${").replace("%{", "%%{")
+    for sign in () if text.isprintable() else set(text):
+        if not sign.isprintable():
+            code = ord(sign)
+            text = text.replace(sign, f"\\u{code:04x}" if code < 65536 else f"\\U{code:08x}")
+    return f'["{text}"]'
+
+
+def without_keys(address: str) -> str:
+    """Strip all instance keys from an address: module.m["a"].x.y[0] becomes module.m.x.y."""
+    return re.sub(KEY, "", address)
+
+
+@functools.lru_cache(maxsize=None)
+def steps_text(path: Path) -> str:
+    """Format a path of keys and indexes in HCL syntax, such as .tags["a b"][0]."""
+    return "".join(f".{step}" if is_name(str(step)) else key_text(step) for step in path)
+
+
+def is_name(text: str) -> bool:
+    """Return whether a text has only letters, digits, _ and -, and begins with a letter or _."""
+    return text.replace("-", "0").isidentifier()
+
+
+def written_part(value: Value, path: Path) -> tuple[Value, Path]:
+    """Follow a path as far as possible. Return the value reached and the remaining steps."""
+    for number, step in enumerate(path):
+        is_there = step in value if isinstance(value, dict) else (
+            isinstance(value, list) and isinstance(step, int) and step < len(value))
+        if not is_there:
+            return value, path[number:]
+        value = value[step]
+    return value, ()
+
+
+def as_map(value: Value) -> Document:
+    """Return a value if it is a map, otherwise an empty map."""
+    return value if isinstance(value, dict) else {}
+
+
 class Unreadable(ValueError):
     """Raised for a number that has too many digits, or for NaN or Infinity in JSON."""
 
@@ -185,7 +267,6 @@ class Unreadable(ValueError):
 
 
 PRECISION = Context(prec=154)  # Terraform and OpenTofu keep 512 bits, about 154 decimal digits
-MAX_EXPONENT = 100_000  # limits the digits of a number, because numbers are printed in full
 
 
 def read_number(text: str) -> Union[int, Decimal]:
@@ -343,36 +424,35 @@ def mark_outside(text: str, start: int, mark: "re.Pattern[str]") -> "Optional[re
         position = closing_brace(text, inner.start()) if len(inner[0]) == 2 else inner.end()
 
 
-@functools.lru_cache(maxsize=None)
-def template_parts(text: str) -> list[tuple[str, str]]:
-    """Split a template into ("lit", text), ("ref", expression) and ("directive", "if x") pairs.
+def template_pieces(text: str) -> Iterator[tuple[str, str, int, int]]:
+    """Yield (literal text, the "${" or "%{" after it, where that code begins, where it ends).
 
-    An interpolation that trims white space, such as ${~ x ~}, becomes ("trimming", "x"). The
-    escapes $${ and %%{ become the plain texts ${ and %{.
+    The last piece has no code. The escapes $${ and %%{ become the plain texts ${ and %{.
     """
-    pieces = PLAIN_INTERPOLATION.split(text)  # fast path: literals and references alternate
-    if "{" not in "".join(pieces[::2]):
-        return [("ref" if number % 2 else "lit", piece)
-                for number, piece in enumerate(pieces) if piece] or [("lit", "")]
-    parts: list[tuple[str, str]] = []
     literal, position = "", 0
-    while True:
-        match = TEMPLATE_MARK.search(text, position)
-        literal += text[position:match.start() if match else None]
-        if match is None:
-            break
+    while match := TEMPLATE_MARK.search(text, position):
+        literal += text[position:match.start()]
         position = match.end()
         if len(match[0]) > 2:
             literal += match[0][1:]
-            continue
-        position = closing_brace(text, match.start())
-        code = text[match.end():position - 1]
-        kind = "ref" if match[0] == "${" else "directive"
+        else:
+            position = closing_brace(text, match.start())
+            yield literal, match[0], match.end(), position - 1
+            literal = ""
+    yield literal + text[position:], "", len(text), len(text)
+
+
+def template_parts(text: str) -> list[tuple[str, str]]:
+    """Split a template into ("lit", text), ("ref", expression) and ("directive", "if x") pairs.
+
+    An interpolation that trims white space, such as ${~ x ~}, becomes ("trimming", "x").
+    """
+    parts = []
+    for literal, mark, start, end in template_pieces(text):
+        code, kind = text[start:end], {"${": "ref", "%{": "directive", "": "lit"}[mark]
         if kind == "ref" and "~" in (code[:1], code[-1:]):
             kind = "trimming"
         parts += [("lit", literal), (kind, code.strip("~").strip())]
-        literal = ""
-    parts.append(("lit", literal))
     return [part for part in parts if part != ("lit", "")] or [("lit", "")]
 
 
@@ -384,6 +464,7 @@ class Reference(NamedTuple):
     target: str  # the address of the referenced block, or "" if there is no block, as in each.key
     steps: Path = ()  # the attribute names and indexes after the address: ("id",)
     indexed: bool = False  # whether a key or index follows the address: aws_vpc.main[0]
+    whole: Path = ()  # every name and index from the first one on: ("aws_vpc", "main", "id")
 
 
 # Built-in names, which can be used without being declared.
@@ -409,38 +490,39 @@ def parse_reference(text: str) -> Reference:
     else:  # only the names before the first key or index can belong to the address
         steps = traversal_steps(text)
         names = re.split(r"\[|\.\s*\d", text)[0].count(".") + 1
-    root = steps[0]
+    root, whole = steps[0], steps
     if root == "resource" and len(steps) > 2:
         steps, names = steps[1:], names - 1
     elif root not in NO_BLOCK and root not in BLOCK_OBJECTS:
         root = "resource"
     size = BLOCK_OBJECTS.get(root, 2)
     if root in NO_BLOCK or names < size:
-        return Reference(text, root, "", steps[1:])
-    return Reference(text, root, ".".join(steps[:size]), steps[size:], names == size < len(steps))
+        return Reference(text, root, "", steps[1:], False, whole)
+    indexed = names == size < len(steps)
+    return Reference(text, root, ".".join(steps[:size]), steps[size:], indexed, whole)
 
 
+# --- the expression tree --------------------------------------------------------------
+# "${var.on ? 1 : 0}"  ->  Expression("conditional", parts=(the reference var.on, 1, 0))
+
+FIXED_STEP = rf'\s*(?:\.\s*(?:{NAME}|\d+)|\[\s*(?:\d+|"[^"\\$%\n]*")\s*\])'
 TOKEN = re.compile(
     rf"""{BLANKS}(?:
-    (?P<call>{NAME}(?:::{NAME})*\s*\()
-    |(?P<traversal>{NAME}(?:{STEP})*)
+    (?P<call>{NAME}(?:::{NAME})*[ \t]*\()
+    |(?P<traversal>{NAME}(?:{FIXED_STEP})*)
     |(?P<number>\d+(?:\.\d+)?(?:[eE][-+]?\d+)?)
-    |(?P<string>")
-    |(?P<heredoc><<-?(?=[^\W\d]))
-    |(?P<access>\.\s*(?:{NAME}|\d+|\*)|\[\s*\*\s*\])
-    |(?P<open>[(\[{{])
-    |(?P<close>[)\]}}])
-    |(?P<operator>\.\.\.|=>|==|!=|<=|>=|&&|\|\||[-+*/%<>?:=,!])
-    |(?P<end>\Z)
-    |(?P<other>.))""", re.DOTALL | re.VERBOSE)
+    |(?P<string>"|<<-?(?=[^\W\d]))
+    |(?P<splat>\.\s*\*|\[\s*\*\s*\])
+    |(?P<attribute>\.\s*(?:{NAME}|\d+))
+    |(?P<sign>\.\.\.|=>|==|!=|<=|>=|&&|\|\||.|\Z))""", re.DOTALL | re.VERBOSE)
 TOKEN_ADVICE = {"'": ' Use double quotes (") around strings.',
                 ":": " Write a condition as TEST ? A : B.",
                 "$": " Outside of quotes, write a reference without ${ }."}
-OPERANDS = ("call", "traversal", "number", "string", "heredoc", "open")
+PRECEDENCE = {"||": 1, "&&": 2, "==": 3, "!=": 3, "<": 4, "<=": 4, ">": 4, ">=": 4, "+": 5, "-": 5,
+              "*": 6, "/": 6, "%": 6}
 FOR = re.compile(rf"{BLANKS}for\s+({NAME})(?:\s*,\s*({NAME}))?\s+in\b", re.DOTALL)
-KEY_MARK = re.compile(r"\s*(?:=(?![=>])|:)")
 
-FUNCTIONS = set("""
+FUNCTION_NAMES = set("""
 abs abspath alltrue anytrue assumeequal assumelistlength assumelistlengthmax assumelistlengthmin
 assumemaplength assumemaplengthmax assumemaplengthmin assumenotnull assumesetlength
 assumesetlengthmax assumesetlengthmin assumestringprefix base64decode base64encode base64gunzip
@@ -459,164 +541,389 @@ TYPE_WORDS = {"string", "number", "bool", "any", "list", "set", "map", "object",
               "optional", *CONSTANTS}
 
 
-class Bracket:
-    """The state that ``scan_code`` keeps for each open bracket."""
+class Expression(NamedTuple):
+    """A node of the tree. What ``value`` and ``parts`` hold depends on its kind:
 
-    def __init__(self, sign: str, hidden: frozenset[str],
-                 calls: frozenset[str] = frozenset()) -> None:
-        self.sign, self.hidden, self.calls = sign, hidden, calls
-        self.variables: frozenset[str] = frozenset()  # the loop variables of a "for" expression
-        self.colons = 0  # how many colons are still expected; each "for" and each "?" needs one
-        self.has_arrow = False  # whether we have seen the => that {for ...} requires
-
-
-def scan_code(code: str, hidden: frozenset[str] = frozenset()) -> list[Reference]:
-    """Return the references in an expression, at any depth, or raise SyntaxProblem.
-
-    Loop variables and object keys are not references. A call to an unknown function is returned
-    as a Reference with root="function", so that it can be reported later.
+        literal      the value
+        reference    a Reference
+        template                                 the pieces of a string
+        tuple                                    the elements
+        object                                   keys and values in turn
+        call         the name of the function    the arguments
+        spread                                   the list in f(list...)
+        operator     the sign                    one operand or two
+        conditional                              condition, result if true, result if false
+        index                                    collection, key
+        splat        the Reference, if it is one collection, what to take from each "element"
+        for          a Loop                      collection, condition, key, value
+        written      a list or object of a block, which still holds templates
     """
-    found: list[Reference] = []
-    opened = [Bracket("", hidden)]
-    # ``before`` is the kind of the previous token, or "start" at the start of an element.
-    before, position = "operator", 0
-    while True:
-        match = TOKEN.match(code, position)
-        assert match and match.lastgroup  # TOKEN always matches, thanks to its "other" group
-        kind, start, position = match.lastgroup, match.start(match.lastgroup), match.end()
-        token, inner = code[start:position], opened[-1]
-        if before == "operand" and kind in OPERANDS:
-            if inner.variables and re.match(r"if\b", token):
-                before, position = "operator", start + 2  # "if(" is not a function call
-                continue
-            if inner.sign == "{" and "\n" in code[match.start():start]:
-                before = "start"  # a line break separates the members of an object
-        if not has_place(kind, token, before, inner):
-            advice = TOKEN_ADVICE.get(token, "")
-            if re.match(r":[-=?+\d]", code[start:]):  # looks like shell syntax: ${VAR:-value}
-                advice = f" {ESCAPE_ADVICE}"
-            raise SyntaxProblem(
-                start, "Invalid expression", f'"{token}" is not expected here.{advice}' if token
-                else "A value is missing at the end of the expression.")
-        if kind == "end":
-            return found
-        if kind in ("call", "open"):
-            name = token[:-1].rstrip().removeprefix("core::")
-            is_known = name in FUNCTIONS or name.startswith("provider::") or kind == "open" or (
-                "convert" in inner.calls and name in TYPE_WORDS)
-            # A call inside can(), try() or a conditional may never raise its error.
-            if not is_known and inner.calls.isdisjoint(("can", "try", "?")):
-                found.append(Reference(name, "function", ""))
-            opened.append(Bracket(token[-1], inner.hidden, inner.calls | {name}))
-            before = "start"
-            loop = FOR.match(code, position) if kind == "open" else None
-            if loop:
-                opened[-1].variables = frozenset(filter(None, loop.groups()))
-                opened[-1].colons = 1
-                before, position = "operator", loop.end()
-        elif kind == "operator":
-            before = after_operator(token, inner)
+
+    kind: str
+    value: Any = None
+    parts: tuple[Any, ...] = ()
+    source: str = ""  # the template in which the node stands, from ``start`` to ``end``
+    start: int = 0
+    end: int = 0
+
+    @property
+    def text(self) -> str:
+        """The expression as it is written."""
+        return self.source[self.start:self.end]
+
+
+class Loop(NamedTuple):
+    """The variables of a "for", and what it makes: "tuple", "object", "groups" or "template"."""
+
+    key: str
+    value: str
+    makes: str
+
+
+ALWAYS, NO_KEY = Expression("literal", True), Expression("literal", "")
+
+
+def constant(word: str, position: int = 0) -> Value:
+    """Return the value of a number, true, false or null."""
+    if word in CONSTANTS:
+        return CONSTANTS[word]
+    try:
+        return read_number(re.sub(r"\s", "", word))
+    except ValueError as error:
+        raise SyntaxProblem(position, "Invalid number", f"{error}.") from None
+
+
+class Parser:
+    """Reads one expression, with a method for each rule of hclsyntax/spec.md in hashicorp/hcl."""
+
+    def __init__(self, text: str, start: int, stop: int) -> None:
+        self.text, self.stop = text, stop
+        self.brackets = [""]  # the open brackets; directly inside "{", a line break ends a member
+        self.kind = self.token = ""  # the next token, which lies between ``start`` and ``end``
+        self.start = self.end = self.done = start  # ``done`` is where the previous token ended
+        self.advance()
+
+    def advance(self, position: int = 0) -> str:
+        """Return the next token and move past it, or move to ``position`` if that is given."""
+        passed, self.done = self.token, position or self.end
+        match = TOKEN.match(self.text, self.done, self.stop)
+        assert match and match.lastgroup  # the group "sign" matches anything
+        self.kind = kind = match.lastgroup
+        self.token = match[kind]
+        self.start, self.end = match.span(kind)
+        return passed
+
+    def accept(self, sign: str) -> bool:
+        """Move past the next token if it is ``sign``, and return whether it was."""
+        return self.token == sign and bool(self.advance())
+
+    def expect(self, *signs: str) -> None:
+        """Move past the next token, which has to be one of ``signs``."""
+        if self.token not in signs:
+            raise self.unexpected()
+        self.advance()
+
+    def unexpected(self) -> SyntaxProblem:
+        """Return the error for a token that does not belong where it stands."""
+        advice = TOKEN_ADVICE.get(self.token, "")
+        if re.match(r":[-=?+\d]", self.text[self.start:]):  # this looks like ${VAR:-value}
+            advice = f" {ESCAPE_ADVICE}"
+        detail = f'"{self.token}" is not expected here.{advice}' if self.token else (
+            "A value is missing at the end of the expression.")
+        return SyntaxProblem(self.start, "Invalid expression", detail)
+
+    def node(self, start: int, kind: str, value: Any, *parts: Expression) -> Expression:
+        """Return a node that reaches from ``start`` to the last token that was read."""
+        return Expression(kind, value, parts, self.text, start, self.done)
+
+    def goes_on(self) -> bool:
+        """Return False if a line break has just ended a member of an object."""
+        return self.brackets[-1] != "{" or "\n" not in self.text[self.done:self.start]
+
+    def whole(self) -> Expression:
+        """Read an expression after which nothing may follow."""
+        found = self.expression()
+        self.expect("")
+        return found
+
+    def expression(self, bracket: str = "") -> Expression:
+        """Read an operation, or a chain of conditionals, that stands inside ``bracket``."""
+        self.brackets.append(bracket or self.brackets[-1])
+        if len(self.brackets) > MAX_NESTING + 2:
+            raise SyntaxProblem(self.start, "Nested too deeply",
+                                f"Use at most {MAX_NESTING} levels of brackets.")
+        found, choices = self.operation(0), []
+        while self.accept("?"):
+            choices.append((found, self.expression()))
+            self.expect(":")
+            found = self.operation(0)
+        for condition, result in reversed(choices):
+            found = self.node(condition.start, "conditional", None, condition, result, found)
+        self.brackets.pop()
+        return found
+
+    def operation(self, weakest: int) -> Expression:
+        """Read operands that are joined by operators with a precedence above ``weakest``."""
+        start = self.start
+        if self.token in ("-", "!"):
+            found = self.node(start, "operator", self.advance(), self.operation(PRECEDENCE["*"]))
         else:
-            if kind == "close":
-                if inner.sign == "{" and inner.variables and not inner.has_arrow:
-                    raise SyntaxProblem(start, "Invalid for expression",
-                                        'Use "=>" between key and value: {for x in y : x => x}.')
-                opened.pop()
-            elif kind in ("string", "heredoc"):
-                text, position = (quoted if kind == "string" else heredoc)(code, start)
-                found += references(text, inner.hidden)
-            elif kind == "traversal" and token not in CONSTANTS:
-                is_key = before == "start" and inner.sign == "{" and KEY_MARK.match(code, position)
-                is_type = "convert" in inner.calls and token in TYPE_WORDS
-                if not (is_key or is_type or traversal_steps(token)[0] in inner.hidden):
-                    found.append(parse_reference(token))
-            before = "operand"
+            found = self.steps(self.term())
+        while PRECEDENCE.get(self.token, 0) > weakest and self.goes_on():
+            sign = self.advance()
+            found = self.node(start, "operator", sign, found, self.operation(PRECEDENCE[sign]))
+        return found
+
+    def steps(self, found: Expression, dots_only: bool = False) -> Expression:
+        """Read the attributes, indexes and splats that follow a term."""
+        while self.kind == "attribute" or not dots_only and (
+                self.kind == "splat" or self.token == "[" and self.goes_on()):
+            start, kind, token = self.start, self.kind, self.advance()
+            if kind == "splat":
+                each = self.steps(self.node(start, "element", None), token[0] == ".")
+                whole = found.kind == "reference" and TRAVERSAL.match(self.text, found.start)
+                reference = parse_reference(whole[0]) if whole else None
+                found = self.node(found.start, "splat", reference, found, each)
+                continue
+            if kind == "attribute":
+                key = self.node(start, "literal", traversal_steps(token)[0])
+            else:
+                key = self.expression("[")
+                self.expect("]")
+            found = self.node(found.start, "index", None, found, key)
+        return found
+
+    def term(self) -> Expression:
+        """Read a literal, a reference, a call, or something in brackets."""
+        start, kind, token = self.start, self.kind, self.token
+        if kind == "number" or token in CONSTANTS:
+            return self.node(start, "literal", constant(self.advance(), start))
+        if kind == "traversal":
+            return self.node(start, "reference", parse_reference(self.advance()))
+        if kind == "call":
+            name = self.advance()[:-1].rstrip().removeprefix("core::")
+            return self.node(start, "call", name, *self.elements(")"))
+        if kind == "string":
+            text, end = (quoted if token == '"' else heredoc)(self.text, start)
+            self.advance(end)
+            try:
+                inner = template_tree(text) if "{" in text else Expression("literal", text)
+            except SyntaxProblem as problem:
+                raise SyntaxProblem(start + problem.position, problem.summary,
+                                    problem.detail) from None
+            return self.node(start, inner.kind, inner.value, *inner.parts)
+        self.expect(*CLOSING)
+        if token == "(":
+            inner = self.expression("(")
+            self.expect(")")
+            return self.node(start, inner.kind, inner.value, *inner.parts)
+        if head := FOR.match(self.text, self.start):
+            return self.loop(start, head, CLOSING[token])
+        if token == "[":
+            return self.node(start, "tuple", None, *self.elements("]"))
+        return self.node(start, "object", None, *self.members())
+
+    def elements(self, closing: str) -> list[Expression]:
+        """Read the elements of a tuple or the arguments of a call, and the closing bracket."""
+        found = []
+        while self.token != closing:
+            found.append(self.expression("("))
+            if closing == ")" and self.accept("..."):
+                found[-1] = self.node(found[-1].start, "spread", None, found[-1])
+                break
+            if not self.accept(","):
+                break
+        self.expect(closing)
+        return found
+
+    def members(self) -> list[Expression]:
+        """Read the keys and values of an object, and the closing brace."""
+        found = []
+        while not self.accept("}"):
+            word = self.token if self.kind == "traversal" else ""
+            key = self.expression("{")
+            if key.text == word:  # a bare name is the key itself, not a reference
+                key = self.node(key.start, "literal", word)
+            self.expect("=", ":")
+            found += [key, self.expression("{")]
+            if self.token == "," or (
+                    self.token != "}" and "\n" not in self.text[self.done:self.start]):
+                self.expect(",")
+        return found
+
+    def loop(self, start: int, head: "re.Match[str]", closing: str) -> Expression:
+        """Read the rest of a "for" expression. ``head`` is its beginning: for k, v in."""
+        self.advance(head.end())
+        collection, condition, key, makes = self.expression("("), ALWAYS, NO_KEY, "tuple"
+        self.expect(":")
+        value = self.expression("(")
+        if closing == "}":
+            if not self.accept("=>"):
+                raise SyntaxProblem(self.start, "Invalid for expression",
+                                    'Use "=>" between key and value: {for x in y : x => x}.')
+            key, value = value, self.expression("(")
+            makes = "groups" if self.accept("...") else "object"
+        if re.match(r"if\b", self.token):  # "if(" looks like a call
+            self.advance(self.start + len("if"))
+            condition = self.expression("(")
+        self.expect(closing)
+        return self.node(start, "for", loop_in(head, makes), collection, condition, key, value)
 
 
-def has_place(kind: str, token: str, before: str, inner: Bracket) -> bool:
-    """Return whether a token may come next: operands and operators alternate."""
-    if kind == "close":
-        return before != "operator" and CLOSING.get(inner.sign) == token
-    if before != "operand":
-        return kind in OPERANDS or token in ("-", "!")
-    if token == ",":
-        return inner.sign != ""
-    if token in (":", "=", "=>"):
-        return inner.sign == "{" or token == ":" and inner.colons > 0
-    return kind in ("access", "end") or token == "[" or kind == "operator" and token != "!"
+def loop_in(head: "re.Match[str]", makes: str) -> Loop:
+    """Return the loop that begins with "for v in" or "for k, v in"."""
+    return Loop(head[1], head[2], makes) if head[2] else Loop("", head[1], makes)
 
 
-def after_operator(token: str, inner: Bracket) -> str:
-    """Record an operator in its bracket, and return the new state for ``scan_code``."""
-    inner.has_arrow = inner.has_arrow or token == "=>"
-    if token == "?":
-        inner.colons += 1
-        inner.calls |= {"?"}
-    elif token == ":" and inner.colons:
-        inner.colons -= 1
-        if not inner.colons:
-            inner.hidden |= inner.variables
-    return {"...": "operand", ",": "start"}.get(token, "operator")
+def template_items(text: str) -> Iterator[Expression]:
+    """Yield the literals, interpolations and directives of a template, trimmed where ~ says so."""
+    trims = False
+    for literal, mark, start, end in template_pieces(text):
+        # HCL reads a heredoc or a file line by line, so ~ trims no more than one line.
+        lines = literal.splitlines(keepends=True) or [""]
+        if trims:
+            lines[0] = lines[0].lstrip()
+        if text.startswith("~", start):
+            start, lines[-1] = start + 1, lines[-1].rstrip()
+        trims = text.endswith("~", start, end)
+        end = end - 1 if trims else end
+        if literal:
+            yield Expression("literal", "".join(lines))
+        if mark == "${":
+            yield Parser(text, start, end).whole()
+        elif mark:
+            word = text[start:end].strip()
+            head = FOR.match(text, start) or re.compile(r"\s*if\b").match(text, start)
+            if head:
+                loop = loop_in(head, "template") if head.groups() else None
+                yield Expression("opening", loop, (Parser(text, head.end(), end).whole(),))
+            elif word in ("else", "endif", "endfor"):
+                yield Expression("closing", word, start=start)
+            else:
+                raise SyntaxProblem(start, "Invalid template directive", 'Expected "if", "else",'
+                                    ' "endif", "for" or "endfor". Escape a literal "%{" as "%%{".')
 
 
-# One part of a template: literal text, a reference, or None if minigraph cannot evaluate the part.
+def template_until(items: Iterator[Expression], *ends: str) -> tuple[Expression, str]:
+    """Nest the items up to one of the directives in ``ends``. Return them and that directive."""
+    parts: list[Expression] = []
+    for item in items:
+        if item.kind == "closing":
+            if item.value in ends:
+                return Expression("template", None, tuple(parts)), item.value
+            raise SyntaxProblem(
+                item.start, f"Unexpected {item.value} directive", f"Write %{{ {ends[0]} }} first."
+                if ends else "It has no matching %{ if } or %{ for }.")
+        if item.kind == "opening" and item.value:
+            body = template_until(items, "endfor")[0]
+            item = Expression("for", item.value, (*item.parts, ALWAYS, NO_KEY, body))
+        elif item.kind == "opening":
+            body, word = template_until(items, "endif", "else")
+            other = template_until(items, "endif")[0] if word == "else" else NO_KEY
+            item = Expression("conditional", None, (*item.parts, body, other))
+        parts.append(item)
+    if ends:
+        raise SyntaxProblem(0, "Unexpected end of template", f"%{{ {ends[0]} }} is missing.")
+    return Expression("template", None, tuple(parts)), ""
+
+
+@functools.lru_cache(maxsize=None)
+def template_tree(text: str) -> Expression:
+    """Return the tree of a template, or raise SyntaxProblem. "${x}" alone is the tree of x."""
+    pieces = PLAIN_INTERPOLATION.split(text)
+    if "{" not in "".join(pieces[::2]):  # fast path: literals and references alternate
+        parts = tuple([
+            Expression("reference", parse_reference(piece), (), piece, 0, len(piece))
+            if number % 2 else Expression("literal", piece)
+            for number, piece in enumerate(pieces) if piece]) or (NO_KEY,)
+    else:
+        try:
+            parts = template_until(template_items(text))[0].parts
+        except RecursionError:
+            raise SyntaxProblem(0, "Nested too deeply",
+                                f"Use at most {MAX_NESTING} levels of brackets.") from None
+    return parts[0] if len(parts) == 1 else Expression("template", None, parts, text, 0, len(text))
+
+
+def tree_of(written: Value) -> Expression:
+    """Return the tree of an argument. Bad syntax, reported elsewhere, gives the kind "invalid"."""
+    if isinstance(written, str) and "{" in written:
+        try:
+            return template_tree(written)
+        except SyntaxProblem:
+            return Expression("invalid")
+    return Expression("written" if isinstance(written, (dict, list)) else "literal", written)
+
+
+def nodes_in(tree: Expression) -> list[Expression]:
+    """Return every node of a tree, also those in the templates of a written list or object."""
+    nodes = [tree]
+    for node in nodes:  # the list grows in the loop
+        nodes += node.parts
+        if node.kind == "written":
+            nodes += map(tree_of, [*node.value, *as_map(node.value).values()])
+    return nodes
+
+
+def references_in(tree: Expression, hidden: frozenset[str] = frozenset()) -> list[Reference]:
+    """Return the references in a tree from left to right, without the loop variables ``hidden``.
+
+    A call of an unknown function is returned with root="function", so that it can be reported.
+    That is left out inside can(), try() and the results of a conditional, which may hide the error.
+    """
+    found = []
+    pending = [(tree, hidden, False)]
+    while pending:
+        node, hidden, guarded = pending.pop()
+        kind, parts = node.kind, node.parts
+        if kind in ("reference", "splat") and node.value:
+            parts = parts[1:]
+            if node.value.whole[0] not in hidden:
+                found.append(node.value)
+        elif kind == "call":
+            if not (node.value in FUNCTION_NAMES or node.value.startswith("provider::") or guarded):
+                found.append(Reference(node.value, "function", ""))
+            guarded = guarded or node.value in ("can", "try")
+            parts = parts[:1] if node.value == "convert" else parts  # the second one is a type
+        elif kind == "for":
+            collection, condition, key, value = parts
+            inner, parts = hidden | {node.value.key, node.value.value}, (collection,)
+            pending += [(part, inner, guarded) for part in (condition, value, key)]
+        elif kind == "conditional":
+            condition, if_true, if_false = parts
+            pending += [(if_false, hidden, True), (if_true, hidden, True)]
+            parts = (condition,)
+        for part in reversed(parts):
+            pending.append((part, hidden, guarded))
+    return found
+
+
+# One part of a template: literal text, a reference, or None for anything that "plan" refuses.
 Part = Union[str, Reference, None]
 
 
 @functools.lru_cache(maxsize=None)
 def parse_template(text: str) -> tuple[Part, ...]:
-    """Return the parts of a template. A template with invalid syntax gives (None,)."""
-    try:
-        found = template_parts(text)
-    except SyntaxProblem:
-        return (None,)
-    in_loop = "directive" in dict(found)  # inside %{ for }, the x in x.id may be a loop variable
-    return tuple(code if kind == "lit" else None if in_loop else plain_reference(kind, code)
-                 for kind, code in found)
+    """Return the parts of a template as "plan" sees them. Invalid syntax gives (None,)."""
+    tree = tree_of(text)
+    is_joined = tree.kind == "template" and tree.start == 0
+    return tuple(map(plain_part, tree.parts if is_joined else [tree]))
 
 
-def plain_reference(kind: str, code: str) -> Optional[Reference]:
-    """Return the reference if a part of a template is nothing but a reference, else None."""
-    if kind != "ref" or code in CONSTANTS or not TRAVERSAL.fullmatch(code):
-        return None
-    reference = parse_reference(code)
-    return None if "*" in reference.steps else reference
+def plain_part(node: Expression) -> Part:
+    """Return the text between interpolations, or a reference with nothing around it, or None."""
+    if node.kind == "reference":
+        is_trimmed = "${~" in node.source or "~}" in node.source
+        return node.value if node.text == node.value.text and not is_trimmed else None
+    return node.value if node.kind == "literal" and not node.source else None
 
 
-@functools.lru_cache(maxsize=None)
-def references(text: str, hidden: frozenset[str] = frozenset()) -> tuple[Reference, ...]:
-    """Return the references in a template. ``hidden`` names the loop variables to skip."""
-    found: list[Reference] = []
-    # The stack of open directives, as (expected closing keyword, outer scope's loop variables).
-    opened: list[tuple[str, frozenset[str]]] = []
-    for kind, code in template_parts(text):
-        if kind == "lit":
-            continue
-        if kind == "directive" and code in ("else", "endif", "endfor"):
-            end = opened[-1][0] if opened else ""
-            if code not in (end, "else" if end == "endif" else end):
-                raise SyntaxProblem(0, f"Unexpected {code} directive", f"Write %{{ {end} }} first."
-                                    if end else "It has no matching %{ if } or %{ for }.")
-            if code != "else":
-                hidden = opened.pop()[1]
-            continue
-        around = hidden
-        if kind == "directive":
-            opening = FOR.match(code) or re.match(r"if\b", code)
-            if opening is None:
-                raise SyntaxProblem(0, "Invalid template directive", 'Expected "if", "else",'
-                                    ' "endif", "for" or "endfor". Escape a literal "%{" as "%%{".')
-            opened.append(("endif" if opening[0] == "if" else "endfor", hidden))
-            code = code[opening.end():]
-            hidden = hidden.union(filter(None, opening.groups()))
-        try:
-            found += scan_code(code, around)
-        except SyntaxProblem as problem:
-            position = text.index(code) + problem.position
-            raise SyntaxProblem(position, problem.summary, problem.detail) from None
-    if opened:
-        raise SyntaxProblem(0, "Unexpected end of template", f"%{{ {opened[-1][0]} }} is missing.")
-    return tuple(found)
+def address_in(written: Value) -> Optional[Reference]:
+    """Return what an argument such as ``from`` names. It may be written with or without ${ }."""
+    tree = tree_of(written)
+    if tree.kind == "literal" and isinstance(tree.value, str):
+        tree = tree_of(f"${{{tree.value}}}")
+    return tree.value if tree.kind == "reference" else None
 
 
 # --- the native syntax ----------------------------------------------------------------
@@ -738,7 +1045,7 @@ def native_body(text: str, position: int, file: str, stops: str) -> tuple[Writte
     A block that is written on one line can hold only one argument.
     """
     opening, body = position - 1, WrittenBody()
-    on_one_line = stops == "\n" and not LINE_END.match(text, position)
+    on_one_line = stops == "\n" and position > 0 and not LINE_END.match(text, position)
     while True:
         position = skip_blanks(text, position)
         if text.startswith("}", position):
@@ -784,20 +1091,11 @@ def argument_name(text: str, position: int, file: str, opening: int, stops: str)
     if stops != "\n":
         value, end = native_value(text, position, file, "=:")
         if text[end:end + 1] in ("=", ":"):
-            return re.sub(r"(?s)\A\$\{\((.*)\)\}\Z", r"${\1}", str(value)), end + 1
+            tree = tree_of(value)  # the brackets in (local.a) = 1 only mark a reference
+            return f"${{{tree.value.text}}}" if tree.kind == "reference" else str(value), end + 1
     line = text[position:position + 40].partition("\n")[0]
     raise SyntaxProblem(position, "Expected an argument or a block",
                         f'Found "{line}". Write an argument as "NAME = VALUE".')
-
-
-def constant(word: str, position: int = 0) -> Value:
-    """Return the value of a number, true, false or null."""
-    if word in CONSTANTS:
-        return CONSTANTS[word]
-    try:
-        return read_number(re.sub(r"\s", "", word))
-    except ValueError as error:
-        raise SyntaxProblem(position, "Invalid number", f"{error}.") from None
 
 
 def native_value(text: str, start: int, file: str, stops: str) -> tuple[Value, int]:
@@ -1037,11 +1335,6 @@ class Use(NamedTuple):
         return spot_inside(self.block, self.path)._replace(near=self.reference.text)
 
 
-def is_name(text: str) -> bool:
-    """Return whether a text has only letters, digits, _ and -, and begins with a letter or _."""
-    return text.replace("-", "0").isidentifier()
-
-
 def path_text(path: Path, value: Value) -> str:
     """Format a path, as in ingress[0].from_port. The index is omitted for an unrepeated block."""
     text = ""
@@ -1058,6 +1351,8 @@ def spot_inside(block: Block, path: Path) -> Spot:
     """Return the location of the value at ``path``, falling back to the enclosing value."""
     spot, value = block.spot, block.body
     for number, step in enumerate(path):
+        if isinstance(value, list) and step not in range(len(value)):
+            break
         if isinstance(value, WrittenBody):
             spot = value.spots.get(step, spot)
         elif isinstance(value, WrittenList):
@@ -1089,6 +1384,9 @@ class Config:
         self.problems: list[Diagnostic] = []
         self.incomplete = False  # whether blocks may be missing because a file is unreadable
         self.handed: set[str] = set()  # provider configurations that callers pass to this module
+        self.is_excerpt = False  # whether only the files that order stacks have been parsed
+        self.directory = ""  # where the files are, seen from the root module
+        self.inputs: Optional["Inputs"] = None  # what a root module gets from outside its files
 
     def of_kind(self, *kinds: str) -> Iterator[Block]:
         """Yield the blocks of the given kinds."""
@@ -1297,8 +1595,7 @@ def declare(config: Config, labels: tuple[str, ...], block: Block, override: boo
                 add_block(config, local, (name,), override)
     elif kind not in ADDRESSES:
         # Give an import block its target's address, so the target gets the import's dependencies.
-        target = re.sub(r"\[.*?\]", "", str(body.get("to", "")).strip("${} "))
-        config.others.append(block._replace(address=target))
+        config.others.append(block._replace(address=block_named(str(body.get("to", "")))))
     else:
         address = ADDRESSES[kind].format(*labels)
         if kind == "provider" and body.get("alias"):
@@ -1307,6 +1604,15 @@ def declare(config: Config, labels: tuple[str, ...], block: Block, override: boo
         for inner in nested_blocks(body, "data", 2) if kind == "check" else ():
             data = Block("", "data", inner.body, spot_inside(block, inner.path))
             declare(config, inner.labels, data, override)
+
+
+def block_named(written: str) -> str:
+    """Return an address without keys, even computed ones: module.m.a.b for module.m[k].a.b[0]."""
+    tree, names = tree_of(written if written.startswith("${") else f"${{{written}}}"), ""
+    while tree.kind == "index":
+        tree, key = tree.parts
+        names = key.text + names if key.text.startswith(".") else names
+    return without_keys(tree.text) + names
 
 
 def add_block(config: Config, block: Block, names: tuple[str, ...], override: bool) -> None:
@@ -1430,9 +1736,9 @@ def referring_arguments(block: Block) -> Iterator[tuple[Path, Value]]:
 def provider_keys(name: str, value: Value) -> Iterator[tuple[Path, Value]]:
     """Yield the index expressions of provider references: each.key for aws.west[each.key]."""
     if isinstance(value, str):
-        key = re.search(r"\[(.*)\]", value)
-        if key:
-            yield (name,), f"${{{key[1]}}}"
+        tree = tree_of(value if value.startswith("${") else f"${{{value}}}")
+        if tree.kind == "index":
+            yield (name,), f"${{{tree.parts[1].text}}}"
     elif name == "providers" and isinstance(value, dict):
         for inner, item in value.items():
             for _, key_value in provider_keys(name, item):
@@ -1466,7 +1772,8 @@ def argument_uses(block: Block, path: Path, value: Value, config: Config) -> lis
             continue
         config.expressions.append((block, place))
         try:
-            uses += [Use(reference, block, place) for reference in references(text, hidden)]
+            uses += [Use(reference, block, place)
+                     for reference in references_in(template_tree(text), hidden)]
         except SyntaxProblem as problem:
             line = text[text.rfind("\n", 0, problem.position) + 1:].partition("\n")[0]
             config.report(spot_inside(block, place)._replace(near=line), problem.summary,
@@ -1514,10 +1821,11 @@ def bare_references(block: Block, path: Path, value: Value, config: Config) -> l
         if text.startswith("${") and not spot.file.endswith(".json"):
             text = text[2:-1]
         try:
-            if explicit and not TRAVERSAL.fullmatch(text):
+            tree = Parser(text, 0, len(text)).whole()
+            if explicit and tree.kind not in ("reference", "splat"):
                 raise SyntaxProblem(0, "Invalid expression")
             found += [Use(reference, block, (*path, number), explicit)
-                      for reference in scan_code(text)]
+                      for reference in references_in(tree)]
         except SyntaxProblem:
             config.report(spot, "Invalid expression",
                           f"{path[-1]} must be a list of addresses, such as [aws_vpc.main].")
@@ -1525,50 +1833,7 @@ def bare_references(block: Block, path: Path, value: Value, config: Config) -> l
 
 
 # --- modules --------------------------------------------------------------------------
-# module "net" { source = "./net" }  ->  config.modules {"module.net": the configuration in ./net}
-
-# Maps each module path to its files: {"eks.kms": {"main.tf": "..."}}. The root has an empty path.
-ModuleTexts = dict[str, dict[str, str]]
-
-
-def load_config(directory: str, texts: Optional[ModuleTexts] = None) -> Config:
-    """Return the configuration of a directory and of the modules that it calls.
-
-    A directory is read only once, even if several modules call it. Downloaded modules are read
-    from where ``terraform init`` put them. If ``texts`` is given, it replaces the files on disk.
-    """
-    root = Config({})
-    read_files(root, texts[""] if texts else read_directory(directory or ".", root, ""), "")
-    installed = {key: f".terraform/modules/{key}" for key in texts} if texts else (
-        installed_modules(directory))
-    known = {os.path.realpath(directory or "."): root}
-    # The modules still to be searched for module calls: (configuration, module path, directory).
-    pending: list[tuple[Config, str, str]] = [(root, "", "")]
-    while pending:
-        config, path, shown = pending.pop()
-        for call in config.of_kind("module"):
-            key = path + call.address[len("module."):]
-            source, place = call.body.get("source"), installed.get(key, "")
-            relative = re.match(r"\.\.?/[^{]*\Z", source) if isinstance(source, str) else None
-            if relative:
-                named = re.sub("[\0\ud800-\udfff]", "?", str(source))  # not valid in paths
-                place = os.path.normpath(os.path.join(shown, named))
-            real = os.path.realpath(os.path.join(directory, place))
-            is_there = key in texts if texts else os.path.isdir(real) and bool(os.listdir(real))
-            if place and is_there and real not in known:
-                child = known[real] = Config(root.sources)
-                files = texts[key] if texts else read_directory(real, child, place)
-                read_files(child, files, place)
-                pending.append((child, f"{key}.", place))
-            if relative and not is_there and not texts and "/.terraform/" not in f"/{source}":
-                config.report(spot_inside(call, ("source",)), "Module not found",
-                              f"There is no directory {place}." if not os.path.isdir(real) else
-                              f"The directory {place} is empty. If it is a git submodule, run"
-                              ' "git submodule update --init".')
-            child_config = config.modules[call.address] = known.get(real) if place else None
-            if child_config:
-                child_config.handed |= handed_over(call).keys()
-    return root
+# module.net.id, where the module has an output "id"  ->  the node "module.net.output.id"
 
 
 def declared(config: Config, reference: Reference) -> Optional[Block]:
@@ -1616,6 +1881,2913 @@ def installed_modules(directory: str) -> dict[str, str]:
         return {entry["Key"]: entry["Dir"] for entry in found["Modules"] if entry["Key"]}
     except (OSError, ValueError, LookupError, TypeError):
         return {}
+
+
+# === VALUE ============================================================================
+
+
+# --- known and unknown values ---------------------------------------------------------
+# is_known({"a": UNKNOWN, "b": 1})  ->  False;  same(1, True)  ->  False
+# type_of([1, "x"])  ->  ["tuple", ["number", "string"]]
+
+
+class Origin(NamedTuple):
+    """Why a value is unknown: it is unknown until apply, or it is not in the files."""
+
+    name: str  # what is unknown, such as aws_vpc.main.id or var.region
+    reason: str = "minigraph cannot compute"  # completes the sentence "It needs NAME, which ..."
+    resource: str = ""  # the object to wait for; this is empty if the value is not in the files
+    delay: Optional[Use] = None  # the reference that keeps a data source from being read early
+
+
+NO_ORIGIN = Origin("an expression")
+
+
+class Unknown:
+    """A value that is not known yet. If its type is known, ``sample`` is a value of that type."""
+
+    # How the value is made of others, such as ("template", "a-", another unknown).
+    recipe: tuple[Any, ...] = ()
+    depth = 0  # how many recipes are nested in this one
+    not_null = False
+    prefix = ""  # how an unknown string is known to begin
+    refined = False  # whether the real tools may know bounds of the value, which we do not track
+
+    def __init__(self, sample: Value = None, origin: Origin = NO_ORIGIN) -> None:
+        self.sample = sample  # lets type errors be caught before the value is known
+        self.origin = origin
+
+    def __repr__(self) -> str:
+        return "UNKNOWN"
+
+    def but(self, **changes: Value) -> "Unknown":
+        """Return a copy in which some fields differ."""
+        other = Unknown()
+        vars(other).update(vars(self), **changes)
+        return other
+
+
+UNKNOWN = Unknown()
+
+
+class LazyObject(Unknown):
+    """An instance of a resource or module. Each attribute is computed only when it is asked for."""
+
+    not_null = True
+
+    def __init__(self, address: str, attribute: Callable[[str], Value]) -> None:
+        super().__init__(None, Origin(address, "minigraph knows only one attribute at a time"))
+        self.attribute = attribute
+
+
+class Sensitive(NamedTuple):
+    """A value that must never be printed. Whatever is computed from it is sensitive too."""
+
+    value: Value
+
+    def __repr__(self) -> str:
+        return "(sensitive value)"
+
+
+class Null(NamedTuple):
+    """A null that has a type, as in a typed variable. Values beside it are converted to match."""
+
+    sample: Value
+
+
+class Map(dict[str, Any]):
+    """A map, such as the keepers of a random_pet. A plain dict represents an object."""
+
+    element: Value = ""  # a sample of the type of its elements
+
+
+class ListValue(list[Any]):
+    """A list, whose elements have one type. A plain Python list represents a tuple."""
+
+    element: Value = ""
+
+
+class SetValue(ListValue):
+    """A set, in the order in which Terraform goes through it."""
+
+
+class LooseList(list[Any]):
+    """A list, set or tuple: only a provider's schema could say which."""
+
+
+class LooseMap(dict[str, Any]):
+    """A map or an object: only a provider's schema could say which."""
+
+
+class Typed(NamedTuple):
+    """A value paired with its Terraform type, for types like set(string) that JSON cannot show."""
+
+    value: Value
+    type: Value
+
+
+class InvalidValue(ConfigError):
+    """The real tools refuse this expression too. Nothing else makes try() fall back."""
+
+
+class LimitReached(ConfigError):
+    """A value is too large, or computing it is too much work."""
+
+
+class NotComputed(ValueError):
+    """A corner of the language that minigraph lacks. The value becomes unknown, not an error."""
+
+
+def require(holds: object, what: str) -> None:
+    """Raise InvalidValue unless a condition holds. ``what`` says what would be right."""
+    if not holds:
+        raise InvalidValue("Unsuitable value", f"{what} is required")
+
+
+def check_size(size: int) -> None:
+    """Raise LimitReached for a value of more than MAX_VALUE_SIZE characters."""
+    if size > MAX_VALUE_SIZE:
+        raise LimitReached("Value too large", f"The limit for one value is {MAX_VALUE_SIZE:,}"
+                           f" characters or {MAX_VALUE_SIZE // ELEMENT_SIZE:,} elements.")
+
+
+def unmarked(value: Value) -> Value:
+    """Return a value without the wrappers Sensitive and Null. Its elements keep theirs."""
+    if isinstance(value, Sensitive):
+        value = value.value
+    return None if isinstance(value, Null) else value
+
+
+def as_sensitive(value: Value) -> Sensitive:
+    """Return a value with the mark that keeps it from being printed."""
+    return value if isinstance(value, Sensitive) else Sensitive(value)
+
+
+def collection_like(model: Value, items: Value) -> Value:
+    """Return a collection of ``items`` that has the same type as ``model``."""
+    made = type(model)(items)
+    if isinstance(model, (ListValue, Map)):
+        made.element = model.element
+    return made
+
+
+def wholly_unmarked(value: Value) -> Value:
+    """Return a value without the wrappers Sensitive and Null at any depth."""
+    value = unmarked(value)
+    if isinstance(value, dict):
+        return collection_like(value, zip(value, map(wholly_unmarked, value.values())))
+    return collection_like(value, map(wholly_unmarked, value)) if isinstance(value, list) else value
+
+
+def sample_of(value: Value) -> Value:
+    """Return the value itself, or a sample of the same type if the value is unknown or null."""
+    if isinstance(value, Sensitive):
+        value = value.value
+    return value.sample if isinstance(value, (Unknown, Null)) else value
+
+
+def leaves_of(value: Value) -> list[Value]:
+    """Return all that a value holds except for collections. A mark comes before what it wraps."""
+    found, pending = [], [value]
+    for item in pending:  # the list grows in the loop
+        if isinstance(item, (dict, list)):
+            pending += item.values() if isinstance(item, dict) else item
+            continue
+        found.append(item)
+        if isinstance(item, Sensitive):
+            pending.append(item.value)
+    return found
+
+
+def unknowns_in(value: Value) -> list[Unknown]:
+    """Return the unknown parts of a value."""
+    return [leaf for leaf in leaves_of(value) if isinstance(leaf, Unknown)]
+
+
+def holds_secret(value: Value) -> bool:
+    """Return whether any part of a value is sensitive."""
+    return any(isinstance(leaf, Sensitive) for leaf in leaves_of(value))
+
+
+# The result of these is unknown until apply if one input is, whatever the other inputs are.
+ALWAYS_LATE = ("template", "toset", "compact", "distinct", "join", "concat", "flatten")
+RECIPE_DEPTH = 30
+
+
+def unknown_from(operation: str, inputs: Sequence[Value], sample: Value = None,
+                 blamed: Value = None) -> Unknown:
+    """Return the unknown result of an operation. It has the origin of ``blamed`` or of an input.
+
+    An input that is not in the files usually wins: if we had it, the result might be known.
+    """
+    causes = unknowns_in(list(inputs) if blamed is None else blamed) or [UNKNOWN]
+    choose = max if operation in ALWAYS_LATE else min
+    result = Unknown(sample, choose(causes, key=lambda each: bool(each.origin.resource)).origin)
+    result.refined = any(each.refined for each in causes)
+    result.not_null = sample is not None
+    result.depth = 1 + max(getattr(each, "depth", 0) for each in [*causes, *inputs])
+    result.recipe = (operation, *inputs)
+    if result.depth > RECIPE_DEPTH:  # start anew, so that nobody has to recurse without end
+        result.recipe, result.depth = ("opaque", id(result)), 0
+    return result
+
+
+def operation_of(value: Value) -> str:
+    """Return what made an unknown value, such as "template" or "==", and "" for other values."""
+    return str(value.recipe[0]) if isinstance(value, Unknown) and value.recipe else ""
+
+
+def in_doubt(value: Unknown) -> Unknown:
+    """Return an unknown value that the real tools might know already during the plan."""
+    return value.but(origin=value.origin._replace(resource=""))
+
+
+def is_known(value: Value) -> bool:
+    """Return whether a value and everything in it is known."""
+    if isinstance(value, dict):
+        return all(is_known(item) for item in value.values())
+    if isinstance(value, list):
+        return all(is_known(item) for item in value)
+    return not isinstance(value, Unknown)
+
+
+def number_text(number: Union[int, Decimal]) -> str:
+    """Return a number as Terraform writes it: all digits, no exponent, no trailing zeros."""
+    return str(number) if isinstance(number, int) else format(PRECISION.normalize(number), "f")
+
+
+TYPES = {str: "string", bool: "bool", int: "number", Decimal: "number"}
+
+
+def type_of(value: Value) -> Value:
+    """Return the type as a state file writes it: "string", ["tuple", [...]], ["map", "string"]."""
+    if type(value) in TYPES:
+        return TYPES[type(value)]
+    if isinstance(value, Typed):
+        return value.type
+    if isinstance(value, Map):
+        return ["map", "string"]
+    if isinstance(value, dict):
+        return ["object", {key: type_of(item) for key, item in value.items()}]
+    if isinstance(value, list):
+        return ["tuple", [type_of(item) for item in value]]
+    return "dynamic"
+
+
+def same(left: Value, right: Value) -> bool:
+    """Return whether two values are known, equal and of the same Terraform type."""
+    return bool(left == right) and is_known(left) and type_of(left) == type_of(right)
+
+
+SECRET_NAME = re.compile("passw|secret|token|private_key|credential", re.IGNORECASE)
+MOST_SHOWN = 60  # values with more characters than this are truncated
+
+
+def without_credentials(text: str) -> str:
+    """Return a text without the user and password of any URL in it, and without ?token=..."""
+    text = re.sub(r"(?<=://)[^/\s\"]*@", "(hidden)@", text)
+    return re.sub(r"(?i)((?:password|secret|token|sig|sshkey)=)[^&\s\"]+", r"\1(hidden)", text)
+
+
+def shown_text(value: Value, name: str = "", most: int = MOST_SHOWN) -> str:
+    """Return a value for an answer. Every value that a question prints has to come through here.
+
+    It is hidden if it is marked as sensitive, or if it is text under a name such as "password".
+    """
+    if isinstance(value, Sensitive) or SECRET_NAME.search(name) and value and (
+            isinstance(value, (str, dict, list))):
+        return "(sensitive value)"
+    if isinstance(value, Unknown):
+        return "(known after apply)" if value.origin.resource else "(not known)"
+    if isinstance(value, dict):
+        text = "{" + ",".join(f"{shown_text(key, '', most)}:{shown_text(item, key, most)}"
+                              for key, item in value.items()) + "}"
+    elif isinstance(value, list):
+        text = "[" + ",".join(shown_text(item, "", most) for item in value) + "]"
+    elif isinstance(value, str):
+        text = encode_basestring(without_credentials(value))
+    else:
+        text = number_text(value) if isinstance(value, Decimal) else json.dumps(unmarked(value))
+    return text if len(text) <= most else f"{text[:most]}..."
+
+
+# --- types and operators --------------------------------------------------------------
+# A type is written as a sample of it: convert([1, "a", 1], SetValue())  ->  SetValue(["1", "a"])
+
+STRING, NUMERIC, BOOL, ANY = "", 0, False, None
+TRUTHS = {True: True, False: False, "true": True, "false": False, "1": True, "0": False}
+
+
+class ObjectType(dict[str, Any]):
+    """The type object({...}). ``defaults`` has an entry for each optional attribute."""
+
+    defaults: Document
+
+
+class Rounded(Decimal):
+    """A number such as 1/3. The real tools round it in binary, so its last digits are unknown."""
+
+
+def collection_type(form: Any, element: Value) -> Value:
+    """Return a type such as set(number). ``form`` is ListValue, SetValue or Map."""
+    made = form()
+    made.element = element
+    return made
+
+
+def common_type(values: Iterable[Value]) -> Value:
+    """Return the type to which all values are converted, following cty/convert/unify.go."""
+    samples = [sample for sample in map(sample_of, values) if sample is not None]
+    forms = set(map(type, samples))
+    if forms <= {int, Decimal, Rounded}:
+        return NUMERIC if forms else ANY
+    if forms == {bool}:
+        return BOOL
+    if str in forms and forms <= {str, bool, int, Decimal, Rounded}:
+        return STRING
+    declared_types = [each.element for each in samples if isinstance(each, (ListValue, Map))]
+    if all(issubclass(form, list) for form in forms):
+        if not declared_types and len(set(map(len, samples))) == 1:
+            return [common_type(column) for column in zip(*samples)]
+        form = SetValue if SetValue in forms and ListValue not in forms else ListValue
+        if SetValue in forms and len(forms) > 1:  # then the elements of the others do not count
+            return common_type(each for each in samples if type(each) is form)
+        return collection_type(form, common_type(itertools.chain(declared_types, *samples)))
+    if all(issubclass(form, dict) for form in forms):
+        if not declared_types and all(each.keys() == samples[0].keys() for each in samples):
+            return {key: common_type(each[key] for each in samples) for key in samples[0]}
+        inside = itertools.chain(declared_types, *(each.values() for each in samples))
+        return collection_type(Map, common_type(inside))
+    raise NotComputed
+
+
+def convert(value: Value, kind: Value) -> Value:
+    """Return a value as one of the given type, or raise InvalidValue."""
+    if kind is ANY or type(value) is type(kind) and type(kind) in TYPES:
+        return value
+    if isinstance(value, Sensitive):
+        return as_sensitive(convert(value.value, kind))
+    if isinstance(value, (Null, Unknown)) or isinstance(value, (ListValue, Map)) and not value:
+        if not may_convert(sample_of(value), kind):
+            raise NotComputed
+    if value is None or isinstance(value, Null):
+        return Null(kind)
+    if isinstance(value, LazyObject) and isinstance(kind, ObjectType) and not kind.defaults:
+        value = {name: value.attribute(name) for name in kind}
+    if isinstance(value, Unknown):
+        if isinstance(kind, (ListValue, Map)) and kind.element is ANY:
+            kind = collection_type(type(kind), getattr(value.sample, "element", ANY))
+        return value.but(sample=kind)
+    if isinstance(kind, (list, dict)):
+        return convert_collection(value, kind)
+    if kind is BOOL:
+        require(isinstance(value, str) and value in TRUTHS, "true or false")
+        return TRUTHS[value]
+    if kind == STRING:
+        require(isinstance(value, (int, Decimal)), "a string")
+        if isinstance(value, Rounded):
+            raise NotComputed
+        return str(value).lower() if isinstance(value, bool) else number_text(value)
+    if isinstance(value, str):
+        if re.fullmatch(r"[+-]?([iI]nf|[0-9.]+[pP].*)|-[0.]+", value):
+            raise NotComputed
+        require(re.fullmatch(r"[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([eE][+-]?[0-9]+)?", value),
+                "a number")
+        return read_number(value)
+    require(isinstance(value, Decimal), "a number")
+    return value
+
+
+def may_convert(sample: Value, kind: Value) -> bool:
+    """Return False if no value of one type can be converted to another type."""
+    if sample is ANY or kind is ANY:
+        return True
+    if any(isinstance(sample, form) != isinstance(kind, form) for form in (list, dict)):
+        return False
+    if isinstance(sample, (ListValue, Map)) and isinstance(kind, (ListValue, Map)):
+        return may_convert(sample.element, kind.element)
+    return {type(sample), type(kind)} != {bool, int}
+
+
+def convert_collection(value: Value, kind: Value) -> Value:
+    """Return a known value as a list, set, tuple, map or object."""
+    form = list if isinstance(kind, list) else dict
+    require(isinstance(value, form), "a list" if form is list else "a map or an object")
+    loose = type(value) if isinstance(value, (LooseList, LooseMap)) else form
+    if isinstance(kind, (ListValue, Map)):
+        if not isinstance(kind, SetValue):
+            in_order(value)
+        items = [convert(item, kind.element)
+                 for item in (value if form is list else value.values())]
+        if any(leaf is ANY for leaf in leaves_of(type_outline(kind))):
+            element = common_type(items or [kind.element, getattr(value, "element", ANY)])
+            items = [convert(item, element) for item in items]
+            kind = collection_type(type(kind), element)
+        if isinstance(kind, SetValue):
+            return set_of(items, kind)
+        return collection_like(kind, items if form is list else zip(value, items))
+    if form is list:
+        require(len(value) == len(kind), f"a list of {counted(len(kind), 'element')}")
+        return loose(map(convert, value, kind))
+    defaults, found = getattr(kind, "defaults", {}), {}
+    for name in kind:
+        require(name in value or name in defaults, f'the attribute "{name}"')
+        found[name] = convert(or_default(value.get(name), defaults.get(name)), kind[name])
+    return loose(found)
+
+
+def or_default(value: Value, default: Value) -> Value:
+    """Return ``default`` in place of null. An unknown value might be null, but the result isn't."""
+    if default is None:
+        return value
+    if isinstance(value, Unknown) and not value.not_null:
+        return unknown_from("default", [value, default], blamed=value).but(refined=True)
+    return default if unmarked(value) is None else value
+
+
+def type_outline(kind: Value) -> Value:
+    """Return a type in a form that can be compared with ==."""
+    if isinstance(kind, (ListValue, Map)):
+        return [type(kind), type_outline(kind.element)]
+    if isinstance(kind, dict):
+        return {name: type_outline(item) for name, item in kind.items()}
+    if isinstance(kind, list):
+        return [type_outline(item) for item in kind]
+    return None if kind is ANY else type(kind)
+
+
+def set_of(items: list[Value], kind: Value) -> Value:
+    """Return a set. An unknown element may equal another one, so it makes the set unknown."""
+    if holds_secret(items):
+        return Sensitive(set_of(wholly_unmarked(items), kind))
+    if len(items) < 2:
+        return collection_like(kind, items)
+    if not is_known(items):
+        return unknown_from("toset", [items], kind).but(refined=True)
+    unique = list({identity_of(item): item for item in items}.values())
+    if isinstance(kind.element, (list, dict)):
+        return collection_like(kind, unique)
+    nulls = [item for item in unique if unmarked(item) is None]
+    return collection_like(kind, sorted(item for item in unique if item not in nulls) + nulls)
+
+
+def identity_of(value: Value) -> Value:
+    """Return something hashable that is equal for known values with equal content."""
+    value = unmarked(value)
+    if isinstance(value, dict):
+        return dict, frozenset(zip(value, map(identity_of, value.values())))
+    if isinstance(value, list):
+        return list, (frozenset if isinstance(value, SetValue) else tuple)(map(identity_of, value))
+    if isinstance(value, Rounded):
+        raise NotComputed
+    return isinstance(value, bool), value
+
+
+def has_order(value: Value) -> bool:
+    """Return False for a set of objects or lists, whose order the language does not define."""
+    return not (isinstance(value, SetValue) and len(value) > 1
+                and isinstance(value.element, (list, dict)))
+
+
+def in_order(value: Value) -> Value:
+    """Return a collection for a use in which the order of its elements matters."""
+    if not has_order(value):
+        raise NotComputed
+    return value
+
+
+def whole_value(value: Value) -> int:
+    """Return a known value as an integer, or raise InvalidValue."""
+    number = convert(value, NUMERIC)
+    require(isinstance(number, int), "a whole number")
+    return int(number)
+
+
+def pairs_of(collection: Value) -> list[tuple[Value, Value]]:
+    """Return the keys and elements of a collection, in the order in which "for" visits them."""
+    if isinstance(collection, dict):
+        return [(key, collection[key]) for key in sorted(collection)]
+    require(isinstance(collection, list), "a collection")
+    keys = collection if isinstance(collection, SetValue) else range(len(collection))
+    return list(zip(keys, collection))
+
+
+JSON_ESCAPES = {ord(sign): f"\\u{ord(sign):04x}" for sign in "<>&\u2028\u2029"}
+
+
+def encode_json(value: Value) -> str:
+    """Return a known value as jsonencode() writes it."""
+    if isinstance(value, dict):
+        members = [f"{encode_json(key)}:{encode_json(value[key])}" for key in sorted(value)]
+        return "{" + ",".join(members) + "}"
+    if isinstance(value, list):
+        return "[" + ",".join(map(encode_json, in_order(value))) + "]"
+    if isinstance(value, str):
+        return encode_basestring(value).translate(JSON_ESCAPES)
+    return "null" if value is None else str(convert(value, STRING))
+
+
+def describe(value: Value) -> str:
+    """Return how an error message describes a value, such as "a list of length 2"."""
+    value = value.value if isinstance(value, Typed) else value
+    if isinstance(value, list):
+        return f"a list of length {len(value)}"
+    if isinstance(value, dict):
+        return f"an object with the keys {some([*value])}" if value else "an empty object"
+    return encode_json(value)
+
+
+class MissingElement(InvalidValue):
+    """A collection lacks a key. try() meets this often, so the explanation is made on demand."""
+
+    def __init__(self, collection: Value, key: Value, text: str) -> None:
+        self.collection, self.key, self.text, self.trail = collection, key, text, []
+
+    @functools.cached_property
+    def diagnostics(self) -> list[Diagnostic]:  # type: ignore[override]
+        """The error, with a similar key if there is one."""
+        hint = did_you_mean(str(self.key), as_map(self.collection))
+        return [Diagnostic("Unsupported attribute", f"{self.text} does not exist: there is no"
+                           f' "{self.key}" in {describe(self.collection)}.{hint}')]
+
+
+def follow(value: Value, steps: Sequence[Any], text: str = "") -> Value:
+    """Index into a value with each of ``steps`` in turn, such as ("tags", 0) for x.tags[0]."""
+    for number, step in enumerate(steps):
+        if isinstance(value, Sensitive):
+            return as_sensitive(follow(value.value, steps[number:], text))
+        if isinstance(step, Unknown):
+            value = unknown_from("index", [value, step], blamed=step).but(refined=True)
+        elif isinstance(value, LazyObject) and isinstance(step, str):
+            value = value.attribute(step)
+        elif isinstance(value, Unknown):
+            sample = value.sample
+            if isinstance(sample, (ListValue, Map)) and not sample:
+                if isinstance(sample, list) and is_name(str(step)) or isinstance(sample, SetValue):
+                    raise NotComputed
+                sample = sample.element
+            elif operation_of(value) == "?" and written_part(sample, (step,))[1]:
+                value, sample = in_doubt(value), None
+            elif sample is not None:
+                sample = sample_of(follow(sample, [step], text))
+            value = unknown_from("index", [value, step])
+            value.sample = sample
+        elif isinstance(value, dict) and convert(step, STRING) in value:
+            value = value[convert(step, STRING)]
+        elif (isinstance(value, list) and not isinstance(value, SetValue)
+              and not is_name(str(step)) and 0 <= whole_value(step) < len(value)):
+            value = value[whole_value(step)]
+        else:
+            raise MissingElement(unmarked(value), step, text)
+    return value
+
+
+def stringify(value: Value, name: str) -> Value:
+    """Convert a value for interpolation. Raise InvalidValue for null, a list or an object."""
+    if value is None or isinstance(sample_of(value), (list, dict, Typed)):
+        found = sample_of(value)
+        raise InvalidValue("Invalid template interpolation value",
+                           f"{name} cannot be part of a string, because it is {describe(found)}.")
+    return value if isinstance(value, (str, Unknown)) else convert(value, STRING)
+
+
+def joined_text(pieces: Sequence[Value]) -> Value:
+    """Join strings. If some are unknown, the result is too, but it remembers the known pieces."""
+    lengths = [len(piece) for piece in pieces if isinstance(piece, str)]
+    check_size(sum(lengths))
+    if len(lengths) == len(pieces):
+        return composed("".join(pieces))
+    result = unknown_from("template", [piece for piece in pieces if piece != ""], STRING)
+    first = next(piece for piece in pieces if isinstance(piece, Unknown))
+    result.refined = not first.origin.resource
+    # The real tools leave out a last letter, because an accent might follow it.
+    result.prefix = re.sub(r"[^\W_]\Z", "", "".join(pieces[:pieces.index(first)]))
+    return result
+
+
+def are_equal(left: Value, right: Value) -> Value:
+    """Return the result of ==, which compares types too. Both sides are without secrets."""
+    for one, other in ((left, right), (right, left)):
+        if other is None and (not isinstance(one, Unknown) or one.not_null):
+            return one is None
+        if isinstance(other, str) and not other.startswith(getattr(one, "prefix", "")):
+            return False
+    if not (is_known(left) and is_known(right)):
+        return unknown_comparison("==", left, right)
+    if identity_of(left) != identity_of(right):
+        if isinstance(left, LooseList) != isinstance(right, LooseList) and SetValue in (
+                type(left), type(right)):
+            raise NotComputed
+        return False
+    return same_types(left, right)
+
+
+def same_types(left: Value, right: Value) -> bool:
+    """Return whether two values with equal content are of the same type."""
+    if isinstance(left, (LooseList, LooseMap)) or isinstance(right, (LooseList, LooseMap)):
+        raise NotComputed
+    if not isinstance(sample_of(left), (list, dict)) and unmarked(left) is not None:
+        return True
+    if type(left) is not type(right) and unmarked(left) is not None:
+        return False
+    if type(left) in (list, dict):
+        return all(same_types(item, right[key]) for key, item in pairs_of(left))
+    one, other = (type_outline(common_type([side])) for side in (left, right))
+    if one != other:
+        raise NotComputed  # we may have lost track of the type of a null or an empty collection
+    return True
+
+
+def unknown_comparison(sign: str, left: Value, right: Value) -> Unknown:
+    """Return the result of comparing an unknown value. Its type or bounds might decide it."""
+    result = unknown_from(sign, [left, right], BOOL)
+    forms = {type(sample_of(side)) for side in (left, right)} - {type(None)}
+    is_open = len(forms) < 2 and not any(isinstance(side, (list, dict)) for side in (left, right))
+    for one, other, obvious in ((left, right, ("<", ">=")), (right, left, (">", "<="))):
+        if operation_of(one) == "length" and isinstance(other, (int, Decimal)):
+            is_open = other > 0 or other == 0 and sign not in obvious
+    return result if is_open and not result.refined else in_doubt(result)
+
+
+COMPARISONS = {"<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge}
+ARITHMETIC = {"+": PRECISION.add, "-": PRECISION.subtract, "*": PRECISION.multiply,
+              "/": PRECISION.divide, "%": PRECISION.remainder}
+ROUNDING_ERROR = Decimal("1e-9")
+
+
+def calculated(sign: str, left: Value, right: Value) -> Value:
+    """Return the result of an operator on two numbers."""
+    require(left is not None and right is not None, "a number")
+    left, right = convert(left, NUMERIC), convert(right, NUMERIC)
+    if isinstance(left, Unknown) or isinstance(right, Unknown):
+        if sign in COMPARISONS:
+            return unknown_comparison(sign, left, right)
+        result = unknown_from(sign, [left, right], NUMERIC).but(refined=True)
+        return in_doubt(result) if sign == "*" and 0 in (left, right) else result
+    if sign in COMPARISONS:
+        if Rounded in (type(left), type(right)) and abs(left - right) < ROUNDING_ERROR:
+            raise NotComputed
+        return COMPARISONS[sign](left, right)
+    number = ARITHMETIC[sign](left, right)
+    is_binary = all(type(side) is not Rounded and side == float(side) for side in (left, right))
+    if is_binary and len(number.as_tuple().digits) < 19:
+        if number.is_zero() and number.is_signed() and sign != "%":
+            raise NotComputed  # the real tools have a negative zero
+        return read_number(str(number))
+    if sign == "%" or abs(number - number.to_integral_value()) < ROUNDING_ERROR:
+        raise NotComputed
+    return Rounded(number)
+
+
+# --- formats and patterns -------------------------------------------------------------
+# formatted("%s-%02d", "web", 7)  ->  "web-07";  decode_yaml("a: [1]")  ->  {"a": [1]}
+
+
+def single_letters(text: str) -> str:
+    """Return a text if each of its characters is one letter, as the real tools count letters."""
+    from unicodedata import category
+    if "\r\n" in text or not text.isascii() and any(
+            category(sign) in ("Mn", "Mc", "Me", "Cf", "Sk") or "\u0d00" <= sign <= "\u11ff"
+            or "\U0001f1e6" <= sign <= "\U0001f1ff" for sign in text):
+        raise NotComputed
+    return text
+
+
+def formatted(pattern: str, *values: Value) -> Value:
+    """Return the result of format()."""
+    pieces: list[Value] = []
+    position = used = 0
+    for match in re.finditer(r"(?s)[^%]+|%%|%([-+0]*)(\d*)(\.\d+)?(?:\[(\d+)\])?(.?)", pattern):
+        flags, width, precision, index, verb = match.groups()
+        if verb is None:
+            pieces.append(match[0].replace("%%", "%"))
+            continue
+        if not verb or verb not in "svqtdxXobf" or index == "0":
+            raise NotComputed
+        position = int(index or position + 1)
+        used = max(used, position)
+        require(position <= len(values), "one more argument")
+        value = values[position - 1]
+        check_size((int(width or 0) + int((precision or ".0")[1:])) * (len(pieces) + 1))
+        if is_known(value):
+            pieces.append(formatted_value(value, flags, int(width or 0), precision or "", verb))
+        else:
+            is_plain = match[0] in ("%s", "%v") and isinstance(value, Unknown)
+            pieces.append(value if is_plain else unknown_from(match[0], [value]))
+    require(used == len(values), "a verb for each argument")
+    text = joined_text(pieces)
+    if isinstance(text, Unknown):  # the real tools look no further than the first verb
+        text.prefix = re.sub(r"[^\W_]\Z", "", pattern.partition("%")[0])
+    return text
+
+
+def formatted_value(value: Value, flags: str, width: int, precision: str, verb: str) -> str:
+    """Return one argument of format() as text."""
+    require(value is not None or verb == "v", "a value other than null")
+    if verb in "dxXobf":
+        number = convert(value, NUMERIC) if verb == "f" else whole_value(value)
+        if verb == "f":
+            precision = precision or ".6"
+            nearby = {format(number + ROUNDING_ERROR * side, f"{precision}f") for side in (-1, 1)}
+            if number and len(nearby) > 1:
+                raise NotComputed
+            number = Decimal(number)
+        padding = f"0{width}" if "0" in flags and "-" not in flags and width else ""
+        text = format(number, f"{'+' if '+' in flags else ''}{padding}{precision}{verb}")
+    elif precision or flags.strip("-") or verb == "t" and width:
+        raise NotComputed
+    elif verb == "v":
+        if type(value) in (int, Decimal) and value and not 0.0001 < abs(value) < 1e6:
+            raise NotComputed  # Go may write it with an exponent
+        text = value if isinstance(value, str) else encode_json(value)
+    else:
+        text = convert(convert(value, BOOL) if verb == "t" else value, STRING)
+        text = encode_json(text) if verb == "q" else text
+    if width:
+        single_letters(text)
+    return text.ljust(width) if "-" in flags else text.rjust(width)
+
+
+def formatted_list(pattern: str, *values: Value) -> Value:
+    """Return the result of formatlist()."""
+    if any(isinstance(each, Unknown) and each.sample != STRING for each in values):
+        return in_doubt(unknown_from("formatlist", [pattern, *values], ListValue()))
+    lengths = {len(in_order(each)) for each in values if isinstance(each, list)} or {1}
+    require(len(lengths) == 1, "the same length for all lists")
+    found, size = ListValue(), 0
+    for number in range(lengths.pop()):
+        row = [each[number] if isinstance(each, list) else each for each in values]
+        found.append(formatted(pattern, *row))
+        size += len(str(found[-1]))
+        check_size(size)
+    return found
+
+
+POSIX_CLASSES = {"alpha": "a-zA-Z", "digit": "0-9", "alnum": "a-zA-Z0-9", "lower": "a-z",
+                 "upper": "A-Z", "space": r"\s", "word": r"\w", "xdigit": "0-9a-fA-F"}
+PATTERN_PIECE = r"(?s)\\.|\[\^?\]?(?:\[:\w+:\]|\\.|[^\]\\])*\]|\(\?(?:P?<\w+>|[ims]*[:)])?|."
+
+
+def pattern_matches(pattern: str, text: str) -> "list[re.Match[str]]":
+    """Return the matches of a regular expression of Go, if Python would find the same ones.
+
+    Go needs linear time, but Python backtracks. So a pattern that could take very long on this
+    text is not tried.
+    """
+    pieces = re.findall(PATTERN_PIECE, pattern)
+    outline = "".join(piece[0] for piece in pieces)  # without the content of classes and escapes
+    flags = "".join(piece for piece in pieces if piece.startswith("(?") and "<" not in piece)
+    repeats = sum(map(outline.count, "*+{"))
+    ways = math.comb(len(text) + repeats + 1, repeats + 1) << sum(map(outline.count, "?"))
+    ways <<= outline.count(")") if "|" in outline else 0
+    if re.search(r"\(.*[*+?{|].*\)[*+{]", outline):
+        ways = (2 + repeats + outline.count("|")) ** min(len(text), 64)
+    if (ways > MAX_BACKTRACKING or "(?" in pieces or re.search(r"[*+?}]\+|\{,", outline)
+            or re.search(r"\\[0-9ZuUN]", pattern) or "i" in flags and not text.isascii()
+            or any(piece.startswith("(?") and piece.endswith(")") for piece in pieces[1:])):
+        raise NotComputed
+    for number, piece in enumerate(pieces):
+        if piece == r"\z" or piece == "$" and "m" not in flags:
+            pieces[number] = r"\Z"
+        elif piece.startswith("["):
+            inside = re.sub(r"\[:(\w+):\]", lambda name: POSIX_CLASSES[name[1]], piece[1:])
+            if "--" in inside:
+                raise NotComputed
+            pieces[number] = "[" + re.sub(r"\\(.)|([\[&~|])", r"\\\1\2", inside)
+        elif piece.startswith("(?<"):
+            pieces[number] = piece.replace("?", "?P")
+    search, position = re.compile("".join(pieces), re.ASCII).search, 0
+    found: list[re.Match[str]] = []
+    while position <= len(text) and (match := search(text, position)):
+        if not found or match.end() > found[-1].end():  # Go skips an empty match after another
+            found.append(match)
+            check_size(len(found) * ELEMENT_SIZE)
+        position = max(match.end(), match.start() + 1)
+    return found
+
+
+def pattern_results(pattern: str, text: str) -> Value:
+    """Return the result of regexall()."""
+    found = []
+    for match in pattern_matches(pattern, text):
+        require(len(match.groupdict()) in (0, len(match.groups())), "a name for each group")
+        found.append(match.groupdict() or list(match.groups()) or match[0])
+    return convert(found, collection_type(ListValue, ANY)) if "(" in pattern else ListValue(found)
+
+
+def replaced_text(text: str, old: str, new: str) -> str:
+    """Return the result of replace(), for which /.../ is a regular expression."""
+    if len(old) < 2 or old[0] != "/" or old[-1] != "/":
+        check_size(text.count(old) * len(new))
+        return text.replace(old, new)
+    pieces, position, matches = [], 0, pattern_matches(old[1:-1], text)
+    check_size(len(matches) * len(new) + len(text) * new.count("$"))
+    for match in matches:
+        groups = {str(number): match[number] for number in range(len(match.groups()) + 1)}
+        groups.update(match.groupdict(), **{"$": "$"})
+        pieces.append(text[position:match.start()])
+        for number, piece in enumerate(re.split(r"\$(\$|\w+|\{\w+\})", new)):
+            pieces.append(groups.get(piece.strip("{}")) or "" if number % 2 else piece)
+        position = match.end()
+    return "".join(pieces) + text[position:]
+
+
+YAML_WORDS = {spelling: value for words, value in (
+    ("y yes on true", True), ("n no off false", False), ("null ~ ", None))
+    for word in words.split(" ") for spelling in (word, word.title(), word.upper())}
+YAML_QUOTED = r""""(?:[^"\\]|\\.)*"|'(?:[^']|'')*'"""
+YAML_KEY = rf"""({YAML_QUOTED}|[^\s"'\[{{#](?:(?! #).)*?) ?:(?: +|\Z)"""
+
+
+def decode_yaml(text: str) -> Value:
+    """Return the value of plain YAML: one document without anchors, tags or folded text."""
+    lines = text.removeprefix("\ufeff").replace("\r\n", "\n").split("\n")[::-1]  # the next is last
+    if yaml_margin(lines) == 0 and lines[-1].rstrip() == "---":
+        lines.pop()
+    if yaml_margin(lines) < 0 or not "".join(lines).isprintable():
+        raise NotComputed
+    value = yaml_block(lines, -1)
+    if yaml_margin(lines) >= 0:
+        raise NotComputed
+    return value
+
+
+def yaml_margin(lines: list[str]) -> int:
+    """Drop blank lines and comments. Return the indentation of the next line, -1 at the end."""
+    while lines and lines[-1].lstrip()[:1] in ("", "#"):
+        lines.pop()
+    return len(lines[-1]) - len(lines[-1].lstrip()) if lines else -1
+
+
+def yaml_block(lines: list[str], outer: int, after_key: bool = False) -> Value:
+    """Take the value from ``lines`` that is indented further than ``outer``."""
+    margin, items, members = yaml_margin(lines), [], {}
+    if margin > outer or after_key and margin == outer:  # a list may be level with its key
+        while yaml_margin(lines) == margin and lines[-1][margin:margin + 2] in ("-", "- "):
+            lines[-1] = lines[-1].replace("-", " ", 1)
+            items.append(yaml_block(lines, margin))
+    if items or margin <= outer:
+        return items or None
+    while yaml_margin(lines) == margin and (key := re.match(YAML_KEY, lines[-1][margin:])):
+        rest = lines.pop()[margin + key.end():]
+        members[yaml_key(yaml_scalar(key[1].rstrip()))] = (
+            yaml_block(lines, margin, True) if rest[:1] in ("", "#")
+            else yaml_value(rest, lines, margin))
+    return members or yaml_value(lines.pop().strip(), lines, outer)
+
+
+def yaml_value(text: str, lines: list[str], outer: int) -> Value:
+    """Return the value that begins with ``text``. A block of text goes on in ``lines``."""
+    if text.rstrip() in ("|", "|-"):
+        block = []
+        while lines and not lines[-1][:outer + 1].strip():
+            block.append(lines.pop())
+        margin = len(block[0]) - len(block[0].lstrip())
+        if not block[0].strip() or any(line[:margin].strip() for line in block):
+            raise NotComputed
+        content = "\n".join(line[margin:] for line in block) + ("\n" if lines else "")
+        return content.rstrip("\n") + ("\n" if content[-1] == "\n" and "-" not in text else "")
+    if text[0] not in "[{\"'":
+        return yaml_scalar(text.partition(" #")[0].rstrip())
+    found = re.findall(rf"""{YAML_QUOTED}| #.*|[\[\]{{}},]|:(?= )|(?<=["']):"""
+                       r"|\S(?:(?!: | #)[^\[\]{},])*", text)
+    tokens = [token.strip() for token in reversed(found) if not token.startswith(" #")]
+    value = yaml_flow(tokens)
+    if tokens:
+        raise NotComputed
+    return value
+
+
+def yaml_flow(tokens: list[str]) -> Value:
+    """Take a value such as [a, {b: 1}] from the end of ``tokens``."""
+    opening, keys, items = tokens.pop(), [], []
+    if opening not in ("[", "{"):
+        return yaml_scalar(opening)
+    while tokens[-1] != CLOSING[opening]:
+        if opening == "{":
+            keys.append(yaml_key(yaml_scalar(tokens.pop())))
+            if tokens.pop() != ":":
+                raise NotComputed
+        items.append(yaml_flow(tokens))
+        if tokens[-1] != CLOSING[opening] and tokens.pop() != ",":
+            raise NotComputed
+    tokens.pop()
+    return dict(zip(keys, items)) if opening == "{" else items
+
+
+def yaml_key(key: Value) -> str:
+    """Return the key of a YAML mapping as a string."""
+    if key in (None, "<<"):
+        raise NotComputed
+    return str(convert(key, STRING))
+
+
+def yaml_scalar(text: str) -> Value:
+    """Return a string, number, bool or null. Dates and rare spellings of numbers are left out."""
+    if re.fullmatch(YAML_QUOTED, text):
+        return json.loads(text) if text[0] == '"' else text[1:-1].replace("''", "'")
+    if re.fullmatch(r"0|-?[1-9][0-9]{0,14}|-?(0|[1-9][0-9]{0,7})\.[0-9]{1,7}", text):
+        return read_number(text)
+    if re.search(r"""(?i)^[&*!|>%@`"',\[\]{}#]|^([-?]|---|\.\.\.)( |$)|:( |$)|^\d{4}-\d\d?-\d"""
+                 r"|^[-+]?(0[xob]\w+|\.inf|\.nan|[\d_]*(\.[\d_]*)?(e[-+]?\d+)?)$", text):
+        raise NotComputed
+    return YAML_WORDS.get(text, text)
+
+
+def decode_json(text: str) -> Value:
+    """Return the result of jsondecode()."""
+    require(re.match(r'\s*([-"\[{\d]|true|false|null)', text), "JSON")
+    return with_texts(exact_json(text), composed)
+
+
+def decode_csv(text: str) -> Value:
+    """Return the result of csvdecode()."""
+    import csv
+    try:
+        names, *rows = filter(None, csv.reader(
+            re.findall(".*\n|.+", text.replace("\r\n", "\n")), strict=True))
+    except csv.Error:
+        raise NotComputed from None
+    require(all(len(row) == len(set(names)) for row in [names, *rows]), "a value for each column")
+    kind = collection_type(ListValue, dict.fromkeys(names, STRING))
+    return collection_like(kind, (dict(zip(names, row)) for row in rows))
+
+
+# --- functions ------------------------------------------------------------------------
+# FUNCTIONS["split"].run(",", "a,b")  ->  ListValue(["a", "b"])
+
+
+class Function(NamedTuple):
+    """A function of the language. ``Evaluator.apply`` handles unknown and sensitive arguments.
+
+    ``takes`` has a key of PARAMETERS for each argument. "?" marks an optional one, "*" any number.
+    ``needs`` says how much has to be known: "all", the "outline" of collections, or "nothing".
+    """
+
+    takes: str
+    gives: Value  # the type of the result, or ANY if it varies or may be null
+    run: Callable[..., Value]
+    needs: str = "all"
+
+
+ANY_LIST, ANY_SET, ANY_MAP = (collection_type(form, ANY) for form in (ListValue, SetValue, Map))
+STRINGS = ListValue()
+PARAMETERS = {"string": STRING, "number": NUMERIC, "whole": NUMERIC, "strings": STRINGS,
+              "bools": collection_type(ListValue, BOOL), "list": ANY_LIST, "set": ANY_SET,
+              "sequence": ANY, "map": ANY, "value": ANY, "nullable": ANY}
+
+
+def checked_arguments(function: Function, values: Sequence[Value]) -> Iterator[Value]:
+    """Yield the arguments of a call, converted to what the function takes."""
+    words = function.takes.split()
+    most = len(values) if function.takes.endswith("*") else len(words)
+    require(sum(map(str.isalpha, words)) <= len(values) <= most, "another number of arguments")
+    for number, value in enumerate(values):
+        word = words[min(number, len(words) - 1)].rstrip("?*")
+        require(word == "nullable" or unmarked(value) is not None, "a value other than null")
+        if isinstance(value, Unknown):
+            kind = {"sequence": ANY_LIST, "map": ANY_MAP}.get(word, PARAMETERS[word])
+            require(may_convert(value.sample, kind), "another type")
+        else:
+            if word == "sequence":
+                require(isinstance(value, list) and not isinstance(value, SetValue), "a list")
+            require(word != "map" or isinstance(value, dict), "a map")
+            value = whole_value(value) if word == "whole" else convert(value, PARAMETERS[word])
+        yield value
+
+
+def without_nulls(items: Iterable[Value]) -> list[Value]:
+    """Return the elements of a list, or raise InvalidValue if one is null."""
+    found = list(items)
+    require(all(unmarked(item) is not None for item in found), "a list without null")
+    return found
+
+
+def length_of(value: Value) -> Value:
+    """Return the result of length(). The type of a tuple or an object settles it."""
+    if not isinstance(value, Unknown):
+        require(isinstance(value, (str, list, dict)), "a collection or a string")
+        return len(single_letters(value) if isinstance(value, str) else value)
+    if type(value.sample) in (list, dict, ObjectType):
+        return len(value.sample)
+    return unknown_from("length", [value], NUMERIC)
+
+
+def looked_up(table: Value, key: Value, *default: Value) -> Value:
+    """Return the result of lookup()."""
+    if isinstance(table, Map):
+        default = tuple(convert(each, common_type([table.element])) for each in default)
+    if isinstance(key, Unknown) or type(table) is Unknown:
+        return unknown_from("lookup", [table, key, *default],
+                            blamed=key if isinstance(key, Unknown) else table)
+    try:
+        return follow(table, [key])
+    except MissingElement:
+        require(default, "a default")
+        return default[0]
+
+
+def first_present(*values: Value) -> Value:
+    """Return the result of coalesce()."""
+    kind = common_type(values)
+    for value in values:
+        if isinstance(value, Unknown):
+            return unknown_from("coalesce", values, kind, value).but(not_null=True)
+        if unmarked(value) not in (None, ""):
+            return convert_beside(value, values)
+    raise InvalidValue("Unsuitable value", "an argument that is not empty is required")
+
+
+def convert_beside(value: Value, others: Sequence[Value]) -> Value:
+    """Convert one of several possible results to the type that they have in common."""
+    if any(each.sample is None for each in unknowns_in(value)):
+        return value  # its own type is open, so the other ones cannot settle it
+    value = convert(value, common_type([value, *others]))
+    is_open = any(each.sample is None for each in unknowns_in(list(others)))
+    if is_open and any(isinstance(unmarked(each), Unknown) for each in others):
+        return loosely_typed(value)
+    return value
+
+
+def loosely_typed(value: Value) -> Value:
+    """Return what is sure about a value after its conversion to a type that we do not know."""
+    if type(value) is list:
+        if all(type(item) in TYPES for item in value) and convert(value, ANY_SET) != value:
+            raise NotComputed  # as a set it would have another order, or fewer elements
+        return LooseList(value)
+    return LooseMap(value) if type(value) is dict else value
+
+
+def first_filled(*lists: Value) -> Value:
+    """Return the result of coalescelist()."""
+    found = [each for each in map(unmarked, lists) if each]
+    if any(type(each) not in (list, ListValue, LooseList, Unknown) or type(sample_of(each)) in (
+            SetValue, Map, dict, *TYPES) for each in lists):
+        raise NotComputed
+    require(found, "a list that is not empty")
+    return unknown_from("coalescelist", lists, blamed=found[0]).but(not_null=True) if isinstance(
+        found[0], Unknown) else found[0]
+
+
+def merged_maps(*tables: Value) -> Value:
+    """Return the result of merge(), which is a map only if all arguments are maps of one type."""
+    found: Document = {}
+    for table in map(unmarked, tables):
+        require(table is None or isinstance(table, dict), "a map")
+        found.update(table or {})
+    samples = [sample_of(table) for table in tables]
+    if not all(isinstance(sample, dict) or sample is None for sample in samples):
+        raise NotComputed
+    if samples and all(isinstance(sample, Map) for sample in samples):
+        if all(type_outline(sample) == type_outline(samples[0]) for sample in samples):
+            return collection_like(samples[0], found)
+    return LooseMap(found) if LooseMap in map(type, samples) else found
+
+
+def concatenated(*lists: Value) -> Value:
+    """Return the result of concat(), which is a list only if all arguments are lists."""
+    check_size(sum(map(len, lists)) * ELEMENT_SIZE)
+    items = list(itertools.chain(*lists))
+    if all(isinstance(each, ListValue) for each in lists):
+        return convert(items, common_type(lists))
+    return LooseList(items) if LooseList in map(type, lists) else items
+
+
+def flattened(items: Value) -> Value:
+    """Return the result of flatten(). An unknown element that may be a list makes it unknown."""
+    require(isinstance(items, list), "a list")
+    found, pending, is_secret = [], [items], False
+    while pending:
+        item = pending.pop()
+        inner = unmarked(item)
+        if isinstance(inner, list):
+            pending += reversed(in_order(inner))
+            is_secret = is_secret or item is not inner
+        elif type(inner) is Unknown and isinstance(inner.sample, (list, type(None))):
+            result = unknown_from("flatten", [items], blamed=inner)
+            return in_doubt(result) if inner.sample is None and not inner.recipe else result
+        else:
+            found.append(item)
+    return Sensitive(found) if is_secret else found
+
+
+def list_from(table: Value, items: Iterable[Value], element: Value) -> Value:
+    """Return the keys or values of a map as a list, and those of an object as a tuple."""
+    if isinstance(table, Map):
+        return collection_like(collection_type(ListValue, element), items)
+    return LooseList(items) if isinstance(table, LooseMap) else list(items)
+
+
+def element_at(items: Value, index: int) -> Value:
+    """Return the result of element()."""
+    require(items, "a list that is not empty")
+    if index < 0:
+        raise NotComputed  # the versions differ
+    return items[index % len(items)]
+
+
+def only_element(items: Value) -> Value:
+    """Return the result of one()."""
+    require(isinstance(items, list) and len(items) < 2, "a list of one element at most")
+    return items[0] if items else convert(None, getattr(items, "element", ANY))
+
+
+def sliced(items: Value, start: int, end: int) -> Value:
+    """Return the result of slice()."""
+    require(0 <= start <= end <= len(items), "an index inside the list")
+    return collection_like(items, items[start:end])
+
+
+def has_element(items: Value, wanted: Value) -> Value:
+    """Return the result of contains()."""
+    require(isinstance(items, list), "a list")
+    if unmarked(wanted) is None:
+        raise NotComputed
+    if isinstance(wanted, str) and wanted in items:
+        return True
+    results = [are_equal(unmarked(item), unmarked(wanted)) for item in items
+               if not (isinstance(item, str) and isinstance(wanted, str))]
+    if True in results or is_known(results):
+        return True in results
+    return unknown_from("contains", [items, wanted], BOOL, results)
+
+
+def zipped(keys: Value, values: Value) -> Value:
+    """Return the result of zipmap()."""
+    if not is_known(keys):
+        return unknown_from("zipmap", [keys, values], blamed=keys)
+    require(len(keys) == len(values), "one value for each key")
+    found = dict(zip(map(unmarked, without_nulls(keys)), values))
+    if not is_known([*found]):
+        raise NotComputed
+    if isinstance(values, ListValue):
+        found = collection_like(collection_type(Map, values.element), found)
+    return Sensitive(found) if holds_secret(keys) else found
+
+
+def number_range(*numbers: Value) -> Value:
+    """Return the result of range(), which the real tools limit to 1024 elements."""
+    start, end, *step = (0, *numbers) if len(numbers) == 1 else numbers
+    found = range(start, end, *step or [-1 if end < start else 1])
+    require(len(found) <= 1024 and (found or start == end), "a range of at most 1024 numbers")
+    return collection_like(collection_type(ListValue, NUMERIC), found)
+
+
+def set_product(*factors: Value) -> Value:
+    """Return the result of setproduct(), which is a list if no argument is a set."""
+    lists = [convert(factor, ANY_LIST) for factor in factors]
+    check_size(math.prod(map(len, lists)) * len(lists) * ELEMENT_SIZE)
+    form = SetValue if SetValue in map(type, factors) else ListValue
+    return convert([list(row) for row in itertools.product(*lists)],
+                   collection_type(form, [each.element for each in lists]))
+
+
+def set_operation(combine: Callable[..., Value], *sets: Value) -> Value:
+    """Return the union, intersection or difference of sets."""
+    kind = common_type(sets)
+    tables = [{identity_of(item): item for item in convert(each, kind)} for each in sets]
+    kept = combine(*map(set, tables))
+    return set_of([table[key] for table in tables for key in table if key in kept], kind)
+
+
+def matching_keys(values: Value, keys: Value, wanted: Value) -> Value:
+    """Return the result of matchkeys()."""
+    require(len(keys) == len(values), "one key for each value")
+    kind = common_type([keys, wanted])
+    chosen = set(map(identity_of, convert(wanted, kind)))
+    return collection_like(values, (value for value, key in zip(values, convert(keys, kind))
+                                    if identity_of(key) in chosen))
+
+
+def transposed(table: Value) -> Value:
+    """Return the result of transpose()."""
+    found = collection_type(Map, STRINGS)
+    for key, items in pairs_of(convert(table, found)):
+        for item in without_nulls(unmarked(items)):
+            found.setdefault(item, ListValue()).append(key)
+    return found
+
+
+def in_chunks(items: Value, size: int) -> Value:
+    """Return the result of chunklist()."""
+    require(size >= 0, "a size that is not negative")
+    size = size or len(items) or 1
+    return collection_like(collection_type(ListValue, collection_like(items, ())), (
+        collection_like(items, items[start:start + size]) for start in range(0, len(items), size)))
+
+
+def joined_lists(separator: str, *lists: Value) -> Value:
+    """Return the result of join()."""
+    items = without_nulls(itertools.chain(*lists))
+    return joined_text([piece for item in items for piece in (separator, item)][1:])
+
+
+def split_text(separator: str, text: str) -> Value:
+    """Return the result of split()."""
+    check_size(text.count(separator) * ELEMENT_SIZE)
+    return ListValue(text.split(separator) if separator else text)
+
+
+def substring(text: str, offset: int, length: int) -> str:
+    """Return the result of substr()."""
+    if offset < 0 and length == 0:
+        raise NotComputed
+    return single_letters(text)[offset:][:length if length >= 0 else None]
+
+
+def in_case(change: Callable[[str], str], text: str) -> str:
+    """Change the case of a text letter by letter, as Go does."""
+    found = change(text) if text.isascii() else "".join(map(change, text))
+    if len(found) != len(text):
+        raise NotComputed
+    return found
+
+
+def indented_text(width: int, text: str) -> str:
+    """Return the result of indent()."""
+    require(width >= 0, "a width that is not negative")
+    check_size(width * (1 + text.count("\n")))
+    return text.replace("\n", "\n" + " " * width)
+
+
+def parsed_integer(text: Value, base: int) -> int:
+    """Return the result of parseint()."""
+    if not 2 <= base <= 36 or len(text) > 64:
+        raise NotComputed
+    digits = "0123456789abcdefghijklmnopqrstuvwxyz"[:base]
+    require(re.fullmatch(f"(?ai)[-+]?[{digits}]+", text), "a whole number")
+    return int(text, base)
+
+
+def exact_power(base: Value, exponent: Value) -> Value:
+    """Return the result of pow(), if 64-bit floating point gives it exactly."""
+    if type(base) is not int or exponent not in range(64) or abs(base) ** exponent > 2 ** 53:
+        raise NotComputed
+    return base ** exponent
+
+
+def ip_network(prefix: str) -> Value:
+    """Return the network that a prefix such as 10.0.0.0/16 names."""
+    import ipaddress
+    require(re.fullmatch(r"[0-9a-fA-F:.]+/[0-9]+", prefix), "a CIDR prefix")
+    return ipaddress.ip_network(prefix, strict=False)
+
+
+def subnet_of(prefix: str, bits: int, number: int) -> str:
+    """Return the result of cidrsubnet()."""
+    network = ip_network(prefix)
+    length = network.prefixlen + bits
+    if min(bits, number) < 0:
+        raise NotComputed
+    require(length <= network.max_prefixlen and number < 1 << bits, "a larger network")
+    return f"{network[number << network.max_prefixlen - length]}/{length}"
+
+
+def subnets_of(prefix: str, *sizes: int) -> Value:
+    """Return the result of cidrsubnets(): each subnet begins at the next address that fits it."""
+    found, used, room = ListValue(), 0, ip_network(prefix).num_addresses
+    for bits in sizes:
+        require(1 <= bits <= 32, "a number of bits from 1 to 32")
+        size = room >> bits
+        number = (used + size - 1) // size
+        found.append(subnet_of(prefix, bits, number))
+        used = (number + 1) * size
+    return found
+
+
+def encoded_bytes(form: str, data: Union[str, bytes]) -> str:
+    """Return a checksum or an encoding, by a name such as "md5", "base64sha256" or "base64"."""
+    import base64
+    import hashlib
+    data = data.encode() if isinstance(data, str) else data
+    if form != "base64":
+        data = hashlib.new(form.removeprefix("base64"), data).digest()
+    return base64.b64encode(data).decode() if form.startswith("base64") else data.hex()
+
+
+def decoded_base64(text: str) -> str:
+    """Return the result of base64decode()."""
+    import base64
+    if len(text) % 4:
+        raise NotComputed
+    return base64.b64decode(text, validate=True).decode()
+
+
+def encoded_url(text: str) -> str:
+    """Return the result of urlencode()."""
+    from urllib.parse import quote_plus
+    return quote_plus(text)
+
+
+CHECKSUMS = ("md5", "sha1", "sha256", "sha512", "base64sha256", "base64sha512")
+CASTS = {"tostring": STRING, "tonumber": NUMERIC, "tobool": BOOL, "tolist": ANY_LIST,
+         "toset": ANY_SET, "tomap": ANY_MAP}
+FUNCTIONS: dict[str, Function] = {
+    **{name: Function("nullable", ANY, partial(convert, kind=kind), "nothing")
+       for name, kind in CASTS.items()},
+    **{name: Function("string", STRING, partial(encoded_bytes, name)) for name in CHECKSUMS},
+    "abs": Function("number", NUMERIC, lambda n: n if n >= 0 else calculated("-", 0, n)),
+    "alltrue": Function("bools", BOOL, lambda items: all(map(unmarked, items))),
+    "anytrue": Function("bools", BOOL, lambda items: any(map(unmarked, items))),
+    "base64decode": Function("string", STRING, decoded_base64),
+    "base64encode": Function("string", STRING, partial(encoded_bytes, "base64")),
+    "basename": Function("string", STRING,
+                         lambda path: os.path.basename(path.rstrip("/")) or path[:1] or "."),
+    "ceil": Function("number", NUMERIC, math.ceil),
+    "chomp": Function("string", STRING, lambda text: text.rstrip("\r\n")),
+    "chunklist": Function("list whole", ANY_LIST, in_chunks, "outline"),
+    "cidrhost": Function("string whole", STRING, lambda prefix, n: str(ip_network(prefix)[n])),
+    "cidrnetmask": Function("string", STRING,
+                            lambda prefix: str(ip_network(prefix.replace(":", " ")).netmask)),
+    "cidrsubnet": Function("string whole whole", STRING, subnet_of),
+    "cidrsubnets": Function("string whole*", STRINGS, subnets_of),
+    "coalesce": Function("nullable*", ANY, first_present, "nothing"),
+    "coalescelist": Function("nullable*", ANY, first_filled, "nothing"),
+    "compact": Function("strings", STRINGS, lambda items: ListValue(filter(unmarked, items))),
+    "concat": Function("sequence sequence*", ANY, concatenated, "outline"),
+    "contains": Function("value nullable", BOOL, has_element, "outline"),
+    "csvdecode": Function("string", ANY_LIST, decode_csv),
+    "dirname": Function("string", STRING, lambda path: os.path.normpath(os.path.dirname(path))),
+    "distinct": Function("list", ANY_LIST, lambda items: collection_like(
+        items, {identity_of(item): item for item in items}.values())),
+    "element": Function("sequence whole", ANY, element_at, "outline"),
+    "endswith": Function("string string", BOOL, str.endswith),
+    "flatten": Function("value", ANY, flattened, "outline"),
+    "floor": Function("number", NUMERIC, math.floor),
+    "format": Function("string nullable*", STRING,
+                       lambda *values: formatted(*wholly_unmarked(list(values))), "nothing"),
+    "formatlist": Function("string nullable*", STRINGS, lambda *values: formatted_list(
+        *wholly_unmarked(list(values))), "nothing"),
+    "indent": Function("whole string", STRING, indented_text),
+    "index": Function("sequence value", NUMERIC, lambda items, wanted: follow(
+        [at for at, item in enumerate(items) if are_equal(unmarked(item), wanted)], [0])),
+    "join": Function("string strings strings*", STRING, joined_lists),
+    "jsondecode": Function("string", ANY, decode_json),
+    "jsonencode": Function("nullable", STRING, lambda value: encode_json(wholly_unmarked(value))),
+    "keys": Function("map", ANY, lambda table: list_from(table, sorted(table), STRING), "outline"),
+    "length": Function("value", NUMERIC, length_of, "nothing"),
+    "lookup": Function("map string nullable?", ANY, looked_up, "nothing"),
+    "lower": Function("string", STRING, partial(in_case, str.lower)),
+    "matchkeys": Function("list list list", ANY_LIST, matching_keys),
+    "max": Function("number number*", NUMERIC, lambda *numbers: max(numbers)),
+    "merge": Function("nullable*", ANY, merged_maps, "outline"),
+    "min": Function("number number*", NUMERIC, lambda *numbers: min(numbers)),
+    "one": Function("value", ANY, only_element, "outline"),
+    "parseint": Function("value whole", NUMERIC, parsed_integer),
+    "pow": Function("number number", NUMERIC, exact_power),
+    "range": Function("number number? number?", ANY_LIST, number_range),
+    "regex": Function("string string", ANY, lambda *texts: follow(pattern_results(*texts), [0])),
+    "regexall": Function("string string", ANY_LIST, pattern_results),
+    "replace": Function("string string string", STRING, replaced_text),
+    "reverse": Function("value", ANY, lambda items: items[::-1] if type(items) is list else convert(
+        convert(items, ANY_LIST)[::-1], collection_type(ListValue, items.element)), "outline"),
+    "sensitive": Function("nullable", ANY, as_sensitive, "nothing"),
+    "setintersection": Function("set set*", ANY_SET, partial(set_operation, set.intersection)),
+    "setproduct": Function("value value value*", ANY, set_product, "outline"),
+    "setsubtract": Function("set set", ANY_SET, partial(set_operation, set.difference)),
+    "setunion": Function("set set*", ANY_SET, partial(set_operation, set.union)),
+    "signum": Function("whole", NUMERIC, lambda number: max(-1, min(1, number))),
+    "slice": Function("sequence whole whole", ANY, sliced, "outline"),
+    "sort": Function("strings", STRINGS, lambda items: ListValue(sorted(without_nulls(items)))),
+    "split": Function("string string", STRINGS, split_text),
+    "startswith": Function("string string", BOOL, str.startswith),
+    "strcontains": Function("string string", BOOL, operator.contains),
+    "strrev": Function("string", STRING, lambda text: single_letters(text)[::-1]),
+    "substr": Function("string whole whole", STRING, substring),
+    "sum": Function("list", NUMERIC, lambda items: functools.reduce(
+        partial(calculated, "+"), map(unmarked, items or [None]), 0)),
+    "title": Function("string", STRING, lambda text: re.sub(
+        r"(?<![\w\x80-\U0010ffff])\w", lambda letter: in_case(str.title, letter[0]), text)),
+    "transpose": Function("map", collection_type(Map, STRINGS), transposed),
+    "trim": Function("string string", STRING, str.strip),
+    "trimprefix": Function("string string", STRING, str.removeprefix),
+    "trimspace": Function("string", STRING, str.strip),
+    "trimsuffix": Function("string string", STRING, str.removesuffix),
+    "upper": Function("string", STRING, partial(in_case, str.upper)),
+    "urlencode": Function("string", STRING, encoded_url),
+    "values": Function("map", ANY, lambda table: list_from(
+        table, map(table.get, sorted(table)), getattr(table, "element", ANY)), "outline"),
+    "yamldecode": Function("string", ANY, decode_yaml),
+    "zipmap": Function("strings sequence", ANY, zipped, "outline")}
+# These only move elements around, so a sensitive element does not make the others sensitive.
+KEEPING_MARKS = {"coalesce", "coalescelist", "concat", "element", "flatten", "keys", "length",
+                 "lookup", "merge", "one", "reverse", "slice", "values", "zipmap", *CASTS}
+# The real tools can know the result of these, or its length, although an argument is partly known.
+SEEING_MORE = {"alltrue", "anytrue", "contains", "index", "keys", "matchkeys", "reverse", "sort",
+               "setunion", "startswith", "templatefile", "templatestring"}
+
+
+def found_above(directory: str, name: str) -> str:
+    """Find ``name`` in a directory or its parents. Return its path, or "" if it is not found."""
+    while not os.path.exists(os.path.join(directory, name)):
+        if directory == os.path.dirname(directory):
+            return ""
+        directory = os.path.dirname(directory)
+    return os.path.join(directory, name)
+
+
+class Files:
+    """The files that expressions may read: regular ones, in the repository or in its modules."""
+
+    def __init__(self, directory: str, top: str = "") -> None:
+        self.directory = os.path.abspath(directory)  # where relative paths begin
+        self.top = os.path.dirname(found_above(self.directory, ".git")) or top or self.directory
+        self.roots = {self.top}
+        self.asked: set[str] = set()  # the files and directories that expressions have named
+
+    def path(self, name: str) -> str:
+        """Return where a file really is, if it may be read."""
+        written = os.path.join(self.directory, name)
+        path = os.path.realpath(written)
+        self.asked.update((os.path.normpath(written), path))
+        if name.startswith("~") or ".git" in path.split(os.sep) or is_waiting(path) or not any(
+                is_inside(path, os.path.realpath(root)) for root in self.roots):
+            raise NotComputed
+        return path
+
+    def content(self, name: str) -> bytes:
+        """Return a file's content. A missing file is not known, as a build may still write it."""
+        path = self.path(name)
+        check_size(os.path.getsize(path))
+        return read_bytes(path)
+
+    def encoded(self, form: str, name: str) -> str:
+        """Return the result of a function such as filemd5()."""
+        return encoded_bytes(form, self.content(name))
+
+    def exists(self, name: str) -> bool:
+        """Return the result of fileexists()."""
+        require(not os.path.isdir(self.path(name)), "a file")
+        return os.path.exists(self.path(name))
+
+    def matching(self, directory: str, pattern: str) -> Value:
+        """Return the result of fileset()."""
+        fixed = os.path.dirname(re.split(r"[*?\[{]", pattern)[0])
+        rest, found = pattern[len(fixed):].lstrip("/"), []
+        start = self.path(f"{directory or '.'}/{fixed}")
+        signs = {"**/": "(?:.*/)?", "**": ".*", "*": "[^/]*", "?": "[^/]", "{": "(?:", "}": ")",
+                 ",": "|"}
+        if re.search(r"\\|\.\.?/|[^/]\*\*|\*\*[^/]|\[!|(^|\})[^{]*,", rest) or rest.count("*") > 6:
+            raise NotComputed
+        form = re.sub(r"(\[[\w^-]+\])|\*\*/?|.", lambda piece: (
+            piece[1] or signs.get(piece[0]) or re.escape(piece[0])), rest)
+        for place, below, names in os.walk(start):
+            inside = place[len(start):].replace(os.sep, "/")
+            if "**" not in rest and inside.count("/") >= rest.count("/"):
+                below.clear()
+            if any(os.path.islink(os.path.join(place, name)) for name in below):
+                raise NotComputed
+            found += [os.path.normpath(f"./{fixed}{inside}/{name}") for name in names
+                      if re.fullmatch(form, f"{inside}/{name}"[1:])
+                      and os.path.isfile(os.path.join(place, name))]
+        return SetValue(sorted(found))
+
+    def functions(self) -> dict[str, Function]:
+        """Return the functions that look at files."""
+        return {
+            **{f"file{form}": Function("string", STRING, partial(self.encoded, form))
+               for form in (*CHECKSUMS, "base64")},
+            "abspath": Function("string", STRING, lambda name: os.path.normpath(
+                os.path.join(self.directory, name))),
+            "file": Function("string", STRING, lambda name: self.content(name).decode()),
+            "fileexists": Function("string", BOOL, self.exists),
+            "fileset": Function("string string", SetValue(), self.matching)}
+
+
+def is_inside(path: str, directory: str) -> bool:
+    """Return whether a path is a directory itself or lies below it."""
+    return os.path.join(path, "").startswith(os.path.join(directory, ""))
+
+
+# --- evaluator ------------------------------------------------------------------------
+# {"content": "see ${local_file.a.filename}"} and the values planned so far
+#   ->  {"content": "see ./a.txt"}
+
+Bound = Mapping[str, Value]  # the values of loop variables, and of "each" and "count"
+UNBOUND: Bound = {}
+ANY_ELEMENT = Unknown(origin=Origin("an element", resource="none"))  # it is in no result
+# What Python raises in a corner that a function does not cover. The value is then not known.
+CORNERS = (ValueError, TypeError, LookupError, AttributeError, ArithmeticError, OSError, re.error,
+           SyntaxProblem)
+KNOWN_BEFORE = {  # the attributes of built-in objects, which are known before anything runs
+    "path": ("module", "root", "cwd"), "terraform": ("workspace", "applying"),
+    "tofu": ("workspace", "applying")}
+
+
+class Contents(NamedTuple):
+    """How large a value is, and whether any part of it is unknown or sensitive."""
+
+    size: int
+    unknown: bool = False
+    secret: bool = False
+
+
+class Postponed(Exception):
+    """Unwinds Python's stack when too many values wait for each other. See ``Work.remembered``."""
+
+
+class Work:
+    """What the evaluators of one stack share: the budget, and the values computed so far."""
+
+    def __init__(self, steps: float = math.inf) -> None:
+        self.steps = steps
+        self.measured: dict[int, tuple[Value, Contents]] = {}  # by id; the value keeps its id taken
+        self.values: dict[Any, Value] = {}
+        self.waiting: dict[Any, Callable[[], Value]] = {}  # the values being computed, in order
+        self.depth = 0
+        self.saw_secret = False  # whether the present operation has looked into a sensitive value
+        self.doubts = 0  # counts operations that might fail if we had what is not in the files
+        self.short_circuits = True  # before Terraform 1.12, false && unknown was unknown
+        self.has_short_circuited = False
+
+    def spend(self, steps: int) -> None:
+        """Take steps from the budget, or raise LimitReached."""
+        self.steps -= steps
+        if self.steps < 0:
+            raise LimitReached("Too much to compute", f"The limit is {MAX_STEPS:,} steps, and one"
+                               " more for each character of the configuration.")
+
+    def contents(self, value: Value) -> Contents:
+        """Measure a value, or raise LimitReached. Each collection is gone through only once."""
+        if isinstance(value, Sensitive):
+            return self.contents(value.value)._replace(secret=True)
+        if not isinstance(value, (dict, list)):
+            return Contents(len(value) if isinstance(value, str) else 0, isinstance(value, Unknown))
+        if id(value) not in self.measured:
+            size, unknown, secret = ELEMENT_SIZE * len(value), False, False
+            for item in [*value, *value.values()] if isinstance(value, dict) else value:
+                if isinstance(item, str):
+                    size += len(item)
+                else:
+                    inner = self.contents(item)
+                    size += inner.size
+                    unknown, secret = unknown or inner.unknown, secret or inner.secret
+            check_size(size)
+            self.spend(len(value) // 8)
+            self.measured[id(value)] = value, Contents(size, unknown, secret)
+        return self.measured[id(value)][1]
+
+    def go_through(self, value: Value) -> None:
+        """Pay for an operation that looks at the whole of a value."""
+        self.spend(self.contents(value).size // (4 * ELEMENT_SIZE))
+
+    def remembered(self, owner: object, name: str, compute: Callable[[], Value]) -> Value:
+        """Return a named value, computing it only once. One that has an error is not known.
+
+        A chain of locals can be longer than Python's stack is deep. So at some depth the stack is
+        unwound, and the outermost call computes what was waiting, starting from the far end.
+        """
+        key = owner, name
+        if key in self.values:
+            return self.values[key]
+        if key in self.waiting:
+            return Unknown(origin=Origin(name, "depends on itself"))
+        self.waiting[key] = compute
+        if self.depth > 12:
+            raise Postponed
+        while key not in self.values:
+            try:
+                self.finish(next(reversed(self.waiting)))
+            except Postponed:
+                if self.depth:
+                    raise
+        return self.values[key]
+
+    def finish(self, key: tuple[object, str]) -> None:
+        """Compute a value that is waiting, apart from the operation that asked for it."""
+        before = self.depth, self.saw_secret, self.doubts
+        self.depth += 1
+        try:
+            self.values[key] = value_or_unknown(key[1], self.waiting[key])
+            del self.waiting[key]
+        finally:
+            self.depth, self.saw_secret, self.doubts = before
+
+
+def value_or_unknown(name: str, compute: Callable[[], Value]) -> Value:
+    """Return what ``compute`` gives. If it fails, return an unknown value that says why."""
+    try:
+        return compute()
+    except LimitReached as error:
+        limit = error.diagnostics[0].detail.rstrip(".")
+        return Unknown(origin=Origin(name, f"is too large. {limit}"))
+    except MinigraphError:  # the message is left out, because it could quote a secret
+        return Unknown(origin=Origin(name, "has an error that a real plan will explain"))
+    except (RecursionError, *CORNERS):
+        return Unknown(origin=Origin(name))
+
+
+class Evaluator:
+    """Evaluates arguments of the configuration, with the values planned or applied so far.
+
+    There is a method ``compute_KIND`` for each kind of Expression. Subclasses differ in where
+    ``resolve`` finds the value of a reference.
+    """
+
+    def __init__(self, cwd: str = "", work: Optional[Work] = None) -> None:
+        self.values: Document = {}  # values by address; a missing address counts as unknown
+        self.marks: dict[str, tuple[Path, ...]] = {}  # address -> the sensitive parts of its value
+        self.known_before: Document = {
+            "module": ".", "root": ".", "cwd": cwd, "workspace": "default"}
+        self.work = work or Work()
+        self.functions: dict[str, Function] = {}  # functions besides those in FUNCTIONS
+
+    def learn(self, address: str, value: Value, sensitive: tuple[Path, ...]) -> None:
+        """Store the value of an address, for the expressions that refer to it."""
+        self.values[address] = value
+        if sensitive:
+            self.marks[address] = sensitive
+
+    def resolve(self, part: Part) -> Value:
+        """Evaluate one part of a template. The result is unknown if it cannot be computed."""
+        if part is None or isinstance(part, str):
+            return UNKNOWN if part is None else part
+        if part.target in self.values:
+            return follow(self.values[part.target], part.steps, part.text)
+        if part.root in KNOWN_BEFORE and part.steps:
+            return self.known_before.get(part.steps[0], UNKNOWN)
+        return UNKNOWN
+
+    def evaluate(self, value: Value, path: Path = (), bound: Bound = UNBOUND) -> Value:
+        """Evaluate all templates in a value. On failure, ``error.trail`` locates the template."""
+        if isinstance(value, str):
+            try:
+                return self.template(value, bound) if "{" in value else composed(value)
+            except MinigraphError as error:
+                error.trail = list(path)
+                raise
+        if isinstance(value, Repeated):
+            twice = ConfigError("Duplicate argument", f'"{path[-1]}" is set twice.')
+            twice.trail = [*path, 1]
+            raise twice
+        if isinstance(value, list):
+            return [self.evaluate(item, (*path, at), bound) for at, item in enumerate(value)]
+        return self.object(value, path, bound) if isinstance(value, dict) else value
+
+    def template(self, text: str, bound: Bound = UNBOUND) -> Value:
+        """Evaluate a template to a string. A lone expression such as "${a.b}" keeps its type."""
+        return self.compute(tree_of(text), bound)
+
+    def object(self, value: Document, path: Path = (), bound: Bound = UNBOUND) -> Value:
+        """Evaluate the keys and values of an object. An unknown key makes the object unknown."""
+        return object_of([self.evaluate(key, (*path, key), bound) for key in value],
+                         [self.evaluate(value[key], (*path, key), bound) for key in value])
+
+    def sensitive_paths(self, name: str, raw: Value) -> set[Path]:
+        """Return the paths to the parts of an argument that refer to sensitive values."""
+        found = set()
+        for path, text, _ in templates_of((name,), raw) if self.marks else ():
+            # If a key is computed, as in "${local.a}", mark the whole object as sensitive.
+            cut = next((place for place, step in enumerate(path) if "{" in str(step)), None)
+            for part in parse_template(text):
+                if isinstance(part, Reference):
+                    for mark in self.marks.get(part.target, ()):
+                        shared = min(len(mark), len(part.steps))
+                        if mark[:shared] == part.steps[:shared]:
+                            found.add((*path, *mark[shared:])[:cut])
+        return found
+
+    def compute(self, node: Expression, bound: Bound = UNBOUND) -> Value:
+        """Return the value of a tree. It is sensitive if any ``operand`` was."""
+        if node.kind == "literal":
+            return composed(node.value) if isinstance(node.value, str) else node.value
+        work = self.work
+        work.spend(1)
+        outside, work.saw_secret = work.saw_secret, False
+        try:
+            value = getattr(self, f"compute_{node.kind}")(node, bound)
+        except CORNERS:
+            value = Unknown(STRING if node.kind == "template" else ANY)
+            if node.kind == "call":
+                value = Unknown(getattr(FUNCTIONS.get(node.value), "gives", ANY),
+                                Origin(f"{node.value}()"))
+            value.recipe = ("opaque", id(value))
+        except InvalidValue:
+            work.saw_secret |= outside  # that a secret causes an error tells something about it
+            raise
+        inner = value.value if isinstance(value, Sensitive) else value
+        if isinstance(inner, (dict, list)):
+            work.contents(inner)
+        elif type(inner) is Unknown and not inner.origin.resource:
+            work.doubts += 1
+        is_secret, work.saw_secret = work.saw_secret, outside
+        return Sensitive(inner) if is_secret else value
+
+    def opened(self, value: Value, deeply: bool = False) -> Value:
+        """Take the sensitive mark off a value, and put it on the result of the operation."""
+        if isinstance(value, Sensitive):
+            self.work.saw_secret, value = True, value.value
+        if deeply and self.work.contents(value).secret:
+            self.work.saw_secret, value = True, wholly_unmarked(value)
+        return value
+
+    def operand(self, node: Expression, bound: Bound) -> Value:
+        """Return a value that an operation is going to look at."""
+        return unmarked(self.opened(self.compute(node, bound)))
+
+    def condition(self, node: Expression, bound: Bound) -> Value:
+        """Return True, False or an unknown value."""
+        value = self.operand(node, bound)
+        require(value is not None, "true or false")
+        return convert(value, BOOL)
+
+    def compute_invalid(self, node: Expression, bound: Bound) -> Value:
+        """Return an unknown value for a syntax error, which is reported when the file is read."""
+        raise NotComputed
+
+    def compute_written(self, node: Expression, bound: Bound) -> Value:
+        """Return the value of a list or object that stands directly in a block."""
+        return self.evaluate(node.value, (), bound)
+
+    def compute_reference(self, node: Expression, bound: Bound) -> Value:
+        """Return the value of a.b[0]."""
+        whole = node.value.whole
+        if whole[0] in bound:
+            return follow(bound[whole[0]], whole[1:], node.value.text)
+        return self.resolve(node.value)
+
+    def compute_template(self, node: Expression, bound: Bound) -> Value:
+        """Return the value of "a-${b}"."""
+        text = joined_text([stringify(self.operand(part, bound), part.text) for part in node.parts])
+        self.work.go_through(text)
+        return text
+
+    def compute_tuple(self, node: Expression, bound: Bound) -> Value:
+        """Return the value of [a, b]."""
+        return [self.compute(part, bound) for part in node.parts]
+
+    def compute_object(self, node: Expression, bound: Bound) -> Value:
+        """Return the value of { a = b }."""
+        values = self.compute_tuple(node, bound)
+        return object_of(values[::2], values[1::2])
+
+    def compute_index(self, node: Expression, bound: Bound) -> Value:
+        """Return the value of a[b]."""
+        collection, key = (self.operand(part, bound) for part in node.parts)
+        require(key is not None and collection is not None, "a value other than null")
+        return follow(collection, [key])
+
+    def compute_splat(self, node: Expression, bound: Bound) -> Value:
+        """Return the value of a[*].b. A single value counts as a list of one."""
+        collection, each = node.parts
+        items = self.opened(self.compute(collection, bound))
+        if type(items) is Unknown:
+            result = unknown_from("splat", [items, each.text])
+            return in_doubt(result) if items.not_null and items.sample != [] else result
+        if unmarked(items) is None:
+            require(not isinstance(sample_of(items), list), "a list that is not null")
+            return []
+        found = [self.compute(each, {**bound, "*": item})
+                 for item in (in_order(items) if isinstance(items, list) else [items])]
+        if isinstance(items, ListValue):
+            return convert(found if each.parts else items, ANY_LIST)
+        return LooseList(found) if isinstance(items, LooseList) else found
+
+    def compute_element(self, node: Expression, bound: Bound) -> Value:
+        """Return the element that a splat has reached."""
+        return bound["*"]
+
+    def compute_spread(self, node: Expression, bound: Bound) -> Value:
+        """Return the list in f(list...)."""
+        return self.compute(node.parts[0], bound)
+
+    def compute_operator(self, node: Expression, bound: Bound) -> Value:
+        """Return the value of a + b, a == b, !a and so on."""
+        sign = node.value
+        if sign in ("&&", "||"):
+            return self.logical(node, bound)
+        if sign == "!":
+            return negated(self.condition(node.parts[0], bound))
+        values = [self.operand(part, bound) for part in node.parts]
+        if sign in ("==", "!="):
+            if None not in values:
+                values = [self.opened(value, deeply=True) for value in values]
+                self.work.go_through(values[0])
+                self.work.go_through(values[1])
+            return are_equal(*values) if sign == "==" else negated(are_equal(*values))
+        if len(values) == 2:
+            return calculated(sign, *values)
+        number, = values
+        return number.copy_negate() if type(number) is Decimal else calculated("*", -1, number)
+
+    def logical(self, node: Expression, bound: Bound) -> Value:
+        """Return the value of && or ||. One side can decide it, even if the other one fails."""
+        deciding, sides, failure = node.value == "||", [], None
+        for part in node.parts:
+            try:
+                side = self.operand(part, bound)
+            except InvalidValue as error:
+                failure = error
+                continue
+            if side is None:
+                raise NotComputed
+            sides.append(convert(side, BOOL))
+        is_late = any(isinstance(side, Unknown) and side.origin.resource for side in sides)
+        if deciding in sides and (self.work.short_circuits or not is_late):
+            self.work.has_short_circuited |= is_late
+            return deciding
+        if failure:
+            raise failure if is_known(sides) else NotComputed
+        return not deciding if is_known(sides) else unknown_from(node.value, sides, BOOL)
+
+    def possible_result(self, node: Expression, bound: Bound) -> Value:
+        """Return a result that a conditional may not choose. Its errors do not count."""
+        before = self.work.doubts, self.work.saw_secret
+        try:
+            return self.compute(node, bound)
+        except InvalidValue:
+            return Unknown(STRING if node.kind == "template" else ANY)
+        finally:
+            self.work.doubts, self.work.saw_secret = before
+
+    def compute_conditional(self, node: Expression, bound: Bound) -> Value:
+        """Return the value of a ? b : c. The result that is not chosen still affects the type."""
+        test, if_true, if_false = node.parts
+        holds = self.condition(test, bound)
+        if isinstance(holds, Unknown):
+            results = [self.opened(self.possible_result(each, bound), deeply=True)
+                       for each in (if_true, if_false)]
+            self.work.go_through(results)
+            return either_of(holds, *results)
+        value = self.compute(if_true if holds else if_false, bound)
+        other = self.possible_result(if_false if holds else if_true, bound)
+        if other is None or type(value) is type(other) and type(value) in TYPES:
+            return value
+        self.work.go_through([value, other])
+        found = convert_beside(value, [other])
+        if any(each.origin.reason == NO_ORIGIN.reason for each in unknowns_in(other)):
+            if (if_false if holds else if_true).kind not in ("reference", "index"):
+                self.work.doubts += 1  # the two types may not fit together
+            if not unknowns_in(value) and identity_of(found) != identity_of(value):
+                raise NotComputed  # the other result may fail, and then it has no type
+        return found
+
+    def compute_for(self, node: Expression, bound: Bound) -> Value:
+        """Return the value of [for ...], {for ...} or %{ for }."""
+        source, test, key, _ = node.parts
+        loop, collection = node.value, self.operand(source, bound)
+        if not isinstance(collection, Unknown):
+            if not collection and test is not ALWAYS:  # an error in the condition still counts
+                self.condition(test, {**bound, loop.key: ANY_ELEMENT, loop.value: ANY_ELEMENT})
+            is_keyed = loop.makes == "object"
+            return self.looped(node, collection if is_keyed else in_order(collection), bound)
+        result = unknown_from("for", [collection, node.text, id(self)])
+        if not collection.origin.resource:  # a condition that is always false leaves nothing
+            inner = {**bound, loop.key: UNKNOWN, loop.value: UNKNOWN}
+            if self.opened(self.possible_result(test, inner)) is False:
+                return self.looped(node, [], bound)
+        elif operation_of(collection) == "toset":  # the real tools go through such a set
+            if not isinstance(self.looped(node, SetValue(collection.recipe[1]), bound), Unknown):
+                return in_doubt(result)
+        return result
+
+    def rounds(self, node: Expression, collection: Value,
+               bound: Bound) -> Iterator[tuple[Value, Bound, Value]]:
+        """Yield (key of the element, loop variables, value of the condition) for a "for"."""
+        for key, item in pairs_of(collection):
+            self.work.spend(1)
+            inner = {**bound, node.value.key: key, node.value.value: item}
+            yield key, inner, node.parts[1] is ALWAYS or self.condition(node.parts[1], inner)
+
+    def looped(self, node: Expression, collection: Value, bound: Bound) -> Value:
+        """Return what a "for" makes of a known collection."""
+        _, _, key, value = node.parts
+        makes, keys, items = node.value.makes, [], []
+        for _, inner, is_kept in self.rounds(node, collection, bound):
+            if is_kept is True:
+                keys.append(stringify(self.operand(key, inner), "The key"))
+                items.append(self.compute(value, inner) if is_known(keys[-1]) else UNKNOWN)
+            elif is_kept is not False:
+                keys.append(is_kept)
+        if not is_known(keys):
+            blamed = max(unknowns_in(keys), key=lambda each: bool(each.origin.resource))
+            return unknown_from("for", [keys, node.text, id(self)], blamed=blamed)
+        if makes == "template":
+            return joined_text([self.opened(item) for item in items])
+        if makes == "object":
+            require(len(set(keys)) == len(keys), "another key for each element")
+            return dict(zip(keys, items))
+        groups: Document = {}
+        for name, item in zip(keys, items):
+            groups.setdefault(name, []).append(item)
+        return groups if makes == "groups" else items
+
+    def compute_call(self, node: Expression, bound: Bound) -> Value:
+        """Return the value of f(a, b)."""
+        name = node.value
+        is_spread = bool(node.parts) and node.parts[-1].kind == "spread"
+        if name in ("try", "can") and not is_spread:
+            return self.attempt(node, bound)
+        values = self.compute_tuple(node, bound)
+        if is_spread:
+            rest = self.opened(values.pop())
+            if isinstance(rest, Unknown):
+                return unknown_from(f"{name}...", self.opened([*values, rest], True), blamed=rest)
+            require(isinstance(rest, list), "a list")
+            values += in_order(rest)
+        if name == "nonsensitive":
+            return values[0].value if isinstance(values[0], Sensitive) else values[0]
+        values = [self.opened(each, name not in KEEPING_MARKS) for each in values]
+        try:
+            return self.apply(name, values)
+        except InvalidValue:
+            if unknowns_in(values):  # the real tools may return an unknown before they notice
+                raise NotComputed from None
+            raise
+
+    def attempt(self, node: Expression, bound: Bound) -> Value:
+        """Return the value of try() or can(). If we cannot tell what fails, it is not known."""
+        for part in node.parts:
+            doubts = self.work.doubts
+            try:
+                value = self.compute(part, bound)
+            except InvalidValue:
+                continue
+            unknowns = unknowns_in(value) if self.work.contents(value).unknown else []
+            late = [each for each in unknowns if each.origin.resource]
+            if self.work.doubts > doubts or late:
+                result = unknown_from(node.value, [self.opened(value, True), node.text],
+                                      BOOL if node.value == "can" else ANY, late or unknowns)
+                return in_doubt(result) if self.work.doubts > doubts else result
+            if node.value == "try":
+                return value
+            self.opened(value)  # that it succeeds tells something about a secret
+            return True
+        require(node.value == "can", "an argument that succeeds")
+        return False
+
+    def apply(self, name: str, values: list[Value]) -> Value:
+        """Call a function. If it needs more than is known of its arguments, so is its result."""
+        function = self.functions.get(name) or FUNCTIONS.get(name)
+        if name in ("templatefile", "templatestring"):
+            function = Function("string map", ANY, partial(self.rendered, name), "outline")
+        if function is None:
+            return unknown_from(name, values, blamed=Unknown(origin=Origin(f"{name}()")))
+        values = list(checked_arguments(function, values))
+        if name not in ("length", "lookup", "element", "contains"):
+            for value in values:
+                self.work.go_through(value)
+        blamed = [value for value in values if isinstance(value, Unknown)
+                  or function.needs == "all" and self.work.contents(value).unknown]
+        if blamed and function.needs != "nothing":
+            result = unknown_from(name, values, function.gives, blamed)
+            result.refined |= function.gives is ANY or name == "jsonencode"
+            is_bare = all(isinstance(each, Unknown) and not each.recipe for each in values)
+            return in_doubt(result) if name in SEEING_MORE and not is_bare else result
+        found = function.run(*values)
+        if isinstance(found, str):
+            check_size(len(found))
+            self.work.go_through(found)
+            return composed(found)
+        return found
+
+    def rendered(self, name: str, template: str, variables: Document) -> Value:
+        """Return the result of templatefile() or templatestring()."""
+        text = self.apply("file", [template]) if name == "templatefile" else template
+        tree = template_tree(text)
+        if references_in(tree, frozenset(variables)):
+            raise NotComputed
+        return self.compute(tree, variables)
+
+
+def object_of(keys: list[Value], values: list[Value]) -> Value:
+    """Return an object. It is unknown or sensitive if one of its keys is."""
+    if all(isinstance(key, str) for key in keys):
+        return dict(sorted(dict(zip(keys, values)).items()))
+    names = [stringify(unmarked(key), "The key") for key in keys]
+    found = object_of(names, values) if is_known(names) else unknown_from(
+        "object", [names, values], blamed=names)
+    return Sensitive(found) if holds_secret(keys) else found
+
+
+def negated(value: Value) -> Value:
+    """Return the result of the operator "!"."""
+    return unknown_from("!", [value], BOOL) if isinstance(value, Unknown) else not value
+
+
+def either_of(holds: Unknown, one: Value, other: Value) -> Value:
+    """Return the value of a conditional whose condition is unknown."""
+    sides = [unmarked(one), unmarked(other)]
+    unknowns = unknowns_in(sides)
+    is_typed = all(each.sample is not None for each in unknowns)
+    kind = common_type([one, other]) if is_typed else ANY
+    if not unknowns and identity_of(one) == identity_of(other):
+        if not holds.origin.resource or type(sides[0]) in (int, Decimal, type(None)):
+            return convert(one, kind)
+    result = unknown_from("?", [holds, *sides], kind, holds)
+    result.not_null = all(getattr(side, "not_null", side is not None) for side in sides)
+    result.refined = kind != STRING or bool(unknowns)
+    lengths = [len(side) for side in sides if isinstance(side, (list, dict))]
+    is_alike = len(lengths) == 2 and len(set(lengths)) == 1
+    is_open = any(isinstance(side, Unknown) and not side.origin.resource for side in sides)
+    return in_doubt(result) if is_alike or is_open else result
+
+
+# --- inputs ---------------------------------------------------------------------------
+# TF_VAR_zones=2 minigraph order -var=zones=3  ->  Inputs.variables {"zones": Given("3", "-var")}
+
+VARIABLE_FILE = re.compile(r"(?!.*(example|sample|template)).*\.tfvars(\.json)?")
+READ_ALWAYS = re.compile(r"terraform\.tfvars(\.json)?|.*\.auto\.tfvars(\.json)?")
+NOT_GIVEN = "has no value: pass it with -var or -var-file"
+
+
+class Settings(NamedTuple):
+    """A parsed file such as a.tfvars or terragrunt.hcl, with its syntax error if it has one."""
+
+    body: Body
+    text: str = ""
+    problem: Optional[SyntaxProblem] = None
+
+
+def read_settings(path: str) -> Settings:
+    """Return the settings in a file, or no settings and the reason why it cannot be read."""
+    try:
+        return parsed_settings(read_bytes(path), path)
+    except (OSError, ValueError) as error:  # a ValueError means that the name holds a NUL
+        return Settings({}, "", SyntaxProblem(0, f"File cannot be read: {reason_of(error)}"))
+
+
+@functools.lru_cache(maxsize=None)  # many stacks read the same file
+def parsed_settings(data: bytes, path: str) -> Settings:
+    """Parse the content of a file of settings."""
+    text = data.decode(encoding_of(data), "replace").removeprefix("\ufeff")
+    try:
+        if encoding_of(data) != "utf-8":
+            return Settings({}, text, encoding_problem(data))
+        if path.endswith(".json"):
+            body = read_json(text)
+            if not isinstance(body, dict):
+                raise SyntaxProblem(0, "Expected a JSON object")
+            return Settings(body, text)
+        check_characters(text)
+        body, end = native_body(f"{text}\n}}", 0, path, "\n")  # a file is like the body of a block
+        if end <= len(text):
+            raise SyntaxProblem(end - 1, 'Unexpected "}"', "Remove it, or open the block above.")
+        return Settings(body, text)
+    except SyntaxProblem as problem:
+        problem.position = max(0, min(problem.position, len(text)))
+        return Settings({}, text, problem)
+    except RecursionError:
+        return Settings({}, text, SyntaxProblem(0, "Nested too deeply"))
+
+
+class Given(NamedTuple):
+    """The value of a root variable, and where it comes from."""
+
+    value: Value
+    source: str  # such as "-var" or "prod.tfvars"
+    is_text: bool = False  # whether the type of the variable decides how to read the value
+    file: Optional[Block] = None  # the file that sets it, with an argument for each variable
+
+
+class Inputs:
+    """What a root module gets from outside. What is added later takes precedence."""
+
+    def __init__(self, directory: str, top: str = "") -> None:
+        self.directory, self.files = directory or ".", Files(directory, top)
+        self.variables: dict[str, Given] = {}
+        self.others: Optional[Origin] = None  # set if any other variable may have a value too
+        self.workspace = selected_workspace(directory)
+        self.sources: dict[str, str] = {}  # the text of each file of variables
+        self.unchosen: list[str] = []  # the files that only a -var-file would bring in
+        self.chosen = {"-var"}  # the sources that the command line names
+        self.problems: list[Diagnostic] = []
+        self.objects: Mapping[str, Document] = {}  # the attributes of objects, if a plan has them
+        self.generated: dict[str, str] = {}  # the files that Terragrunt adds to the root module
+
+    def give_up(self, reason: str) -> None:
+        """Note that something which we cannot read may set any variable."""
+        self.variables, self.others = {}, Origin("", reason)
+
+    def add_usual(self, options: Sequence[tuple[str, str]] = ()) -> "Inputs":
+        """Add the environment, the files that are always read, and then -var and -var-file."""
+        for name, text in os.environ.items():
+            if name.startswith("TF_VAR_"):
+                self.variables[name[len("TF_VAR_"):]] = Given(text, name, True)
+        names = variable_files(self.directory)
+        always = [name for name in names if READ_ALWAYS.fullmatch(name) and os.sep not in name]
+        for name in sorted(always, key=lambda name: ".auto." in name):
+            self.add_file(name)
+        for name in () if "var-file" in dict(options) else names:
+            if name not in always and VARIABLE_FILE.fullmatch(name):
+                self.leave_open(name)
+        for option, text in options:
+            name, equals, value = text.partition("=")
+            if option == "var-file":
+                self.chosen.add(text)
+                self.add_file(text)
+            elif not equals or not is_name(name):
+                raise ConfigError("Invalid -var option", "Write it as -var=NAME=VALUE.")
+            else:
+                self.variables[name] = Given(value, "-var", True)
+        return self
+
+    def leave_open(self, name: str) -> None:
+        """Make the variables unknown that a file sets which may or may not be chosen."""
+        self.unchosen.append(name)
+        settings = read_settings(os.path.join(self.directory, name))
+        reason = f"depends on the file that you choose, as with -var-file={self.unchosen[0]}"
+        if settings.problem:
+            self.give_up(reason)
+        for key in settings.body:
+            self.variables[key] = Given(Unknown(origin=Origin(f"var.{key}", reason)), "")
+
+    def add_file(self, name: str) -> None:
+        """Add a file of variables. An error never quotes it, because it may hold secrets."""
+        path = os.path.join(self.directory, name)
+        body, text, problem = read_settings(path)
+        self.sources[name] = text
+        file = Block(name, "file", body, Spot(name))
+        for key, written in body.items():
+            value = written if name.endswith(".json") else constant_value(written)
+            self.variables[key] = Given(value, name, False, file)
+            if value is UNKNOWN:
+                problem = SyntaxProblem(spot_inside(file, (key,)).at, f'"{key}" must be a valid'
+                                        " value, without references or function calls")
+        if problem:
+            line = f":{place_of(Spot(name, problem.position), text).line}" if text else ""
+            if os.path.exists(path) or name in self.chosen:  # a link may wait for a private file
+                self.problems.append(Diagnostic(
+                    "Invalid file of variables", f"{name}{line}: {problem.summary}."))
+            self.give_up(f"may be set in {name}, and that file cannot be read")
+            if name in self.chosen:
+                raise ConfigError(self.problems)
+
+    def place(self, name: str, steps: Path = ()) -> str:
+        """Return where a variable, or a part of it, is set: "prod.tfvars:3" or "-var"."""
+        given = self.variables[name]
+        if given.file is None:
+            return given.source
+        spot = spot_inside(given.file, (name, *steps))
+        return f"{given.source}:{place_of(spot, self.sources[given.source]).line}"
+
+
+def selected_workspace(directory: str) -> str:
+    """Return the name of the workspace that is selected, or "" if none is."""
+    file = os.path.join(directory, os.environ.get("TF_DATA_DIR") or ".terraform", "environment")
+    name = os.environ.get("TF_WORKSPACE", "")
+    if name or not os.path.isfile(file):
+        return name
+    return read_bytes(file).decode("utf-8", "replace").strip()
+
+
+def variable_files(directory: str, endings: tuple[str, ...] = (".tfvars", ".tfvars.json")
+                   ) -> list[str]:
+    """Return the .tfvars files of a stack, also in folders like env/ that are not stacks."""
+    found = []
+    for place, below, names in os.walk(directory):
+        inside = place[len(directory):].strip(os.sep)
+        if inside and any(re.search(rf"{CONFIG_FILE}\Z|^terragrunt", name) for name in names):
+            below.clear()
+            continue
+        below[:] = [name for name in below if not name.startswith(".") and name != "node_modules"
+                    and inside.count(os.sep) < 2]
+        found += [os.path.join(inside, name) for name in names if name.endswith(endings)]
+    return sorted(found)
+
+
+def constant_value(written: Value) -> Value:
+    """Return a value that must not use names or functions, or UNKNOWN if it is no such value."""
+    nodes = nodes_in(tree_of(written))
+    has_loop = any(node.kind == "for" for node in nodes)
+    if any(node.kind in ("call", "invalid") or node.kind == "reference" and not has_loop
+           for node in nodes):
+        return UNKNOWN
+    return value_or_unknown("a value", partial(Evaluator(work=Work(MAX_STEPS)).evaluate, written))
+
+
+def type_tree(variable: Block) -> Expression:
+    """Return the tree of a variable's type, which a JSON file writes without ${ }."""
+    written = str(variable.body.get("type", "any"))
+    return tree_of(written if written.startswith("${") else f"${{{written}\n}}")
+
+
+def type_in(node: Expression) -> Value:
+    """Return the type that an expression such as list(string) names."""
+    if node.kind == "reference":
+        return {"string": STRING, "number": NUMERIC, "bool": BOOL, "any": ANY, "list": ANY_LIST,
+                "map": ANY_MAP}[node.text]
+    inner = node.parts[0]
+    if node.value == "optional":
+        return type_in(inner)
+    if node.value == "tuple":
+        return [type_in(part) for part in inner.parts]
+    if node.value != "object":
+        form = {"list": ListValue, "set": SetValue, "map": Map}[node.value]
+        return collection_type(form, type_in(inner))
+    kind = ObjectType()
+    kind.defaults = {}
+    for key, part in zip(inner.parts[::2], inner.parts[1::2]):
+        kind[key.value] = type_in(part)
+        if part.value == "optional":
+            kind.defaults[key.value] = (
+                Evaluator(work=Work(MAX_STEPS)).compute(part.parts[1]) if part.parts[1:] else None)
+    return kind
+
+
+def is_set(block: Block, flag: str, default: bool = False) -> bool:
+    """Return the value of a flag such as ``sensitive``."""
+    return block.body.get(flag, default) in (True, "true")
+
+
+def given_value(given: Given, variable: Block) -> Value:
+    """Return what a variable is given. A text is an expression, unless the type is a plain one."""
+    is_plain = "type" not in variable.body or (
+        type_tree(variable).text in ("string", "number", "bool"))
+    if not given.is_text or not is_known(given.value) or holds_secret(given.value):
+        return given.value
+    if not isinstance(given.value, str):  # Terragrunt passes it as JSON
+        return encode_json(wholly_unmarked(given.value)) if is_plain else given.value
+    if is_plain:
+        return given.value
+    value = constant_value(f"${{{given.value}\n}}")
+    require(value is not UNKNOWN, 'a value such as ["a"] or { a = 1 }')
+    return value
+
+
+# --- instances of modules and blocks --------------------------------------------------
+# count = var.zones, with zones = 2  ->  {"aws_subnet.a": ["aws_subnet.a[0]", "aws_subnet.a[1]"]}
+
+SINGLE = {None: None}  # the instances of a block without count or for_each
+SOME_KEY = Unknown()  # stands for any instance of a block
+# Without schemas, only these attributes are sure to be unknown until their object exists.
+SURELY_COMPUTED = (
+    r".*\.(id|arn|self_link|unique_id|(invoke|qualified|execution)_arn|arn_suffix)"
+    r"|aws_\w+\.(dns_name|(private|public)_(ip|dns)|endpoint|default_\w+_id|main_route_table_id)"
+    r"|aws_route53_zone\.(zone_id|name_servers)|aws_kms_key\.key_id"
+    r"|random_\w+\.(result|hex|dec|b64_\w+)|tls_\w+\.(public|private)_key_(pem|openssh)"
+    r"|google_project\.number|azurerm_user_assigned_identity\.(principal|client)_id")
+KNOWN_EARLY = ("time_static.", "time_offset.", "time_rotating.")  # their id can be in the plan
+
+
+def ignored_arguments(body: Body) -> set[str]:
+    """Return the arguments in ignore_changes: they change only if the object is replaced."""
+    listed = settings_of(body, "lifecycle").get("ignore_changes", [])
+    if not isinstance(listed, list):
+        return set(body)
+    return {reference.whole[0] for reference in map(address_in, listed) if reference}
+
+
+def repetition_of(block: Block) -> Path:
+    """Return the path of the count, for_each or lifecycle.enabled of a block, or ()."""
+    for name in ("count", "for_each"):
+        if name in block.body:
+            return (name,)
+    for _, settings, path in nested_blocks(block.body, "lifecycle"):
+        if "enabled" in settings:
+            return (*path, "enabled")
+    return ()
+
+
+class ModuleInstance(Evaluator):
+    """Evaluates one instance of a module from the files. A value is computed when it is needed."""
+
+    def __init__(self, config: Config, inputs: Inputs, parent: Optional["ModuleInstance"] = None,
+                 call: Optional[Block] = None, key: Value = None) -> None:
+        super().__init__(work=parent.work if parent else Work(MAX_STEPS + sum(
+            map(len, [*config.sources.values(), *inputs.sources.values()]))))
+        self.config, self.inputs = config, inputs
+        self.parent, self.call, self.key = parent, call, key
+        self.prefix: str = f"{parent.address_of(call, key)}." if parent and call else ""
+        self.functions = parent.functions if parent else inputs.files.functions()
+        self.children: dict[tuple[str, Value], ModuleInstance] = {}
+        unselected = Unknown(STRING, Origin(
+            "terraform.workspace", "is known only if you select a workspace or set TF_WORKSPACE"))
+        self.known_before.update(module=config.directory or ".", cwd=inputs.files.directory,
+                                 workspace=inputs.workspace or unselected)
+
+    def address_of(self, block: Block, key: Value = None) -> str:
+        """Return the full address of an instance of a block in this module."""
+        return self.prefix + block.address + ("" if key is SOME_KEY else key_text(key))
+
+    def remembered(self, name: str, compute: Callable[..., Value], *arguments: Value) -> Value:
+        """Return a value of this module, which is computed only once."""
+        return self.work.remembered(self, self.prefix + name, partial(compute, *arguments))
+
+    def resolve(self, part: Part) -> Value:
+        """Return the value of a reference."""
+        if not isinstance(part, Reference) or part.root in KNOWN_BEFORE:
+            return super().resolve(part)
+        block = declared(self.config, part)
+        if block is None and part.root == "var":  # a generated file may declare it
+            block = Block(part.target, "variable", {}, Spot(""))
+        if block is None:
+            return Unknown(origin=Origin(self.prefix + part.text, "is not declared"))
+        return follow(self.value_of(block), part.steps, part.text)
+
+    def value_of(self, block: Block) -> Value:
+        """Return the value of a local, a variable, an output, a resource or a module call."""
+        return self.remembered(block.address, self.block_value, block)
+
+    def block_value(self, block: Block) -> Value:
+        """Compute what ``value_of`` returns."""
+        name = block.address.partition(".")[2]
+        if block.kind == "local":
+            return self.argument(block, (name,))
+        if block.kind in ("variable", "output"):
+            value = self.variable(block, name) if block.kind == "variable" else (
+                convert(self.argument(block, ("value",)), type_in(type_tree(block))))
+            is_secret = is_set(block, "sensitive") or is_set(block, "ephemeral")
+            return as_sensitive(value) if is_secret else value
+        keys = self.instances(block)
+        if isinstance(keys, Unknown):
+            return in_doubt(unknown_from("instances", [keys, self.address_of(block)]))
+        read = self.output if block.kind == "module" else self.attribute
+        objects = {key: LazyObject(self.address_of(block, key), partial(read, block, key))
+                   for key in keys}
+        if "count" in block.body:
+            return list(objects.values())
+        return objects if "for_each" in block.body else objects.get(None)
+
+    def argument(self, block: Block, path: Path, key: Value = None) -> Value:
+        """Return the value of an argument in one instance of a block."""
+        written, rest = written_part(block.body, path)
+        return None if rest else self.compute(tree_of(written), self.bound_in(block, key))
+
+    def known_argument(self, block: Block, path: Path, key: Value = None) -> Value:
+        """Like ``argument``, but a value that has an error is unknown."""
+        return value_or_unknown(self.address_of(block, key) + steps_text(path),
+                                partial(self.argument, block, path, key))
+
+    def variable(self, block: Block, name: str) -> Value:
+        """Return the value of a variable, converted to its type."""
+        value = default = Unknown(origin=Origin(self.address_of(block), NOT_GIVEN))
+        if "default" in block.body:
+            is_json = block.spot.file.endswith(".json")  # there, a default is not a template
+            value = default = block.body["default"] if is_json else (
+                self.argument(block, ("default",)))
+        if self.parent and self.call:
+            if name in self.call.body:
+                value = self.parent.argument(self.call, (name,), self.key)
+        elif name in self.inputs.variables:
+            value = given_value(self.inputs.variables[name], block)
+        elif self.inputs.others:
+            value = Unknown(origin=self.inputs.others._replace(name=block.address))
+        if not is_set(block, "nullable", True) and value is not default:
+            value = or_default(value, default)
+        if "type" in block.body:
+            self.work.go_through(value)
+        return convert(value, type_in(type_tree(block)))
+
+    def instances(self, block: Block) -> Value:
+        """Return {key: each.value} for the instances of a block, or an unknown value."""
+        path = repetition_of(block)
+        if not path:
+            return SINGLE
+        return self.remembered(f"{block.address}.{path[-1]}", self.expanded, block, path)
+
+    def expanded(self, block: Block, path: Path) -> Value:
+        """Compute what ``instances`` returns. ``path`` leads to count, for_each or enabled."""
+        marked = self.argument(block, path)
+        value = unmarked(marked)
+        if isinstance(value, Unknown):
+            return value
+        require(value is not None, "a value other than null")
+        if path[-1] == "enabled":
+            return SINGLE if convert(value, BOOL) else {}
+        count = whole_value(value) if path[-1] == "count" else len(value)
+        require(count >= 0, "a count that is not negative")
+        if count > MAX_INSTANCES:
+            raise LimitReached("Too many instances", f"The limit is {MAX_INSTANCES:,} instances.")
+        self.work.spend(count)
+        if path[-1] == "count":
+            return dict.fromkeys(range(count))
+        require(marked is value, "a value that is not sensitive")
+        if isinstance(value, dict):
+            return dict(pairs_of(value))
+        require(isinstance(value, (SetValue, LooseList)) or value == [], "a map or a set")
+        if not is_known(value):
+            return unknown_from("toset", [value])
+        require(all(isinstance(item, str) for item in value), "a set of strings")
+        return dict(zip(value, value))
+
+    def bound_in(self, block: Block, key: Value) -> Bound:
+        """Return the values of ``each`` and ``count`` in one instance of a block."""
+        if key is None:
+            return UNBOUND
+        instances = self.instances(block)
+        if key is not SOME_KEY:
+            value = as_map(instances).get(key, UNKNOWN)
+        else:
+            source = self.remembered(f"{block.address}[*]", self.argument, block,
+                                     repetition_of(block))
+            blamed = in_doubt(instances) if isinstance(instances, Unknown) else UNKNOWN
+            key = unknown_from("each.key", [source], blamed=blamed)
+            value = key if isinstance(sample_of(source), SetValue) else (
+                unknown_from("each.value", [source], blamed=blamed))
+        return {"each": {"key": key, "value": value}, "count": {"index": key}}
+
+    def keys_of(self, block: Block) -> list[Value]:
+        """Return the keys of a block's instances, or [SOME_KEY] if they are not known."""
+        instances = self.instances(block)
+        return [SOME_KEY] if isinstance(instances, Unknown) else list(instances)
+
+    def child(self, call: Block, key: Value) -> Optional["ModuleInstance"]:
+        """Return an instance of a called module, or None if it is missing or calls itself."""
+        config = self.config.modules.get(call.address)
+        if (call.address, key) not in self.children:
+            if config is None or any(config is module.config for module in self.outwards()):
+                return None
+            self.children[call.address, key] = ModuleInstance(config, self.inputs, self, call, key)
+        return self.children[call.address, key]
+
+    def outwards(self) -> Iterator["ModuleInstance"]:
+        """Yield this module and those around it, the root module last."""
+        module: Optional[ModuleInstance] = self
+        while module:
+            yield module
+            module = module.parent
+
+    def inwards(self) -> list["ModuleInstance"]:
+        """Return this module and the instances of all modules in it, as far as the budget goes."""
+        found = [self]
+        for module in found:  # the list grows in the loop
+            for address, config in module.config.modules.items():
+                call = module.config.blocks[address]
+                keys = module.keys_of(call)
+                if config and len(keys) > 1 and (address, keys[-1]) not in module.children:
+                    cost = len(keys) * (20 + len(config.blocks) // 4)
+                    if cost > self.work.steps:
+                        keys = [SOME_KEY]
+                    else:
+                        self.work.steps -= cost
+                found += filter(None, (module.child(call, key) for key in keys))
+                if len(found) > MAX_INSTANCES:
+                    raise LimitReached("Too many modules", f"The limit is {MAX_INSTANCES:,}"
+                                       " instances of modules. Make a count or for_each smaller.")
+        return found
+
+    def doubt(self) -> Optional[Unknown]:
+        """Return why it is not known which instances this module has, or None if it is known."""
+        for module in self.outwards():
+            if module.key is SOME_KEY and module.parent and module.call:
+                found = module.parent.instances(module.call)
+                return found if isinstance(found, Unknown) else Unknown(origin=Origin(
+                    module.prefix[:-1], f"is too large. The limit is {MAX_STEPS:,} steps"))
+        return None
+
+    def output(self, call: Block, key: Value, name: str) -> Value:
+        """Return an output of a called module."""
+        child = self.child(call, key)
+        if child is None or child.config.incomplete:
+            return Unknown(origin=Origin(f"{self.address_of(call, key)}.{name}",
+                                         'comes from a module that "terraform init" has to fetch'))
+        if f"output.{name}" not in child.config.blocks:
+            if child.config.is_excerpt:
+                raise NotComputed
+            raise MissingElement({}, name, call.address)
+        return child.value_of(child.config.blocks[f"output.{name}"])
+
+    def attribute(self, block: Block, key: Value, name: str) -> Value:
+        """Return an attribute of a resource or data source."""
+        return self.remembered(f"{block.address}{key_text(key)}.{name}", self.planned_attribute,
+                               block, key, name)
+
+    def planned_attribute(self, block: Block, key: Value, name: str) -> Value:
+        """Compute what ``attribute`` returns, as the first plan of the stack would see it."""
+        address, kind = self.address_of(block, key), block.address.rpartition(".")[0]
+        origin = Origin(f"{address}.{name}", "only the provider knows")
+        if name in self.inputs.objects.get(address, ()):
+            return self.inputs.objects[address][name]
+        if name in block.body:
+            if isinstance(block.body[name], NestedBlocks) or name in ignored_arguments(block.body):
+                return Unknown(origin=origin)
+            value = self.argument(block, (name,), key)
+            if kind == "terraform_data":
+                return value
+            return Unknown(origin=origin) if unmarked(value) is None else loosely_typed(value)
+        if block.kind == "data":
+            return Unknown(origin=origin._replace(reason="is read during the plan"))
+        is_copy = f"{kind}.{name}" == "terraform_data.output" and (
+            type(sample_of(self.attribute(block, key, "input"))) in TYPES)
+        is_imported = any(module.prefix + each.address == without_keys(address)
+                          for module in self.outwards() for each in module.config.others
+                          if each.kind == "import")
+        if (block.kind != "resource" or is_imported or block.address.startswith(KNOWN_EARLY)
+                or not (is_copy or re.fullmatch(SURELY_COMPUTED, f"{kind}.{name}"))):
+            return Unknown(origin=origin)
+        value = Unknown(ANY if name in ("result", "output", "name_servers") else STRING,
+                        origin._replace(reason="is unknown until apply", resource=address))
+        value.not_null = f"{kind}.{name}" == "terraform_data.id"
+        return value
+
+
+def root_instance(config: Config) -> ModuleInstance:
+    """Return an evaluator for a root module, with the inputs that it was loaded with."""
+    return ModuleInstance(config, config.inputs or Inputs(""))
+
+
+def input_problems(root: ModuleInstance) -> list[Diagnostic]:
+    """Return an error for each value from outside that the real tools would refuse."""
+    found = list(root.inputs.problems)
+    for name, given in root.inputs.variables.items():
+        block = root.config.blocks.get(f"var.{name}")
+        if block is None and given.source == "-var" and not root.config.incomplete:
+            names = [each.address[len("var."):] for each in root.config.of_kind("variable")]
+            found.append(Diagnostic(f'There is no variable "{name}"', "-var sets it, but the root"
+                                    f" module does not declare it.{did_you_mean(name, names)}"))
+        try:
+            with suppress(LimitReached, *CORNERS):
+                if block:
+                    root.variable(block, name)
+        except InvalidValue as error:
+            found.append(Diagnostic(f"Invalid value for var.{name}", f"{root.inputs.place(name)}:"
+                                    f" {error.diagnostics[0].detail}."))
+    return found
+
+
+# Maps each block to the addresses of its instances, or to the unknown value that hides them.
+Instances = dict[str, Union[list[str], Unknown]]
+
+
+def instances_of(root: ModuleInstance) -> Instances:
+    """Return the instances of all resources and missing modules, except in modules that are off."""
+    found: Instances = {}
+    for module in root.inwards():
+        prefix, doubt = without_keys(module.prefix), module.doubt()
+        for block in module.config.of_kind("module", "action", *RESOURCES):
+            if module.config.modules.get(block.address):
+                continue
+            keys, listed = module.instances(block), found.setdefault(prefix + block.address, [])
+            if isinstance(listed, Unknown) or not keys:
+                continue
+            if doubt or isinstance(keys, Unknown):
+                found[prefix + block.address] = doubt or keys
+            else:
+                listed += [module.address_of(block, key) for key in keys]
+    return found
+
+
+# --- where a value comes from ---------------------------------------------------------
+# count = local.on ? 1 : 0  ->  local.on  ->  var.backups  ->  false (terraform.tfvars:3)
+
+MOST_ROUNDS = 50  # how many rounds of a "for" are searched for where its result comes from
+PASSING_ON = ("sensitive", "nonsensitive", "jsonencode", *CASTS)  # these keep a value's parts
+
+
+class Term(NamedTuple):
+    """An expression in one instance of a block. ``steps`` select the part of it that matters."""
+
+    module: ModuleInstance
+    block: Block
+    key: Value
+    path: Path  # where the expression's argument is in the block
+    node: Expression
+    steps: Path = ()
+    bound: Bound = UNBOUND
+    loops: Mapping[str, Any] = {}  # the Term that gives each loop variable its value
+    within: Path = ()  # the keys of the objects around the node, inside its argument
+
+    @property
+    def value(self) -> Value:
+        """The value of the part that matters, or None if the expression has no such part."""
+        def compute() -> Value:
+            if self.node.kind == "given":
+                whole = self.module.value_of(self.block)
+            else:
+                is_encoded = self.steps and self.calls("jsonencode")
+                whole = self.module.compute(self.node.parts[0] if is_encoded else self.node,
+                                            self.bound)
+            with suppress(InvalidValue):
+                return follow(whole, self.steps)
+            return None
+        return value_or_unknown("an expression", compute)
+
+    @property
+    def name(self) -> str:
+        """What the argument is called: local.tags.Owner, var.zones or module.net.cidr."""
+        is_named = self.block.kind in ("local", "output", "variable")  # var.a, not var.a.default
+        steps = self.path[1:] if is_named else self.path
+        return without_keys(self.module.address_of(self.block)) + steps_text(steps + self.within)
+
+    @property
+    def spot(self) -> Spot:
+        """Where the expression is written."""
+        spot = spot_inside(self.block, self.path)
+        text, node = self.module.config.sources.get(spot.file, ""), self.node
+        code = node.source[len("${"):node.end]  # the ${ may not be in the file
+        start = text.find(code, spot.at) if "\n" in code else -1
+        return spot if start < 0 else spot._replace(at=start + max(0, node.start - len("${")))
+
+    @property
+    def place(self) -> str:
+        """The file and line of the expression, or the option that gives the value."""
+        name = self.block.address[len("var."):]
+        if self.node.kind == "given" and (place := self.module.inputs.place(name, self.steps)):
+            return place
+        return self.module.config.line_of(self.spot)
+
+    @property
+    def identity(self) -> tuple[Any, ...]:
+        """Something hashable that is equal for equal terms."""
+        rounds = tuple((id(loop.node), loop.steps) for loop in self.loops.values())
+        return (id(self.module), self.block.address, self.key, self.path, self.node.kind,
+                self.node.source, self.node.start, self.node.end, self.steps, rounds)
+
+    def calls(self, *names: str) -> bool:
+        """Return whether the expression is a call of one of these functions."""
+        return self.node.kind == "call" and self.node.value in names and bool(self.node.parts)
+
+    def part(self, node: Expression, *steps: Any) -> "Term":
+        """Return the term of a node inside this one."""
+        return self._replace(node=node, steps=steps)
+
+    def member(self, step: Any, *steps: Any) -> "Term":
+        """Return the term of an element of a written list or object."""
+        return self._replace(path=(*self.path, step), node=tree_of(self.node.value[step]),
+                             steps=steps)
+
+
+def term_at(module: ModuleInstance, block: Block, path: Path, key: Value = None) -> Term:
+    """Return the term of an argument. ``path`` may go on into its value."""
+    written, rest = written_part(block.body, path)
+    return Term(module, block, key, path[:len(path) - len(rest)], tree_of(written), rest,
+                module.bound_in(block, key))
+
+
+def definitions_of(term: Term) -> list[Term]:
+    """Return the terms that define what a reference names. A computed attribute has none."""
+    module, reference = term.module, term.node.value
+    root, steps = reference.whole[0], [*reference.whole[1:], *term.steps]
+    if root in term.loops:
+        return [term.loops[root]._replace(steps=(*term.loops[root].steps, *steps))]
+    if root == "each" and steps[:1] == ["value"] and "for_each" in term.block.body:
+        return [term_at(module, term.block, ("for_each", term.key, *steps[1:]))]
+    block, steps = declared(module.config, reference), [*reference.steps, *term.steps]
+    if block is None or root in term.bound:
+        return []
+    name = block.address.partition(".")[2]
+    if block.kind == "local":
+        return [term_at(module, block, (name, *steps))]
+    if block.kind == "variable":
+        return [variable_term(module, block, tuple(steps))]
+    found = []
+    for key, rest in instances_named(term, block):
+        child = module.child(block, key)
+        for output in child.config.of_kind("output") if child else ():
+            if child and (not rest or output.address == f"output.{rest[0]}"):
+                found.append(term_at(child, output, ("value", *rest[1:])))
+        if block.kind != "module" and rest and rest[0] in block.body:
+            found.append(term_at(module, block, rest, key))
+    return found
+
+
+def instances_named(term: Term, block: Block) -> list[tuple[Value, Path]]:
+    """Return the keys of the instances that a reference names, each with the steps into it."""
+    steps = (*term.node.value.steps, *term.steps)
+    if "count" not in block.body and "for_each" not in block.body:
+        return [(None, steps)]
+    if steps and not isinstance(steps[0], Unknown):
+        return [(steps[0], steps[1:])]
+    return [(key, steps[1:]) for key in term.module.keys_of(block)]
+
+
+def variable_term(module: ModuleInstance, block: Block, steps: Path) -> Term:
+    """Return the term that gives a variable its value: an argument, an input or the default."""
+    name = block.address[len("var."):]
+    if module.parent and module.call and name in module.call.body:
+        if is_set(block, "nullable", True) or unmarked(
+                module.parent.known_argument(module.call, (name,), module.key)) is not None:
+            return term_at(module.parent, module.call, (name, *steps), module.key)
+    if not module.parent and name in module.inputs.variables:
+        return Term(module, block, None, (), Expression("given"), steps)
+    if "default" not in block.body:
+        return Term(module, block, None, (), Expression("invalid"))
+    return term_at(module, block, ("default", *steps))
+
+
+class Sources(NamedTuple):
+    """What the value of a term comes from."""
+
+    inputs: list[Term]
+    is_copy: bool = False  # whether the value is that of the only input, unchanged
+    choosers: list[Term] = []  # the conditions and keys that chose the inputs
+
+
+def sources_of(term: Term) -> Sources:
+    """Take one step back from a term, along the branch, key or argument that was really taken."""
+    node, steps = term.node, term.steps
+    parts = [term.part(part) for part in node.parts]
+    if node.kind == "reference":
+        found = definitions_of(term)
+        return Sources(found, len(found) == 1 and not isinstance(term.value, LazyObject))
+    if node.kind == "conditional":
+        holds = TRUTHS.get(key_from(parts[0]))
+        taken = node.parts[1:] if holds is None else [node.parts[1 if holds else 2]]
+        return Sources([term.part(each, *steps) for each in taken], holds is not None, parts[:1])
+    if node.kind == "index" or term.calls("lookup", "element") and parts[1:]:
+        key, table = key_from(parts[1]), unmarked(parts[0].value)
+        if isinstance(table, list) and table and isinstance(key, int):
+            key %= len(table)
+        elif isinstance(table, dict) and key is not SOME_KEY:
+            key = convert(key, STRING)
+            if key not in table and parts[2:]:
+                return Sources([term.part(node.parts[2], *steps)], True, parts[:2])
+        return Sources([term.part(node.parts[0], key, *steps)], key is not SOME_KEY, [parts[1]])
+    if node.kind == "splat":
+        inner = [each.value for each in nodes_in(node.parts[1]) if each.kind == "literal"]
+        first = steps[0] if steps else SOME_KEY
+        return Sources([term.part(node.parts[0], first, *reversed(inner), *steps[1:])],
+                       first is not SOME_KEY)
+    if node.kind in ("written", "tuple", "object", "for"):
+        return collection_sources(term)
+    return call_sources(term, parts) if node.kind == "call" else Sources(parts)
+
+
+def key_from(term: Term) -> Value:
+    """Return the value of a key or a condition, or SOME_KEY if it is unknown or a secret text."""
+    value = term.value
+    return unmarked(value) if type(value) in TYPES or type(unmarked(value)) is bool else SOME_KEY
+
+
+def call_sources(term: Term, arguments: list[Term]) -> Sources:
+    """Return the argument of a call that gave the part that matters, or else all arguments."""
+    steps = term.steps
+    if term.calls(*PASSING_ON):
+        return Sources([arguments[0]._replace(steps=steps)], True)
+    if term.calls("merge") and steps:
+        unsure: list[Term] = []
+        for argument in reversed(arguments):
+            table = unmarked(argument.value)
+            if argument.node.kind == "spread" and isinstance(table, list):
+                holders = [at for at, each in enumerate(table) if steps[0] in as_map(each)]
+                if holders:
+                    return Sources([term.part(argument.node.parts[0], holders[-1], *steps)], True)
+            elif steps[0] in as_map(table):
+                return Sources([argument._replace(steps=steps), *unsure], not unsure)
+            elif isinstance(table, Unknown):
+                unsure.append(argument._replace(steps=steps))
+        return Sources([each._replace(steps=steps) for each in arguments])
+    if term.calls("try", "coalesce", "coalescelist"):
+        for number, argument in enumerate(arguments):
+            try:
+                value = unmarked(term.module.compute(argument.node, term.bound))
+            except ConfigError:
+                continue
+            if isinstance(value, Unknown) and not value.origin.resource:
+                return Sources([each._replace(steps=steps) for each in arguments[number:]])
+            if term.calls("try") or value not in (None, "", []):
+                return Sources([argument._replace(steps=steps)], True, arguments[:number])
+    return Sources(arguments)
+
+
+def collection_sources(term: Term) -> Sources:
+    """Return the element of a collection that matters, or else everything that it is made of."""
+    node = term.node
+    members: list[tuple[Value, Term]] = []
+    choosers: list[Term] = []
+    if node.kind == "for":
+        members, choosers = loop_members(term)
+    elif node.kind == "written" and isinstance(node.value, list):
+        members = [(number, term.member(number)) for number in range(len(node.value))]
+    elif node.kind == "written":
+        for name in node.value:
+            key = term.member(name).part(tree_of(name))
+            members.append((key_from(key) if "{" in name else name, term.member(name)))
+            choosers += [key] if "{" in name else []
+    elif node.kind == "tuple":
+        members = [(number, term.part(part)._replace(within=(*term.within, number)))
+                   for number, part in enumerate(node.parts)]
+    else:
+        for label, part in zip(node.parts[::2], node.parts[1::2]):
+            within = (*term.within, label.value) if label.kind == "literal" else term.within
+            members.append((key_from(term.part(label)), term.part(part)._replace(within=within)))
+            choosers += [] if label.kind == "literal" else [term.part(label)]
+    wanted = term.steps[0] if term.steps else SOME_KEY
+    found = [member._replace(steps=term.steps[1:]) for key, member in members
+             if key == wanted or SOME_KEY in (key, wanted)]
+    if len(found) == 1 and wanted is not SOME_KEY and SOME_KEY not in dict(members):
+        return Sources(found, True)
+    return Sources(found[:MOST_ROUNDS] if node.kind == "for" else found, False, choosers)
+
+
+def loop_members(term: Term) -> tuple[list[tuple[Value, Term]], list[Term]]:
+    """Return the (key, term) of each element that a "for" makes, and what chose the elements."""
+    source, test, label, body = term.node.parts
+    loop, collection = term.node.value, unmarked(term.part(source).value)
+    rounds: list[tuple[Value, Bound, Value]] = [
+        (SOME_KEY, {**term.bound, loop.key: UNKNOWN, loop.value: UNKNOWN}, UNKNOWN)]
+    with suppress(ConfigError, *CORNERS):
+        rounds = list(term.module.rounds(term.node, collection, term.bound))
+    members: list[tuple[Value, Term]] = []
+    choosers = [term.part(source)]
+    for position, bound, is_kept in rounds:
+        element = term.part(source, *([] if isinstance(collection, SetValue) else [position]))
+        inner = term._replace(bound=bound, loops={**term.loops, loop.value: element})
+        choosers += [inner.part(each) for each in (test, label) if each.kind != "literal"]
+        key = len(members) if loop.makes == "tuple" else key_from(inner.part(label))
+        if is_kept is not False:
+            is_sure = is_kept is True and loop.makes in ("tuple", "object")
+            members.append((key if is_sure else SOME_KEY, inner.part(body)))
+    return members, choosers[:MOST_ROUNDS]
+
+
+def deciding_terms(start: Term) -> list[Term]:
+    """Return the written values that make a count 0, a condition false or a for_each empty."""
+    found, pending, seen = [], [start], set()
+    while pending:
+        term = pending.pop()
+        if term.identity in seen:
+            continue
+        seen.add(term.identity)
+        inputs, _, choosers = sources_of(term)
+        if term.node.kind == "operator" and term.node.value in ("&&", "||"):
+            deciding = term.node.value == "||"
+            inputs = [each for each in inputs if unmarked(each.value) is deciding][:1] or inputs
+        if term.node.kind not in ("reference", "written"):
+            inputs = [each for each in inputs if references_in(each.node)]
+            if term.node.kind == "for" and choosers[1:]:
+                choosers = choosers[1:]  # there are elements, so the condition drops them
+            inputs = inputs or [each for each in choosers if references_in(each.node)]
+        if term.node.kind == "written" or not inputs:
+            found.append(term)
+        else:
+            pending += reversed(inputs)
+    return found
+
+
+# --- loading a stack ------------------------------------------------------------------
+# module "net" { source = "./net" }  ->  config.modules {"module.net": the configuration in ./net}
+
+# Maps each module path to its files: {"eks.kms": {"main.tf": "..."}}. The root has an empty path.
+ModuleTexts = dict[str, dict[str, str]]
+
+
+def load_config(directory: str, texts: Optional[ModuleTexts] = None,
+                inputs: Optional[Inputs] = None) -> Config:
+    """Return the configuration of a directory and of the modules that it calls.
+
+    A directory is read only once, even if several modules call it. Downloaded modules are read
+    from where ``terraform init`` put them. If ``texts`` is given, it replaces the files on disk.
+    """
+    root = Config({})
+    inputs = root.inputs = inputs or (Inputs(directory) if texts else Inputs(directory).add_usual())
+    files = texts[""] if texts else read_directory(directory or ".", root, "")
+    read_files(root, {**files, **inputs.generated}, "")
+    installed = {key: f".terraform/modules/{key}" for key in texts} if texts else (
+        installed_modules(directory))
+    known = {os.path.realpath(directory or "."): root}
+    pending = [(root_instance(root), "")]  # the modules to search for calls, each with its path
+    for module, path in pending:  # the list grows in the loop
+        config = module.config
+        for call in config.of_kind("module"):
+            key = path + call.address[len("module."):]
+            relative = local_source(module, call)
+            place = relative or installed.get(key, "")
+            real = os.path.realpath(os.path.join(directory, place))
+            is_there = key in texts if texts else os.path.isdir(real) and bool(os.listdir(real))
+            is_new = place and is_there and (real not in known or (
+                varies_by_call(known[real]) and len(pending) < MAX_VARYING_MODULES
+                and all(each.config.directory != place for each in module.outwards())))
+            if is_new:
+                child = known[real] = Config(root.sources)
+                child.directory = place
+                inputs.files.roots.add(real)
+                files = texts[key] if texts else read_directory(real, child, place)
+                read_files(child, files, place)
+                pending.append((ModuleInstance(child, inputs, module, call), f"{key}."))
+            if relative and not is_there and not texts and (
+                    "/.terraform/" not in f"/{call.body['source']}"):
+                config.report(spot_inside(call, ("source",)), "Module not found",
+                              f"There is no directory {place}." if not os.path.isdir(real) else
+                              f"The directory {place} is empty. If it is a git submodule, run"
+                              ' "git submodule update --init".')
+            child_config = config.modules[call.address] = known.get(real) if place else None
+            if child_config:
+                child_config.handed |= handed_over(call).keys()
+    check_module_size(root)
+    return root
+
+
+def local_source(module: ModuleInstance, call: Block) -> str:
+    """Return the directory of a called module, seen from the root, or "" if it is not local."""
+    source = module.known_argument(call, ("source",))
+    if not isinstance(source, str) or not source.startswith(("./", "../")):
+        return ""
+    return os.path.normpath(os.path.join(module.config.directory, source.replace("\0", "?")))
+
+
+def varies_by_call(config: Config) -> bool:
+    """Return whether a module computes the source of another, so that calls cannot share it."""
+    return any(tree_of(call.body.get("source")).kind != "literal"
+               for call in config.of_kind("module"))
+
+
+def check_module_size(root: Config) -> None:
+    """Refuse modules that call each other so often that their graph would fill the memory."""
+    sizes: dict[Config, int] = {}
+    pending = [(root, False)]
+    while pending:
+        config, is_left = pending.pop()
+        children = [child for child in config.modules.values() if child]
+        if is_left:
+            sizes[config] = sum(1 + len(child.blocks) + sizes[child] for child in children)
+        elif config not in sizes:
+            sizes[config] = 0
+            pending += [(config, True), *((child, False) for child in children)]
+    if sizes[root] > MAX_MODULE_BLOCKS:
+        raise LimitReached("Too many modules", f"The limit is {MAX_MODULE_BLOCKS:,} blocks in"
+                           " modules, counted once for each call. Ask about a part of the stack.")
 
 
 # === ORDER ============================================================================
@@ -1903,8 +5075,19 @@ class Cause(NamedTuple):
 
 # A reference in one of these arguments of a module call makes the whole module wait.
 CALL_SETTINGS = ("count", "for_each", "depends_on", "lifecycle", "providers")
+NOT_INSTALLED = "The files of these modules are missing"
 CALL = " (call)"  # suffix of the node for a module's CALL_SETTINGS, as in "module.net (call)"
 Needed = tuple[str, Optional[Use]]  # (address of a dependency, the reference causing it or None)
+
+
+class OpenEnd(NamedTuple):
+    """A place where the files do not tell what a node waits for."""
+
+    node: str
+    reason: str  # the heading under which such places are listed
+    text: str  # the argument, with its file and line
+    possible: frozenset[str] = frozenset()  # the nodes that it might wait for
+    likely: tuple[str, ...] = ()  # those of them for which the graph has an edge
 
 
 class Causes:
@@ -1918,6 +5101,8 @@ class Causes:
         # Maps each missing module to its definite dependencies (from count, depends_on, etc.).
         # Input variables are left out, because an input may affect only part of the module.
         self.missing: Deps = {}
+        self.open: list[OpenEnd] = []
+        self.likely: set[Edge] = set()  # the edges that the files suggest but do not prove
 
     def edges(self, node: str, needed: Iterable[Needed]) -> set[str]:
         """Return a node's dependencies, and record the first reference to each as the edge's cause.
@@ -1999,6 +5184,12 @@ def config_graph(config: Config) -> tuple[Deps, Causes]:
     for provider, modules in may_use.items():
         for node in modules - reachable(deps, provider):  # skip modules that would form a loop
             deps[node].add(provider)
+    for node, sure in sorted(causes.missing.items()):
+        call, guessed = causes.block_of(node), deps[node] - sure
+        assert call
+        causes.likely.update((node, need) for need in guessed)
+        causes.open.append(OpenEnd(node, NOT_INSTALLED, f"its source ({config.line_of(call.spot)})",
+                                   frozenset(guessed), tuple(sorted(guessed))))
     return deps, causes
 
 
@@ -2374,6 +5565,11 @@ class Drawn(NamedTuple):
     noun: str = "resource"
     sizes: dict[str, int] = {}  # the number of nodes inside each folded module
     weights: dict[Edge, int] = {}  # the number of edges merged into each line between two boxes
+    marks: dict[str, str] = {}  # what follows a name: " (x3)" for 3 instances, or " (?)"
+    remark: str = ""  # explains ``marks`` and ``left_out``
+    facts: Document = {}  # further keys of a JSON answer
+    likely: AbstractSet[Edge] = frozenset()
+    left_out: AbstractSet[str] = frozenset()  # the blocks that have no instances
 
 
 MOST_BOXES = 80  # a picture with more boxes is too hard to read
@@ -2428,7 +5624,7 @@ def columns_of(deps: Deps) -> dict[str, int]:
 
 def label_of(drawn: Drawn, node: str) -> str:
     """Return the label of a node's box. For a folded module, it includes the node count."""
-    name = module_of(node)[1]
+    name = module_of(node)[1] + drawn.marks.get(node, "")
     return f"{name} ({drawn.sizes[node]})" if node in drawn.sizes else name
 
 
@@ -2609,10 +5805,6 @@ def render_mermaid(drawn: Drawn) -> str:
 # module "net" { cidr = "..." }, but the files of the module declare no variable "cidr"
 #   ->  Diagnostic("Unsupported argument", ...)
 
-KNOWN_BEFORE = {  # the attributes of built-in objects, which are known before anything runs
-    "path": ("module", "root", "cwd"), "terraform": ("workspace", "applying"),
-    "tofu": ("workspace", "applying")}
-TRUTHS = {True: True, False: False, "true": True, "false": False, "1": True, "0": False}
 REPEATED_BY = {"each": "for_each", "count": "count"}
 SELF_PLACES = {"provisioner", "connection", "postcondition"}
 ROOT_HINTS = {  # advice for references with a mistaken prefix, such as "vars.x"
@@ -2774,9 +5966,9 @@ def variable_problems(variable: Block) -> Iterator[tuple[Path, str, str]]:
         yield (), f'"{name}" is a reserved name', "Give the variable another name."
     if kind in TYPE_WORDS and not variable.spot.file.endswith(".json"):
         yield ("type",), "Quoted type", f"Types are written without quotes: type = {kind}."
-    code = re.sub(r'"(?:[^"\\]|\\.)*"|(?:\#|//)[^\n]*', "", kind.strip("${}"))
-    for word in re.findall(rf"(?<![\w.-]){NAME}(?!\s*[=:]|[\w-])", code):
-        if word not in TYPE_WORDS:
+    for node in nodes_in(type_tree(variable)):
+        word = node.value if node.kind == "call" else node.text
+        if node.kind in ("call", "reference") and word not in TYPE_WORDS:
             yield (("type",), "Invalid type", f'There is no type "{word}".'
                    f"{did_you_mean(word, TYPE_WORDS)}")
 
@@ -2801,7 +5993,7 @@ def check_reference(config: Config, use: Use) -> Optional[Diagnostic]:
     root, target, steps = reference.root, reference.target, reference.steps
     if root == "function":
         return Diagnostic(f"There is no function {reference.text}",
-                          f"Check the spelling.{did_you_mean(reference.text, FUNCTIONS)}")
+                          f"Check the spelling.{did_you_mean(reference.text, FUNCTION_NAMES)}")
     if use.path[0] == "provisioner" and root not in DESTROY_ROOTS and runs_at_destroy(use):
         return Diagnostic("Invalid reference in a destroy provisioner",
                           "A destroy provisioner can use only self, count.index and each.key.")
@@ -2870,83 +6062,16 @@ def check_output(config: Config, use: Use) -> Optional[Diagnostic]:
     body, child = config.blocks[target].body, config.modules.get(target)
     # If the module has count or for_each, the "x" in module.NAME.x is a key, not an output.
     repeated = ("count" in body or "for_each" in body) and not use.reference.indexed
-    tried = re.search(r"\b(try|can)\(", str(use.block.body.get(use.path[0])))
-    if child is None or child.incomplete or not name or repeated or tried:
+    if not child or child.incomplete or not name or repeated or f"output.{name}" in child.blocks:
         return None
     outputs = [block.address[len("output."):] for block in child.of_kind("output")]
-    return None if name in outputs else Diagnostic(
+    tried = any(node.kind == "call" and node.value in ("try", "can")
+                for node in nodes_in(tree_of(use.block.body.get(use.path[0]))))
+    return None if tried else Diagnostic(
         "Unsupported attribute", f'{target} has no output "{name}".{did_you_mean(name, outputs)}')
 
 
 # === PLAN =============================================================================
-
-
-# --- known and unknown values ---------------------------------------------------------
-# is_known({"a": UNKNOWN, "b": 1})  ->  False;  same(1, True)  ->  False
-# type_of([1, "x"])  ->  ["tuple", ["number", "string"]]
-
-
-class Unknown:
-    """A value that is not known yet. If its type is known, ``sample`` is a value of that type."""
-
-    __slots__ = ("sample",)
-
-    def __init__(self, sample: Value = None) -> None:
-        self.sample = sample  # lets type errors be caught before the value is known
-
-    def __repr__(self) -> str:
-        return "UNKNOWN"
-
-
-UNKNOWN = Unknown()
-
-
-class Map(dict[str, Any]):
-    """A map of strings, such as the keepers of a random_pet. A plain dict represents an object."""
-
-
-class Typed(NamedTuple):
-    """A value paired with its Terraform type, for types like set(string) that JSON cannot show."""
-
-    value: Value
-    type: Value
-
-
-def is_known(value: Value) -> bool:
-    """Return whether a value and everything in it is known."""
-    if isinstance(value, dict):
-        return all(is_known(item) for item in value.values())
-    if isinstance(value, list):
-        return all(is_known(item) for item in value)
-    return not isinstance(value, Unknown)
-
-
-def number_text(number: Union[int, Decimal]) -> str:
-    """Return a number as Terraform writes it: all digits, no exponent, no trailing zeros."""
-    return str(number) if isinstance(number, int) else format(PRECISION.normalize(number), "f")
-
-
-TYPES = {str: "string", bool: "bool", int: "number", Decimal: "number"}
-
-
-def type_of(value: Value) -> Value:
-    """Return the type as a state file writes it: "string", ["tuple", [...]], ["map", "string"]."""
-    if type(value) in TYPES:
-        return TYPES[type(value)]
-    if isinstance(value, Typed):
-        return value.type
-    if isinstance(value, Map):
-        return ["map", "string"]
-    if isinstance(value, dict):
-        return ["object", {key: type_of(item) for key, item in value.items()}]
-    if isinstance(value, list):
-        return ["tuple", [type_of(item) for item in value]]
-    return "dynamic"
-
-
-def same(left: Value, right: Value) -> bool:
-    """Return whether two values are known, equal and of the same Terraform type."""
-    return bool(left == right) and is_known(left) and type_of(left) == type_of(right)
 
 
 # --- schemas --------------------------------------------------------------------------
@@ -3022,11 +6147,6 @@ SCHEMAS: dict[str, Schema] = {
         kinds={"create_duration": "string", "destroy_duration": "string", "triggers": "map",
                "id": "string"},
         forms=dict.fromkeys(DURATIONS, DURATION), choice=DURATIONS, most=2)}
-
-
-def sample_of(value: Value) -> Value:
-    """Return the value itself, or a sample of the same type if the value is unknown."""
-    return value.sample if isinstance(value, Unknown) else value
 
 
 def to_string(value: Value) -> Value:
@@ -3335,11 +6455,6 @@ def write_attribute(value: Value, kind: str) -> Value:
     return {"value": plain(value), "type": type_of(value)}
 
 
-def present(**pairs: Value) -> Document:
-    """Return the keyword arguments that are not empty. Terraform omits empty fields too."""
-    return {key: value for key, value in pairs.items() if value}
-
-
 def instance_document(instance: Instance, deposed: str = "") -> Document:
     """Serialize an object as an entry of "instances" in a state file."""
     kinds = SCHEMAS[instance.type].kinds
@@ -3434,12 +6549,6 @@ def same_content(left: State, right: State) -> bool:
     return objects[0] == objects[1] and same(*outputs) and left.direct == right.direct
 
 
-def type_and_name(address: str) -> tuple[str, str]:
-    """Return the type and the name in an address such as local_file.a."""
-    kind, _, name = address.partition(".")
-    return kind, name
-
-
 def state_deps(state: State) -> Deps:
     """Return what each object needs, as the state file has recorded it."""
     return {**{address: set() for address in state.deposed},
@@ -3451,12 +6560,6 @@ def carried_address(entry: Document) -> str:
     module = f"{entry['module']}." if entry.get("module") else ""
     mode = "data." if entry["mode"] == "data" else ""
     return f"{module}{mode}{entry['type']}.{entry['name']}"
-
-
-def key_text(key: Any) -> str:
-    """Format an instance key as [0] or ["a"]. If the key is None, return an empty string."""
-    text = encode_basestring(key).replace("${", "$${") if isinstance(key, str) else key
-    return "" if key is None else f"[{text}]"
 
 
 def objects_in(state: Document) -> Iterator[tuple[str, Document, str]]:
@@ -3471,123 +6574,6 @@ def new_id() -> str:
     """Return 16 random bytes in the form of a UUID."""
     code = os.urandom(16).hex()
     return "-".join((code[:8], code[8:12], code[12:16], code[16:20], code[20:]))
-
-
-# --- evaluator ------------------------------------------------------------------------
-# {"content": "see ${local_file.a.filename}"} and the values planned so far
-#   ->  {"content": "see ./a.txt"}
-
-def describe(value: Value) -> str:
-    """Return how an error message describes a value, such as "a list of length 2"."""
-    if isinstance(value, list):
-        return f"a list of length {len(value)}"
-    if isinstance(value, dict):
-        return f"an object with the keys {some([*value])}" if value else "an empty object"
-    return json_text(value)
-
-
-def stringify(value: Value, name: str) -> str:
-    """Convert a value for interpolation. Raise ConfigError for null, a list or an object."""
-    found = sample_of(value)
-    if isinstance(found, str) or found is None and isinstance(value, Unknown):
-        return found or ""
-    if isinstance(found, (bool, int, Decimal)):
-        return json_text(found)
-    raise ConfigError("Invalid template interpolation value",
-                      f"{name} cannot be part of a string, because it is {describe(found)}.")
-
-
-def follow(value: Value, steps: Sequence[Any], text: str) -> Value:
-    """Index into a value with each of ``steps`` in turn, such as ("tags", 0) for x.tags[0]."""
-    for number, step in enumerate(steps):
-        if isinstance(value, Unknown):
-            inner = None if value.sample is None else follow(value.sample, steps[number:], text)
-            return inner if isinstance(inner, Unknown) else Unknown(inner)
-        inside = isinstance(value, list) and isinstance(step, int) and step < len(value)
-        if not inside and not (isinstance(value, dict) and step in value):
-            hint = did_you_mean(str(step), value) if isinstance(value, dict) else ""
-            raise ConfigError("Unsupported attribute", f"{text} does not exist: there is no"
-                              f' "{step}" in {describe(value)}.{hint}')
-        value = value[step]
-    return value
-
-
-class Evaluator:
-    """Evaluates arguments of the configuration, with the values planned or applied so far."""
-
-    def __init__(self, cwd: str = "") -> None:
-        self.values: Document = {}  # values by address; a missing address counts as unknown
-        self.marks: dict[str, tuple[Path, ...]] = {}  # address -> the sensitive parts of its value
-        self.known_before = {"module": ".", "root": ".", "cwd": cwd, "workspace": "default"}
-
-    def learn(self, address: str, value: Value, sensitive: tuple[Path, ...]) -> None:
-        """Store the value of an address, for the expressions that refer to it."""
-        self.values[address] = value
-        if sensitive:
-            self.marks[address] = sensitive
-
-    def resolve(self, part: Part) -> Value:
-        """Evaluate one part of a template. The result is unknown if it cannot be computed."""
-        if part is None or isinstance(part, str):
-            return UNKNOWN if part is None else part
-        if part.target:
-            return follow(self.values.get(part.target, UNKNOWN), part.steps, part.text)
-        if part.root in KNOWN_BEFORE and part.steps:
-            return self.known_before.get(part.steps[0], UNKNOWN)
-        return UNKNOWN
-
-    def evaluate(self, value: Value, path: Path = ()) -> Value:
-        """Evaluate all templates in a value. On failure, ``error.trail`` locates the template."""
-        if isinstance(value, str):
-            try:
-                return self.template(value) if "{" in value else value
-            except MinigraphError as error:
-                error.trail = list(path)
-                raise
-        if isinstance(value, Repeated):
-            twice = ConfigError("Duplicate argument", f'"{path[-1]}" is set twice.')
-            twice.trail = [*path, 1]
-            raise twice
-        if isinstance(value, list):
-            return [self.evaluate(item, (*path, number)) for number, item in enumerate(value)]
-        return self.object(value, path) if isinstance(value, dict) else value
-
-    def template(self, text: str) -> Value:
-        """Evaluate a template to a string. A lone reference such as "${a.b}" keeps its type."""
-        parts = parse_template(text)
-        if len(parts) == 1:
-            return self.resolve(parts[0])
-        pieces, known = [], True
-        for part in parts:
-            value = self.resolve(part)
-            known = known and not isinstance(value, Unknown)
-            pieces.append(stringify(value, part.text if isinstance(part, Reference) else text))
-        return composed("".join(pieces)) if known else Unknown("")
-
-    def object(self, value: Document, path: Path) -> Value:
-        """Evaluate the keys and values of an object. An unknown key makes the object unknown."""
-        result: Document = {}
-        for raw_key, item in value.items():
-            place = (*path, raw_key)
-            key = self.evaluate(raw_key, place)
-            result[stringify(key, raw_key)] = self.evaluate(item, place)
-            if isinstance(key, Unknown):
-                return UNKNOWN
-        return dict(sorted(result.items()))
-
-    def sensitive_paths(self, name: str, raw: Value) -> set[Path]:
-        """Return the paths to the parts of an argument that refer to sensitive values."""
-        found = set()
-        for path, text, _ in templates_of((name,), raw) if self.marks else ():
-            # If a key is computed, as in "${local.a}", mark the whole object as sensitive.
-            cut = next((place for place, step in enumerate(path) if "{" in str(step)), None)
-            for part in parse_template(text):
-                if isinstance(part, Reference):
-                    for mark in self.marks.get(part.target, ()):
-                        shared = min(len(mark), len(part.steps))
-                        if mark[:shared] == part.steps[:shared]:
-                            found.add((*path, *mark[shared:])[:cut])
-        return found
 
 
 # --- the four types in a configuration ------------------------------------------------
@@ -3673,8 +6659,8 @@ def read_ignored(block: Block, settings: Body,
     if names in ("all", "${all}"):
         return tuple((name,) for name in schema.arguments), []
     for number, name in enumerate(names if isinstance(names, list) else [None]):
-        text = str(name).strip("${} ")
-        steps = traversal_steps(text) if TRAVERSAL.fullmatch(text) else (text,)
+        reference = address_in(name)
+        steps = reference.whole if reference else (str(name),)
         found.append(steps)
         if steps[0] not in schema.kinds:
             detail = ("ignore_changes takes a list of arguments, like [input], or the keyword all."
@@ -3850,9 +6836,24 @@ def unknown_object(kind: str) -> Attributes:
     return {name: Unknown(samples.get(form)) for name, form in SCHEMAS[kind].kinds.items()}
 
 
+class PlainEvaluator(Evaluator):
+    """Computes only what "plan" would accept, so that validate judges nothing else."""
+
+    def template(self, text: str, bound: Bound = UNBOUND) -> Value:
+        """Evaluate a template in which everything but text and plain references is unknown."""
+        parts = parse_template(text)
+        with suppress(LimitReached):
+            if None not in parts:
+                return super().template(text)
+        for part in parts:
+            if isinstance(part, Reference) and len(parts) > 1:
+                stringify(self.resolve(part), part.text)
+        return Unknown(STRING) if len(parts) > 1 else UNKNOWN
+
+
 def check_values(config: Config) -> list[Diagnostic]:
     """Return the errors in all values that minigraph can compute before anything runs."""
-    evaluator, found = Evaluator(), []
+    evaluator, found = PlainEvaluator(), []
     needs = {address: {target for target, _ in edges_of(config, address)
                        if target in config.blocks and target != address and target[:7] != "module."}
              for address in config.blocks}
@@ -5777,11 +8778,6 @@ def location_of(address: str) -> Location:
         address.removesuffix(rest), resource, rest[len(resource):], without_keys(address))
 
 
-def without_keys(address: str) -> str:
-    """Strip all instance keys from an address: module.m["a"].x.y[0] becomes module.m.x.y."""
-    return re.sub(KEY, "", address)
-
-
 def provider_source(recorded: str) -> str:
     """Extract SOURCE from a provider address of the form provider["SOURCE"].alias."""
     return recorded.partition('["')[2].partition('"]')[0]
@@ -6700,18 +9696,10 @@ HIDING = r"\b(merge|coalesce|try)\("  # in these calls, one argument can overrid
 ADDED_TAGS = {  # tags_all merges a resource's tags with its provider's default_tags
     "tags_all": ("tags", ("default_tags", 0, "tags")),
     "terraform_labels": ("labels", ("default_labels",))}
-SECRET_NAME = re.compile("passw|secret|token|private_key|credential", re.IGNORECASE)
-MOST_SHOWN = 60  # values with more characters than this are truncated
 OUTCOMES = {"update": "updates", "create": "adds", "delete": "removes", "forget": "forgets",
             "read": "reads"}  # all other actions are replacements
 ORDER = {"replaces": "is replaced", "removes": "is destroyed", "updates": "is updated",
          "adds": "is new", "forgets": "is forgotten", "reads": "is read during apply"}
-
-
-@functools.lru_cache(maxsize=None)
-def steps_text(path: Path) -> str:
-    """Format a path of keys and indexes in HCL syntax, such as .tags["a b"][0]."""
-    return "".join(f".{step}" if is_name(str(step)) else key_text(step) for step in path)
 
 
 class Altered(NamedTuple):
@@ -6755,7 +9743,7 @@ class Edit(NamedTuple):
 
 
 UNEXPLAINED = Edit("Neither the plan nor the configuration", "shows why")
-Origin = Union[Altered, Edit, str]  # the direct cause of a change; a str is an object's address
+Behind = Union[Altered, Edit, str]  # the direct cause of a change; a str is an object's address
 
 
 def edit_of(part: Altered, what: str = EDITED) -> Edit:
@@ -6763,7 +9751,7 @@ def edit_of(part: Altered, what: str = EDITED) -> Edit:
     return Edit(part.name, what, part)
 
 
-def node_of(origin: Origin) -> str:
+def node_of(origin: Behind) -> str:
     """Return a cause's graph node. All calls of a module share the node for an edit in it."""
     if isinstance(origin, str):
         return origin
@@ -6814,23 +9802,6 @@ def instance_keys(changes: Iterable[Planned]) -> dict[str, tuple[set[str], set[s
             if change.action not in ("delete", "forget"):
                 after.add(key)
     return found
-
-
-def written_part(value: Value, path: Path) -> tuple[Value, Path]:
-    """Follow a path as far as possible. Return the value reached and the remaining steps."""
-    for number, step in enumerate(path):
-        is_there = step in value if isinstance(value, dict) else (
-            isinstance(value, list) and isinstance(step, int) and step < len(value))
-        if not is_there:
-            return value, path[number:]
-        value = value[step]
-    return value, ()
-
-
-def ignored_arguments(body: Body) -> set[str]:
-    """Return the arguments in ignore_changes: they change only if the object is replaced."""
-    ignored = str(settings_of(body, "lifecycle").get("ignore_changes", ""))
-    return set(body) if ignored == "${all}" else set(re.findall(r"\w+", ignored))
 
 
 def uses_at(part: Altered, rest: Path = ()) -> list[Use]:
@@ -6909,7 +9880,7 @@ def moves(literal: Value, part: Altered) -> tuple[int, int, Sequence[str]]:
     return len(word.findall(part.was)), len(around) - 1, around
 
 
-def literal_edit(part: Altered, literal: Value) -> list[Origin]:
+def literal_edit(part: Altered, literal: Value) -> list[Behind]:
     """Return a list with an ``Edit`` if the literal may have been edited, or else an empty list.
 
     A plan shows only the results of an expression, not the literals in it. So a literal counts as
@@ -7009,13 +9980,13 @@ class WayBack:
 
     def explore(self, planned: list[str]) -> None:
         """Trace the changes back to edits, visiting exact values first as the best evidence."""
-        exact: list[tuple[str, Origin]] = [(address, address) for address in planned]
-        vague: list[tuple[str, Origin]] = []
+        exact: list[tuple[str, Behind]] = [(address, address) for address in planned]
+        vague: list[tuple[str, Behind]] = []
         while exact or vague:
             node, origin = (exact or vague).pop()
             if node in self.deps:
                 continue
-            found: dict[str, Origin] = {}
+            found: dict[str, Behind] = {}
             if isinstance(origin, Edit):
                 self.edits[node] = origin
             elif isinstance(origin, Altered):
@@ -7028,9 +9999,9 @@ class WayBack:
                 is_vague = isinstance(each, Altered) and not each.exact
                 (vague if is_vague else exact).append((name, each))
 
-    def add_object(self, change: Planned) -> dict[str, Origin]:
+    def add_object(self, change: Planned) -> dict[str, Behind]:
         """Return what caused the changes of an object, and add each change to ``heads``."""
-        found: dict[str, Origin] = {}
+        found: dict[str, Behind] = {}
         for number, choice in enumerate([*self.behind_object(change)] or [[]]):
             nodes = {node_of(each): each for each in choice}
             found.update(nodes)
@@ -7059,7 +10030,7 @@ class WayBack:
         assert home  # a child module's prefix always matches
         return part._replace(scope=scope.parent, home=home[1], block=scope.call, key=home[2] or "")
 
-    def behind_object(self, change: Planned) -> Iterator[list[Origin]]:
+    def behind_object(self, change: Planned) -> Iterator[list[Behind]]:
         """Yield a list of possible causes for each change of an object."""
         block, drift = self.block_of(change), self.drift.get(change.address)
         if change.reason in HAPPENED:
@@ -7083,7 +10054,7 @@ class WayBack:
             found = [*self.changed_arguments(block, change), *self.added_tags(block, change)]
             yield from found or self.not_written(block, change)
 
-    def added_tags(self, block: Altered, change: Planned) -> Iterator[list[Origin]]:
+    def added_tags(self, block: Altered, change: Planned) -> Iterator[list[Behind]]:
         """Yield the causes of changes in the default tags or labels of an object's provider."""
         scope, address = provider_block(block.scope, provider_of(block.block))
         for name, (own, path) in ADDED_TAGS.items() if address else ():
@@ -7096,7 +10067,7 @@ class WayBack:
                 if each.path != path and each.path[-1] not in tags:
                     yield [each]
 
-    def not_written(self, block: Altered, change: Planned) -> Iterator[list[Origin]]:
+    def not_written(self, block: Altered, change: Planned) -> Iterator[list[Behind]]:
         """Yield the changed arguments that the configuration does not set."""
         drift = self.drift.get(change.address, change)
         for name, was in change.before.items():
@@ -7106,7 +10077,7 @@ class WayBack:
                 what = CHANGED_OUTSIDE if becomes == drift.before.get(name) else what
                 yield [edit_of(block._replace(path=(name,), was=was, becomes=becomes), what)]
 
-    def changed_arguments(self, block: Altered, change: Planned) -> Iterator[list[Origin]]:
+    def changed_arguments(self, block: Altered, change: Planned) -> Iterator[list[Behind]]:
         """Yield a list of possible causes for each changed argument or part of one."""
         drift, body = self.drift.get(change.address), block.block.body
         dynamic = {labels[0]: path for labels, _, path in nested_blocks(body, "dynamic", 1)}
@@ -7133,7 +10104,7 @@ class WayBack:
                 for each in [part] if is_json and not parts else parts:
                     yield [each]
 
-    def behind_instance(self, change: Planned, block: Optional[Altered]) -> list[Origin]:
+    def behind_instance(self, change: Planned, block: Optional[Altered]) -> list[Behind]:
         """Return the reasons why an object is added or removed, such as a changed count."""
         if block is None and change.reason not in BLOCK_GONE and change.action != "forget":
             return []  # the plan was made from another configuration
@@ -7144,7 +10115,7 @@ class WayBack:
         side, call = 0 if change.action == "create" else 1, self.call_of(block)
         while call and call.key not in self.keys[call.level][side]:  # the module was added/removed
             block, call = call, self.call_of(call)
-        found: list[Origin] = []
+        found: list[Behind] = []
         name, what = without_keys(block.level), "has other instances than before"
         before, after = (list(map(key_value, sorted(keys))) for keys in self.keys[block.level])
         old, new = ("" if "" in keys else "count" if int in map(type, keys) else "for_each"
@@ -7166,7 +10137,7 @@ class WayBack:
             what = "is new"
         return found if found and before else [*found, Edit(name, what, block)]
 
-    def behind_part(self, part: Altered) -> list[Origin]:
+    def behind_part(self, part: Altered) -> list[Behind]:
         """Return why a part changed: either its inputs changed, or the part itself was edited."""
         if part.path[-1] in BARE_REFERENCES:
             return self.waited_for(part)
@@ -7198,7 +10169,7 @@ class WayBack:
             return written_part(self.variables[name], part.path[1:])
         return written_part(part.block.body, part.path)
 
-    def inside(self, part: Altered, value: Value, rest: Path) -> list[Origin]:
+    def inside(self, part: Altered, value: Value, rest: Path) -> list[Behind]:
         """Return what may have changed in a list or object of the configuration."""
         if rest and not any("{" in str(name) for name in value):  # no key is computed
             return [edit_of(part)] if part.becomes in (None, "null") else []
@@ -7212,16 +10183,16 @@ class WayBack:
             return [edit_of(part)]
         path = part.path[:len(part.path) - len(rest)]
         names = value if isinstance(value, dict) else range(len(value))
-        found: list[Origin] = []
+        found: list[Behind] = []
         for name in names:
             found += self.behind_part(behind_function(part._replace(path=(*path, name))))
         return found if part.becomes == LATER else [*found, edit_of(part, SUSPECTED)]
 
-    def in_template(self, part: Altered, text: str, rest: Path) -> Iterator[Origin]:
+    def in_template(self, part: Altered, text: str, rest: Path) -> Iterator[Behind]:
         """Follow a template's references, and yield the possible causes of its new value."""
         is_alone = is_reference(text)
         inner = part if is_alone else behind_function(part)
-        found: list[tuple[Use, Origin]] = []
+        found: list[tuple[Use, Behind]] = []
         for use in uses_at(part, rest):
             steps = use.reference.steps
             if is_alone and self.has_files or "merge(" in text:
@@ -7269,7 +10240,7 @@ class WayBack:
         chosen = lost | won if options.keys() - lost - won else lost
         return chosen if lost and won and options.keys() - chosen else set()
 
-    def referred(self, part: Altered, reference: Reference, steps: Path) -> list[Origin]:
+    def referred(self, part: Altered, reference: Reference, steps: Path) -> list[Behind]:
         """Resolve a reference to the configured values or changed objects that it points to."""
         if reference.root == "each" and steps[:1] == ("value",) and part.key:
             return [part._replace(path=("for_each", key_value(part.key), *steps[1:]))]
@@ -7288,7 +10259,7 @@ class WayBack:
             return self.in_objects(part, reference, steps)
         return self.put_out(part, reference, steps)
 
-    def put_out(self, part: Altered, reference: Reference, steps: Path) -> list[Origin]:
+    def put_out(self, part: Altered, reference: Reference, steps: Path) -> list[Behind]:
         """Return the module output that a reference names, or all outputs if it names none."""
         scope, key = self.scopes.get(f"{part.scope.prefix}{part.block.address}."), ""
         if scope is None:
@@ -7300,7 +10271,7 @@ class WayBack:
         return [part._replace(scope=scope, home=f"{part.level}{key}.", block=output,
                               path=("value", *steps[1:])) for output in named or outputs]
 
-    def in_objects(self, part: Altered, reference: Reference, steps: Path) -> list[Origin]:
+    def in_objects(self, part: Altered, reference: Reference, steps: Path) -> list[Behind]:
         """Return the changed objects, or arguments of objects, that a reference names."""
         every = self.blocks.get(f"{part.scope.prefix}{reference.target}", [])
         if not every and self.is_shown and part.block.kind == "data":  # show -json omits old values
@@ -7312,7 +10283,7 @@ class WayBack:
             if key_text(steps[0]) in instances:
                 here = [instances[key_text(steps[0])]]
             steps = steps[1:]
-        found: list[Origin] = []
+        found: list[Behind] = []
         for change in here:
             sides = [written_part(side, steps) for side in (change.before, change.after)]
             was, becomes = (None if rest and value != LATER else value for value, rest in sides)
@@ -7336,15 +10307,15 @@ class WayBack:
         return (change is self.drift.get(change.address) and is_data(change.address)
                 and block is not None and not [*self.changed_arguments(block, change)])
 
-    def waited_for(self, part: Altered) -> list[Origin]:
+    def waited_for(self, part: Altered) -> list[Behind]:
         """Return the changed objects that depends_on or replace_triggered_by names."""
-        found: list[Origin] = []
+        found: list[Behind] = []
         for use in part.scope.config.uses[part.block.address]:
             if use.path[:-1] != part.path:
                 continue
             target = part.scope.prefix + use.reference.target
             behind = reachable(self.graph, target) | {target} if use.explicit else set()
-            named: list[Origin] = [
+            named: list[Behind] = [
                 address for address, change in self.objects.items()
                 if change.action not in ("no-op", "read")
                 and (change.block in behind or change.block.startswith(f"{target}."))]
@@ -7360,7 +10331,7 @@ class WayBack:
         return (part.block.body.get("sensitive") is True
                 or change is not None and not change.secret.isdisjoint(map(str, part.path)))
 
-    def is_innocent(self, origin: Origin) -> bool:
+    def is_innocent(self, origin: Behind) -> bool:
         """Return whether a part, or a value that contains it, is known not to have changed."""
         if not isinstance(origin, Altered):
             return False
@@ -7852,13 +10823,52 @@ class Found(NamedTuple):
 
     @property
     def collection(self) -> str:
-        """The block's count or for_each expression, or "" if it has neither."""
-        value = self.block.body.get("for_each", self.block.body.get("count"))
-        return "" if value is None else spelled(self.scope, value) or f"{self.scope.prefix}{value}"
+        """The block's count or for_each in a form to compare, or "" if it has neither."""
+        path = repetition_of(self.block)
+        if not path:
+            return ""
+        return value_symbol(typical_instance(self.scope).known_argument(self.block, path))
+
+    def value(self, written: Value) -> Value:
+        """Return the value that something written in the block has in any of its instances."""
+        module = typical_instance(self.scope)
+        bound = module.bound_in(self.block, typical_key(self.block))
+        return value_or_unknown(self.node, partial(module.compute, tree_of(written), bound))
 
     def text(self, argument: str) -> str:
         """Return an argument as a string, with locals and variables replaced by their values."""
-        return spelled(self.scope, self.block.body.get(argument), self.collection)
+        return comparable_text(self.value(self.block.body.get(argument)))
+
+
+def typical_key(block: Block) -> Value:
+    """Return the key that stands for any instance of a block."""
+    return SOME_KEY if repetition_of(block) else None
+
+
+@functools.lru_cache(maxsize=4)
+def reviewed_root(config: Config, is_open: bool) -> ModuleInstance:
+    """Return the evaluator for a review. With ``is_open``, only -var and -var-file give values."""
+    from copy import copy
+    inputs = copy(config.inputs or Inputs(""))
+    given = {name: each for name, each in inputs.variables.items() if each.source}
+    if is_open:
+        inputs.give_up(NOT_GIVEN)
+        inputs.workspace = ""
+    inputs.variables = {name: each for name, each in given.items()
+                        if not is_open or each.source in inputs.chosen}
+    return ModuleInstance(config, inputs)
+
+
+def typical_instance(scope: Scope, is_open: bool = False) -> ModuleInstance:
+    """Return an evaluator that stands for any instance of a module."""
+    calls = []
+    while scope.parent and scope.call:
+        calls.append(scope.call)
+        scope = scope.parent
+    module = reviewed_root(scope.config, is_open)
+    for call in reversed(calls):
+        module = module.child(call, typical_key(call)) or module
+    return module
 
 
 class Survey:
@@ -7880,6 +10890,15 @@ class Survey:
         self.uses = contract(used, self.found)  # maps each resource to the resources it refers to
         self.used_by = invert(self.uses)
         self.texts = functools.lru_cache(maxsize=None)(self.texts_of)
+
+    @functools.cached_property
+    def possible(self) -> Instances:
+        """The instances of each block, as far as they do not depend on root variables."""
+        return instances_of(typical_instance(self.causes.scopes[""], is_open=True))
+
+    def may_exist(self, node: str) -> bool:
+        """Return False for a resource that is switched off, whatever the root variables are."""
+        return bool(self.possible.get(node))
 
     def of_type(self, pattern: str) -> list[str]:
         """Return the resources whose type matches a pattern."""
@@ -7935,77 +10954,84 @@ def by_type(survey: Survey) -> Iterator[Missing]:
                             and survey.share(row.also, waiter, needed))
 
 
-MOST_STEPS = 5  # how far to follow variables and locals that refer to each other
+SYMBOL = r"\$\{[0-9a-f]{16}\}"  # stands for an unknown value in a text
 
 
-def spelled(scope: Scope, value: Value, collection: str = "", left: int = MOST_STEPS) -> str:
-    """Substitute locals and variables into a template, so that templates can be compared.
-
-    Unknown values stay as expressions. each.key and count.index are tagged with the ``collection``
-    that they iterate over. The result is "" if the template cannot be compared.
-    """
-    if isinstance(value, bool) or not isinstance(value, (str, int)):
-        return ""
-    pieces = []
-    try:
-        parts = template_parts(str(value))
-    except SyntaxProblem:  # already reported when the configuration was read
-        return ""
-    for kind, code in parts:
-        varies = kind != "lit" and re.search(r"\b(each|count|self)\.", code)
-        if kind == "directive" or varies and (not collection or varies[1] == "self"):
-            return ""
-        if varies:
-            if "toset(" in collection:  # in a set, each.key and each.value are the same
-                code = code.replace("each.value", "each.key")
-            code = f"${{{code} of {collection}}}"
-        elif kind != "lit":
-            known = value_behind(scope, code) if left else None
-            inner = spelled(*known, left=left - 1) if known else ""
-            code = inner or f"${{{scope.prefix}{code}}}"
-        pieces.append(code)
-    return "".join(pieces)
+def value_symbol(value: Value) -> str:
+    """Return a text that is equal for values that are sure to be equal, even unknown ones."""
+    value = unmarked(value)
+    if isinstance(value, Unknown):
+        return unknown_symbol(value)
+    if isinstance(value, dict):
+        value = [list(pair) for pair in pairs_of(value)]
+    return f"[{','.join(map(value_symbol, value))}]" if isinstance(value, list) else repr(value)
 
 
-def value_behind(scope: Scope, code: str) -> Optional[tuple[Scope, Value]]:
-    """Return the scope and value of the local or variable that ``code`` names, or else None."""
-    if not TRAVERSAL.fullmatch(code):
-        return None
-    reference = parse_reference(code)
-    block = scope.config.blocks.get(reference.target)
-    if block is None or block.kind not in ("local", "variable"):
-        return None
-    name = reference.target.partition(".")[2]
-    value = block.body.get("default" if block.kind == "variable" else name)
-    if block.kind == "variable" and scope.call and scope.parent and name in scope.call.body:
-        value, scope = scope.call.body[name], scope.parent
-    for step in reference.steps:
-        value = value.get(step) if isinstance(value, dict) else None
-    return scope, value
+@functools.lru_cache(maxsize=None)
+def unknown_symbol(value: Unknown) -> str:
+    """Return a short name for an unknown value, which depends only on how the value is made."""
+    recipe = value_symbol(list(value.recipe)) if value.recipe else value.origin.name
+    return "${" + digest(recipe.encode("utf-8", "replace"))[:16] + "}"
+
+
+def comparable_text(value: Value) -> str:
+    """Return a string with a symbol in place of each unknown piece, and "" for other values."""
+    value = unmarked(value)
+    if operation_of(value) == "template":
+        return template_symbol(value)
+    if isinstance(value, Unknown):
+        return value_symbol(value)
+    return str(value) if type(value) in (str, int) else ""
+
+
+@functools.lru_cache(maxsize=None)
+def template_symbol(value: Unknown) -> str:
+    """Return a partly known string for ``comparable_text``. A very long one becomes one symbol."""
+    text = "".join(map(comparable_text, value.recipe[1:]))
+    return text if len(text) < 100_000 else value_symbol(value)
 
 
 def everything_said(found: Found, *names: str) -> str:
-    """Return a resource's arguments as "name = value" lines, following locals and variables."""
-    lines: dict[tuple[str, str], None] = {}
-    body = found.block.body
-    pending = [(found.scope, [body.get(name) for name in names] if names else body)]
+    """Return a resource's arguments as "name = value" lines, following locals and variables.
+
+    Both branches of a condition count, and an argument that is only a reference is named too.
+    """
+    lines: dict[str, None] = {}
+    module, block, seen = typical_instance(found.scope), found.block, set()
+    pending = [(name, term_at(module, block, (name,))) for name in names or block.body
+               if name in block.body]
     while pending:
-        scope, value = pending.pop()
-        for argument, text in texts_in(value):
-            line = text if text.endswith(" = false") else f"{argument} = {text}"
-            if "{" in text and (scope.prefix, line) not in lines:
-                with suppress(SyntaxProblem):  # already reported when the configuration was read
-                    behind = [value_behind(scope, item.text) for item in references(text)]
-                    pending += [(home, {argument: held}) for home, held in filter(None, behind)]
-            lines[scope.prefix, line] = None
-    return "\n".join(line for _, line in lines)
+        name, term = pending.pop()
+        node = term.node
+        if node.kind == "written":
+            for step in node.value if isinstance(node.value, dict) else range(len(node.value)):
+                pending.append((step if isinstance(step, str) else name, term.member(step)))
+        elif node.kind == "object":
+            pending += [(key.value if key.kind == "literal" else name, term.part(part))
+                        for key, part in zip(node.parts[::2], node.parts[1::2])]
+        elif node.kind in ("literal", "given"):
+            for key, text in texts_in({name: wholly_unmarked(term.value)}):
+                lines[text if text.endswith(" = false") else f"{key} = {text}"] = None
+        elif node.kind == "reference":
+            lines[f"{name} = ${{{node.value.text}}}"] = None
+            for each in definitions_of(term) if node.value.root in ("var", "local") else ():
+                if (name, each.identity) not in seen and not (
+                        each.steps and each.node.kind == "written"):
+                    seen.add((name, each.identity))
+                    pending.append((name, each))
+        else:
+            if node.kind == "template":
+                lines[f"{name} = {comparable_text(term.part(node).value)}"] = None
+            pending += [(name, term.part(part)) for part in node.parts
+                        if node.kind != "template" or part.kind != "literal"]
+    return "\n".join(lines)
 
 
 def own_name(found: Found) -> tuple[str, str]:
     """Return a resource's cloud name and the argument that sets it, such as ("logs", "bucket")."""
     metadata = settings_of(found.block.body, "metadata")
     if metadata:
-        return spelled(found.scope, metadata.get("name"), found.collection), "metadata[0].name"
+        return comparable_text(found.value(metadata.get("name"))), "metadata[0].name"
     own = named_after(found.kind, found.block.body)
     names = [name for name in (*own, "name", "bucket", "identifier") if name in found.block.body]
     return (found.text(names[0]), names[0]) if names else ("", "")
@@ -8036,10 +11062,12 @@ def by_name(survey: Survey) -> Iterator[Missing]:
         in_use = {name: value for name, value in body.items()
                   if settings_of(body, name).get("enabled") is not False}
         for argument, text in texts_in(in_use):
-            end, name, whole = named_in(argument, text)
-            if end not in known_ends or f"_{found.kind}".endswith(f"_{end}"):
+            if named_in(argument, "")[0] not in known_ends and not argument.endswith(
+                    ("_arn", "member")):
                 continue
-            blocks = named.get((end, spelled(found.scope, name, found.collection)), {})
+            text = comparable_text(found.value(text))
+            end, name, whole = named_in(argument, text)
+            blocks = {} if f"_{found.kind}".endswith(f"_{end}") else named.get((end, name), {})
             for needed, attribute in [*blocks.values()][0] if len(blocks) == 1 else ():
                 other = survey.found[needed]
                 family = other.kind.partition("_")[0]
@@ -8054,7 +11082,7 @@ def project_of(found: Found) -> str:
     """Return a resource's Google project, falling back to the provider's project."""
     provider = found.scope.config.blocks.get("provider.google")
     own = found.text("project")
-    return own or (spelled(found.scope, provider.body.get("project")) if provider else "")
+    return own or (Found(found.scope, provider).text("project") if provider else "")
 
 
 def named_in(argument: str, text: str) -> tuple[str, str, str]:
@@ -8102,9 +11130,9 @@ def by_file(survey: Survey) -> Iterator[Missing]:
     files = {node: survey.found[node].text("filename")
              for node in survey.of_type("local_(sensitive_)?file")}
     for waiter in survey.of_type("null_resource|terraform_data") if files else ():
-        scope, block, _ = survey.found[waiter]
-        commands = [spelled(scope, text) for argument, text in texts_in(
-            block.body.get("provisioner")) if argument in ("command", "interpreter")]
+        found = survey.found[waiter]
+        commands = [comparable_text(found.value(text)) for argument, text in texts_in(
+            found.block.body.get("provisioner")) if argument in ("command", "interpreter")]
         for needed, file in files.items():
             if len(file) > 4 and any(file in command for command in commands):
                 yield Missing(BY_FILE, waiter, needed)
@@ -8123,9 +11151,9 @@ def apis_switched_on(survey: Survey) -> dict[str, set[str]]:
     for node in survey.of_type("google_project_services?"):
         said = everything_said(survey.found[node], "service", "services", "for_each")
         ending = r"\.googleapis\.com"
-        if re.search(r"each\.\w+\}" + ending, said):  # then for_each has names like "run"
-            ending = r"(?=\"|$)"
-        for api in set(re.findall(rf"(?m)(?:\"| = )([\w-]+){ending}", said)) - ALWAYS_ON:
+        if "}.googleapis.com" in said:  # then for_each has names like "run"
+            ending = "$"
+        for api in set(re.findall(rf"(?m) = ([\w-]+){ending}", said)) - ALWAYS_ON:
             found.setdefault(api, set()).add(node)
     # If a data source uses an API without waiting for it, the API must already be enabled.
     for kind, nodes in survey.types.items() if found else ():
@@ -8173,111 +11201,63 @@ RULES = (by_type, by_name, by_look_up, by_own_log, by_file, by_api, by_kind)
 # --- what exists together -------------------------------------------------------------
 # Detect mutually exclusive blocks, such as `count = var.a ? 1 : 0` and `count = var.a ? 0 : 1`.
 
-# A fact is (left, right, is_equal). For example, ("var.n", "2", True) means var.n == 2.
-# False, null and empty values are all normalized to "0".
-Fact = tuple[str, str, bool]
-LITERAL = re.compile(r'-?\d+(\.\d+)?|true|"[^"$%]*"')
-NOTHING = {"false", "null", "[]", "{}", '""', '"0"', '"false"'}
-OPERATORS = {"?": 0, "||": 1, "&&": 2, "==": 3, "!=": 3, ">": 3}  # with their precedence
+# A condition is (subject, value, is_equal), with the symbols of an unknown and of another value.
+Condition = tuple[str, str, bool]
+EMPTY = "empty"  # the symbol for false, 0 and an empty collection
+IMPOSSIBLE = frozenset([("", EMPTY, True), ("", EMPTY, False)])
 
 
-def divided(code: str) -> tuple[str, str, str]:
-    """Return an expression split at its operator of lowest precedence: ("a", "&&", "b == c")."""
-    signs: list[tuple[int, int, str]] = []
-    depth = position = 0
-    while position < len(code):
-        match = TOKEN.match(code, position)
-        assert match and match.lastgroup  # TOKEN matches any character
-        kind, start, position = match.lastgroup, match.start(match.lastgroup), match.end()
-        if kind in ("string", "heredoc"):
-            position = (quoted if kind == "string" else heredoc)(code, start)[1]
-        elif kind in ("call", "open"):
-            depth += 1
-        elif kind == "close":
-            depth -= 1
-        elif match[kind] in OPERATORS and depth == 0:
-            signs.append((OPERATORS[match[kind]], start, match[kind]))
-    _, place, sign = min(signs, default=(0, 0, ""))  # the leftmost of the weakest operators
-    return code[:place].strip(), sign, code[place + len(sign):].strip()
+def conditions_for(value: Value, holds: bool) -> frozenset[Condition]:
+    """Return what follows if a value is true or not empty. ``holds=False`` asks the opposite."""
+    value = unmarked(value)
+    if isinstance(value, Unknown):
+        return conditions_behind(value, holds)
+    is_filled = bool(value) and value not in ("0", "false")
+    return frozenset() if is_filled == holds else IMPOSSIBLE
 
 
-def code_of(value: Value) -> str:
-    """Return a value as source code: "${var.a}" becomes var.a, and other values become JSON."""
-    parts = template_parts(value) if isinstance(value, str) else []
-    return parts[0][1] if len(parts) == 1 and parts[0][0] == "ref" else json.dumps(value)
+@functools.lru_cache(maxsize=None)
+def conditions_behind(value: Unknown, holds: bool) -> frozenset[Condition]:
+    """Return the ``conditions_for`` an unknown value, by looking at how it is made."""
+    operation, *inputs = value.recipe or ("",)
+    if operation == "?":
+        test, if_true, if_false = inputs
+        for result, other, chosen in ((if_true, if_false, False), (if_false, if_true, True)):
+            if contradictory(conditions_for(result, holds)):  # so ``other`` is taken
+                return conditions_for(test, chosen) | conditions_for(other, holds)
+    if operation == ("&&" if holds else "||"):
+        return frozenset().union(*(conditions_for(each, holds) for each in inputs))
+    if operation in ("!", "length") or operation == ">" and inputs[1] == 0:
+        return conditions_for(inputs[0], holds != (operation == "!"))
+    if operation == "==":
+        subject, other = sorted(inputs, key=is_known)
+        if other is True or other == 0:
+            return conditions_for(subject, holds == bool(other))
+        return frozenset([(value_symbol(subject), value_symbol(other), holds)])
+    return frozenset([(value_symbol(value), EMPTY, not holds)])
 
 
-def given(scope: Scope, code: str) -> Optional[tuple[Scope, str]]:
-    """Return the value of a local or a module input. Root variables are unknown and give None."""
-    known = value_behind(scope, code) if scope.call or not code.startswith("var.") else None
-    return (known[0], code_of(known[1])) if known and known[1] is not None else None
-
-
-def settled(scope: Scope, code: str) -> str:
-    """Normalize an expression for comparison, resolving it to a literal where possible."""
-    for _ in range(MOST_STEPS):
-        known = given(scope, code)
-        if known is None:
-            break
-        scope, code = known
-    if code in NOTHING:
-        return "0"
-    is_global = LITERAL.fullmatch(code) or code.startswith("terraform.")
-    return code if is_global else scope.prefix + " ".join(code.split())
-
-
-def facts(scope: Scope, code: str, holds: bool, left: int = MOST_STEPS) -> list[Fact]:
-    """Return the facts implied by ``code`` being true (or false, if ``holds`` is false)."""
-    before, sign, after = divided(code)
-    bracket = re.fullmatch(r"(?:toset|tolist|tomap)?\((.*)\)", code, re.DOTALL)
-    known = given(scope, code) if left else None
-    if sign == "?":
-        then, _, otherwise = after.partition(":")
-        for branch, other, chosen in ((then, otherwise, False), (otherwise, then, True)):
-            if contradictory(facts(scope, branch.strip(), holds, left)):  # so ``other`` is taken
-                return (facts(scope, before, chosen, left)
-                        + facts(scope, other.strip(), holds, left))
-        return []
-    if sign in ("&&", "||"):
-        both = facts(scope, before, holds, left) + facts(scope, after, holds, left)
-        return both if holds == (sign == "&&") else []
-    if sign in ("==", "!=") or sign and after == "0":
-        sides = sorted((settled(scope, before), settled(scope, after)),
-                       key=lambda side: LITERAL.fullmatch(side) is not None)
-        return [(sides[0], sides[1], holds == (sign == "=="))]
-    if code.startswith("!"):
-        return facts(scope, code[1:].strip(), not holds, left)
-    if bracket and not sign:
-        return facts(scope, bracket[1].strip(), holds, left)
-    return facts(*known, holds, left - 1) if known else [(settled(scope, code), "0", not holds)]
-
-
-def contradictory(found: Iterable[Fact]) -> bool:
-    """Return whether facts contradict each other, such as var.a == 1 and var.a == 2."""
+def contradictory(found: Collection[Condition]) -> bool:
+    """Return whether conditions contradict each other, such as var.a == 1 and var.a == 2."""
     values: dict[str, str] = {}
-    excluded = set()
-    for subject, value, equal in found:
-        if LITERAL.fullmatch(subject):
-            if (subject == value) != equal:
-                return True
-        elif not equal:
-            excluded.add((subject, value))
-        elif LITERAL.fullmatch(value) and values.setdefault(subject, value) != value:
+    for subject, value, is_equal in found:
+        if (subject, value, not is_equal) in found:
             return True
-    return not excluded.isdisjoint(values.items())
+        is_constant = value != EMPTY and "${" not in value
+        if is_equal and is_constant and values.setdefault(subject, value) != value:
+            return True
+    return False
 
 
-def existence(found: Found) -> list[Fact]:
-    """Return the conditions under which a resource exists, from count and for_each."""
-    result: list[Fact] = []
-    scope, block, _ = found
-    while True:
-        for name in {"count", "for_each"} & block.body.keys():
-            with suppress(SyntaxProblem):  # already reported when the configuration was read
-                result += facts(scope, code_of(block.body[name]), True)
-        if scope.parent is None or scope.call is None:
-            return result
-        block, scope = scope.call, scope.parent
+def existence(found: Found) -> frozenset[Condition]:
+    """Return the conditions under which a resource exists, whatever the root variables are."""
+    result: frozenset[Condition] = frozenset()
+    block: Optional[Block] = found.block
+    for module in typical_instance(found.scope, is_open=True).outwards():
+        if block and repetition_of(block):
+            result |= conditions_for(module.known_argument(block, repetition_of(block)), True)
+        block = module.call
+    return result
 
 
 def alias_of(found: Found) -> str:
@@ -8387,7 +11367,8 @@ def can_meet(survey: Survey, pair: Missing) -> bool:
     """Return whether the two resources of a pair can exist at the same time and belong together."""
     waiter, needed = survey.found[pair.waiter], survey.found[pair.needed]
     fit = pair.row.shared != SAME_MODULE or together(waiter, needed)
-    return fit and not contradictory(existence(waiter) + existence(needed))
+    return (fit and not contradictory(existence(waiter) | existence(needed))
+            and survey.may_exist(pair.waiter) and survey.may_exist(pair.needed))
 
 
 def can_wait(survey: Survey, call: str) -> bool:
@@ -8486,8 +11467,8 @@ def written_twice(survey: Survey) -> Iterator[Located]:
                for target, use in edges_of(found.scope.config, found.block.address) if use.explicit]
     order, needed_by = Order(deps, {target for _, _, target in entries}), invert(deps)
     for node, (scope, block, _), target in entries:
-        if target in survey.causes.missing:
-            continue  # without this module's files, nobody can tell whether depends_on is needed
+        if target in survey.causes.missing or not survey.may_exist(node):
+            continue  # without a module's files, nobody can tell whether depends_on is needed
         others = [need for need in sorted(deps[node])
                   if need != target and order.waits(need, target)]
         if (node, target) in survey.causes.explicit and not others:
@@ -8507,7 +11488,8 @@ def delayed_reads(survey: Survey) -> Iterator[Located]:
             needs = [str(name).strip("${}") for name in block.body.get("depends_on") or ()]
             node = prefix + block.address
             late = [name for name, found in survey.found.items() if needs
-                    and found.block.kind == "data" and f"{name}.".startswith(f"{node}.")]
+                    and found.block.kind == "data" and f"{name}.".startswith(f"{node}.")
+                    and survey.may_exist(name)]
             unknown = sorted({user for name in late for user in survey.used_by[name]} - {*late})
             if unknown:
                 yield block.spot, Finding(
@@ -8608,150 +11590,24 @@ def alike(findings: Iterable[Finding]) -> list[list[Finding]]:
 
 def review(directories: Iterable[str], load: Callable[[str], Config] = load_config) -> Reviewed:
     """Review each directory, and return the findings without duplicates, most severe first."""
+    return merged_reviews((directory, review_config(load(directory))) for directory in directories)
+
+
+def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
+    """Return the reviews of several directories as one."""
     findings: dict[tuple[str, int, str, str], Finding] = {}
-    checked, problems, missing = 0, [], 0
-    for directory in directories:
-        result = review_config(load(directory))
-        missing += result.missing
+    problems, modules = [], {}
+    for directory, result in results:
+        modules[directory] = result  # a module counts once, even if several units run it
         problems += [from_outside(item, directory) for item in result.problems]
-        checked += result.checked
         for finding in result.findings:
             file = os.path.normpath(os.path.join(directory, finding.file))
             key = file, finding.line, finding.rule, module_of(finding.needs)[1]
             findings.setdefault(key, finding._replace(file=file))
     order = sorted(findings.values(),
                    key=lambda item: (LEVELS.index(item.level), item.file, item.line, item))
-    return Reviewed(order, checked, problems, missing)
-
-
-# --- values found in files ------------------------------------------------------------
-# Names({"local.env": "prod"}).value("${local.env}/vpc")  ->  "prod/vpc"
-
-
-def formatted(text: str, *values: str) -> str:
-    """Implement Terraform's format() for %s and %v: ("%s/vpc", "prod") gives "prod/vpc"."""
-    first, *others = re.split("%[sv]", text)
-    if len(others) != len(values):
-        raise ValueError(text)
-    return first + "".join(value + other for value, other in zip(values, others))
-
-
-Functions = dict[str, Callable[..., Value]]
-# Supported functions, enough for nearly all paths and state names. Other calls evaluate to UNKNOWN.
-KNOWN_FUNCTIONS: Functions = {
-    "abspath": os.path.abspath, "basename": os.path.basename, "dirname": os.path.dirname,
-    "format": formatted, "join": lambda sign, texts: sign.join(texts),
-    "lookup": lambda table, key, other=UNKNOWN: table.get(key, other), "lower": str.lower,
-    "merge": lambda *tables: {key: table[key] for table in tables for key in table},
-    "replace": str.replace, "tolist": list, "tomap": dict, "toset": list, "upper": str.upper}
-CALL_CODE = re.compile(rf"({NAME})\s*\((.*)\)((?:{STEP})*)", re.DOTALL)
-# Matches "var.enabled ? MAP : {}". We assume the condition is true, so no dependency is missed.
-CONDITIONAL_MAP = re.compile(r"\$\{[^?]*\?(.*):\s*(?:\{\s*\}|\[\s*\])\s*\}", re.DOTALL)
-
-
-class Names:
-    """Computes the values of names like local.env, as far as the files determine them."""
-
-    def __init__(self, written: Document, functions: Functions = KNOWN_FUNCTIONS,
-                 elsewhere: Callable[[str], Value] = lambda name: UNKNOWN) -> None:
-        self.written, self.functions, self.elsewhere = written, functions, elsewhere
-        self.values: Document = {}
-
-    def value(self, written: Value) -> Value:
-        """Evaluate the ${...} templates in a value. Any that cannot be evaluated become UNKNOWN."""
-        if isinstance(written, dict):
-            return {key: self.value(item) for key, item in written.items()}
-        if isinstance(written, list):
-            return [self.value(item) for item in written]
-        if not isinstance(written, str) or "{" not in written:
-            return written
-        try:
-            parts = [code if kind == "lit" else self.computed(code)
-                     for kind, code in template_parts(written)]
-        except SyntaxProblem:
-            return UNKNOWN
-        if len(parts) == 1:
-            return parts[0]
-        is_text = all(isinstance(part, (str, int)) for part in parts)
-        return "".join(map(str, parts)) if is_text else UNKNOWN
-
-    def computed(self, code: str) -> Value:
-        """Return the value of a reference or of a function call, UNKNOWN for anything else."""
-        if TRAVERSAL.fullmatch(code):
-            reference = parse_reference(code)
-            if reference.target or not reference.steps:
-                return value_inside(self.named(reference.target), reference.steps)
-            name = f"{reference.root}.{reference.steps[0]}"  # for example, each.value
-            return value_inside(self.named(name), reference.steps[1:])
-        call = CALL_CODE.fullmatch(code)
-        if call is None or call[1] not in self.functions:
-            return UNKNOWN
-        try:
-            arguments = self.value(native_value(f"[{call[2]}]", 0, "", "")[0])
-            result = self.functions[call[1]](*arguments)
-        except (SyntaxProblem, TypeError, ValueError, AttributeError):  # wrong or UNKNOWN arguments
-            return UNKNOWN
-        return value_inside(result, traversal_steps(f"x{call[3]}")[1:])
-
-    def named(self, name: str) -> Value:
-        """Return the value of a name, UNKNOWN if it depends on itself."""
-        if name not in self.values:
-            self.values[name] = UNKNOWN
-            written = self.written.get(name, UNKNOWN)
-            self.values[name] = self.value(self.elsewhere(name) if written is UNKNOWN else written)
-        return self.values[name]
-
-    def rounds(self, block: Block) -> list["Names"]:
-        """Return a Names object for each element of for_each, with its each.key and each.value."""
-        written = block.body.get("for_each")
-        if written is None:
-            return [self]
-        elements = self.value(written)
-        conditional = CONDITIONAL_MAP.fullmatch(str(written))
-        if conditional:
-            elements = self.value(f"${{{conditional[1].strip()}}}")
-        if isinstance(elements, list):
-            elements = {element: element for element in elements if isinstance(element, str)}
-        if not isinstance(elements, dict):
-            elements = {UNKNOWN: UNKNOWN}
-        return [Names({**self.written, "each.key": key, "each.value": value}, self.functions,
-                      self.elsewhere) for key, value in elements.items()]
-
-
-def value_inside(value: Value, steps: Path) -> Value:
-    """Return the part of a value that a path leads to, UNKNOWN if there is none."""
-    found, rest = written_part(value, steps)
-    return UNKNOWN if rest else found
-
-
-def as_map(value: Value) -> Document:
-    """Return a value if it is a map, otherwise an empty map."""
-    return value if isinstance(value, dict) else {}
-
-
-class Settings(NamedTuple):
-    """A parsed file such as a.tfvars or terragrunt.hcl, with its syntax error if it has one."""
-
-    body: Body
-    text: str = ""
-    problem: Optional[SyntaxProblem] = None
-
-
-@functools.lru_cache(maxsize=None)
-def read_settings(path: str) -> Settings:
-    """Return the settings in a file, or no settings if it cannot be read."""
-    text = ""
-    try:
-        text = read_bytes(path).decode("utf-8", "replace").lstrip("\ufeff")
-        if path.endswith(".json"):
-            return Settings(as_map(read_json(text)), text)
-        # Parse the file as the body of a block. The added line break shifts all positions by 1.
-        return Settings(native_body(f"\n{text}\n}}", 0, path, "\n")[0], text)
-    except SyntaxProblem as problem:
-        problem.position = max(0, problem.position - 1)
-        return Settings({}, text, problem)
-    except (OSError, ValueError):  # the file is missing, or its name contains a NUL character
-        return Settings({})
+    return Reviewed(order, sum(each.checked for each in modules.values()),
+                    [*dict.fromkeys(problems)], sum(each.missing for each in modules.values()))
 
 
 # --- Terragrunt units -----------------------------------------------------------------
@@ -8759,145 +11615,395 @@ def read_settings(path: str) -> Settings:
 
 UNIT, UNITS = "terragrunt.hcl", "terragrunt.stack.hcl"
 GENERATED = ".terragrunt-stack"  # where Terragrunt puts the units of a terragrunt.stack.hcl
+TAKING_VARIABLES = ["apply", "console", "destroy", "import", "plan", "push", "refresh"]
 
 
-class UnitFile(NamedTuple):
-    """A file that configures a Terragrunt unit: its terragrunt.hcl, or a file included there."""
+class UnitFile(Evaluator):
+    """Evaluates a file of Terragrunt: a unit's own, one that it includes, or one that it reads."""
 
-    path: str
-    body: Body
-    names: Names
+    def __init__(self, path: str, unit: "Unit", directory: str,
+                 body: Optional[Body] = None) -> None:
+        super().__init__(work=unit.work)
+        self.path, self.unit = path, unit
+        self.directory = directory  # what get_terragrunt_dir() returns
+        self.settings = read_settings(path)
+        self.body = self.settings.body if body is None else body
+        self.locals = {name: value for found in nested_blocks(self.settings.body, "locals")
+                       for name, value in found.body.items()}
+        self.names = unit.names
+        unit.asked.add(path)
+
+    def resolve(self, part: Part) -> Value:
+        """Return the value of a reference. The outputs of a dependency are not in the files."""
+        assert isinstance(part, Reference)
+        root, name, *steps = (*part.whole, None) if len(part.whole) == 1 else part.whole
+        if root in self.names:
+            return follow(self.names[root], part.whole[1:])
+        if root == "local" and name in self.locals:
+            return follow(self.local(name), steps)
+        if root == "include" and "" in self.unit.included:
+            return follow(self.unit.included[""].exposed(), part.whole[1:])
+        if root == "include" and name in self.unit.included:
+            return follow(self.unit.included[name].exposed(), steps)
+        return Unknown(origin=Origin(part.text, "only Terragrunt knows"))
+
+    def local(self, name: str) -> Value:
+        """Return a local value."""
+        return self.work.remembered(self, f"local.{name}",
+                                    partial(self.compute, tree_of(self.locals[name])))
+
+    def value(self, written: Value) -> Value:
+        """Return the value of something that is written in the file."""
+        if isinstance(written, dict) and not any("{" in name for name in written):
+            return {name: self.value(item) for name, item in written.items()}
+        value = value_or_unknown(self.path, partial(self.compute, tree_of(written)))
+        return None if isinstance(value, Null) else value
+
+    def exposed(self) -> Value:
+        """Return the file as read_terragrunt_config() and include.NAME show it."""
+        def section(name: str) -> Value:
+            if self.settings.problem or name not in ("locals", "inputs") or (
+                    name == "inputs" and "include" in self.body):
+                return UNKNOWN
+            if name == "locals":
+                return {local: self.local(local) for local in self.locals}
+            return self.value(self.body.get(name))
+        return LazyObject(self.path, lambda name: self.work.remembered(
+            self, name, partial(section, name)))
+
+    def apply(self, name: str, values: list[Value]) -> Value:
+        """Call a function. Few files need all of Terragrunt's, so the rows are made on demand."""
+        if name in UNIT_FUNCTIONS:
+            row = UNIT_FUNCTIONS[name]
+            self.functions[name] = row._replace(run=partial(row.run, self))
+        elif name not in FUNCTIONS and "file" not in self.functions:
+            files = Files(os.path.dirname(self.path), self.unit.top)
+            files.asked = self.unit.asked
+            self.functions.update(files.functions())
+        return super().apply(name, values)
+
+    def parent_directory(self, *label: str) -> str:
+        """Return the directory of the included file that path_relative_to_include() means."""
+        included = self.unit.included
+        if self in included.values():
+            return os.path.dirname(self.path)
+        if self is not self.unit.own or not included:
+            return self.directory
+        file, = [included[label[0]]] if label else included.values()
+        return os.path.dirname(file.path)
+
+    def in_parent_folders(self, name: str = UNIT, *fallback: str) -> str:
+        """Return the result of find_in_parent_folders()."""
+        found = found_above(os.path.dirname(self.directory), name)
+        require(found or fallback, "a file of this name")
+        return os.path.normpath(found) if found else fallback[0]
+
+    def other_file(self, name: str, *default: Value) -> Value:
+        """Return the result of read_terragrunt_config()."""
+        path = os.path.normpath(os.path.join(self.directory, name))
+        path = os.path.join(path, UNIT) if os.path.isdir(path) else path
+        if not os.path.exists(self.unit.readable.path(path)):
+            return default[0]
+        if path not in self.unit.read:
+            self.unit.read[path] = UnitFile(path, self.unit, os.path.dirname(path))
+        return self.unit.read[path].exposed()
+
+    def environment(self, name: str, *default: str) -> Value:
+        """Return the result of get_env(). A variable of the environment may hold a secret."""
+        if name in os.environ:
+            return Sensitive(os.environ[name])
+        return default[0] if default else Unknown(STRING, Origin(f"${name}", "is not set"))
 
 
-def found_above(directory: str, name: str) -> str:
-    """Find ``name`` in a directory or its parents. Return its path, or "" if it is not found."""
-    while not os.path.exists(os.path.join(directory, name)):
-        if directory == os.path.dirname(directory):
-            return ""
+UNIT_FUNCTIONS = {  # each gets the UnitFile first; run_cmd() and its like are never run
+    "find_in_parent_folders": Function("string? string?", STRING, UnitFile.in_parent_folders),
+    "get_env": Function("string string?", STRING, UnitFile.environment),
+    "get_original_terragrunt_dir": Function("", STRING, lambda file: file.unit.directory),
+    "get_parent_terragrunt_dir": Function("string?", STRING, UnitFile.parent_directory),
+    "get_path_from_repo_root": Function(
+        "", STRING, lambda file: os.path.relpath(file.directory, file.unit.top)),
+    "get_path_to_repo_root": Function(
+        "", STRING, lambda file: os.path.relpath(file.unit.top, file.directory)),
+    "get_repo_root": Function("", STRING, lambda file: file.unit.top),
+    "get_terraform_commands_that_need_vars": Function("", STRINGS, lambda file: TAKING_VARIABLES),
+    "get_terragrunt_dir": Function("", STRING, lambda file: file.directory),
+    "mark_as_read": Function("string", STRING,
+                             lambda file, name: file.unit.readable.path(name) and name),
+    "path_relative_from_include": Function("string?", STRING, lambda file, *label: os.path.relpath(
+        file.parent_directory(*label), file.directory)),
+    "path_relative_to_include": Function("string?", STRING, lambda file, *label: os.path.relpath(
+        file.directory, file.parent_directory(*label))),
+    "read_terragrunt_config": Function("string nullable?", ANY, UnitFile.other_file),
+    "read_tfvars_file": Function("string", STRING, lambda file, name: encode_json(constant_value(
+        read_settings(file.unit.readable.path(name)).body or UNKNOWN)))}
+
+
+class Need(NamedTuple):
+    """A dependency of a stack, as far as the files tell."""
+
+    target: Value  # a directory or a StateName; either may be partly unknown
+    cause: Cause
+    is_sure: bool = True  # False if a condition that is not known can switch it off
+
+
+class Unit:
+    """A unit of Terragrunt. ``files`` has its own file first, then those that it inherits from."""
+
+    def __init__(self, directory: str, top: str = "", path: str = "", values: Value = None) -> None:
+        self.directory, self.work = directory, Work(MAX_STEPS)
+        self.readable = Files(directory, top or outermost_settings(directory))
+        self.top, self.asked = self.readable.top, self.readable.asked
+        beside = os.path.join(directory, "terragrunt.values.hcl")
+        if values is None and os.path.isfile(beside):
+            values = constant_value(read_settings(beside).body)
+        self.names: Document = {} if values is None else {"values": values}
+        self.included: dict[str, UnitFile] = {}  # by label
+        self.read: dict[str, UnitFile] = {}  # by path
+        self.unread: list[Cause] = []  # the places that name a file which we cannot read
+        self.own = UnitFile(path or os.path.join(directory, UNIT), self, directory)
+        self.files = [self.own]
+        body = self.own.body
+        for labels, settings, place in nested_blocks(body, "include", 1) or (
+                nested_blocks(body, "include")):
+            name = unmarked(self.own.value(settings.get("path")))
+            if not isinstance(name, str) or not os.path.isfile(
+                    name := os.path.normpath(os.path.join(directory, name))):
+                self.unread.append(self.cause(self.own, "include.path", (*place, "path")))
+                continue
+            file = self.included["".join(labels)] = UnitFile(name, self, directory)
+            if settings.get("merge_strategy") != "no_merge":
+                self.files.insert(1, file)  # a later include overrides an earlier one
+
+    def cause(self, file: UnitFile, argument: str, path: Path) -> Cause:
+        """Return an argument as it is written, with its place."""
+        spot = spot_inside(Block("", "", file.body, Spot(file.path)), path)
+        return Cause(argument, written_text(written_part(file.body, path)[0]), spot)
+
+    def setting(self, block: str, name: str) -> Value:
+        """Return an argument of a block such as ``terraform``, from the first file that has it."""
+        for file in self.files:
+            settings = settings_of(file.body, block) if block else file.body
+            if name in settings:
+                return file.value(settings[name])
+        return None
+
+    def labelled(self, kind: str) -> dict[str, list[tuple[UnitFile, Nested]]]:
+        """Return the blocks of a type by their label, with those that take precedence first."""
+        found: dict[str, list[tuple[UnitFile, Nested]]] = {}
+        for file in self.files:
+            for block in nested_blocks(file.body, kind, 1):
+                found.setdefault(block.labels[0], []).append((file, block))
+        return found
+
+    def needs(self) -> Iterator[Need]:
+        """Yield the directories that the unit names as dependencies."""
+        yield from (Need(UNKNOWN, cause) for cause in self.unread)
+        for label, blocks in self.labelled("dependency").items():
+            enabled = next((unmarked(file.value(block.body["enabled"])) for file, block in blocks
+                            if "enabled" in block.body), True)
+            file, block = max(blocks, key=lambda each: "config_path" in each[1].body)
+            cause = self.cause(file, f"dependency.{label}.config_path",
+                               (*block.path, "config_path"))
+            if enabled not in (False, "false"):
+                yield self.need(file.value(block.body.get("config_path")), cause, is_known(enabled))
+        for file in self.files:
+            for _, settings, place in nested_blocks(file.body, "dependencies"):
+                paths = file.value(settings.get("paths", []))
+                for number, path in enumerate(paths if isinstance(paths, list) else [UNKNOWN]):
+                    yield self.need(path, self.cause(
+                        file, "dependencies.paths", (*place, "paths", number)), True)
+
+    def need(self, path: Value, cause: Cause, is_sure: bool) -> Need:
+        """Return the dependency on a path, which may name a unit's directory or its file."""
+        if not isinstance(unmarked(path), str):
+            return Need(unmarked(path) or UNKNOWN, cause, is_sure)
+        target = os.path.normpath(os.path.join(self.directory, unmarked(path)))
+        if isinstance(path, str):
+            cause = cause._replace(text=os.path.relpath(target, self.directory))
+        return Need(os.path.dirname(target) if target.endswith(".hcl") else target, cause, is_sure)
+
+    @functools.cached_property
+    def module(self) -> str:
+        """The directory of the module that the unit runs, or "" if that module is not here."""
+        source = unmarked(self.setting("terraform", "source"))
+        if source is None:
+            return os.path.dirname(self.own.path)
+        # A condition may choose between a remote source and a local one.
+        for each in source.recipe[2:] if operation_of(source) == "?" else [source]:
+            if isinstance(each, str):
+                place = os.path.normpath(os.path.join(self.directory, each.replace("//", "/")))
+                if os.path.isdir(place):
+                    return place
+        return ""
+
+    def is_excluded(self) -> Value:
+        """Return whether an apply of all units leaves this one out. The answer may be unknown."""
+        actions = self.setting("exclude", "actions")
+        if isinstance(actions, list) and any(
+                action in actions for action in ("all", "all_except_output", "apply")):
+            return unmarked(self.setting("exclude", "if"))
+        return unmarked(self.own.value(self.own.body.get("skip")))
+
+    @functools.cached_property
+    def generated(self) -> dict[str, Optional[str]]:
+        """The files that ``generate`` blocks write, with None for those that we cannot compute."""
+        found: dict[str, Optional[str]] = {}
+        for label, ((file, block), *_) in self.labelled("generate").items():
+            settings = as_map(file.value(block.body))
+            name = settings["path"] if isinstance(settings.get("path"), str) else f"{label}.tf"
+            is_kept = settings.get("if_exists") == "skip" and (
+                os.path.exists(os.path.join(self.module, name)))
+            if re.search(rf"({CONFIG_FILE}|\.tfvars(\.json)?)\Z", name) and not is_kept and (
+                    settings.get("disable") is not True and "/" not in name.removeprefix("./")):
+                found[name.removeprefix("./")] = generated_text(name, settings.get("contents"))
+        return found
+
+    def inputs(self, options: Sequence[tuple[str, str]] = ()) -> Inputs:
+        """Return what the unit gives its module. Terragrunt passes ``inputs`` as TF_VAR_NAME."""
+        inputs = Inputs(self.directory, self.top)
+        inputs.files.directory, inputs.files.asked = self.module or self.directory, self.asked
+        inputs.files.roots.add(inputs.files.directory)
+        inputs.generated = {name: text for name, text in self.generated.items() if text}
+        if self.module not in ("", self.directory) and os.path.isdir(self.directory):
+            inputs.generated.update(read_directory(self.directory, Config({}), ""))
+        if self.unread:
+            inputs.give_up("a file may set that the unit includes")
+        for file in reversed(self.files):
+            self.add_inputs(inputs, file)
+        extra = self.variable_options()
+        if self.module not in ("", self.directory):
+            for name in filter(READ_ALWAYS.fullmatch, sorted(os.listdir(self.module))):
+                inputs.add_file(os.path.relpath(os.path.join(self.module, name), self.directory))
+        inputs.add_usual([*(extra or ()), *options])
+        if extra is None or any(".tfvars" in name for name in self.generated):
+            kept = {name: given for name, given in inputs.variables.items()
+                    if given.source in inputs.chosen}
+            inputs.give_up("Terragrunt may set in a way that minigraph cannot follow")
+            inputs.variables = kept
+        return inputs
+
+    def add_inputs(self, inputs: Inputs, file: UnitFile) -> None:
+        """Add the ``inputs`` of one file."""
+        name, written = os.path.relpath(file.path, self.directory), file.body.get("inputs", {})
+        inputs.sources[name] = file.settings.text
+        spot = spot_inside(Block("", "", file.body, Spot(name)), ("inputs",))
+        value = UNKNOWN if file.settings.problem else file.value(written)
+        is_deep = any(each.body.get("merge_strategy") == "deep" for count in (0, 1)
+                      for each in nested_blocks(self.own.body, "include", count))
+        for table in value.recipe[1:] if operation_of(value) == "merge" else [value]:
+            if not isinstance(table, dict):
+                inputs.give_up(f"may be among the inputs in {name} that only Terragrunt knows")
+            for key, item in as_map(table).items():
+                if is_deep and key in inputs.variables and isinstance(item, (list, dict)):
+                    item = Unknown(origin=Origin(f"var.{key}", "Terragrunt merges from two files"))
+                if unmarked(item) is not None:
+                    inputs.variables[key] = Given(item, name, True, Block(
+                        name, "file", as_map(written), spot))
+
+    def variable_options(self) -> Optional[list[tuple[str, str]]]:
+        """Return the files of variables in ``extra_arguments``, or None if it sets more."""
+        found = []
+        for file in reversed(self.files):
+            for block in nested_blocks(settings_of(file.body, "terraform"), "extra_arguments", 1):
+                settings = as_map(file.value(block.body))
+                if isinstance(settings.get("commands"), list) and not any(
+                        name in settings["commands"] for name in ("plan", "apply")):
+                    continue
+                words = leaves_of(settings.get("arguments", []))
+                names = leaves_of([settings.get(f"{how}_var_files", [])
+                                   for how in ("required", "optional")])
+                if not all(isinstance(each, str) for each in names) or any(
+                        "-var" in comparable_text(word) for word in words) or any(
+                        name.startswith("TF_VAR_") for name in as_map(settings.get("env_vars"))):
+                    return None
+                paths = [os.path.normpath(os.path.join(self.directory, name)) for name in names]
+                self.asked.update(paths)
+                found += [("var-file", os.path.relpath(path, self.directory)) for path in paths
+                          if not read_settings(path).problem]
+        return found
+
+
+def outermost_settings(directory: str) -> str:
+    """Return the highest directory above a unit that has .hcl files. Without git, it is the top."""
+    top = directory
+    while directory != os.path.dirname(directory):
+        with suppress(OSError):
+            top = directory if any(name.endswith(".hcl") for name in os.listdir(directory)) else top
         directory = os.path.dirname(directory)
-    return os.path.join(directory, name)
+    return top
 
 
-def unit_functions(directory: str, parent: str, top: str) -> Functions:
-    """Return KNOWN_FUNCTIONS plus Terragrunt's own functions, such as get_repo_root()."""
-    root = os.path.dirname(found_above(directory, ".git")) or top
-    return {
-        **KNOWN_FUNCTIONS,
-        "find_in_parent_folders": lambda name=UNIT, other=UNKNOWN: (
-            found_above(os.path.dirname(directory), name) or other),
-        "get_parent_terragrunt_dir": lambda *include: parent,
-        "get_path_from_repo_root": lambda: os.path.relpath(directory, root),
-        "get_path_to_repo_root": lambda: os.path.relpath(root, directory),
-        "get_original_terragrunt_dir": lambda: directory,
-        "get_repo_root": lambda: root, "get_terragrunt_dir": lambda: directory,
-        "path_relative_from_include": lambda *include: os.path.relpath(parent, directory),
-        "path_relative_to_include": lambda *include: os.path.relpath(directory, parent),
-        "read_terragrunt_config": lambda path, *other: (
-            shared_settings(os.path.normpath(os.path.join(directory, path)), top))}
+def written_text(written: Value) -> str:
+    """Return an argument as it is written, on one line."""
+    return without_credentials(" ".join(written.split())) if isinstance(written, str) else "..."
 
 
-@functools.lru_cache(maxsize=None)  # many units read the same env.hcl
-def shared_settings(path: str, top: str) -> Value:
-    """Return the locals and inputs of a file like env.hcl: {"locals": {"env": "prod"}, ...}."""
-    directory = os.path.dirname(path)
-    file = unit_file(path, unit_functions(directory, directory, top), {})
-    return file.names.value({"locals": settings_of(file.body, "locals"),
-                             "inputs": file.body.get("inputs", {})})
+def generated_text(name: str, contents: Value) -> Optional[str]:
+    """Return a generated file, or None. An unknown piece in a string stays an unknown value."""
+    text = re.sub(SYMBOL, "${uuid()}", comparable_text(contents))
+    try:
+        if isinstance(contents, Sensitive) or ".tfvars" in name:
+            return None
+        blocks = read_json(text) if name.endswith(".json") else read_native(text, name)
+        is_valid = all(node.kind != "invalid" for node in nodes_in(tree_of(blocks)))
+        return text if is_valid and contents is not None else None
+    except (SyntaxProblem, RecursionError):
+        return None
 
 
-def unit_file(path: str, functions: Functions, given: Document) -> UnitFile:
-    """Read a Terragrunt file. Its expressions can use its locals and the names in ``given``."""
-    body = read_settings(path).body
-    written = {f"local.{name}": value for name, value in settings_of(body, "locals").items()}
-    return UnitFile(path, body, Names({**written, **given}, functions))
+def unit_in(directory: str) -> Optional[Unit]:
+    """Return the unit whose directory this is, or None."""
+    place = os.path.abspath(directory)
+    is_unit = os.path.isfile(os.path.join(place, UNIT)) and ".terragrunt-cache" not in place
+    return Unit(place) if is_unit else None
 
 
-def unit_files(path: str, directory: str, top: str, given: Document) -> list[UnitFile]:
-    """Return a unit's own terragrunt.hcl, followed by the files that it inherits settings from."""
-    own = unit_file(path, unit_functions(directory, directory, top), given)
-    included = []
-    for found in [*nested_blocks(own.body, "include"), *nested_blocks(own.body, "include", 1)]:
-        place = own.names.value(found.body.get("path"))
-        if isinstance(place, str):
-            place = os.path.normpath(os.path.join(directory, place))
-            for name in found.labels:
-                given = {**given, f"include.{name}": f'${{read_terragrunt_config("{place}")}}'}
-            if found.body.get("merge_strategy") != "no_merge":
-                included.append(place)
-    parent = os.path.dirname(included[0]) if included else directory
-    return [unit_file(path, unit_functions(directory, parent, top), given)] + [
-        unit_file(place, unit_functions(directory, os.path.dirname(place), top), {})
-        for place in included]
-
-
-def unit_needs(files: list[UnitFile], directory: str) -> Iterator[tuple[str, Cause]]:
-    """Yield (directory, cause) for each dependency of a unit. The directory is "" if unknown."""
-    for path, body, names in files:
-        found = [(f"dependency.{labels[0]}", "config_path", settings, place)
-                 for labels, settings, place in nested_blocks(body, "dependency", 1)
-                 if names.value(settings.get("enabled")) is not False]
-        found += [("dependencies", "paths", settings, place)
-                  for _, settings, place in nested_blocks(body, "dependencies")]
-        for block, argument, settings, place in found:
-            written = settings.get(argument)
-            values = names.value(written)
-            for number, value in enumerate(values if isinstance(values, list) else [values]):
-                spot = spot_inside(Block("", "", body, Spot(path)), (*place, argument, number))
-                needed, text = "", str(written)
-                if isinstance(value, str):
-                    needed = os.path.normpath(os.path.join(directory, value))
-                    text = os.path.relpath(needed, directory)
-                yield needed, Cause(f"{block}.{argument}", text, spot)
-
-
-def unit_source(files: list[UnitFile], directory: str) -> str:
-    """Return the directory of a unit's source module, or "" if that module is not local."""
-    for file in files:
-        written = settings_of(file.body, "terraform").get("source")
-        source = file.names.value(written)
-        if source is UNKNOWN:  # a condition may choose between a remote source and a local one
-            source = next(iter(re.findall(r'[?:]\s*"(\.[^"$]*)"', str(written))), source)
-        if isinstance(source, str):
-            place = os.path.normpath(os.path.join(directory, source.replace("//", "/")))
-            return place if os.path.isdir(place) else ""
-    return ""
-
-
-def units_made(path: str, directory: str, top: str, given: Document,
-               above: tuple[str, ...] = ()) -> Iterator[tuple[str, list[UnitFile]]]:
-    """Yield (directory, files) for each unit that a terragrunt.stack.hcl generates."""
-    file = unit_file(path, unit_functions(os.path.dirname(path), directory, top), given)
+def units_made(stack: Unit, above: tuple[str, ...] = ()) -> Iterator[Unit]:
+    """Yield the units that a terragrunt.stack.hcl generates. ``stack`` evaluates that file."""
+    file, made = stack.own, []
     for kind in ("unit", "stack"):
-        for found in nested_blocks(file.body, kind, 1):
-            settings = file.names.value(found.body)
-            hidden = "" if settings.get("no_dot_terragrunt_stack") is True else GENERATED
-            place = os.path.normpath(os.path.join(directory, hidden, str(settings.get("path"))))
-            source = os.path.normpath(os.path.join(
-                os.path.dirname(path), str(settings.get("source")).replace("//", "/")))
-            values = {f"values.{name}": value
-                      for name, value in as_map(settings.get("values")).items()}
-            if kind == "unit":
-                yield place, unit_files(os.path.join(source, UNIT), place, top, values)
-            elif os.path.join(source, UNITS) not in (path, *above):  # avoid endless recursion
-                yield from units_made(
-                    os.path.join(source, UNITS), place, top, values, (path, *above))
+        for labels, body, path in nested_blocks(file.body, kind, 1):
+            name = file.value(body.get("path"))
+            hidden = "" if file.value(body.get("no_dot_terragrunt_stack")) is True else GENERATED
+            place = os.path.normpath(os.path.join(
+                stack.directory, hidden, name if isinstance(name, str) else labels[0]))
+            stack.names.setdefault(kind, {})[labels[0]] = {"path": place, "name": labels[0]}
+            made.append((kind, labels[0], body, path, place))
+    for kind, label, body, path, place in made:
+        name, source = UNIT if kind == "unit" else UNITS, file.value(body.get("source"))
+        own = os.path.normpath(os.path.join(os.path.dirname(file.path), str(source), name))
+        own = own if os.path.isfile(own) else os.path.join(place, name)  # it may be generated
+        unit = Unit(place, stack.top, own, file.value(body.get("values", {})))
+        unit.asked |= stack.asked
+        unit.read.update(stack.read, **{file.path: file})
+        if not os.path.isfile(own) or own in above or len(above) > MAX_STACK_FILES:
+            unit.files.clear()
+            unit.unread.append(stack.cause(file, f"{kind}.{label}.source", (*path, "source")))
+        elif kind == "stack" and not unit.own.settings.problem:
+            yield from units_made(unit, (file.path, *above))
+            continue
+        if "autoinclude" in body:
+            unit.files.insert(0, UnitFile(file.path, stack, stack.directory,
+                                          settings_of(body, "autoinclude")))
+        yield unit
 
 
 # --- the order of many stacks ---------------------------------------------------------
 # app reads the state of vpc  ->  StackOrder({"app": {"vpc"}, "vpc": set()}, causes, ...)
 
 # A state is identified by its backend type and location: ("s3", "my-bucket", "vpc.tfstate").
-StateName = tuple[Value, ...]
+# An unknown piece of a name is written as WILDCARD.
+StateName = tuple[str, ...]
+WILDCARD = "\0"
 STATE_NAMES = {  # for each backend type, the arguments that identify a state
     "azurerm": ("storage_account_name", "container_name", "key"), "consul": ("path",),
     "cos": ("bucket", "prefix", "key"), "gcs": ("bucket", "prefix"), "http": ("address",),
     "kubernetes": ("namespace", "secret_suffix"), "local": ("path",),
     "oss": ("bucket", "prefix", "key"), "pg": ("conn_str", "schema_name"),
     "remote": ("organization", "workspaces"), "s3": ("bucket", "key")}
-ANY_WORKSPACE = "*"  # a placeholder for terraform.workspace in the name of a state
 READERS = ("data.terraform_remote_state.", "data.tfe_outputs.")
-LEFT_OUT = ("example", "examples", "node_modules", "tests", ".git", ".terraform", ".venv",
-            ".terragrunt-cache", GENERATED)
+TOOL_FOLDERS = ("node_modules", ".git", ".terraform", ".venv", ".terragrunt-cache", GENERATED)
+SAMPLES = re.compile(r"(^|/)(examples?|tests|\.[^/]+)(/|$)")  # only a unit is a stack in there
 # A module in a matching directory counts as a test or shared code, unless it has a backend.
 NO_STACK = re.compile(r"(modules?|(^|/)test)(/|$)")
 # A file can affect the order of stacks only if its text matches this pattern.
@@ -8906,8 +12012,11 @@ DECIDING = re.compile(
     r'|terraform_remote_state|tfe_outputs', re.MULTILINE)
 WORKING = re.compile(
     r'^\s*(resource|data|module|output)\b|"(resource|data|module|output)"\s*:', re.MULTILINE)
-VARIABLE_FILE = re.compile(r"(?!.*(example|sample|template)).*\.tfvars(\.json)?")
-READ_ALWAYS = re.compile(r"terraform\.tfvars(\.json)?|.*\.auto\.tfvars(\.json)?")
+ELSEWHERE = "These stacks read a state that no stack here writes, so edges may be missing"
+UNDETERMINED = "These stacks have a dependency that cannot be determined from the files"
+LIKELY = "These edges are likely, but the files do not prove them"
+EXCLUDED = "These stacks are left out, because Terragrunt excludes them"
+DANGLING = "These stacks name a dependency that is no unit here"
 
 
 class StackOrder(NamedTuple):
@@ -8916,218 +12025,367 @@ class StackOrder(NamedTuple):
     deps: Deps
     causes: Causes
     files: Config  # source texts and errors, used to show the file and line of each cause
-    modules: list[str]  # the directory of each stack's root module, if that module is local
     notes: dict[str, list[str]]  # notes for the user, as lines grouped by heading
+    directories: "Directories"
+
+
+def name_pattern(value: Value) -> str:
+    """Return a partly known name with a WILDCARD for each piece that is unknown."""
+    return re.sub(f"(?:{SYMBOL})+", WILDCARD, comparable_text(value)) or WILDCARD
+
+
+def may_be_same(one: str, other: str) -> bool:
+    """Return whether two partly known names can turn out to be equal."""
+    if WILDCARD not in one:
+        one, other = other, one
+    if WILDCARD not in one:
+        return one == other
+    first, *middle, last = one.split(WILDCARD)
+    if WILDCARD in other:
+        start, *_, end = other.split(WILDCARD)
+        return (first.startswith(start) or start.startswith(first)) and (
+            last.endswith(end) or end.endswith(last))
+    position = len(first)
+    for piece in middle:
+        position = other.find(piece, position)
+        if position < 0:
+            return False
+        position += len(piece)
+    return other.startswith(first) and other[position:].endswith(last)
 
 
 def state_name(kind: Value, settings: Value, directory: str) -> StateName:
-    """Return which state a backend or data source uses, with UNKNOWN for missing parts."""
-    kind = "remote" if kind == "cloud" else str(kind)
-    found = {**as_map(settings)}
-    found["workspaces"] = settings_of(found, "workspaces").get("name")
-    if kind == "local":
-        path = str(found.get("path") or "terraform.tfstate")
-        found["path"] = os.path.normpath(os.path.join(directory, path))
-    names = [found.get(argument) for argument in STATE_NAMES.get(kind, ("",))]
-    return (kind, *(name if isinstance(name, str) else UNKNOWN for name in names))
+    """Return which state a backend or data source uses."""
+    kind, found = name_pattern(kind), {**as_map(unmarked(settings))}
+    spaces = settings_of(found, "workspaces")
+    found["workspaces"] = spaces.get("name") or name_pattern(spaces.get("prefix")).rstrip(
+        WILDCARD) + WILDCARD
+    if kind == "local" and isinstance(settings, dict):
+        path = name_pattern(found.get("path") or "terraform.tfstate")
+        found["path"] = path if path.startswith(WILDCARD) else (
+            os.path.normpath(os.path.join(directory, path)))
+    kind = "remote" if kind == "cloud" else kind
+    return (kind, *(name_pattern(found.get(name)).rstrip("/")
+                    for name in STATE_NAMES.get(kind, ("",))))
 
 
-def states_kept(kind: Value, settings: Value, directory: str) -> StateName:
-    """Like ``state_name``, but the last item is a regex that matches the state in any workspace."""
-    *around, name = state_name(kind, settings, directory)
-    settings = as_map(settings)
-    prefix = settings_of(settings, "workspaces").get("prefix")
-    if isinstance(prefix, str):
-        return (*around, f"{re.escape(prefix)}.+")
-    if not isinstance(name, str):
-        return (*around, UNKNOWN)
-    pattern = re.escape(name)
+class Backend(NamedTuple):
+    """Where a stack may keep its state."""
+
+    state: StateName
+    workspaces: str = ""  # how the names of its other workspaces begin, such as "env:/"
+
+    def keeps(self, read: StateName) -> bool:
+        """Return whether the files say that a state is kept here."""
+        own, name = self.state[-1], read[-1]
+        if self.workspaces and name.startswith(self.workspaces):
+            name = name[len(self.workspaces):].partition("/")[2] if self.state[0] == "s3" else ""
+        return name in (own, "") and WILDCARD not in name and self.is_near(read)
+
+    def may_keep(self, read: StateName) -> bool:
+        """Return whether a state could be kept here, depending on what is not known."""
+        return WILDCARD in (read[0], self.state[0]) or (
+            self.is_near(read) and may_be_same(self.state[-1], read[-1]))
+
+    def is_near(self, read: StateName) -> bool:
+        """Return whether a state can be of this type and in this bucket or organization."""
+        return read[0] == self.state[0] and all(map(may_be_same, self.state[:-1], read))
+
+
+def backend_from(kind: Value, settings: Value, directory: str) -> Backend:
+    """Return the backend that a block with these settings configures."""
+    prefix = settings_of(as_map(settings), "workspaces").get("prefix")
     if kind == "s3":
-        workspaces = re.escape(str(settings.get("workspace_key_prefix", "env:")))
-        pattern = f"({workspaces}/[^/]+/)?{pattern}"
-    return (*around, pattern)
+        prefix = f"{as_map(settings).get('workspace_key_prefix', 'env:')}/"
+    return Backend(state_name(kind, settings, directory), prefix if isinstance(prefix, str) else "")
 
 
-def may_keep(kept: StateName, read: StateName) -> bool:
-    """Return whether a data source's state (``read``) may match a backend's state (``kept``)."""
-    return (len(read) == len(kept) and UNKNOWN not in (kept[-1], read[-1])
-            and all(one == other or UNKNOWN in (one, other) for one, other in zip(read[:-1], kept))
-            and re.fullmatch(kept[-1], read[-1]) is not None)
+def backend_block(config: Config) -> Optional[Nested]:
+    """Return the backend or cloud block of a module, with its type as the label."""
+    for settings in reversed([*config.of_kind("terraform")]):  # an override file comes last
+        for found in nested_blocks(settings.body, "backend", 1):
+            return found
+        for found in nested_blocks(settings.body, "cloud"):
+            return found._replace(labels=("cloud",))
+    return None
 
 
-def state_read(block: Block, names: Names, directory: str) -> tuple[StateName, Cause]:
-    """Return the state that a data source reads, and the argument that names it."""
-    body: Document = names.value(block.body)
-    path: Path = ("workspace",)
-    if block.address.startswith("data.tfe_outputs."):
-        settings = {**body, "workspaces": {"name": body.get("workspace")}}
-        state = state_name("remote", settings, directory)
-    else:
-        state = state_name(body.get("backend"), body.get("config"), directory)
-        path = ("config", STATE_NAMES.get(state[0], ("",))[-1])
-    text = state[-1] if isinstance(state[-1], str) else value_inside(block.body, path)
-    if text is UNKNOWN:  # for example, config = local.settings
-        path, text = ("config",), block.body.get("config")
-    return state, Cause(f"{block.address}.{path[-1]}", str(text), spot_inside(block, path))
-
-
-def module_place(block: Block, directory: str) -> str:
-    """Return the source directory of a module block, or "" if the source is not a local path."""
-    source = block.body.get("source") if block.kind == "module" else None
-    is_local = isinstance(source, str) and re.match(r"\.\.?(/|$)", source)
-    return os.path.normpath(os.path.join(directory, str(source))) if is_local else ""
+def states_read(module: ModuleInstance, block: Block, directory: str) -> Iterator[Need]:
+    """Yield the state that each instance of a data source reads."""
+    instances = module.instances(block)
+    rounds = [module.bound_in(block, key) for key in module.keys_of(block)]
+    if operation_of(instances) == "?" and "for_each" in block.body and all(
+            isinstance(each, (dict, list)) for each in instances.recipe[2:]):
+        rounds = [{"each": {"key": key if isinstance(key, str) else item, "value": item}}
+                  for each in instances.recipe[2:] for key, item in pairs_of(each)]
+    for bound in rounds:
+        body = {name: value_or_unknown(name, partial(module.compute, tree_of(written), bound))
+                for name, written in block.body.items()}
+        path: Path = ("workspace",)
+        if block.address.startswith("data.tfe_outputs."):
+            settings = {**body, "workspaces": {"name": body.get("workspace")}}
+            state = state_name("remote", settings, directory)
+        else:
+            state = state_name(body.get("backend"), body.get("config", {}), directory)
+            path = ("config", STATE_NAMES.get(state[0], ("",))[-1])
+        value = written_part(body, path)[0]
+        text = as_map(value).get("name", value)
+        if not isinstance(text, str):
+            written, rest = written_part(block.body, path)
+            path, text = path[:1] if rest else path, as_map(written).get("name", written)
+        cause = Cause(f"{block.address}.{path[-1]}", written_text(text), spot_inside(block, path))
+        yield Need(state, cause, not isinstance(instances, Unknown) and not module.doubt())
 
 
 class Directories:
     """The stacks in a directory tree. Only files that can affect their order are parsed."""
 
-    def __init__(self, top: str) -> None:
-        self.top = os.path.abspath(top)
+    def __init__(self, top: str, options: Sequence[tuple[str, str]] = ()) -> None:
+        self.top, self.options = os.path.abspath(top), options
         self.files = Config({})
         self.configs: dict[str, Config] = {}
         self.working: set[str] = set()  # directories with resources, data, modules or outputs
         self.settings: dict[str, list[str]] = {}  # .tfvars files of a directory and its subfolders
-        self.units: dict[str, list[UnitFile]] = {}
-        patterns = set()  # directories that only serve as templates for a terragrunt.stack.hcl
+        self.units: dict[str, Unit] = {}
+        self.roots: dict[str, ModuleInstance] = {}
+        repository = Files(self.top, outermost_settings(self.top)).top
+        makers = []
         for place, below, names in os.walk(self.top):
-            below[:] = sorted(name for name in below if name not in LEFT_OUT)
-            is_module = not re.search(r"/\.[^/]", f"/{self.name(place)}") and any(
-                re.search(rf"{CONFIG_FILE}$", name) for name in names)
-            if is_module:
+            below[:] = sorted(name for name in below if name not in TOOL_FOLDERS)
+            is_module = any(re.search(rf"{CONFIG_FILE}$", name) for name in names)
+            if is_module and not SAMPLES.search(self.name(place)):
                 self.config_in(place)
-            around = place if is_module else os.path.dirname(place)
+            around = place if is_module or UNIT in names else os.path.dirname(place)
             self.settings.setdefault(around, []).extend(
                 os.path.join(place, name) for name in sorted(names)
                 if VARIABLE_FILE.fullmatch(name))
-            if UNIT in names:
-                file = os.path.join(place, UNIT)
-                self.units.setdefault(place, unit_files(file, place, self.top, {}))
+            for name in {UNIT, f"{UNIT}.json"}.intersection(names):
+                self.units[place] = Unit(place, repository, os.path.join(place, name))
             if UNITS in names:
-                for unit, files in units_made(os.path.join(place, UNITS), place, self.top, {}):
-                    self.units[unit] = files
-                    patterns.add(os.path.dirname(files[0].path))
-        self.stacks = self.applied(patterns)  # maps each stack to its root module's directory
-        self.kept = {self.name(stack): self.state_kept(stack) for stack in self.stacks}
+                makers.append(Unit(place, repository, os.path.join(place, UNITS)))
+        self.stacks = self.applied(self.add_made(makers))  # maps each stack to its module, or ""
+
+    def add_made(self, makers: list[Unit]) -> set[str]:
+        """Add the units of stack files. Return the directories that only serve as templates."""
+        made = {maker: [*itertools.islice(units_made(maker), MAX_MADE_UNITS + 1)]
+                for maker in makers}
+        used = {path for maker, units in made.items() for unit in units for path in unit.read
+                if path != maker.own.path}
+        for maker, units in made.items():
+            if len(units) > MAX_MADE_UNITS:
+                raise LimitReached("Too many units", f"{self.name(maker.own.path)} generates more"
+                                   f" than the limit of {MAX_MADE_UNITS:,} units.")
+            if maker.own.settings.problem:
+                units = [maker]
+            if maker.own.path not in used:
+                self.units.update((unit.directory, unit) for unit in units)
+        return {os.path.dirname(unit.own.path) for units in made.values() for unit in units
+                if os.path.dirname(unit.own.path) != unit.directory}
 
     def name(self, path: str) -> str:
         """Return a path as users see it: relative to ``top``, and without .terragrunt-stack."""
-        return os.path.relpath(path, self.top).replace(os.sep, "/").replace(f"{GENERATED}/", "")
+        inside = path[len(self.top) + 1:] if path.startswith(self.top + os.sep) else (
+            os.path.relpath(path, self.top))
+        return inside.replace(os.sep, "/").replace(f"{GENERATED}/", "")
 
     def config_in(self, directory: str) -> Config:
         """Load a directory's configuration, skipping files that cannot affect the stack order."""
         if directory not in self.configs:
             config = self.configs[directory] = Config(self.files.sources)
-            config.problems = self.files.problems
-            shown = self.name(directory)
+            config.is_excerpt = True
+            config.directory, shown = directory, self.name(directory or self.top)
             texts = read_directory(directory, config, shown) if os.path.isdir(directory) else {}
             if any(map(WORKING.search, texts.values())):
                 self.working.add(directory)
             declare_files(config, {name: text for name, text in texts.items()
                                    if DECIDING.search(text)}, shown)
-            self.files.incomplete |= config.incomplete
+            self.files.problems += config.problems
         return self.configs[directory]
+
+    def modules_in(self, root: Config) -> list[Config]:
+        """Return a module and all local modules that it calls, at any depth."""
+        found = [root]
+        for config in found:  # the list grows in the loop
+            for call in config.of_kind("module") if not config.modules else ():
+                place = local_source(ModuleInstance(config, self.no_inputs), call)
+                config.modules[call.address] = self.config_in(place) if place else None
+            found += [child for child in dict.fromkeys(config.modules.values())
+                      if child and child not in found]
+        return found
+
+    @functools.cached_property
+    def no_inputs(self) -> Inputs:
+        """The inputs with which the source of a module is computed: defaults only."""
+        return Inputs(self.top)
 
     def applied(self, patterns: set[str]) -> dict[str, str]:
         """Find the stacks: Terragrunt units, modules with a backend, and modules nobody calls."""
-        parents = {file.path for files in self.units.values() for file in files[1:]}
-        found = {place: unit_source(files, place) or place for place, files in self.units.items()
-                 if files[0].path not in parents and place not in patterns
-                 and files[0].body.get("skip") is not True}
-        called = {module_place(block, place) for place, config in self.configs.items()
-                  for block in config.of_kind("module")}
-        others = {*found.values(), *map(os.path.dirname, parents)}
-        for place in sorted(self.configs.keys() - others - {self.top}):  # skip the top directory
-            is_called = place in called or NO_STACK.search(self.name(place))
-            if self.backend(place) or place in self.working and not is_called:
+        parents = {file.path for unit in self.units.values() for file in unit.included.values()}
+        found = {place: unit.module for place, unit in self.units.items()
+                 if unit.own.path not in parents and place not in patterns}
+        plain = sorted(self.configs.keys() - {self.top, *found, *found.values(), *patterns,
+                                              *map(os.path.dirname, parents)})
+        called = {child.directory for config in [*self.configs.values()]
+                  for child in self.modules_in(config)[1:]}
+        for place in plain:
+            config, is_called = self.configs[place], place in called or (
+                NO_STACK.search(self.name(place)))
+            if backend_block(config) or not is_called and (
+                    place in self.working or config.incomplete):
                 found[place] = place
         return found
 
-    def backend(self, directory: str) -> Optional[StateName]:
-        """Return the StateName of a module's backend or cloud block, or None if it has neither."""
-        for settings in self.config_in(directory).of_kind("terraform"):
-            for labels, body, _ in nested_blocks(settings.body, "backend", 1):
-                return states_kept(labels[0], body, directory)
-            if "cloud" in settings.body:
-                return states_kept("cloud", settings_of(settings.body, "cloud"), directory)
-        return None
+    def config_of(self, stack: str) -> Config:
+        """Return a stack's root module, with the files that Terragrunt adds to it."""
+        config = self.config_in(self.stacks[stack] or stack)
+        if stack not in self.units:
+            return config
+        whole = Config(self.files.sources)
+        whole.directory, whole.incomplete = config.directory, config.incomplete
+        for part in (config, self.config_in(stack)):
+            whole.blocks.update(part.blocks)
+            whole.others += part.others
+        declare_files(whole, {name: text for name, text in self.units[stack].generated.items()
+                              if text and DECIDING.search(text)}, self.name(stack))
+        return whole
 
-    def state_kept(self, stack: str) -> StateName:
-        """Return the StateName that says where a stack stores its state."""
-        for file in self.units.get(stack, ()):
-            state = file.names.value(settings_of(file.body, "remote_state"))
-            if state:
-                return states_kept(state.get("backend"), state.get("config"), stack)
-        return self.backend(self.stacks[stack]) or states_kept("local", {}, stack)
+    def options_for(self, stack: str) -> list[tuple[str, str]]:
+        """Return -var and -var-file for a stack. A file may be in each stack, or above them."""
+        options = []
+        for option, text in self.options:
+            if option == "var-file" and not os.path.exists(os.path.join(stack, text)):
+                text = os.path.join(self.top, text)
+            if option == "var" or os.path.exists(text) or not os.path.isabs(text):
+                options.append((option, text))
+        return options
 
-    def names_in(self, module: str, given: Document) -> Names:
-        """Return the values of a module's locals and variables; ``given`` overrides defaults."""
-        written: Document = {"terraform.workspace": ANY_WORKSPACE}
-        for block in self.config_in(module).of_kind("local", "variable"):
-            argument = "default" if block.kind == "variable" else block.address[len("local."):]
-            written[block.address] = block.body.get(argument, UNKNOWN)
-        written.update((f"var.{name}", value) for name, value in given.items())
-        return Names(written, elsewhere=lambda name: self.variable(module, name))
+    def load(self, stack: str) -> Config:
+        """Return the whole configuration of a stack."""
+        return load_stack(self.stacks[stack], self.options_for(stack), self.units.get(stack))
 
-    def given_to(self, stack: str) -> Document:
-        """Return a stack's variables from auto-loaded .tfvars files and Terragrunt inputs."""
-        given: Document = {}
-        for path in self.settings.get(stack, ()):
-            if READ_ALWAYS.fullmatch(os.path.basename(path)):
-                given.update(read_settings(path).body)
-        for file in reversed(self.units.get(stack, [])):
-            given.update(as_map(file.names.value(file.body.get("inputs"))))
-        return given
-
-    def variable(self, directory: str, name: str) -> Value:
-        """Return a variable's value in the nearest .tfvars files, UNKNOWN if they disagree."""
-        while len(directory) >= len(self.top):  # a -var-file can be in a parent directory
-            found = [read_settings(path).body for path in self.settings.get(directory, ())]
-            values = [body[name[len("var."):]] for body in found if name[len("var."):] in body]
-            if values:
-                return values[0] if all(value == values[0] for value in values) else UNKNOWN
+    def inputs_of(self, stack: str, config: Config) -> Inputs:
+        """Return a stack's inputs. Files nearby fill in what has no other value, if they agree."""
+        options = self.options_for(stack)
+        inputs = self.units[stack].inputs(options) if stack in self.units else (
+            Inputs(stack, self.top).add_usual(options))
+        directory, taken = stack, {name for name, each in inputs.variables.items() if each.source}
+        while len(directory) >= len(self.top) and directory != os.sep:
+            files = [read_settings(path).body for path in self.settings.get(directory, ())]
+            for name in set().union(*files) - taken:
+                values = [body[name] for body in files if name in body]
+                block = config.blocks.get(f"var.{name}")
+                if not (block and "default" in block.body) and values[1:] == values[:-1]:
+                    inputs.variables[name] = Given(constant_value(values[0]), "a file nearby")
+                    inputs.files.asked.update(self.settings[directory])
+                taken.add(name)
             directory = os.path.dirname(directory)
-        return UNKNOWN
+        return inputs
 
-    def states_read(self, stack: str, module: str, names: Names,
-                    above: tuple[str, ...] = ()) -> Iterator[tuple[StateName, Cause]]:
-        """Yield the states that a stack reads, in its own module and in modules called there."""
-        for block in self.config_in(module).blocks.values():
-            place = module_place(block, module)
-            if place and place not in above:
-                inside = self.names_in(place, names.value(block.body))
-                yield from self.states_read(stack, place, inside, (*above, module))
-            if block.address.startswith(READERS):
-                yield from (state_read(block, each, stack) for each in names.rounds(block))
+    def root_of(self, stack: str, config: Config) -> ModuleInstance:
+        """Return the evaluator of a stack's root module."""
+        if stack not in self.roots:
+            self.roots[stack] = ModuleInstance(config, self.inputs_of(stack, config))
+        return self.roots[stack]
 
-    def needs(self, stack: str) -> Iterator[tuple[Optional[list[str]], Cause]]:
-        """Yield (matching stacks, cause) for each dependency, or (None, cause) if it is unknown."""
-        for file in self.units.get(stack, ()):
-            _, self.files.sources[self.name(file.path)], problem = read_settings(file.path)
+    @functools.cached_property
+    def backends(self) -> list[tuple[str, Backend]]:
+        """Each place where a stack may keep its state, with the name of the stack."""
+        return [(self.name(stack), backend) for stack in self.stacks
+                for backend in self.backends_of(stack)]
+
+    def backends_of(self, stack: str) -> list[Backend]:
+        """Return where a stack keeps its state: one place for each file of backend settings."""
+        unit, config = self.units.get(stack), self.config_of(stack)
+        if unit and (kind := unit.setting("remote_state", "backend")):
+            return [backend_from(kind, unit.setting("remote_state", "config"), stack)]
+        block = backend_block(config)
+        if block is None:
+            is_open = config.incomplete or unit and (
+                unit.unread or not unit.module or None in unit.generated.values())
+            return [backend_from(UNKNOWN if is_open else "local", {}, stack)]
+        settings = block.body
+        if templates_of(("backend",), settings):
+            settings = as_map(value_or_unknown(
+                "the backend", partial(self.root_of(stack, config).evaluate, settings)))
+        own = backend_from(block.labels[0], settings, stack)
+        names = variable_files(stack, (".tfbackend", ".hcl", ".conf", ".config", ".tfvars")) if (
+            WILDCARD in own.state) else []
+        files = [read_settings(os.path.join(stack, name)).body for name in names
+                 if "backend" in name or not name.endswith(".tfvars")]
+        found = [backend_from(block.labels[0], {**settings, **body}, stack) for body in files]
+        return [each for each in found if each != own] or [own]
+
+    def needs(self, stack: str) -> Iterator[Need]:
+        """Yield a stack's dependencies. A file that cannot be read may hide any dependency."""
+        unit, config = self.units.get(stack), self.config_of(stack)
+        for file in [*unit.files, *unit.read.values()] if unit else ():
+            _, self.files.sources[self.name(file.path)], problem = file.settings
             if problem:
-                self.files.incomplete = True
-                self.files.report(Spot(self.name(file.path), problem.position), problem.summary,
-                                  problem.detail)
-        for path, cause in unit_needs(self.units.get(stack, []), stack):
-            if cause.spot:
-                spot = cause.spot._replace(file=self.name(cause.spot.file))
-                cause = cause._replace(spot=spot)
-            node = self.name(path) if path else ""
-            yield ([node] if node in self.kept else []) if node else None, cause
-        names = self.names_in(self.stacks[stack], self.given_to(stack))
-        for state, cause in self.states_read(stack, self.stacks[stack], names):
-            found = [name for name, kept in self.kept.items() if may_keep(kept, state)]
-            is_known = state[-1] is not UNKNOWN and (found or ANY_WORKSPACE not in state[-1])
-            if len(found) > 1:  # several matches are ambiguous, unless they all share one state
-                is_known = len({self.kept[name] for name in found}) == 1 and (
-                    UNKNOWN not in self.kept[found[0]])
-            yield found if is_known else None, cause
+                spot = Spot(self.name(file.path), problem.position)
+                self.files.report(spot, problem.summary, problem.detail)
+                yield Need(UNKNOWN, Cause("", "a file has errors", spot))
+        for need in unit.needs() if unit else ():
+            assert need.cause.spot
+            spot = need.cause.spot._replace(file=self.name(need.cause.spot.file))
+            yield need._replace(cause=need.cause._replace(spot=spot))
+        modules = self.modules_in(config)
+        if any(each.incomplete for each in modules):
+            spots = [item.spot for each in modules for item in each.problems]
+            yield Need(UNKNOWN, Cause("", "a file has errors", next(iter(spots), None)))
+        if any(address.startswith(READERS) for each in modules for address in each.blocks):
+            for module in self.root_of(stack, config).inwards():
+                for block in module.config.of_kind("data"):
+                    if block.address.startswith(READERS):
+                        yield from states_read(module, block, stack)
+
+    def keepers(self, node: str, state: StateName) -> tuple[str, list[str], list[str]]:
+        """Return (why it is not sure, the stacks that keep a state, those that might keep it)."""
+        found = {name: backend.state for name, backend in self.backends if backend.keeps(state)}
+        if len(found) == 1 or len(set(found.values())) == 1 and (
+                WILDCARD not in "".join(next(iter(found.values())))):
+            return "", [*found], []
+        found = found or {name: backend.state for name, backend in self.backends
+                          if backend.may_keep(state) and name != node}
+        wanted = telling_words(state[-1])
+        fitting = [name for name, kept in found.items() if wanted and telling_words(kept[-1]) and (
+            WILDCARD not in kept[-1] or telling_words(kept[-1]) <= wanted)]
+        fitting = fitting or [name for name in found
+                              if wanted and telling_words(os.path.basename(name)) == wanted]
+        if len(fitting) == 1:
+            return LIKELY, fitting, [*found]
+        return UNDETERMINED if found else ELSEWHERE, [], [*found]
+
+    def targets(self, node: str, need: Need) -> tuple[str, list[str], list[str]]:
+        """Return (why it is not sure, the stacks that a dependency names, those that it might)."""
+        target = need.target
+        if isinstance(target, tuple):
+            return self.keepers(node, target)
+        if not isinstance(target, str):
+            end = name_pattern(target).rpartition(WILDCARD)[2].rpartition("./")[2].rstrip("/.")
+            return UNDETERMINED, [], [self.name(stack) for stack in self.stacks
+                                      if stack.endswith(end) or end.endswith(".hcl")]
+        found = [target] if target in self.stacks else [
+            stack for stack in self.stacks if is_inside(stack, os.path.join(target, GENERATED))
+            or stack == os.path.realpath(target)]
+        if not found and need.is_sure and need.cause.spot and not any(
+                os.path.exists(os.path.join(target, name)) for name in (UNIT, UNITS)):
+            self.files.problems.append(Diagnostic(
+                "Dependency not found", f"{node} depends on {need.cause.text}, but there is no"
+                f" {UNIT} there. Correct the path.", need.cause.spot, severity="warning"))
+        return "" if found else DANGLING, [*map(self.name, found)], []
 
     def repeated(self) -> list[str]:
         """Return the stacks that use terraform.workspace or have more than one .tfvars file."""
         by_workspace = {os.path.dirname(file) for file, text in self.files.sources.items()
                         if "terraform.workspace" in text}
         return sorted(self.name(stack) for stack, module in self.stacks.items()
-                      if self.name(module) in by_workspace or len(self.settings.get(stack, ())) > 1)
+                      if self.name(module or stack) in by_workspace
+                      or len(self.settings.get(stack, ())) > 1)
+
+
+def telling_words(name: str) -> set[str]:
+    """Return the words in the name of a state that can tell one stack from another."""
+    return set(re.findall(r"[^\W_]+", name)) - {"terraform", "tfstate", "state", "env"}
 
 
 def is_stack(directory: str) -> bool:
@@ -9143,41 +12401,60 @@ def is_stack(directory: str) -> bool:
     return False
 
 
-def stacks_below(directory: str) -> Optional[StackOrder]:
+def stacks_below(directory: str, options: Sequence[tuple[str, str]] = ()) -> Optional[StackOrder]:
     """Order the stacks under a directory. Return None if it has none or is itself a stack."""
     if is_stack(directory or "."):
         return None
-    below = Directories(directory or ".")
+    below = Directories(directory or ".", options)
     if not below.stacks.keys() - {below.top}:
         return None
-    deps: Deps = {name: set() for name in below.kept}
+    for option, text in options:
+        if option == "var-file" and not any(
+                os.path.isfile(os.path.join(place, text)) for place in (below.top, *below.stacks)):
+            raise ConfigError("Invalid file of variables", f"{text} is not here or in any stack.")
+    deps: Deps = {below.name(stack): set() for stack in below.stacks}
     causes = Causes()
-    unknown: list[str] = []
-    elsewhere: list[str] = []
     for stack in below.stacks:
         node = below.name(stack)
-        for needed, cause in below.needs(stack):
-            if not needed:
-                (unknown if needed is None else elsewhere).append(
-                    f"{node}: {cause_text(cause, below.files)}")
-            for name in needed or ():
-                if name != node:  # a stack may read its own state
-                    deps[node].add(name)
-                    causes.between_stacks.setdefault((node, name), cause)
-    modules = [below.name(module) for module in below.stacks.values() if module in below.working]
-    return StackOrder(deps, causes, below.files, sorted(modules), {
-        "These stacks read a state that no stack here writes, so edges may be missing": elsewhere,
-        "These stacks have a dependency that cannot be determined from the files": unknown,
-        "These stacks appear once, not once per workspace or variable file": below.repeated()})
+        for need in below.needs(stack):
+            doubt, found, possible = below.targets(node, need)
+            doubt = doubt or ("" if need.is_sure else LIKELY)
+            for name in sorted(set(found) - {node}):  # a stack may read its own state
+                if name not in deps[node] or not doubt and (node, name) in causes.likely:
+                    causes.between_stacks[node, name] = need.cause
+                    (causes.likely.add if doubt else causes.likely.discard)((node, name))
+                deps[node].add(name)
+            if doubt:
+                causes.open.append(OpenEnd(node, doubt, cause_text(need.cause, below.files),
+                                           frozenset(possible + found) - {node}, tuple(found)))
+    for node, name in loop_edges(deps) & causes.likely:  # a guess never makes a loop
+        deps[node].remove(name)
+    excluded = {below.name(stack): below.units[stack].is_excluded()
+                for stack in below.stacks if stack in below.units}
+    return StackOrder(deps, causes, below.files, {
+        EXCLUDED: [name for name, value in excluded.items() if value is True],
+        "Terragrunt may exclude these stacks, but the files do not tell": [
+            name for name, value in excluded.items() if not is_known(value)],
+        "These stacks appear once, not once per workspace or variable file": below.repeated()},
+        below)
 
 
-def module_of_unit(directory: str) -> str:
+def load_stack(directory: str, options: Sequence[tuple[str, str]] = (),
+               unit: Optional[Unit] = None) -> Config:
+    """Return the configuration in a directory, with its inputs and what ``unit`` adds to it."""
+    inputs = unit.inputs(options) if unit else Inputs(directory).add_usual(options)
+    config = load_config(directory or ".", inputs=inputs)
+    if unit and (unit.unread or not unit.module or any(
+            text is None and ".tfvars" not in name for name, text in unit.generated.items())):
+        config.incomplete = True
+    return config
+
+
+def module_of_unit(directory: str, unit: Optional[Unit]) -> str:
     """Return the directory of a Terragrunt unit's local source module, or "" if there is none."""
-    place, file = os.path.abspath(directory), os.path.join(directory, UNIT)
-    if configuration_files(directory or ".") or not os.path.isfile(file):
+    if unit is None or unit.module in ("", unit.directory):
         return ""
-    source = unit_source(unit_files(os.path.abspath(file), place, place, {}), place)
-    return source and os.path.normpath(os.path.join(directory, os.path.relpath(source, place)))
+    return os.path.normpath(os.path.join(directory, os.path.relpath(unit.module, unit.directory)))
 
 
 # --- two revisions --------------------------------------------------------------------
@@ -9550,11 +12827,6 @@ def relevant_attributes(plan: Plan) -> list[Document]:
 
 # --- values as text -------------------------------------------------------------------
 # change_lines({"a": 1}, {"a": 2})  ->  ["{", "  - a = 1", "  + a = 2", "}"]
-
-
-def counted(number: int, noun: str) -> str:
-    """Return "1 step" or "3 steps"."""
-    return f"{number} {noun}" if number == 1 else f"{number} {noun}s"
 
 
 def text_of(lines: Iterable[str]) -> str:
@@ -10142,6 +13414,12 @@ class Signals:
 # Setting({"state": ""}, [], "stack", view).state_path()  ->  "stack/terraform.tfstate"
 
 
+class VariableOption(str):
+    """The value of a -var or -var-file. The later one wins, whichever of the two it is."""
+
+    position: int
+
+
 class Setting(NamedTuple):
     """What a command works with: options, arguments, the -chdir directory, and where to print."""
 
@@ -10149,10 +13427,18 @@ class Setting(NamedTuple):
     arguments: list[str]
     directory: str
     view: View
+    unit: Optional[Unit] = None  # the Terragrunt unit that runs the module in ``directory``
 
     def path(self, name: str) -> str:
         """Return the path of a file whose name is relative to ``directory``."""
         return os.path.join(self.directory, name)
+
+    @property
+    def variables(self) -> list[tuple[str, str]]:
+        """The options -var and -var-file, in the order of the command line."""
+        found = [(name, text) for name in ("var", "var-file")
+                 for text in self.options.get(name, ())]
+        return sorted(found, key=lambda option: option[1].position)
 
     def answer(self, document: Value, text: str) -> None:
         """Print an answer: ``document`` with -json, otherwise ``text``."""
@@ -10180,10 +13466,8 @@ class Setting(NamedTuple):
 
 def check_workspace(directory: str) -> None:
     """Raise an error if a non-default workspace is selected, because its state is elsewhere."""
-    name, how = os.environ.get("TF_WORKSPACE"), "unset the environment variable TF_WORKSPACE"
-    data = os.path.join(directory, os.environ.get("TF_DATA_DIR") or ".terraform", "environment")
-    if not name and os.path.exists(data):
-        name = read_bytes(data).decode("utf-8", "replace").strip()
+    name, how = selected_workspace(directory), "unset the environment variable TF_WORKSPACE"
+    if not os.environ.get("TF_WORKSPACE"):
         how = 'run "terraform workspace select default"'
     if name and name != "default":
         raise StateError(
@@ -10205,28 +13489,31 @@ def refuse_to_write(path: str) -> None:
 
 def configuration(context: Setting, needed: bool = False, advice: str = "") -> Config:
     """Return the configuration. If it is ``needed`` but missing, raise an error with ``advice``."""
-    config = load_config(context.directory or ".")
-    if needed and not config.sources and not config.problems:
-        raise ConfigError("No configuration files", what_is_here(context.directory or ".") + advice)
+    directory = context.directory or "."
+    if needed and not configuration_files(directory):
+        raise ConfigError("No configuration files", what_is_here(directory) + advice)
+    config = load_stack(directory, context.variables, context.unit)
+    if context.variables and (problems := input_problems(root_instance(config))):
+        raise ConfigError(problems)
     return config
 
 
-def warn_of_generated(view: View, directory: str, below: Optional[StackOrder] = None) -> None:
-    """Warn if Terragrunt has a "generate" block, because we do not read the generated files."""
-    place = os.path.abspath(directory)
-    files = [] if below else unit_files(os.path.join(place, UNIT), place, place, {})
-    texts = below.files.sources.values() if below else [read_settings(f.path).text for f in files]
-    if ".terragrunt-cache" not in place and re.search(r"(?m)^generate\b", "\n".join(texts)):
+def warn_of_generated(view: View, units: Iterable[Optional[Unit]]) -> None:
+    """Warn if Terragrunt generates files whose content we cannot compute."""
+    names = {name for unit in units if unit for name, text in unit.generated.items()
+             if text is None and ".tfvars" not in name}
+    if names:
         view.note(wrapped(
-            "Warning: Terragrunt generates files that minigraph does not read, so edges may be"
-            ' missing and names may seem undeclared. For an exact answer, run "terragrunt init",'
-            " then run minigraph in the generated module, usually in .terragrunt-cache.") + "\n\n")
+            f"Warning: Terragrunt generates {some(sorted(names))} from values that are not in the"
+            " files, so edges may be missing and names are not checked. For an exact answer, run"
+            ' "terragrunt init", then run minigraph in .terragrunt-cache.') + "\n\n")
 
 
 def in_module(context: Setting) -> Setting:
     """Return the context, switched to the module's directory if we are in a Terragrunt unit."""
-    warn_of_generated(context.view, context.directory)
-    module = module_of_unit(context.directory)
+    context = context._replace(unit=unit_in(context.directory))
+    warn_of_generated(context.view, [context.unit])
+    module = module_of_unit(context.directory, context.unit)
     if not module:
         return context
     context.view.note(f"This Terragrunt unit runs the module in {module}.\n\n")
@@ -10604,17 +13891,19 @@ def missing_note(missing: Collection[str]) -> str:
         f" modules count as one resource each until {BRING_MODULES}")
 
 
-def asked_graph(context: Setting, data: bool, needed: bool = True) -> tuple[Drawn, int]:
+def asked_graph(context: Setting, data: bool, needed: bool = True,
+                running: bool = True) -> tuple[Drawn, int]:
     """Return the graph that the options ask for, and the exit status: 1 if errors were found.
 
     Errors go to stderr, and the graph shows whatever could be read. Data sources are included
     if ``data`` is true. If ``needed`` is true, a directory without configuration is an error.
+    With ``running``, blocks without instances are left out.
     """
     steps = asked_steps(context)
     if steps:
         actions = {name: step_action(step) for name, step in steps.steps.items()}
         return Drawn(contract(steps.deps, steps.steps), actions=actions, notes=steps.notes), 0
-    below = stacks_below(context.directory)
+    below = stacks_below(context.directory, context.variables)
     if below:
         return asked_stacks(context, below)
     config = configuration(in_module(context), needed)
@@ -10624,34 +13913,91 @@ def asked_graph(context: Setting, data: bool, needed: bool = True) -> tuple[Draw
         raise cycle
     found = cycle.diagnostics if cycle else [  # a missing provider does not affect the graph
         item for item in check_config(config, causes) if item.summary != NO_PROVIDER]
+    root = root_instance(config)
+    found += input_problems(root) if running else []
     context.view.diagnostics(found)
     status = 1 if errors_among(found) else 0
     if cycle:
         return Drawn(whole, causes.explicit, loop_edges(whole)), status
     if causes.missing:
         context.view.note(missing_note(causes.missing) + "\n")
+    facts = open_facts(causes)
     if context.options["type"] == "plan":
-        return Drawn(whole, causes.explicit), status
-    deps = resource_graph(whole, causes.missing)
+        return Drawn(whole, causes.explicit, facts=facts), status
     turned = of_destroy(context.options)
-    if turned or not data:
-        deps = contract(deps, [node for node in deps if not is_data(node)])
+    shown = {node for node in whole if is_resource(node) or node in causes.missing
+             if data and not turned or not is_data(node)}
+    drawn = Drawn({}, facts=facts)
+    if running:
+        drawn = what_runs(context, root, shown, drawn)
+    shown -= drawn.left_out
+    # A variable, local or output that is asked about stays, to show what it reaches.
+    shown.update(name for name in context.arguments if name in whole and not is_resource(name)
+                 and not module_of(name)[1].startswith("module."))
     # Drop self-edges. They occur when the inputs of a missing module refer to its own outputs.
-    deps = {node: found - {node} for node, found in deps.items()}
+    deps = {node: found - {node} for node, found in contract(whole, shown).items()}
     if turned:
-        return turned_round(deps), status
-    return Drawn(deps, explicit_edges(whole, causes, deps), notes=[HIDES] if status else []), status
+        return turned_round(drawn._replace(deps=deps)), status
+    explicit = explicit_edges(whole, causes, deps) if data else set()
+    return drawn._replace(deps=deps, explicit=explicit, notes=[HIDES] if status else []), status
+
+
+def open_facts(causes: Causes) -> Document:
+    """Return the key of a JSON answer that lists what the files do not tell, if there is any."""
+    return present(not_known=[
+        {"address": end.node, "reason": end.reason, "cause": end.text, "likely": list(end.likely)}
+        for end in dict.fromkeys(causes.open)])
+
+
+def what_runs(context: Setting, root: ModuleInstance, nodes: set[str], drawn: Drawn) -> Drawn:
+    """Add to a graph which of its blocks have no instances, several, or an unknown number."""
+    every = instances_of(root)
+    found = {node: every.get(node, []) for node in sorted(nodes)}
+    unknown = {node: each for node, each in found.items() if isinstance(each, Unknown)}
+    drawn = drawn._replace(facts={**drawn.facts, "instances": {
+        node: None if node in unknown else each for node, each in found.items()
+        if not module_of(node)[1].startswith(("data.", "ephemeral.", "action.", "module."))}})
+    backend = backend_block(root.config)
+    has_hidden_state = backend is not None or bool(unit_in(context.directory))
+    if context.options["full"] or of_destroy(context.options) and has_hidden_state:
+        return drawn
+    off = {node for node, each in found.items() if not each}
+    marks = {node: f" (x{len(each)})" for node, each in found.items()
+             if isinstance(each, list) and len(each) > 1}
+    return drawn._replace(left_out=off, marks={**marks, **dict.fromkeys(unknown, " (?)")},
+                          remark=instances_remark(root, len(off), [*unknown.values()]))
+
+
+def instances_remark(root: ModuleInstance, off: int, unknown: Sequence[Unknown]) -> str:
+    """Return the lines that say how many blocks are left out, and why others are in doubt."""
+    inputs, lines = root.inputs, []
+    sources = [*dict.fromkeys(given.source for name, given in inputs.variables.items()
+                              if given.source and f"var.{name}" in root.config.blocks)]
+    sources += [f"the workspace {inputs.workspace}"] if inputs.workspace else []
+    if off:
+        used = f"{some(sources, 3)} and the defaults" if sources else "the default values"
+        lines.append(f"Left out: {counted(off, 'block')} without instances, given {used}."
+                     " Use -full to show all.")
+    if unknown:
+        origins = Counter(f"{each.origin.name}, which {each.origin.reason}" for each in unknown)
+        example = "It needs" if len(unknown) == 1 else "For example, one needs"
+        lines.append(f"(?) marks {counted(len(unknown), 'block')} whose instances are not known."
+                     f" {example} {max(origins, key=origins.__getitem__)}.")
+        if inputs.unchosen and "-var-file=" not in lines[-1]:
+            lines[-1] += f" You can also choose a file, as with -var-file={inputs.unchosen[0]}."
+    return "\n".join(map(wrapped, lines))
 
 
 HIDES = "The errors can hide dependencies, so this order may be incomplete."
 MOST_NOTES = 5  # maximum lines per note about stacks, unless -all is given
 
 
-def turned_round(deps: Deps) -> Drawn:
+def turned_round(drawn: Drawn) -> Drawn:
     """Return the destroy graph, made by reversing every edge of the configuration graph."""
     deps = {destroy_node(node): set(map(destroy_node, users))
-            for node, users in invert(deps).items()}
-    return Drawn(deps, actions=dict.fromkeys(deps, "destroy"), notes=[NO_STATE])
+            for node, users in invert(drawn.deps).items()}
+    return drawn._replace(deps=deps, actions=dict.fromkeys(deps, "destroy"), notes=[NO_STATE],
+                          marks={destroy_node(node): mark for node, mark in drawn.marks.items()})
 
 
 def asked_stacks(context: Setting, below: StackOrder) -> tuple[Drawn, int]:
@@ -10661,14 +14007,22 @@ def asked_stacks(context: Setting, below: StackOrder) -> tuple[Drawn, int]:
         raise cycle
     found = placed(below.files.problems, below.files.sources) + (cycle.diagnostics if cycle else [])
     context.view.diagnostics(found)
-    for title, lines in below.notes.items():
+    notes: dict[str, list[str]] = {}
+    for end in dict.fromkeys(below.causes.open):
+        needs = f" needs {some(end.likely)}" if end.likely else ""
+        notes.setdefault(end.reason, []).append(f"{end.node}{needs}: {end.text}")
+    off = set() if context.options["full"] else set(below.notes[EXCLUDED])
+    for title, lines in {**notes, **below.notes, EXCLUDED: sorted(off)}.items():
         most = len(lines) if context.options.get("all") else MOST_NOTES
         more = [f"... and {len(lines) - most} more"] if len(lines) > most else []
         if lines:
             context.view.note(text_of([f"{title}:", *indented(lines[:most] + more), ""]))
-    drawn = turned_round(below.deps) if of_destroy(context.options) else Drawn(
-        below.deps, red=loop_edges(below.deps), noun="stack")
-    return drawn, 1 if found else 0
+    drawn = Drawn(contract(below.deps, below.deps.keys() - off), red=loop_edges(below.deps),
+                  noun="stack", likely=below.causes.likely,
+                  facts={**open_facts(below.causes), **present(excluded=below.notes[EXCLUDED])})
+    if of_destroy(context.options):
+        drawn = turned_round(drawn)
+    return drawn, 1 if errors_among(found) else 0
 
 
 def unchecked(causes: Causes) -> list[str]:
@@ -10799,22 +14153,36 @@ def place_lines(name: str, found: list[Document], total: int) -> list[str]:
     return lines
 
 
+def show_place(context: Setting, drawn: Drawn, deps: Deps, name: str) -> None:
+    """Show what runs before and after a resource, or what a variable or a local reaches."""
+    if is_data(name):
+        raise ConfigError('"minigraph order" does not show data sources',
+                          f'To see what this one waits for, run "minigraph why {name}".')
+    named = asked_nodes(context, name, {**dict.fromkeys(drawn.left_out, set()), **deps})
+    found = waves(deps)
+    asked = places(named - drawn.left_out, deps, found)
+    lines = place_lines(name, asked, len(found)) if asked else [
+        f'{name} has no instances, so it does not run. "minigraph why {name}" shows the reason.']
+    if asked and not context.options["type"] and (
+            module_of(name)[1].startswith(("var.", "local.", "output."))):
+        lines[0] = f"{name} reaches {counted(len(asked[0]['after']), 'resource')}."
+    context.answer({"places": asked, **drawn.facts}, text_of(lines))
+
+
 def cmd_order(context: Setting) -> int:
     """Show the waves and the critical path, or the position of one ADDRESS."""
     drawn, status = asked_graph(context, data=False)
     deps, knots = condensed(drawn.deps)
-    found, path = waves(deps), critical_path(deps)
     if context.arguments:
-        if is_data(context.arguments[0]):
-            raise ConfigError('"minigraph order" does not show data sources', "To see what this one"
-                              f' waits for, run "minigraph why {context.arguments[0]}".')
-        asked = places(asked_nodes(context, context.arguments[0], deps), deps, found)
-        context.answer({"places": asked},
-                       text_of(place_lines(context.arguments[0], asked, len(found))))
+        show_place(context, drawn, deps, context.arguments[0])
         return status
+    found, path = waves(deps), critical_path(deps)
     noun = "step" if drawn.actions else drawn.noun
     whole = context.options["all"] or noun == "stack"
-    lines = order_lines(found, path, noun, whole) if path else ["nothing to order"]
+    *marked, chain = ([node + drawn.marks.get(node, "") for node in nodes]
+                      for nodes in (*found, path))
+    lines = order_lines(marked, chain, noun, whole) if path else ["nothing to order"]
+    lines += ["", drawn.remark] if drawn.remark else []
     if knots and noun != "stack":
         lines += ["", wrapped(f'Parts joined by "<->" refer to each other. {AFTER_INIT}')]
     lines += ["\n" + wrapped(f"Note: {note}") for note in drawn.notes]
@@ -10822,7 +14190,7 @@ def cmd_order(context: Setting) -> int:
         "waves": [sorted(name for node in wave for name in knots.get(node, [node]))
                   for wave in found],
         "critical_path": [knots.get(node, [node])[0] for node in path], "steps": len(path),
-        **present(refer_to_each_other=list(knots.values()))}, text_of(lines))
+        **present(refer_to_each_other=list(knots.values())), **drawn.facts}, text_of(lines))
     return status
 
 
@@ -10837,11 +14205,15 @@ def cmd_graph(context: Setting) -> int:
     """Print the graph of the dependencies: as DOT, SVG, Mermaid or JSON."""
     options = context.options
     known = [] if options["type"] or options["plan"] else objects_in_state(context)
-    drawn, status = asked_graph(context, data=True, needed=not known)
-    deps = {**dict.fromkeys(known, set()), **drawn.deps}
+    drawn, status = asked_graph(context, data=True, needed=not known,
+                                running=options["format"] in ("svg", "mermaid"))
+    deps = {**dict.fromkeys(set(known) - drawn.left_out, set()), **drawn.deps}
+    if drawn.remark:
+        context.view.note(f"{drawn.remark}\n")
     if not options["full"] and not drawn.red:
         deps = reduced_around(deps)
-    focus = [matching(name, deps) for name in options["focus"]]
+    focus = [matching(name, {**dict.fromkeys(drawn.left_out, set()), **deps}) - drawn.left_out
+             for name in options["focus"]]
     if focus:
         deps = within(deps, near_nodes(deps, set().union(*focus), options["depth"] or len(deps)))
     if options["format"] in ("svg", "mermaid") and not options["full"]:
@@ -10878,8 +14250,9 @@ def graph_document(drawn: Drawn) -> Document:
         "nodes": [
             {"address": node, "wave": column[node] + 1, **present(action=drawn.actions.get(node))}
             for node in order],
-        "edges": [{"address": node, "needs": need, "explicit": (node, need) in drawn.explicit}
-                  for node in order for need in sorted(drawn.deps.get(node, ()))]}
+        "edges": [{"address": node, "needs": need, "explicit": (node, need) in drawn.explicit,
+                   **present(likely=(node, need) in drawn.likely)}
+                  for node in order for need in sorted(drawn.deps.get(node, ()))], **drawn.facts}
 
 
 def objects_in_state(context: Setting) -> list[str]:
@@ -12158,26 +15531,67 @@ def mark_object(context: Setting, tainted: bool) -> int:
 # The review, diff, why and validate commands analyze a configuration without changing it.
 
 
-def asked_directories(context: Setting) -> dict[str, int]:
-    """Return each directory to check, with the number of stacks that use it."""
-    found: dict[str, int] = {}
-    for name in context.arguments or [""]:
-        path = context.path(name) or "."
+class Checked(NamedTuple):
+    """What validate and review go through."""
+
+    stacks: list[tuple[str, Callable[[], Config]]]  # each root module's directory and its loader
+    orders: list[tuple[str, StackOrder]]  # the directories above stacks, with their order
+
+    @property
+    def facts(self) -> Document:
+        """The key of a JSON answer that lists the dependencies that are not known."""
+        return present(not_known=[end for _, below in self.orders
+                                  for end in open_facts(below.causes).get("not_known", ())])
+
+    @property
+    def problems(self) -> list[Diagnostic]:
+        """The loops between stacks, paths that lead nowhere, and errors in Terragrunt's files."""
+        found = []
+        for directory, below in self.orders:
+            cycle = cycle_error(below.files, below.deps, below.causes)
+            found += cycle.diagnostics if cycle else []
+            found += [from_outside(item, directory)
+                      for item in placed(below.files.problems, below.files.sources)
+                      if item.spot and ".hcl" in item.spot.file]
+        return found
+
+    @property
+    def absent(self) -> int:
+        """How many stacks run a module that is not here."""
+        return sum(len([module for module in below.directories.stacks.values()
+                        if module not in below.directories.working]) for _, below in self.orders)
+
+
+def asked_directories(context: Setting) -> Checked:
+    """Return the stacks in the directories that the command line names."""
+    found, units = Checked([], []), []
+    paths = [context.path(name) or "." for name in context.arguments or [""]]
+    for path in paths:
         if not os.path.exists(path):
             raise MinigraphError(f"{path} does not exist", "Name an existing directory or file.")
-        directory = path if os.path.isdir(path) else os.path.dirname(path)
-        below = stacks_below(directory)  # None unless this is a parent directory of stacks
-        modules = below.modules if below else []
-        if below and not modules:
-            raise ConfigError(
-                f"The modules of {counted(len(below.deps), 'stack')} are not downloaded yet",
-                'Run "terragrunt init" in each stack, then run minigraph in its .terragrunt-cache.'
-                ' To see only the order of the stacks, use "minigraph order".')
-        places = [os.path.join(directory, module) for module in modules] or [
-            module_of_unit(directory) or directory]
-        if os.path.normpath(places[0]) not in found:
-            warn_of_generated(context.view, directory, below)
-        found.update(Counter(map(os.path.normpath, places)))
+    for directory in dict.fromkeys(os.path.normpath(
+            path if os.path.isdir(path) else os.path.dirname(path)) for path in paths):
+        below = stacks_below(directory, context.variables)
+        if below is None:
+            units.append(unit_in(directory))
+            module = module_of_unit(directory, units[-1]) or directory
+            found.stacks.append((module, partial(
+                configuration, context._replace(directory=module, unit=units[-1]), True)))
+            continue
+        found.orders.append((directory, below))
+        tree = below.directories
+        for stack, module in sorted(tree.stacks.items()):
+            if module in tree.working:
+                units.append(tree.units.get(stack))
+                place = os.path.normpath(os.path.join(directory, os.path.relpath(module, tree.top)))
+                found.stacks.append((place, partial(tree.load, stack)))
+    if not found.stacks:
+        raise ConfigError([*found.problems, Diagnostic(
+            f"The modules of {counted(sum(len(below.deps) for _, below in found.orders), 'stack')}"
+            " are not downloaded yet",
+            'Run "terragrunt init" in each stack, then run minigraph in its .terragrunt-cache.'
+            ' To see only the order of the stacks, use "minigraph order".')])
+    warn_of_generated(context.view, units)
     return found
 
 
@@ -12289,11 +15703,14 @@ def cmd_review(context: Setting) -> int:
     To silence a block's findings, put "# minigraph:ignore REASON" above it.
     """
     options = context.options
-    directories = {} if options["plan"] else asked_directories(context)
+    asked = Checked([], []) if options["plan"] else asked_directories(context)
+    directories = [directory for directory, _ in asked.stacks]
     for directory in directories:
         if not configuration_files(directory):
             raise ConfigError(f"No configuration files in {directory}", what_is_here(directory))
-    result = review_plan(context, options["plan"]) if options["plan"] else review(directories)
+    result = review_plan(context, options["plan"]) if options["plan"] else merged_reviews(
+        (directory, review_config(load())) for directory, load in asked.stacks)
+    result.problems.extend(asked.problems)
     if options["since"]:
         revision = Revision(context.directory, options["since"])
         then = review(map(revision.place, directories or [context.directory or "."]))
@@ -12306,16 +15723,18 @@ def cmd_review(context: Setting) -> int:
     else:
         number = counted(len(alike(shown)), "finding") if shown else "No findings"
         looked_at = counted(result.checked, "resource")
-        if sum(directories.values()) > max(1, len(context.arguments)):
-            looked_at += f" of {sum(directories.values())} stacks"
+        if len(directories) > max(1, len(context.arguments)):
+            looked_at += f" of {len(directories)} stacks"
+        if asked.absent:
+            looked_at += f"; {counted(asked.absent, 'stack')} without files to check"
         if len(shown) < len(result.findings):
             looked_at += f"; -all has {len(alike(result.findings)) - len(alike(shown))} more"
         if result.missing:
             looked_at += f"; {counted(result.missing, 'module')} not here, so not checked"
         documents = [finding._asdict() for finding in shown]
-        context.answer({"findings": documents, "checked": result.checked},
+        context.answer({"findings": documents, "checked": result.checked, **asked.facts},
                        f"{findings_text(shown)}\n{number} in {looked_at}.\n".lstrip())
-    if result.problems:
+    if errors_among(result.problems):
         return 1
     return 2 if shown else 0
 
@@ -12323,6 +15742,8 @@ def cmd_review(context: Setting) -> int:
 MOST_PATHS = 20  # the maximum number of paths that ``minigraph why -all`` prints
 APART = ("neither reads the state of the other or names it as a dependency.\n"
          "If one of them looks up what the other creates, apply that one last.")
+BRING_VALUES = ("Values from -var or -var-file, the settings of each backend, or the files\n"
+                'that "terragrunt stack generate" fetches may settle it.')
 EdgeCause = Callable[[Edge], str]  # explains an edge: "vpc_id = aws_vpc.b.id (main.tf:12)"
 
 
@@ -12334,6 +15755,8 @@ class Question(NamedTuple):
     doubtful: dict[Edge, str] = {}  # maps each uncertain edge to its module (not yet downloaded)
     guessed: AbstractSet[Edge] = frozenset()  # doubtful edges between a module and a provider
     apart: str = "neither waits for the other: they can run at the same time"
+    causes: Causes = Causes()
+    root: Optional[ModuleInstance] = None  # evaluates the configuration, if it is a single stack
 
 
 def compared(context: Setting) -> tuple[list[str], list[Revision]]:
@@ -12351,7 +15774,7 @@ def cmd_diff(context: Setting) -> int:
     (old, new), _copies = compared(context)
     if not configuration_files(new) and not configuration_files(old):
         raise ConfigError("No configuration files", what_is_here(new))
-    loaded = {directory: load_config(directory) for directory in (old, new)}
+    loaded = {directory: load_stack(directory, context.variables) for directory in (old, new)}
     before, after = (review([directory], loaded.__getitem__) for directory in (old, new))
     causes = config_graph(loaded[new])[1]
     if any(scope.config.incomplete for scope in causes.scopes.values()):  # a file is unreadable
@@ -12405,24 +15828,89 @@ def asked_causes(context: Setting) -> Question:
     if context.options["plan"]:
         steps = steps_of_plan(context, context.options["plan"])
         return Question(contract(steps.deps, steps.steps), lambda edge: rule_between(steps, *edge))
-    below = stacks_below(context.directory)
+    below = stacks_below(context.directory, context.variables)
     if below:
         config, deps, causes = below.files, below.deps, below.causes
+        named = set().union(*(named_nodes(name, deps) for name in context.arguments))
+        # Only a loop that holds all the stacks in question keeps us from answering.
+        asked = [node for members in tangles(deps) if named <= set(members) for node in members]
+        cycle = cycle_error(config, within(deps, asked), causes)
     else:
         config = configuration(in_module(context), needed=True)
         deps, causes = config_graph(config)
-    cycle = cycle_error(config, deps, causes)
-    if cycle or config.incomplete:
+        cycle = cycle_error(config, deps, causes)
+    if cycle or config.incomplete and config.problems:
         raise cycle or ConfigError(placed(errors_among(config.problems), config.sources))
-    doubtful = {(node, need): node for node, sure in causes.missing.items()
-                for need in deps[node] - sure}
+    doubtful = {(node, need): node for node, need in causes.likely}
     guessed = doubtful.keys() - causes.uses.keys()
-    if context.options["destroy"]:
-        return Question(invert(deps), lambda edge: cause_text(causes[edge[1], edge[0]], config),
-                        {(need, node): node for node, need in doubtful},
-                        {(need, node) for node, need in guessed})
     question = Question(deps, lambda edge: cause_text(causes[edge], config), doubtful, guessed)
-    return question._replace(apart=APART) if below else question
+    if context.options["destroy"]:
+        question = Question(invert(deps), lambda edge: cause_text(causes[edge[1], edge[0]], config),
+                            {(need, node): node for node, need in doubtful},
+                            {(need, node) for node, need in guessed})
+    if below:
+        return question._replace(apart=APART, causes=causes)
+    return question._replace(causes=causes, root=root_instance(config))
+
+
+def instance_lines(question: Question, nodes: set[str]) -> list[str]:
+    """Say what switches a block or a module off, or why its instances are not known."""
+    node = min(nodes, key=len)
+    block = question.causes.block_of(node)
+    if not question.root or not block or block.kind not in ("module", *RESOURCES):
+        return []
+    lines: list[str] = []
+    for module in question.root.inwards():
+        prefix = without_keys(module.prefix)
+        for each in module.config.of_kind("module", *RESOURCES) if node.startswith(prefix) else ():
+            if not is_part(node, [prefix + each.address]):
+                continue
+            instances = module.instances(each)
+            if isinstance(instances, Unknown):
+                return doubt_lines(node, term_at(module, each, repetition_of(each)), instances)
+            if instances and each is block:
+                return []
+            if not instances and not lines:
+                lines = switch_lines(node, term_at(module, each, repetition_of(each)))
+    return lines
+
+
+def switch_lines(node: str, switch: Term) -> list[str]:
+    """Return the count, for_each or enabled that leaves no instance, and the values behind it."""
+    is_own = without_keys(switch.module.address_of(switch.block)) == node
+    whose = "its" if is_own else f"{switch.module.address_of(switch.block)}'s"
+    state = {"count": "0", "for_each": "empty", "enabled": "false"}[switch.path[-1]]
+    lines = [f"{node} is switched off: {whose} {switch.path[-1]} is {state} ({switch.place})."]
+    for term in deciding_terms(switch):
+        value, name = term.value, term.name + steps_text(term.steps)
+        if term.node.kind == "reference":
+            name = term.node.text
+        elif term.block is switch.block:
+            continue
+        if holds_secret([value, switch.value]):
+            value, name = Sensitive(value), without_keys(term.module.address_of(term.block))
+        lines.append(f"  {name} is {shown_text(value, name)} ({term.place})")
+    return [*dict.fromkeys(lines)][:1 + MOST_NOTES]
+
+
+def doubt_lines(node: str, switch: Term, value: Unknown) -> list[str]:
+    """Return why the instances of a block are not known."""
+    return [wrapped(f"The instances of {node} are not known: {switch.path[-1]} ({switch.place})"
+                    f" needs {value.origin.name}, which {value.origin.reason}.")]
+
+
+def open_between(context: Setting, question: Question, first: set[str],
+                 second: set[str]) -> list[OpenEnd]:
+    """Return the unknown dependencies through which ``first`` might wait for ``second``."""
+    deps = question.deps
+    if context.options["destroy"]:
+        deps, first, second = invert(deps), second, first
+    possible = {node: set(found) for node, found in deps.items()}
+    for end in question.causes.open:
+        possible[end.node] |= end.possible
+    before, after = first | reachable(deps, *first), second | reachable(invert(possible), *second)
+    return [end for end in dict.fromkeys(question.causes.open)
+            if end.node in before - second and (end.possible - deps[end.node]) & after]
 
 
 def edges_out(deps: Deps, nodes: set[str]) -> list[Edge]:
@@ -12510,14 +15998,23 @@ def cmd_why(context: Setting) -> int:
         lines = [*changed["because"], "", changed["sentence"], *changed["order"], "", ""]
         above = "\n".join(lines) + above
     below = edge_lines(context, users, cause) or f"Nothing waits for {name}."
+    ends = [f"Not known from the files: {end.text}" for end in dict.fromkeys(question.causes.open)
+            if end.node in first and not question.root]
+    if ends:
+        above = "\n".join([above, *ends] if needs else ends)
+    if not users and any(end.possible & first for end in question.causes.open):
+        below = f"Nothing is known to wait for {name}, but some dependencies are not known."
+    existence = instance_lines(question, first)
     context.answer({"needs": edge_documents(needs, cause),
-                    "needed_by": edge_documents(users, cause), **changed}, f"{above}\n\n{below}\n")
+                    "needed_by": edge_documents(users, cause), **changed,
+                    **present(instances=existence), **open_facts(question.causes)},
+                   f"{text_of(existence)}\n{above}\n\n{below}\n".lstrip("\n"))
     return 0
 
 
 def show_paths(context: Setting, question: Question, first: set[str], second: set[str]) -> int:
     """Show why ``first`` waits for ``second``. Return 0 if it does, 1 if not, 2 if unclear."""
-    deps, cause, doubtful, guessed, apart = question
+    deps, cause, doubtful, guessed, apart, *_ = question
     beyond = {edge: module for edge, module in doubtful.items()
               if edge in guessed or module not in first | second}
     sure = {node: {need for need in found if (node, need) not in beyond}
@@ -12530,7 +16027,12 @@ def show_paths(context: Setting, question: Question, first: set[str], second: se
     modules = {doubtful[edge] for path in paths + back for edge in zip(path, path[1:])
                if edge in doubtful}
     answer, texts, status = "waits", [], 0
-    if paths and back and modules and (unknown or modules.intersection(paths[0], back[0])):
+    ends = [] if paths else open_between(context, question, first, second)
+    if ends:
+        answer, status, edges = "not known", 2, []
+        texts = ["The files do not tell. It depends on:\n"
+                 + "\n".join(f"  {end.node}: {end.text}" for end in ends), BRING_VALUES]
+    elif paths and back and modules and (unknown or modules.intersection(paths[0], back[0])):
         answer, status = "refer to each other", 2
         edges += [list(zip(path, path[1:])) for path in back]
         texts = ["They refer to each other:",
@@ -12539,52 +16041,55 @@ def show_paths(context: Setting, question: Question, first: set[str], second: se
         answer, status = "likely" if paths else "likely the other way round", 2 if paths else 1
         texts = ["Likely, but not certain:" if paths else "Likely it is the other way round:",
                  wrapped(f"Only the files of {some(sorted(unknown))} can confirm it."
-                         f" {BRING_MODULES}")]
+                         f" {BRING_MODULES}") if question.root else BRING_VALUES]
     elif back and not paths:
         answer, texts, status = "other way round", ["It is the other way round:"], 1
     elif not paths:
         answer, status = "neither", 1
         texts = [apart]
     texts[1:1] = [edge_lines(context, path, cause) for path in edges]
-    context.answer({"answer": answer, "paths": [edge_documents(path, cause) for path in edges]},
+    existence = instance_lines(question, first) + instance_lines(question, second)
+    texts += ["\n".join(existence)] if existence else []
+    context.answer({"answer": answer, "paths": [edge_documents(path, cause) for path in edges],
+                    **present(instances=existence), **open_facts(question.causes)},
                    "\n\n".join(texts) + "\n")
     return status
 
 
 def cmd_validate(context: Setting) -> int:
     """Check syntax, names, blocks and loops, but not argument types or values."""
-    found: list[Diagnostic] = []
     notes: list[str] = []
-    directories = asked_directories(context)
-    elsewhere = context.arguments or [*directories] != [os.path.normpath(context.directory or ".")]
-    total, faulty = sum(directories.values()), 0
-    for directory in directories:
+    asked = asked_directories(context)
+    found, total, faulty = asked.problems, len(asked.stacks), 0
+    for directory, load in asked.stacks:
         try:
-            config = configuration(context._replace(directory=directory), needed=True)
+            config = load()
             whole, causes = config_graph(config)
             cycle = cycle_error(config, whole, causes)
             problems = cycle.diagnostics if cycle else check_config(config, causes)
             notes = unchecked(causes)
         except MinigraphError as error:
             problems = error.diagnostics
-        if elsewhere:
+        if context.arguments or directory != os.path.normpath(context.directory or "."):
             problems = [from_outside(item, directory) for item in problems]
         if errors_among(problems):
-            faulty += directories[directory]
+            faulty += 1
         found += problems
-    found.sort(key=lambda item: item.severity != "error")
+    found = sorted(dict.fromkeys(found), key=lambda item: item.severity != "error")
     errors = len(errors_among(found))
     if context.options["json"]:
         context.view.document({
             "format_version": "1.0", "valid": not errors, "error_count": errors,
             "warning_count": len(found) - errors,
-            "diagnostics": [diagnostic_document(item) for item in found]})
+            "diagnostics": [diagnostic_document(item) for item in found], **asked.facts})
     else:
         context.view.diagnostics(found)
         told = [] if errors else ["Success! The configuration is valid.", *notes]
-        if total > 1:
+        if total > 1 and (faulty or not errors):
             told = [f"{faulty} of {total} configurations have errors." if errors
                     else f"Success! All {total} configurations are valid."]
+        if asked.absent:
+            told.append(f"Not checked: {counted(asked.absent, 'stack')} whose module is not here.")
         context.view.write(text_of(told))
     return 1 if errors else 0
 
@@ -12643,7 +16148,7 @@ OPTIONS = {
     "exclude": Option("=ADDRESS", "All except this and what needs it; can be repeated", []),
     "focus": Option("=ADDRESS", "Only what this needs and what needs it; can be repeated", []),
     "format": Option("=FORMAT", "What to print: {}"),
-    "full": Option("", "Draw every node and edge, without folding any module", *SWITCH),
+    "full": Option("", "Show every block and edge, also blocks without instances", *SWITCH),
     "input": Option("=false", "Accepted for scripts; minigraph never asks", *SWITCHED_ON),
     "json": Option("", "Print JSON, for other programs to read", *SWITCH),
     "lock": Option("=false", "Do not lock the state", *SWITCHED_ON),
@@ -12663,19 +16168,21 @@ OPTIONS = {
     "state-out": Option("=FILE", "Write the new state there, and leave the old file alone"),
     "target": Option("=ADDRESS", "Only this and what it needs; can be repeated", []),
     "trace": Option("=FILE", "Write the steps for the trace viewer of a browser"),
-    "type": Option("=TYPE", "Which graph, as in terraform: plan, plan-destroy, apply")}
+    "type": Option("=TYPE", "Which graph, as in terraform: plan, plan-destroy, apply"),
+    "var": Option("=NAME=VALUE", "Set a variable of the root module; can be repeated", []),
+    "var-file": Option("=FILE", "Set variables from a .tfvars file; can be repeated", [])}
 LOCKING = "state lock lock-timeout"
 WRITING = "state-out backup"
 PLANNING = ("destroy refresh-only refresh target exclude replace parallelism input json"
             f" compact-warnings {LOCKING}")
 
 COMMANDS = {
-    "validate": Command(cmd_validate, "[PATH...]", "json"),
-    "why": Command(cmd_why, "[A] [B]", "all destroy plan json"),
-    "review": Command(cmd_review, "[PATH...]", "since plan all json"),
-    "diff": Command(cmd_diff, "[REVISION|OLD NEW]", "all json"),
-    "order": Command(cmd_order, "[ADDRESS]", "all plan destroy type json"),
-    "graph": Command(cmd_graph, "", "json focus depth type full draw-cycles plan"),
+    "validate": Command(cmd_validate, "[PATH...]", "json var var-file"),
+    "why": Command(cmd_why, "[A] [B]", "all destroy plan json var var-file"),
+    "review": Command(cmd_review, "[PATH...]", "since plan all json var var-file"),
+    "diff": Command(cmd_diff, "[REVISION|OLD NEW]", "all json var var-file"),
+    "order": Command(cmd_order, "[ADDRESS]", "all full plan destroy type json var var-file"),
+    "graph": Command(cmd_graph, "", "json focus depth type full draw-cycles plan var var-file"),
     "plan": Command(cmd_plan, "", f"out detailed-exitcode {PLANNING}"),
     "apply": Command(cmd_apply, "[PLANFILE]", f"auto-approve {PLANNING} {WRITING}"),
     "destroy": Command(cmd_destroy, "", f"auto-approve {PLANNING} {WRITING}"),
@@ -12806,6 +16313,9 @@ def read_options(name: str, words: Sequence[str]) -> tuple[Document, list[str]]:
         except (KeyError, ValueError, StopIteration):
             problem = f'cannot be "{text}"' if text else f"needs a value: -{option}=..."
             raise MinigraphError(f"-{option} {problem}", advice) from None
+        if option in ("var", "var-file"):
+            value = VariableOption(value)
+            value.position = len(options["var"]) + len(options["var-file"])
         options[option] = [*options[option], value] if isinstance(default, list) else value
     return options, arguments
 

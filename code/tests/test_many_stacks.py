@@ -126,9 +126,10 @@ class KeysTell(Many):
             texts[f"{name}/a.tf"] = networks + reads('lookup(each.value, "key")', more=f"for_each = {elements}")
         self.assertEqual("every>a b, perhaps>a b", self.drawn(texts))
 
-    def test_an_unknown_for_each_has_unknown_keys(self) -> None:
-        self.assertEqual("", self.drawn({
-            "vpc/a.tf": keeps("vpc"), "app/a.tf": reads('"vpc${each.key}"', more="for_each = var.regions")}))
+    def test_an_unknown_for_each_has_unknown_keys_so_its_edge_is_only_likely(self) -> None:
+        self.files({"vpc/a.tf": keeps("vpc"), "app/a.tf": reads('"vpc${each.key}"', more="for_each = var.regions")})
+        self.assertEqual([True], [edge["likely"] for edge in json.loads(self.done("graph", "-json"))["edges"]])
+        self.assertEqual(2, self.run_main("why", "app", "vpc").status)
 
     def test_what_a_module_reads_counts_for_each_stack_that_calls_it(self) -> None:
         call = 'module "m" {{\n  source = "../modules/m"\n  env = "{}"\n}}\n'

@@ -23,7 +23,8 @@ class Expressions(Stacks):
                 ('provider::x::f(terraform_data.a.id)', "a")):
             with self.subTest(expression):
                 if "::" in expression:  # the real tool would want that provider
-                    self.assertEqual(["terraform_data.a"], [use.target for use in main.scan_code(expression)])
+                    found = main.references_in(main.template_tree("${%s}" % expression))
+                    self.assertEqual(["terraform_data.a"], [use.target for use in found])
                 else:
                     self.assertEqual(expected, self.uses(expression))
 

@@ -68,7 +68,7 @@ class WhatPlanComputes(unittest.TestCase):
         for code in ("upper(local.x)", "local.x + 1", "local.x ? 1 : 2", "[for x in local.l : x]", "(local.x)", "local.x[*].y",
                      "local.x.*.y", "local.x[local.i]", '"text"', "5", "true", "null", "-local.x", "!local.x", "local.x == 1"):
             self.assertEqual((None,), main.parse_template("${%s}" % code), code)
-        self.assertEqual((None, "x", None), main.parse_template("%{ if true }x%{ endif }"))
+        self.assertEqual((None,), main.parse_template("%{ if true }x%{ endif }"))
 
 
 class Undeclared(Stacks):

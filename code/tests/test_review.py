@@ -377,7 +377,7 @@ class ApisOfGoogle(Reviewed):
     SERVICE = 'resource "google_project_service" "all" {\n  service = "API.googleapis.com"\n}\n'
 
     def test_the_api_is_the_one_that_is_named(self) -> None:
-        text = self.SERVICE.replace("service =", 'count = contains(["run.googleapis.com"], "x") ? 1 : 0\n  service =')
+        text = self.SERVICE.replace("service =", 'count = contains(["run.googleapis.com"], var.x) ? 1 : 0\n  service =')
         text += 'resource "google_cloud_run_service" "a" {\n  name = "a"\n}\n'
         self.assertEqual([len(self.findings(text.replace("API", api))) for api in ("orgpolicy", "run")], [0, 1])
 
