@@ -3273,7 +3273,7 @@ FUNCTIONS: dict[str, Function] = {
 KEEPING_MARKS = {"coalesce", "coalescelist", "concat", "element", "flatten", "keys", "length",
                  "lookup", "merge", "one", "reverse", "slice", "values", "zipmap", *CASTS}
 # The real tools can know the result of these, or its length, although an argument is partly known.
-SEEING_MORE = {"alltrue", "anytrue", "contains", "index", "keys", "matchkeys", "reverse", "sort",
+SEEING_MORE = {"alltrue", "anytrue", "contains", "keys", "matchkeys", "reverse", "sort",
                "setunion", "startswith", "templatefile", "templatestring"}
 
 
@@ -3833,7 +3833,8 @@ class Evaluator:
             result = unknown_from(name, values, function.gives, blamed)
             result.refined |= function.gives is ANY or name == "jsonencode"
             is_bare = all(isinstance(each, Unknown) and not each.recipe for each in values)
-            return in_doubt(result) if name in SEEING_MORE and not is_bare else result
+            may_be_found = name == "index" and is_known(values[1])
+            return in_doubt(result) if may_be_found or name in SEEING_MORE and not is_bare else result
         found = function.run(*values)
         if isinstance(found, str):
             check_size(len(found))
@@ -4357,19 +4358,58 @@ class ModuleInstance(Evaluator):
                 return value
             return Unknown(origin=origin) if unmarked(value) is None else loosely_typed(value)
         if block.kind == "data":
-            return Unknown(origin=origin._replace(reason="is read during the plan"))
+            delay = self.remembered(f"{block.address}{key_text(key)} (delay)", self.delay, block, key)
+            return Unknown(origin=delay.origin._replace(name=origin.name))
         is_copy = f"{kind}.{name}" == "terraform_data.output" and (
             type(sample_of(self.attribute(block, key, "input"))) in TYPES)
-        is_imported = any(module.prefix + each.address == without_keys(address)
-                          for module in self.outwards() for each in module.config.others
-                          if each.kind == "import")
-        if (block.kind != "resource" or is_imported or block.address.startswith(KNOWN_EARLY)
+        if (not self.is_created(block) or block.address.startswith(KNOWN_EARLY)
                 or not (is_copy or re.fullmatch(SURELY_COMPUTED, f"{kind}.{name}"))):
             return Unknown(origin=origin)
         value = Unknown(ANY if name in ("result", "output", "name_servers") else STRING,
                         origin._replace(reason="is unknown until apply", resource=address))
         value.not_null = f"{kind}.{name}" == "terraform_data.id"
         return value
+
+    def is_created(self, block: Block) -> bool:
+        """Return whether a first plan creates the objects of a block, instead of importing them."""
+        *_, root = self.outwards()
+        return block.kind == "resource" and (
+            without_keys(self.address_of(block)) not in root.imported)
+
+    @functools.cached_property
+    def imported(self) -> set[str]:
+        """The resources that the import blocks of this module name."""
+        return {block.address for block in self.config.others if block.kind == "import"}
+
+    def creates_any(self, block: Block) -> bool:
+        """Return whether a resource or a module call is sure to create an object."""
+        keys = [key for key in self.keys_of(block) if key is not SOME_KEY]
+        children = filter(None, (self.child(block, key) for key in keys))
+        return bool(keys) and self.is_created(block) or any(
+            child.creates_any(inner) for child in children
+            for inner in child.config.of_kind("resource", "module"))
+
+    def delay(self, block: Block, key: Value) -> Unknown:
+        """Return the result of a data source, with the reason if a first plan cannot read it.
+
+        It has to wait if it names a new resource, if depends_on around it does, or if one of its
+        arguments is unknown until apply.
+        """
+        late = "is not read until apply"
+        holder: Optional[Block] = block
+        for module in self.outwards():
+            for use in module.config.uses.get(holder.address, ()) if holder else ():
+                target = declared(module.config, use.reference)
+                is_direct = holder is block and use.reference.root == "resource"
+                if target and (use.explicit or is_direct) and module.creates_any(target):
+                    return Unknown(origin=Origin("", late, module.address_of(target), use))
+            holder = module.call
+        for name in block.body:
+            if name not in ("count", "for_each", "depends_on", "provider", "lifecycle", "dynamic"):
+                for each in unknowns_in(self.known_argument(block, (name,), key)):
+                    if each.origin.resource:
+                        return Unknown(origin=each.origin._replace(reason=late))
+        return Unknown(origin=Origin("", "is read during the plan"))
 
 
 def root_instance(config: Config) -> ModuleInstance:
@@ -4704,6 +4744,33 @@ def deciding_terms(start: Term) -> list[Term]:
         else:
             pending += reversed(inputs)
     return found
+
+
+def way_to_origin(start: Term, origin: Origin) -> list[Term]:
+    """Return the references through which an unknown value reaches a term, nearest first."""
+    way, seen = [], {start.identity}
+    term: Optional[Term] = start
+    while term:
+        if term.node.kind == "reference" and term.node.value.whole[0] not in term.loops:
+            way.append(term)
+        inputs, _, choosers = sources_of(term)
+        term = next((each for each in [*choosers, *inputs] if each.identity not in seen and any(
+            part.origin.name == origin.name for part in unknowns_in(each.value))), None)
+        seen.update([term.identity] if term else ())
+    return way
+
+
+def awaited_objects(value: Unknown) -> list[str]:
+    """Return all blocks that have to be applied before a value is known."""
+    found, seen = [value], {value}
+    for each in found:  # the list grows in the loop
+        for part in unknowns_in(list(each.recipe)):
+            if part not in seen:
+                seen.add(part)
+                found.append(part)
+    addresses = [each.origin.resource for each in found if each.origin.resource]
+    return [*dict.fromkeys(location if "[" in module_of(location)[0] else without_keys(location)
+                           for location in addresses)]
 
 
 # --- loading a stack ------------------------------------------------------------------
@@ -6339,6 +6406,9 @@ def read_state(text: str, path: str) -> State:
     place = ""
     try:
         raw = exact_json(text)
+        if "encrypted_data" in raw:
+            raise ValueError('OpenTofu has encrypted it. To read it, save the output of "tofu state'
+                             ' pull" in another directory')
         if not same(raw.pop("version"), 4):
             raise ValueError("only version 4 is supported")
         state = State(str(raw.pop("lineage", None) or ""), int(raw.pop("serial", None) or 0))
@@ -6623,7 +6693,7 @@ def parse_resource(config: Config, block: Block) -> tuple[Resource, list[Diagnos
 def with_lifecycle(config: Config, resource: Resource) -> tuple[Resource, list[Diagnostic]]:
     """Return the resource with its lifecycle settings added, and the errors in these settings."""
     block = resource.block
-    if "lifecycle" not in block.body:
+    if block.body.get("lifecycle") in (None, []):
         return resource, []
     blocks = nested_blocks(block.body, "lifecycle")
     if len(blocks) != 1:
@@ -6983,6 +7053,13 @@ def with_prior(value: Value, prior: Value, path: Path) -> Value:
     return kept
 
 
+def only_adds_nulls(old: Value, new: Value) -> bool:
+    """Return whether new keepers differ only by added nulls, which the provider takes in place."""
+    if isinstance(new, Unknown) or old is not None and new is None:
+        return new is None and not old
+    return {**dict.fromkeys(new or ()), **(old or {})} == new
+
+
 def plan_resource(evaluator: Evaluator, resource: Resource, prior: Optional[Instance],
                   cbd: bool = False, requested: bool = False, triggered: bool = False) -> Change:
     """Return the change that makes an object match its configuration.
@@ -6995,7 +7072,8 @@ def plan_resource(evaluator: Evaluator, resource: Resource, prior: Optional[Inst
     before = prior.attributes if prior else {}
     changed = [name for name in sorted(args) if not same(args[name], before.get(name))]
     forced = [] if prior is None or prior.tainted else [
-        name for name in changed if name in SCHEMAS[resource.type].force_new]
+        name for name in changed if name in SCHEMAS[resource.type].force_new
+        and not (name == "keepers" and only_adds_nulls(before[name], args[name]))]
     verb, reason, code = "replace", "", ""
     if prior is None:
         verb, code = "create", "replace_by_triggers" if triggered else ""
@@ -7989,7 +8067,10 @@ def parse_duration(text: str) -> float:
     part = r"([0-9]+(?:\.[0-9]+)?)(ns|us|ms|s|m|h)"
     if not re.fullmatch(f"(?:{part})+", text):
         raise ValueError(f'"{text}" is not a duration such as "90s" or "1h30m"')
-    return sum(float(number) * SECONDS[unit] for number, unit in re.findall(part, text))
+    seconds = sum(float(number) * SECONDS[unit] for number, unit in re.findall(part, text))
+    if seconds >= 2 ** 63 / 1e9:  # Go counts nanoseconds in 64 bits
+        raise ValueError(f'"{text}" is too long: a duration can be at most 2562047h')
+    return seconds
 
 
 def pet_words(length: int) -> list[str]:
@@ -8788,6 +8869,75 @@ def provider_source(recorded: str) -> str:
 LATER: Value = ()
 
 
+class Tool(NamedTuple):
+    """The program that wrote a plan or a log. All that differs between the two stands here."""
+
+    name: str = ""  # "OpenTofu", "Terraform", or "" if nothing tells
+    version: tuple[int, ...] = ()
+
+    @property
+    def runs_modules_apart(self) -> bool:
+        """Whether a direct reference waits only inside its own instance of a module.
+
+        It depends on whether transform_diff.go ties an instance to the node of its whole block.
+        """
+        return self.name == "OpenTofu" or () < self.version < (1, 7)
+
+    @property
+    def orders_forgetting(self) -> bool:
+        """Whether forgetting an object is ordered like destroying it."""
+        return self.name != "OpenTofu"
+
+    @property
+    def waits_for_actions(self) -> bool:
+        """Whether a resource waits for what the actions need that run after it."""
+        return self.version >= (1, 16)
+
+    def action_of(self, code: int) -> str:
+        """Return the action that a number in a plan file stands for (planfile.proto)."""
+        own = {9: "open", 10: "forget, create"} if self.name == "OpenTofu" else {9: "create, forget"}
+        return {**PLAN_ACTIONS, **own}.get(code, f"number {code}")
+
+    def reason_of(self, code: int) -> str:
+        """Return the "action_reason" that a number in a plan file stands for."""
+        reasons = PLAN_REASONS + (TOFU_REASONS if self.name == "OpenTofu" else ())
+        return reasons[code] if code < len(reasons) else f"number {code}"
+
+
+ANY_TOOL = Tool()
+PLAN_ACTIONS = {0: "no-op", 1: "create", 2: "read", 3: "update", 5: "delete", 6: "delete, create",
+                7: "create, delete", 8: "forget"}
+KNOWN_ACTIONS = {*PLAN_ACTIONS.values(), "create, forget", "forget, create"}
+PLAN_REASONS = (  # the "action_reason" names, indexed by their numeric code in a plan file
+    "", "replace_because_tainted", "replace_by_request", "replace_because_cannot_update",
+    "delete_because_no_resource_config", "delete_because_wrong_repetition",
+    "delete_because_count_index", "delete_because_each_key", "delete_because_no_module",
+    "replace_by_triggers", "read_because_config_unknown", "read_because_dependency_pending",
+    "delete_because_no_move_target", "read_because_check_nested")
+TOFU_REASONS = ("delete_because_enabled_false", "forgot_because_lifecycle_destroy_in_state",
+                "forgot_because_lifecycle_destroy_in_config")
+TOFU_SIGNS = (r'"tofu init"|registry\.opentofu\.org|\bOpenTofu (v?\d|will|used)|"tofu\.ui"|\btofu: '
+              r"|: (Open|Close) complete")
+
+
+def tool_of(text: str, version: str = "") -> Tool:
+    """Return the tool whose traces are in a text, such as a lock file or a log."""
+    told = re.search(r"\b(?:OpenTofu|Terraform) v?(\d[\d.]+)", text)
+    numbers = tuple(map(int, re.findall(r"\d{1,6}", version or (told[1] if told else ""))[:3]))
+    if re.search(TOFU_SIGNS, text):
+        return Tool("OpenTofu", numbers)
+    return Tool("Terraform" if numbers or "Terraform " in text else "", numbers)
+
+
+class Invocation(NamedTuple):
+    """One planned run of an action of Terraform."""
+
+    position: tuple[int, ...]  # the numbers of its action_trigger block and of its place in there
+    address: str
+    trigger: str  # the object that sets it off, or "" for -invoke
+    is_before: bool
+
+
 class Planned(NamedTuple):
     """One planned change of one object."""
 
@@ -8826,6 +8976,9 @@ class RealPlan(NamedTuple):
     is_shown: bool = False  # whether the plan was read from the output of show -json
     drift: Sequence[Planned] = ()  # changes made outside Terraform, and changed data sources
     variables: Attributes = {}  # the values given for the root module's variables
+    tool: Tool = ANY_TOOL
+    is_destroy: bool = False  # whether the plan says that it was made with -destroy
+    invocations: Sequence[Invocation] = ()
 
 
 CUT_SHORT = "Planning stopped early with an error, so some changes may be missing."
@@ -8886,9 +9039,37 @@ def read_shown_plan(data: bytes, name: str) -> RealPlan:
         drift = [shown_change(item) for item in plan.get("resource_drift") or ()]
         variables = {key: item.get("value") for key, item in (plan.get("variables") or {}).items()}
         objects, files = shown_objects(plan), shown_files(plan)
-        return RealPlan(changes, objects, files, [], notes, True, drift, variables)
+        tool = tool_of(" ".join({change.provider for change in changes}),
+                       str(plan.get("terraform_version")))
+        if tool.version >= (1, 8) and "applyable" not in plan:  # only Terraform writes this key
+            tool = tool._replace(name="OpenTofu")
+        return understood(RealPlan(
+            changes, objects, files, [], notes, True, drift, variables, tool,
+            invocations=[*map(shown_invocation, plan.get("action_invocations") or ())]))
     except (LookupError, *DAMAGE) as error:
         raise MinigraphError("Incomplete plan", f"{name}: {damage(error)}. {HOW_TO_PLAN}") from None
+
+
+def understood(plan: RealPlan) -> RealPlan:
+    """Return a plan without differences that mean nothing, and note what we do not know."""
+    changes = [change._replace(action="no-op") if change.action == "open" else change
+               for change in plan.changes]
+    for what, known in (("action", KNOWN_ACTIONS), ("reason", PLAN_REASONS + TOFU_REASONS)):
+        strange = [f"{change.address} ({getattr(change, what)})" for change in changes
+                   if getattr(change, what) not in known]
+        if strange:
+            plan.notes.append(f"minigraph does not know the {what} of {some(strange)}, so this"
+                              " answer may be incomplete. A newer minigraph may know it.")
+    return plan._replace(changes=changes)
+
+
+def shown_invocation(item: Document) -> Invocation:
+    """Return the run of an action from its JSON."""
+    trigger = item.get("lifecycle_action_trigger") or {}
+    return Invocation(
+        (trigger.get("action_trigger_block_index", 0), trigger.get("actions_list_index", 0)),
+        item["address"], trigger.get("triggering_resource_address", ""),
+        trigger.get("action_trigger_event", "").lower().startswith("before"))
 
 
 def shown_files(plan: Document) -> ModuleTexts:
@@ -8916,7 +9097,7 @@ def shown_blocks(module: Document) -> Document:
     """Return the resources, outputs and variables of a module as blocks of a .tf.json file."""
     blocks: Document = {"resource": {}, "data": {}, "module": {}, "provider": {}, "output": {}}
     for item in module.get("resources") or ():
-        kinds = blocks["data" if item["mode"] == "data" else "resource"]
+        kinds = blocks.setdefault("resource" if item["mode"] == "managed" else item["mode"], {})
         provider = item.get("provider_config_key", "").rpartition(":")[2]
         kinds.setdefault(item["type"], {})[item["name"]] = {
             **shown_body(item), **present(provider=provider)}
@@ -8930,20 +9111,26 @@ def shown_body(item: Document) -> Body:
     """Turn a block of a plan's JSON into the arguments that it would have in a .tf.json file."""
     settings = {name: shown_value(item[f"{name}_expression"]) for name in ("count", "for_each")
                 if f"{name}_expression" in item}
-    provisioners = [{found["type"]: shown_value(found.get("expressions") or {})}
+    provisioners = [{found["type"]: as_map(shown_value(found.get("expressions")))}
                     for found in item.get("provisioners") or ()]
-    return {**shown_value(item.get("expressions") or {}), **settings,
+    return {**as_map(shown_value(item.get("expressions"))), **settings,
             **present(depends_on=item.get("depends_on"), provisioner=provisioners)}
 
 
+# The JSON of a plan lists what an expression refers to, but not what it computes from that.
+UNSHOWN = "provider::plan::expression"
+
+
 def shown_value(value: Value) -> Value:
-    """Turn an expression of a plan's JSON into a constant or a template like "${a.b}${var.c}"."""
+    """Turn an expression of a plan's JSON into a constant, or a call of UNSHOWN."""
+    if value == {}:
+        return f"${{{UNSHOWN}()}}"
     if isinstance(value, list):
         return [shown_value(item) for item in value]
     if not isinstance(value, dict):
         return value
     if "references" in value:
-        return "".join(f"${{{text}}}" for text in whole_references(value["references"]))
+        return f"${{{UNSHOWN}({', '.join(whole_references(value['references']))})}}"
     if "constant_value" in value:
         return with_texts(value["constant_value"],  # "${" in a constant is plain text
                           lambda text: text.replace("${", "$${").replace("%{", "%%{"))
@@ -8953,7 +9140,8 @@ def shown_value(value: Value) -> Value:
 def whole_references(texts: Sequence[str]) -> list[str]:
     """Drop redundant references: a JSON plan lists both a.b.id and a.b, so keep only a.b.id."""
     return [text for before, text in zip(["", *texts], texts)
-            if not before.startswith((f"{text}.", f"{text}["))]
+            if not before.startswith((f"{text}.", f"{text}["))
+            and not text.startswith("provider::")]  # OpenTofu lists functions too
 
 
 def shown_change(item: Document) -> Planned:
@@ -9000,27 +9188,21 @@ def shown_objects(plan: Document) -> dict[str, Recorded]:
 
 # The field numbers in the protocol buffer messages of a plan file.
 VARIABLES, RESOURCE_CHANGES, TARGETS, DRIFT, ERRORED = 2, 3, 5, 18, 20
+TOOL_VERSION, PLAN_MODE, INVOCATIONS = 14, 17, 30
 ADDRESS, DEPOSED_KEY, PREVIOUS_ADDRESS, PROVIDER, CHANGE = 13, 7, 14, 8, 9
 FORCING_PATHS, REASON = 11, 12
 ACTION, VALUES, SENSITIVE_PATHS = 1, 2, (3, 4)
-PLAN_ACTIONS = {0: "no-op", 1: "create", 2: "read", 3: "update", 5: "delete", 6: "delete, create",
-                7: "create, delete", 8: "forget", 9: "create, forget", 10: "forget, create"}
-OPENED = 9  # OpenTofu uses this action to open an ephemeral resource, which changes nothing
 # Before Terraform 1.1, each part of a change's address was stored in a separate field.
 OLD_MODULE, OLD_MODE, OLD_TYPE, OLD_NAME, OLD_KEY, OLD_NUMBER = 1, 2, 3, 4, 5, 6
-PLAN_REASONS = (  # the "action_reason" names, indexed by their numeric code in a plan file
-    "", "replace_because_tainted", "replace_by_request", "replace_because_cannot_update",
-    "delete_because_no_resource_config", "delete_because_wrong_repetition",
-    "delete_because_count_index", "delete_because_each_key", "delete_because_no_module",
-    "replace_by_triggers", "read_because_config_unknown", "read_because_dependency_pending")
 
 
 def read_plan_members(members: Mapping[str, bytes]) -> RealPlan:
     """Parse a binary plan file, given the members of its zip archive."""
     plan = list(fields(members["tfplan"]))
     # The lock file shows whether OpenTofu made the plan. The version number does not.
-    by_tofu = b'"tofu init"' in members.get(".terraform.lock.hcl", b"")[:200]
-    changes = [read_change(content, by_tofu) for number, content in plan
+    tool = tool_of(members.get(".terraform.lock.hcl", b"")[:80].decode("utf-8", "replace"),
+                   dict(plan).get(TOOL_VERSION, b"").decode())
+    changes = [read_change(content, tool) for number, content in plan
                if number == RESOURCE_CHANGES]
     targets = [content.decode() for number, content in plan if number == TARGETS]
     files: ModuleTexts = {}
@@ -9031,12 +9213,21 @@ def read_plan_members(members: Mapping[str, bytes]) -> RealPlan:
             files.setdefault(folder[len("tfconfig/m-"):], {})[file] = text
     notes = [CUT_SHORT] if (ERRORED, 1) in plan else []
     state = json.loads(members["tfstate"])
-    drift = [read_change(content, by_tofu) for number, content in plan if number == DRIFT]
+    drift = [read_change(content, tool) for number, content in plan if number == DRIFT]
     drift += data_read_anew(json.loads(members.get("tfstate-prev", b'{"resources": []}')), state)
     given = [dict(fields(content)) for number, content in plan if number == VARIABLES]
     variables = {item[1].decode(): unpack_value(dict(fields(item[2]))[1], 0)[0] for item in given}
-    return RealPlan(changes, recorded_objects(state), files, targets, notes, drift=drift,
-                    variables=variables)
+    invocations = [read_invocation(content) for number, content in plan if number == INVOCATIONS]
+    return understood(RealPlan(changes, recorded_objects(state), files, targets, notes, False, drift,
+                               variables, tool, (PLAN_MODE, 1) in plan, invocations))
+
+
+def read_invocation(content: bytes) -> Invocation:
+    """Return the run of an action from its bytes. The events with odd numbers come before."""
+    found = dict(fields(content))
+    trigger = dict(fields(found.get(6, b"")))
+    return Invocation((trigger.get(3, 0), trigger.get(4, 0)), found[1].decode(),
+                      trigger.get(1, b"").decode(), trigger.get(2, 0) % 2 == 1)
 
 
 def data_read_anew(before: Document, after: Document) -> Iterator[Planned]:
@@ -9060,14 +9251,13 @@ def old_address(found: dict[int, Any]) -> str:
     return ".".join(filter(None, names)) + key_text(key)
 
 
-def read_change(content: bytes, by_tofu: bool) -> Planned:
+def read_change(content: bytes, tool: Tool) -> Planned:
     """Return one planned change from its bytes in a plan file."""
     found = dict(fields(content))
     if ADDRESS not in found:
         found[ADDRESS] = old_address(found).encode()
     change = list(fields(found[CHANGE]))
-    code = dict(change).get(ACTION, 0)
-    action = "no-op" if by_tofu and code == OPENED else PLAN_ACTIONS[code]
+    action = tool.action_of(dict(change).get(ACTION, 0))
     packed = [dict(fields(value))[1] for number, value in change if number == VALUES]
     values = [unpack_value(value, 0)[0] or {} for value in packed]
     if action == "create":
@@ -9076,7 +9266,7 @@ def read_change(content: bytes, by_tofu: bool) -> Planned:
         values *= 2
     address, deposed, previous, provider = (found.get(number, b"").decode() for number in (
         ADDRESS, DEPOSED_KEY, PREVIOUS_ADDRESS, PROVIDER))
-    reason = dict(enumerate(PLAN_REASONS)).get(found.get(REASON, 0), "")
+    reason = tool.reason_of(found.get(REASON, 0))
     forced = [first_step(path) for number, path in fields(content) if number == FORCING_PATHS]
     secret = frozenset(first_step(path) for number, path in change if number in SENSITIVE_PATHS)
     before, after = [*values, {}, {}][:2]
@@ -9234,7 +9424,25 @@ class PlannedConfig(NamedTuple):
     causes: Causes
 
 
-def planned_configuration(config: Config) -> PlannedConfig:
+def planned_inputs(plan: RealPlan, directory: str) -> Inputs:
+    """Return the variables of a plan. One that a file here sets alike gets its place from there."""
+    inputs = Inputs(directory)
+    candidates = []
+    for name in sorted(variable_files(inputs.directory), key=lambda name: (
+            bool(READ_ALWAYS.fullmatch(name)), ".auto." in name)):
+        inputs.variables = {}
+        inputs.add_file(name)
+        candidates.append(inputs.variables)
+    inputs.give_up("is not in the plan")
+    for name, value in plan.variables.items():
+        value = exact_json(compact_json(value))
+        alike = [found[name] for found in candidates if name in found and found[name].value == value]
+        is_sure = len(alike) == 1 or alike and READ_ALWAYS.fullmatch(alike[-1].source)
+        inputs.variables[name] = alike[-1] if is_sure else Given(value, "the plan")
+    return inputs
+
+
+def planned_configuration(config: Config, tool: Tool = ANY_TOOL) -> PlannedConfig:
     """Return the graph of a configuration, with extra nodes for instances such as aws_x.y[0]."""
     deps, causes = config_graph(config)
     deps = certain(deps, causes)
@@ -9245,6 +9453,9 @@ def planned_configuration(config: Config) -> PlannedConfig:
             node = scope.prefix + block.address
             if block.kind in RESOURCES:
                 found.settings[node] = provider_node(scope, block)
+                if block.address in scope.config.triggered and not tool.waits_for_actions:
+                    deps[node] = {need for need, use in needs_of(scope, block)
+                                  if need != node and not (use and use.block.kind == "action")}
             if block.kind == "provider":
                 _, name, *alias = block.address.split(".")
                 recorded = f'provider["{sources.get(name, f"hashicorp/{name}")}"]'
@@ -9269,14 +9480,94 @@ def single_instances(scope: Scope, block: Block) -> Deps:
 
 
 def real_graph(plan: RealPlan, config: PlannedConfig) -> StepGraph:
-    """Build the dependency graph of a plan's steps, using the rules in ``apply_graph``."""
+    """Build the graph of a plan's steps with ``apply_graph``. A loop of the real tool stays."""
     steps = real_steps(plan, config)
+    loose = {step.name: step for step in steps if step.change.action not in KNOWN_ACTIONS
+             or step.change.action == "forget" and not plan.tool.orders_forgetting}
+    steps = [step for step in steps if step.name not in loose]
     needs = needs_of_objects(plan, steps, config.deps)
-    configured = with_instances(steps, config.deps)
-    sources = between_providers(steps, configured, [needs])
-    graph = break_loops(apply_graph(steps, configured, sources))
+    configured = with_instances(steps, config.deps, plan.tool)
+    steps += action_steps(plan, config, configured)
+    graph = apply_graph(steps, configured, between_providers(steps, configured, [needs]))
+    graph.steps.update(loose)
+    graph.deps.update((name, set()) for name in loose)
+    if not has_real_loop(graph, plan):
+        graph = break_loops(graph)
     graph.notes.extend(plan.notes)
     return targeted(graph, plan.targets, configured) if plan.targets else graph
+
+
+def has_real_loop(graph: StepGraph, plan: RealPlan) -> bool:
+    """Return whether the real tool refuses these steps with "Error: Cycle".
+
+    It avoids loops that a destroy would close between two providers. And the JSON of a plan does
+    not say in which direction the edges of a removed object go.
+    """
+    for members in tangles(graph.deps) if plan.files else ():
+        steps = [graph.steps[name] for name in members if name in graph.steps]
+        for provider in {step.change.provider for step in steps}:
+            unsure = {step.name for step in steps if step.change.provider != provider
+                      or plan.is_shown and step.change.action == "delete"}
+            if any(len(graph.steps.keys() & loop) > 1
+                   for loop in tangles(within(graph.deps, set(members) - unsure))):
+                return True
+    return False
+
+
+def action_steps(plan: RealPlan, config: PlannedConfig, configured: Deps) -> list[Step]:
+    """Return a step for each run of an action, and add what it waits for to ``configured``."""
+    steps, runs = [], Counter(each.address for each in plan.invocations)
+    earlier: dict[tuple[str, bool], list[tuple[Invocation, str]]] = {}
+    for each in sorted(plan.invocations):
+        name, block, trigger = each.address, without_keys(each.address), without_keys(each.trigger)
+        if runs[name] > 1:
+            name += f" ({'before' if each.is_before else 'after'} {each.trigger})"
+        uses = config.causes.uses
+        configured[block] = {need for need in config.deps.get(block, ())
+                             if (block, need) not in uses or uses[block, need].block.kind == "action"}
+        others = earlier.setdefault((trigger, each.is_before), [])
+        configured[name] = configured[block] | {
+            step for other, step in others if other.position < each.position}
+        others.append((each, name))
+        if each.is_before:
+            for node in [trigger, *configured.get(trigger, ())]:
+                if without_keys(node) == trigger:
+                    configured[node] = configured.get(node, set()) | {name}
+        elif trigger:
+            configured[name].add(trigger)
+        steps.append(Step(name, name, change=Planned(each.address, "invoke")))
+    return steps
+
+
+def step_loops(graph: StepGraph, config: PlannedConfig) -> list[Diagnostic]:
+    """Return an error for each loop among the steps of a plan, with the reason for each edge."""
+    found = []
+    for members in tangles(graph.deps):
+        steps = contract(within(graph.deps, members), graph.steps)
+        for loop in find_cycles({name: needs - {name} for name, needs in steps.items()})[:1]:
+            lines = [f"  {name} waits for {other}: {step_reason(graph, config, name, other)}"
+                     for name, other in zip(loop, loop[1:])]
+            found.append(Diagnostic("Cycle: " + " -> ".join(loop), "\n".join([
+                *lines, "", "The real tool cannot apply this plan. Apply in two steps: first remove"
+                " the old dependency, or set create_before_destroy alike on all of these, without"
+                " replacing anything. Then make the rest of the change."]),
+                address=graph.steps[loop[0]].address))
+    return found
+
+
+def step_reason(graph: StepGraph, config: PlannedConfig, name: str, other: str) -> str:
+    """Return the rule behind an edge, and whether the files or the state give the dependency."""
+    rule = rule_between(graph, name, other)
+    user, used = (without_keys(graph.steps[each].address) for each in (name, other))
+    if rule in (USER_GONE, USER_GONE_FIRST, USERS_MOVED):
+        user, used = used, user
+    if user == used:
+        return rule
+    if used not in reachable(config.deps, user):
+        return f"{rule}, and the state records that {user} needs {used}"
+    spot = config.causes[user, without_keys(shortest_path(config.deps, user, used)[1])].spot
+    line = config.causes.scopes[""].config.line_of(spot) if spot else ""
+    return f"{rule}, and {user} needs {used} ({line or 'in the configuration'})"
 
 
 def real_steps(plan: RealPlan, config: PlannedConfig) -> list[Step]:
@@ -9289,6 +9580,9 @@ def real_steps(plan: RealPlan, config: PlannedConfig) -> list[Step]:
         recorded_name = re.sub(r'\["[^/"]*/', '["', change.provider)
         settings = config.settings.get(change.block, config.providers.get(recorded_name, ""))
         provider = provider_source(change.provider)
+        if action not in KNOWN_ACTIONS:
+            steps.append(Step(f"{address} (unknown action)", address, change=change))
+            continue
         if action not in ("delete", "forget"):
             steps.append(Step(address, address, False, False, "", provider, settings, change))
         if action in ("create", "read", "update"):
@@ -9302,7 +9596,7 @@ def real_steps(plan: RealPlan, config: PlannedConfig) -> list[Step]:
     return steps
 
 
-def with_instances(steps: Iterable[Step], configured: Deps) -> Deps:
+def with_instances(steps: Sequence[Step], configured: Deps, tool: Tool = ANY_TOOL) -> Deps:
     """Return the graph of the configuration, with a node added for each create, update and read.
 
     A block that refers to aws_x.y waits for all its instances. One that refers to aws_x.y[0] waits
@@ -9320,7 +9614,32 @@ def with_instances(steps: Iterable[Step], configured: Deps) -> Deps:
             every.setdefault(where.block, set(graph[step.name])).add(step.name)
         if where.key and where.block + where.key != step.name:
             same_key.setdefault(where.block + where.key, set()).add(step.name)
-    return {**graph, **every, **same_key}
+    graph.update({**every, **same_key})
+    if tool.runs_modules_apart:
+        part_module_instances(graph, [step.name for step in steps if not step.destroys], configured)
+    return graph
+
+
+def part_module_instances(graph: Deps, names: Sequence[str], configured: Deps) -> None:
+    """Let each step wait only for those resources of its module that are in its own instance.
+
+    It still waits for all that such a resource needs, in every instance of the module.
+    """
+    inside = {name: location_of(name) for name in names if "[" in location_of(name).module}
+    keyed = {where.block + where.key for where in inside.values() if where.key}
+    for name, where in inside.items():
+        graph.setdefault(f"{where.module}{where.resource} (all)", set()).add(name)
+    for name, where in inside.items():
+        needs, graph[name] = graph[name], set()
+        for need in needs:
+            other = location_of(need)
+            if other.module != without_keys(where.module) or not is_resource(need):
+                graph[name].add(need)
+            elif need in keyed:
+                graph[name] |= inside.keys() & {where.module + other.resource + other.key}
+            else:
+                graph[name] |= graph.keys() & {f"{where.module}{other.resource} (all)"}
+                graph[name] |= configured.get(other.block, set())
 
 
 def needs_of_objects(plan: RealPlan, steps: Sequence[Step], configured: Deps) -> Needs:
@@ -10605,6 +10924,8 @@ class Hidden(NamedTuple):
     shared_says: str = ""
     each: bool = False  # if true, wait for every matching resource; otherwise one is enough
     weak: bool = False  # if true, the dependency rarely matters and is reported only with -all
+    only_with: str = ""  # an argument or inner block that the waiter must have
+    about: str = ""  # what release 840435a called ``needed_says``
 
 
 SAME_MODULE = ""  # a value for Hidden.shared: being in the same module is enough
@@ -10829,6 +11150,12 @@ class Found(NamedTuple):
             return ""
         return value_symbol(typical_instance(self.scope).known_argument(self.block, path))
 
+    @property
+    def arguments(self) -> set[str]:
+        """The names of the block's arguments and inner blocks, dynamic ones too."""
+        body = self.block.body
+        return {*body, *(found.labels[0] for found in nested_blocks(body, "dynamic", 1))}
+
     def value(self, written: Value) -> Value:
         """Return the value that something written in the block has in any of its instances."""
         module = typical_instance(self.scope)
@@ -10896,6 +11223,11 @@ class Survey:
         """The instances of each block, as far as they do not depend on root variables."""
         return instances_of(typical_instance(self.causes.scopes[""], is_open=True))
 
+    @functools.cached_property
+    def root(self) -> ModuleInstance:
+        """The evaluator of the stack, with the values that a plan would get."""
+        return root_instance(self.causes.scopes[""].config)
+
     def may_exist(self, node: str) -> bool:
         """Return False for a resource that is switched off, whatever the root variables are."""
         return bool(self.possible.get(node))
@@ -10931,10 +11263,27 @@ class Survey:
         return not kind or not set(self.of_type(kind)).isdisjoint(set.intersection(*reached))
 
 
+def row_of_840435a(row: Hidden) -> Hidden:
+    """Return a rule in today's form, if it was written for release 840435a.
+
+    That release had only_with, about, each and weak where ``also`` and the next three stand now.
+    The name of an argument is told from a type by its first word, which is no provider's name.
+    """
+    provider = re.split(r"[\W_]", row.needed)[0]
+    each: Value = row.needed_says
+    if isinstance(each, bool) or is_name(row.also) and not row.also.startswith(provider):
+        return row._replace(
+            also="", only_with=row.also, waiter_says="", needed_says=row.waiter_says or row.about,
+            shared_says="", each=row.each or bool(each), weak=row.weak or bool(row.shared_says))
+    return row._replace(needed_says=row.about) if row.about else row
+
+
 def by_type(survey: Survey) -> Iterator[Missing]:
     """Yield the dependencies that the rules in HIDDEN require."""
     for row in HIDDEN:
-        waiters = set(survey.of_type(row.waiter))
+        row = row_of_840435a(row)
+        waiters = {node for node in survey.of_type(row.waiter)
+                   if not row.only_with or row.only_with in survey.found[node].arguments}
         objects, passed = set(survey.of_type(row.shared)), set(survey.of_type(row.through))
         for needed in survey.of_type(row.needed) if waiters else ():
             if row.shared == SAME_MODULE:
@@ -11499,7 +11848,101 @@ def delayed_reads(survey: Survey) -> Iterator[Located]:
                     f"If possible, remove depends_on and use {needs[0]} in an argument instead.")
 
 
-LOOKS = (loops, hidden_dependencies, written_twice, delayed_reads)
+def blocked_terms(root: ModuleInstance) -> dict[str, tuple[Term, Unknown]]:
+    """Return each count, for_each or enabled that is unknown until apply, by its block."""
+    found: dict[str, tuple[Term, Unknown]] = {}
+    for module in root.inwards():
+        for block in () if module.doubt() else module.config.of_kind("module", *RESOURCES):
+            value = module.instances(block)
+            if isinstance(value, Unknown) and value.origin.resource:
+                found.setdefault(without_keys(module.address_of(block)),
+                                 (term_at(module, block, repetition_of(block)), value))
+    return found
+
+
+def unknown_instances(survey: Survey) -> Iterator[Located]:
+    """Report each block whose instances a plan from an empty state cannot know."""
+    blocked = blocked_terms(survey.root)
+    for node, (switch, value) in blocked.items():
+        yield blocked_finding(node, switch, value)
+    if survey.root.work.has_short_circuited:
+        older = root_instance(survey.root.config)
+        older.work.short_circuits = False
+        for node, (switch, value) in blocked_terms(older).items():
+            if node not in blocked:
+                spot, finding = blocked_finding(node, switch, value)
+                yield spot, finding._replace(level="note", message=finding.message + (
+                    " This holds only for older versions, such as Terraform 1.11, in which && and"
+                    " || need both sides."))
+
+
+def blocked_finding(node: str, switch: Term, value: Unknown) -> Located:
+    """Return the finding for one such block, at the line where the user can change something."""
+    origin, argument, delay = value.origin, switch.path[-1], value.origin.delay
+    way = way_to_origin(switch, origin)
+    calls = [module.call for module in switch.module.outwards() if module.call]
+    spots = [term.spot for term in reversed(way) if any(term.block is call for call in calls)]
+    first = way[0].node.value.text if way else origin.name
+    verb = "takes its keys from" if argument == "for_each" else "depends on"
+    told = f"Its {argument} ({switch.place}) {verb} {first}"
+    told += "" if origin.name.endswith(first) else f", which holds {origin.name}"
+    if operation_of(value) == "try":
+        advice = "Read the value without try(), which makes all of it unknown"
+    elif argument == "for_each" and operation_of(value) != "?":
+        advice = "Give the elements fixed keys"
+        if operation_of(value) == "for" and any(
+                each.sample is BOOL for each in unknowns_in(value.recipe[1])):
+            advice = "Filter the elements by a boolean of their own"
+    elif operation_of(value) == "length":
+        advice = "Count something that is written in the files"
+    else:
+        advice = "Let a boolean of its own decide"
+    if delay:
+        told += (f". That is not read until apply, because {delay.block.address} has"
+                 f" {delay.argument} = {delay.reference.text}")
+        advice = "Pass the values in instead of looking them up"
+        if delay.explicit:
+            advice = f"Remove depends_on from {delay.block.address}"
+            spots.insert(0, delay.spot)
+    elif is_data(origin.name):
+        told += ". That is not read until apply, because one of its arguments is unknown"
+        advice = "Pass the values in instead of looking them up"
+    targets = " ".join(f"-target='{name}'" if "[" in name else f"-target={name}"
+                       for name in awaited_objects(value))
+    return own_spot([*spots, switch.spot, *(call.spot for call in calls)]), Finding(
+        "unknown-until-apply", "warning", node, without_keys(origin.resource),
+        f"{node} cannot be planned until {origin.resource} exists. {told}.",
+        f"{advice}, or apply once with {targets}")
+
+
+def own_spot(spots: Sequence[Spot]) -> Spot:
+    """Return the first of some places that is not in a downloaded module."""
+    return min(spots, key=lambda spot: ".terraform" in spot.file.split(os.sep))
+
+
+CLUSTERS = (r"aws_eks_cluster|google_container_cluster|\w+_(kubernetes|lke|k8s|containerengine)_cluster"
+            "|kind_cluster")
+
+
+def early_manifests(survey: Survey) -> Iterator[Located]:
+    """Report each kubernetes_manifest whose cluster is new: planning it needs the cluster's API."""
+    manifests = survey.of_type("kubernetes_manifest")
+    existing = instances_of(survey.root) if manifests else {}
+    made = {node for node, found in existing.items() if found and isinstance(found, list)}
+    clusters = made.intersection(survey.of_type(CLUSTERS)) - survey.root.imported
+    for node in sorted(made.intersection(manifests)):
+        scope, block, _ = survey.found[node]
+        spots = [each.call.spot for each in typical_instance(scope).outwards() if each.call]
+        for cluster in sorted(reachable(survey.deps, provider_node(scope, block)) & clusters)[:1]:
+            yield own_spot([block.spot, *spots]), Finding(
+                "unknown-until-apply", "warning", node, cluster,
+                f"{node} cannot be planned until {cluster} exists. Its provider asks the cluster"
+                " for the manifest's schema during the plan.",
+                f"Move the manifest to a later stack, or apply once with -target={cluster}")
+
+
+LOOKS = (loops, unknown_instances, early_manifests, hidden_dependencies, written_twice,
+         delayed_reads)
 
 
 # --- reviewing directories ------------------------------------------------------------
@@ -11548,11 +11991,15 @@ def review_config(config: Config) -> Reviewed:
     """
     deps, causes = config_graph(config)
     survey, ignored = Survey(deps, causes), ignored_lines(causes, config)
+    starts = {file_and_line(block.spot, config) for scope in causes.scopes.values() if ignored
+              for block in scope.config.blocks.values()}
     found, used = [], set()
     for spot, finding in (located for look in LOOKS for located in look(survey)):
         file, line = file_and_line(spot, config)
-        if (file, line) in ignored and finding.rule != "loop":
-            used.add(ignored[file, line])
+        above = [each for each in starts if each[0] == file and each[1] <= line]
+        silenced = ignored.get((file, line)) or ignored.get(max(above, default=(file, line)))
+        if silenced and finding.rule != "loop":
+            used.add(silenced)
         else:
             found.append(finding._replace(file=file, line=line))
     for file, line in sorted(set(ignored.values()) - used):
@@ -11602,7 +12049,8 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
         problems += [from_outside(item, directory) for item in result.problems]
         for finding in result.findings:
             file = os.path.normpath(os.path.join(directory, finding.file))
-            key = file, finding.line, finding.rule, module_of(finding.needs)[1]
+            pair = f"{module_of(finding.address)[1]} {module_of(finding.needs)[1]}"
+            key = file, finding.line, finding.rule, pair
             findings.setdefault(key, finding._replace(file=file))
     order = sorted(findings.values(),
                    key=lambda item: (LEVELS.index(item.level), item.file, item.line, item))
@@ -12672,7 +13120,8 @@ def sensitive_part(type_name: str, attributes: Optional[Attributes],
     """Return a sensitivity mask such as {"content": True}, or False if ``attributes`` is None."""
     if attributes is None:
         return False
-    return dict.fromkeys(sorted(hidden_names(type_name, paths) & attributes.keys()), True)
+    hidden = dict.fromkeys(hidden_names(type_name, paths) & attributes.keys(), True)
+    return dict(sorted({**unknown_part(known_part(attributes), True), **hidden}.items()))
 
 
 def object_head(address: str, provider: str) -> Document:
@@ -13075,7 +13524,7 @@ def object_text(form: Document) -> str:
     if "deposed_key" in form:
         remark = f" (deposed object {form['deposed_key']})"
     block = "data" if form["mode"] == "data" else "resource"
-    rows = [Row(name, value, value, name in form["sensitive_values"])
+    rows = [Row(name, value, value, form["sensitive_values"].get(name) is True)
             for name, value in sorted(form["values"].items()) if value is not None]
     heading = f'{block} "{form["type"]}" "{form["name"]}" {{'
     return text_of([f"# {form['address']}:{remark}", heading, *row_lines(rows), "}"])
@@ -13830,23 +14279,31 @@ def steps_of_plan(context: Setting, name: str) -> StepGraph:
     if is_own_plan(context.path(name)):
         return plan_steps(load_plan(context, name))
     plan, config = read_planned(context, name)
-    return real_graph(plan, planned_configuration(config))
+    planned = planned_configuration(config, plan.tool)
+    graph = real_graph(plan, planned)
+    loops = step_loops(graph, planned)
+    if loops and not context.options.get("draw-cycles"):
+        raise MinigraphError(loops)
+    context.view.diagnostics(loops)
+    return graph
 
 
 LOCALS_UNKNOWN = (
-    'The output of "show -json" omits local values, so dependencies and causes may be missing. Pass'
-    ' the file written by "plan -out", or run minigraph in the directory where the plan was made.')
+    'The output of "show -json" omits local values, dynamic blocks and lifecycle settings, so'
+    ' dependencies and causes may be missing. Pass the file written by "plan -out", or run'
+    " minigraph in the directory where the plan was made.")
 
 
 def planned_config(context: Setting, plan: RealPlan) -> Config:
     """Return a plan's configuration. JSON plans omit locals, so prefer matching files on disk."""
-    shown = load_config("", plan.files)
+    inputs = planned_inputs(plan, context.directory)
+    shown = load_config("", plan.files, inputs)
     if not plan.is_shown:
         return shown
     shown.sources.clear()  # we generated these sources from the JSON, so never quote them
-    here = load_config(context.directory)
+    here = load_config(context.directory, inputs=inputs)
     if not same_blocks(here, shown):
-        if any("${local." in text for files in plan.files.values() for text in files.values()):
+        if NO_CONFIGURATION not in plan.notes:
             plan.notes.append(LOCALS_UNKNOWN)
         return shown
     pending = [(here, shown)]
@@ -13877,11 +14334,13 @@ def read_planned(context: Setting, name: str) -> tuple[RealPlan, Config]:
 
 
 def step_action(step: Step) -> str:
-    """Return a step's action: "create", "update" or "destroy"."""
+    """Return a step's action: "create", "update", "destroy", "invoke" or "unknown"."""
     if step.destroys:
         return "destroy"
     action = step.change.verb if isinstance(step.change, Change) else step.change.action
-    return "update" if action == "update" else "create"
+    if action in ("update", "invoke"):
+        return str(action)
+    return "create" if action in (*KNOWN_ACTIONS, "replace") else "unknown"
 
 
 def missing_note(missing: Collection[str]) -> str:
@@ -13902,7 +14361,10 @@ def asked_graph(context: Setting, data: bool, needed: bool = True,
     steps = asked_steps(context)
     if steps:
         actions = {name: step_action(step) for name, step in steps.steps.items()}
-        return Drawn(contract(steps.deps, steps.steps), actions=actions, notes=steps.notes), 0
+        deps = contract(steps.deps, steps.steps)
+        red = loop_edges(deps) if context.options.get("draw-cycles") else set()
+        return Drawn(deps, red=red, actions=actions, notes=steps.notes,
+                     facts=present(notes=steps.notes)), 1 if red else 0
     below = stacks_below(context.directory, context.variables)
     if below:
         return asked_stacks(context, below)
@@ -14208,8 +14670,8 @@ def cmd_graph(context: Setting) -> int:
     drawn, status = asked_graph(context, data=True, needed=not known,
                                 running=options["format"] in ("svg", "mermaid"))
     deps = {**dict.fromkeys(set(known) - drawn.left_out, set()), **drawn.deps}
-    if drawn.remark:
-        context.view.note(f"{drawn.remark}\n")
+    context.view.note(text_of(filter(None, [drawn.remark, *(
+        wrapped(f"Note: {note}") for note in drawn.facts.get("notes", ()))])))
     if not options["full"] and not drawn.red:
         deps = reduced_around(deps)
     focus = [matching(name, {**dict.fromkeys(drawn.left_out, set()), **deps}) - drawn.left_out
@@ -14370,6 +14832,7 @@ def cmd_version(context: Setting) -> int:
 LOGGED = {word.lower(): action for action, words in LOG_ACTIONS.items() for word in words}
 LOGGED.update(dict.fromkeys(("reading", "read", "refreshing"), "read"))
 LOGGED.update({"opening": "open", "closing": "close", "renewing": "renew", "renewal": "renew"})
+LOGGED.update({word: word for word in ("open", "close", "renew", "invoke")})
 LOGGED.pop("refreshing state")  # "Refreshing state..." is logged by the plan, not by the apply
 READING = ("read", "open", "renew", "close")  # actions that can also happen during planning
 FRESH = r"(?:(?<![\w.*\\])|(?<=\\[nrt]))"  # matches at the start of a word or after a literal \n
@@ -14377,7 +14840,7 @@ MASK = r"\*|\[MASKED\]|\[REDACTED\]"  # what CI systems print instead of a secre
 MASKED_NAME = rf"(?:[^\W\d]|{MASK})(?:[\w-]|{MASK})*"
 MASKED_KEY = r'(?:\[(?:[\d*]+|"(?:[^"\\]|\\.)*")\]|\.\d+)?'  # an index: [0], ["key"] or legacy .0
 STEP_END = re.compile(  # the address before ": Creating..."
-    rf"{FRESH}((?:module\.{MASKED_NAME}{MASKED_KEY}\.)*(?:data\.|ephemeral\.)?"
+    rf"{FRESH}((?:module\.{MASKED_NAME}{MASKED_KEY}\.)*(?:data\.|ephemeral\.|action\.)?"
     rf"{MASKED_NAME}\.{MASKED_NAME}{MASKED_KEY})(?: \(deposed object (\w+)\))?\Z")
 ELAPSED = r"((?:[\d*]{1,9}h)?(?:[\d*]{1,9}m)?[\d*]{1,9}s)"
 STILL = re.compile(rf"{ELAPSED} elapsed[\])]")
@@ -14467,7 +14930,8 @@ def read_log(text: str) -> list[list[Timed]]:
 
 def logged_applies(text: str) -> list[LoggedApply]:
     """Return each apply in a log, oldest first. Ignore data sources read during planning."""
-    marks = log_marks(event_lines(text) or text)
+    text = unit_lines(text)
+    marks = log_marks(with_action_steps(event_lines(text) or text))
     runs: list[tuple[str, list[Mark]]] = []
     latest: dict[str, list[Mark]] = {}
     for mark, unit in zip(marks, units_of(marks)):
@@ -14482,6 +14946,26 @@ def logged_applies(text: str) -> list[LoggedApply]:
         if mark.address or run:
             run.append(mark)
     return [timed_apply(unit, run) for unit, run in runs if run]
+
+
+def unit_lines(text: str) -> str:
+    """Convert the JSON log of Terragrunt to its usual form, with the unit's name in each line."""
+    def converted(line: "re.Match[str]") -> str:
+        with suppress(RecursionError, *DAMAGE):
+            found = json.loads(line[0])
+            start = f"{found['time']} [{found['working-dir']}] " if "working-dir" in found else ""
+            return "\n".join(start + part for part in found["msg"].splitlines())
+        return line[0]
+    return re.sub(r'\{"time":.*', converted, text) if '"working-dir"' in text else text
+
+
+def with_action_steps(text: str) -> str:
+    """Rewrite "Action started: action.a.b" as "action.a.b: Invoke...", the form of other steps."""
+    endings = {"started": "...", "complete": " complete", "failed": " errored"}
+    if "Action " not in text:
+        return text
+    return re.sub(r"(?:(?<!\S)\S+(?:\.trigger\[\d+\]| \(\d+\)): )?Action (started|complete|failed):"
+                  rf" ((?:[\w.-]|{KEY})+)", lambda said: f"{said[2]}: Invoke{endings[said[1]]}", text)
 
 
 def event_lines(text: str) -> str:
@@ -14573,7 +15057,7 @@ def marks_in(line: str, number: int, place: str) -> Iterator[tuple[str, Mark]]:
         yield before, Mark(
             "still" if still else SIGNS.get(how or landmark, "error"), number,
             time_in(around) if around else None, re.sub(STAMP, "", around) if around else "",
-            "" if word else text.strip(" ,"), address,
+            text.strip(" ,"), address,
             LOGGED[word.lower()] if word else "", seconds_told(took), deposed)
         number += 1
 
@@ -14681,12 +15165,23 @@ def timed_apply(unit: str, marks: Sequence[Mark]) -> LoggedApply:
             errors.append((mark.text, ""))
         elif mark.kind == "blamed" and errors:
             errors[-1] = (errors[-1][0], mark.text)
+    failed = {step.address for step in steps if step.failed}
+    ids = {mark.address: found for mark in marks if mark.address in failed
+           for found in re.findall(r"^\[id=([^\],]+)", mark.text)}
+    errors = [(text, address or owner_of_error(text, ids)) for text, address in errors]
     return LoggedApply(
         [step._replace(start=step.start - first, end=None if step.end is None else step.end - first,
                        seen=step.seen - first) for step in steps],
         unit, (marks[0].stamp or 0.0) + first if times else None, errors,
         marks[-1].text if marks[-1].kind == "done" else "",
         not times and any(mark.kind == "end" and mark.seconds is None for mark in marks))
+
+
+def owner_of_error(text: str, ids: dict[str, str]) -> str:
+    """Return the only object whose id is in an error. The error of a destroy has no address."""
+    owners = [address for address, found in ids.items()
+              if found in text and re.search(rf"(?<![\w./-]){re.escape(found)}(?!\.?[\w/-])", text)]
+    return owners[0] if len(owners) == 1 else ""
 
 
 def timed_steps(marks: Sequence[Mark], times: Sequence[float]) -> list[Timed]:
@@ -14779,7 +15274,8 @@ class Timings(NamedTuple):
     workers: dict[int, float] = {}  # maps a worker count to the predicted duration of the apply
 
 
-def timings_of(logged: Sequence[Timed], graph: Optional[Deps] = None) -> Timings:
+def timings_of(logged: Sequence[Timed], graph: Optional[Deps] = None,
+               tool: Tool = ANY_TOOL) -> Timings:
     """Return where an apply spent its time. ``graph`` says what each resource or local needs."""
     steps: dict[str, Timed] = {}
     seen: dict[str, int] = {}
@@ -14792,8 +15288,7 @@ def timings_of(logged: Sequence[Timed], graph: Optional[Deps] = None) -> Timings
     needs: Deps = {}
     decided: dict[str, str] = {}
     if graph and any(without_keys(step.address) in graph for step in logged):
-        needs = logged_needs(steps, graph)
-        needs = {name: needs.get(name, set()) for name in topological_order(needs)}
+        needs = believed_needs(logged_needs(steps, graph, tool), steps)
         decided = last_needs(needs, steps)
     if all(step.began == step.ended for step in logged):
         steps = rebuilt_from_ends(steps, decided)
@@ -14847,7 +15342,29 @@ def rebuilt_from_ends(steps: dict[str, Timed], decided: dict[str, str]) -> dict[
     return result
 
 
-def logged_needs(steps: dict[str, Timed], graph: Deps) -> Deps:
+def believed_needs(needs: Deps, steps: dict[str, Timed]) -> Deps:
+    """Return a graph in topological order, without the waits that the log contradicts."""
+    believed: Deps = {}
+    ends: dict[str, tuple[float, float]] = {}  # the line and the time by which a node was done
+    for name in topological_order(needs):
+        step, found = steps.get(name), set(needs.get(name, ()))
+        pending = list(found) if step and step.began < step.ended else []
+        seen = set(pending)
+        while step and pending:
+            need = pending.pop()
+            line, time = ends[need]
+            if line > step.began and time > step.start:  # it may have waited for a part of this
+                found.remove(need)
+                pending += believed[need] - seen
+                found |= believed[need] - seen
+                seen |= believed[need]
+        believed[name] = found
+        ends[name] = (step.ended, step.seen) if step and step.ended < math.inf else max(
+            (ends[need] for need in found), default=(-1.0, 0.0))
+    return believed
+
+
+def logged_needs(steps: dict[str, Timed], graph: Deps, tool: Tool = ANY_TOOL) -> Deps:
     """Build the dependency graph of the logged steps, including the destroy steps."""
     found, closing = [], []
     for name, step in steps.items():
@@ -14857,7 +15374,7 @@ def logged_needs(steps: dict[str, Timed], graph: Deps) -> Deps:
             closing.append(name)
         else:
             found.append(Step(name, step.address, destroys, late, step.deposed))
-    needs = with_instances([Step(step.address, step.address) for step in found], graph)
+    needs = with_instances([Step(step.address, step.address) for step in found], graph, tool)
     if any(step.destroys for step in found):
         needs = break_loops(apply_graph(found, needs, [Needs("logged", needs, needs)])).deps
     users = invert(needs) if closing else {}
@@ -15011,7 +15528,7 @@ def ending_of(apply: LoggedApply, timings: Timings, text: str, graph: Deps,
     unnamed = [text for text, address in apply.errors if not address]
     if len(failed) == len(apply.errors) == len(unnamed) == 1:
         errors, unnamed = {step.address: unnamed[0] for step in failed.values()}, []
-    changed = {step.address for step in steps.values() if step.action not in READING}
+    changed = {step.address for step in steps.values() if step.action not in (*READING, "invoke")}
     listed = listed_in(event_lines(text) or text)
     sure = changed <= listed.keys()
     if not sure:  # the log has no plan, so assume that every resource was planned
@@ -15022,7 +15539,7 @@ def ending_of(apply: LoggedApply, timings: Timings, text: str, graph: Deps,
     left = not_begun(steps, {**dict.fromkeys(refused, "create"), **listed})
     failed.update((address, left[address]) for address in sorted(refused & left.keys()))
     skipped = left.keys() - failed.keys()
-    users = invert(logged_needs({**steps, **left}, graph)) if graph else {}
+    users = invert(logged_needs({**steps, **left}, graph, tool_of(text))) if graph else {}
     survey = Survey(planned.deps, planned.causes) if planned else None
     failures, explained = [], set()
     for name, step in failed.items():
@@ -15122,23 +15639,58 @@ def timings_report(text: str, graph: Optional[Deps] = None, order: Callable[[], 
                    planned: Optional[PlannedConfig] = None) -> tuple[str, Document, Document]:
     """Return the report on a log's last apply: as text, as JSON, and as a trace for a browser."""
     applies = logged_applies(text)
+    failure = units_failure(text, applies)
+    if not applies and failure:
+        return text_of(failure_lines(failure)), failure, {"traceEvents": []}
+    if not applies and re.search(r"(Apply|Destroy) complete!.* [1-9]\d* (added|changed|des)", text):
+        raise MinigraphError(
+            "This apply did not log its steps", "It was probably run with -concise, which leaves"
+            " them out. Run the next one without that option, or with -json.")
     if not applies:
         raise MinigraphError(
             "No steps in this log",
             'Use the log of an apply, with lines such as "aws_vpc.main: Creation complete after'
             ' 12s" or the same in JSON. The log of a plan does not show times.')
     if len({apply.unit for apply in applies}) > 1:
-        return units_report(applies, graph, order())
-    timings = timings_of(applies[-1].steps, graph)
+        report, document, trace = units_report(applies, graph, order())
+        return text_of(failure_lines(failure)) + report, {**document, **failure}, trace
+    timings = timings_of(applies[-1].steps, graph, tool_of(text))
     before = f"The last of {len(applies)} applies in this log:\n\n" if len(applies) > 1 else ""
     after = "" if timings.chain else f"\n{wrapped(NO_GRAPH)}\n"
     needs = planned.deps if planned else graph or {}
     own = any(without_keys(step.address) in needs for step in applies[-1].steps)
     ending = ending_of(applies[-1], timings, text, needs if own else {}, planned if own else None)
-    document = {**timings_document(timings),
+    before = text_of(failure_lines(failure)) + before
+    document = {**timings_document(timings), **failure,
                 **present(ending=ending_document(ending) if ending else None)}
     return (before + render_timings(timings, gaps_in(applies[-1]), ending) + after,
             document, trace_document(timings))
+
+
+def units_failure(text: str, applies: Sequence[LoggedApply]) -> Document:
+    """Return the units of a Terragrunt run that failed, each with its error, and those not run."""
+    text = re.sub(TERMINAL, "", unit_lines(text))
+    failed = {unit: apply.errors[0][0]
+              for unit, apply in {apply.unit: apply for apply in applies}.items()
+              if unit and apply.errors}
+    for place, rest in re.findall(r'\* Failed to execute "[^\n]*" in (\S+)([^*]{0,500})', text):
+        unit = place.partition("/.terragrunt-cache")[0].removeprefix("./")
+        failed.setdefault(unit, "".join(re.findall(r"Error: (.*)", rest)[:1]))
+    # The summary has absolute paths. That of a failed unit shows where the run began.
+    tops = [path.removesuffix(unit) for path in re.findall(r"a failure in '([^'\n]+)'", text)
+            for unit in failed if path.endswith(f"/{unit}")]
+    skipped = {path.removeprefix(min(tops, default=""))
+               for path in re.findall(r"\* Unit '([^'\n]+)' did not run", text)}
+    return present(failed_units=failed, units_not_run=sorted(skipped))
+
+
+def failure_lines(failure: Document) -> list[str]:
+    """Return the lines with which the report on a failed Terragrunt run begins."""
+    lines = [f"{unit} failed: {error}".rstrip(": ")
+             for unit, error in failure.get("failed_units", {}).items()]
+    if "units_not_run" in failure:
+        lines.append(f"Never ran: {', '.join(failure['units_not_run'])}.")
+    return [*map(wrapped, lines), ""] if lines else []
 
 
 def units_needs(order: Deps, units: Collection[str]) -> Deps:
@@ -15224,6 +15776,17 @@ def trace_document(timings: Timings) -> Document:
     return {"displayTimeUnit": "ms", "traceEvents": events}
 
 
+def lacks_workers(timings: Timings, best: float) -> bool:
+    """Return whether steps waited while all workers were busy, and more would save real time."""
+    if not timings.workers:
+        return False
+    busy = max(timings.rows.values())
+    seconds = {name: step.seconds for name, step in timings.steps.items()}
+    saved = min(timings.total, predicted_times(timings.needs, seconds, [busy])[busy]) - best
+    has_waited = max(timings.waited.values()) >= 1
+    return has_waited and saved >= max(ROUNDING, timings.total / 10)
+
+
 def render_timings(timings: Timings, remarks: Sequence[str] = (),
                    ending: Optional[Ending] = None) -> str:
     """Return the report on one apply, at most 80 columns wide. ``ending`` says how it failed."""
@@ -15234,7 +15797,7 @@ def render_timings(timings: Timings, remarks: Sequence[str] = (),
     times = timings.workers
     best = min(times.values(), default=0.0)
     enough = next((count for count, time in times.items() if time <= best * 1.01), 0)
-    if enough and times[enough] < timings.total * 0.9:
+    if lacks_workers(timings, best):
         lines.append(f"Too few workers: {enough} would take {length_text(times[enough])}.")
     lines.append("")
     longest = sorted((name for name, step in steps.items()
@@ -15322,7 +15885,7 @@ def cmd_timings(context: Setting) -> int:
     else:
         data = path.read_bytes() if path.is_fifo() else read_bytes(str(path))
     log = decoded_log(data, name)
-    planned = planned_configuration(load_config(context.directory))
+    planned = planned_configuration(load_config(context.directory), tool_of(log))
     hidden = [module for module in planned.causes.missing if re.search(f"{module}[.[]", log)]
     if hidden:  # without these modules' files, the dependency graph is incomplete
         view.note(missing_note(hidden) + "\n\n")
@@ -15603,7 +16166,7 @@ def findings_text(findings: Iterable[Finding]) -> str:
         first = group[0]
         if first.file != file:
             file = first.file
-            lines += [file or "No longer in the configuration", ""]
+            lines += [file or ("No longer in the configuration" if first.address else "The plan"), ""]
         places = {(item.file, item.line): item for item in group}
         where = f"line {first.line}, " if first.line else ""
         if len(places) > 1:
@@ -15627,11 +16190,14 @@ def said_of(group: list[Finding]) -> list[str]:
         noun = re.sub("(?<=[^aeiou])y$", "ie", noun)
         many = counted(len(waiters), noun)
         pairs = tuple(f"{many} can run before {pair.partition(' before ')[2]}" for pair in pairs)
-    return [sentence.rstrip(".") for sentence in dict.fromkeys(pairs + wrongs) if sentence]
+    return [line for sentence in dict.fromkeys(pairs + wrongs)
+            for line in sentence.rstrip(".").splitlines()]
 
 
 RULES_TOLD = {
     "hidden-dependency": "A resource needs another, but no reference or depends_on makes it wait.",
+    "unknown-until-apply": "A plan from an empty state fails, because it needs an unknown value.",
+    "failed-plan": "Planning stopped with an error, so the plan is incomplete.",
     "loop": "Resources need each other in a circle, so no order exists.",
     "redundant-depends-on": "An entry of depends_on adds nothing to the order.",
     "delayed-read": "depends_on delays the reading of a data source until the apply.",
@@ -15683,17 +16249,39 @@ def sarif_document(findings: Sequence[Finding]) -> Document:
             "runs": [{"tool": {"driver": driver}, "results": results}]}
 
 
+def plan_failures(plan: RealPlan, loops: list[Diagnostic],
+                  others: list[Finding]) -> Iterator[Finding]:
+    """Report that the real tool could not finish a plan. The cause may be among the ``others``."""
+    for loop in loops:
+        edges, _, advice = loop.detail.partition("\n\n")
+        yield Finding("loop", "error", loop.address, "", f"{loop.summary}. {edges}", advice)
+    if CUT_SHORT in plan.notes:
+        planned = {change.block for change in plan.changes}
+        causes = [each for each in others
+                  if each.rule == "unknown-until-apply" and each.address not in planned]
+        if causes:
+            yield Finding("failed-plan", "error", causes[0].address, causes[0].needs,
+                          f"{CUT_SHORT} The likely cause is that {causes[0].address} cannot be"
+                          f" planned until {causes[0].needs} exists.", causes[0].fix)
+        else:
+            yield Finding("failed-plan", "error", "", "", CUT_SHORT,
+                          "The file does not hold the error. Plan again to see it.")
+
+
 def review_plan(context: Setting, name: str) -> Reviewed:
     """Check a terraform plan for risky changes, and its configuration for missing dependencies."""
     plan, config = read_planned(context, name)
-    planned = planned_configuration(config)
+    planned = planned_configuration(config, plan.tool)
     found = []
     late = one_a_block(late_reads(WayBack(plan, planned)))
-    for finding in [*late, *plan_findings(plan, real_graph(plan, planned), planned)]:
+    graph, result = real_graph(plan, planned), review_config(config)
+    context.view.note(text_of(wrapped(f"Note: {note}") for note in plan.notes
+                              if note not in (CUT_SHORT, FLAG_UNKNOWN)))
+    for finding in [*plan_failures(plan, step_loops(graph, planned), result.findings),
+                    *late, *plan_findings(plan, graph, planned)]:
         block = planned.causes.block_of(location_of(finding.address).block)
         file, line = file_and_line(block.spot, config) if block else ("", 0)
         found.append(finding._replace(file=file, line=line))
-    result = review_config(config)
     return result._replace(findings=found + result.findings, problems=[])
 
 
@@ -15827,6 +16415,8 @@ def asked_causes(context: Setting) -> Question:
     """Build the ``why`` command's graph from a saved plan, a tree of stacks or a single stack."""
     if context.options["plan"]:
         steps = steps_of_plan(context, context.options["plan"])
+        if len(context.arguments) == 2:
+            context.view.note(text_of(wrapped(f"Note: {note}") for note in steps.notes))
         return Question(contract(steps.deps, steps.steps), lambda edge: rule_between(steps, *edge))
     below = stacks_below(context.directory, context.variables)
     if below:
@@ -15894,9 +16484,17 @@ def switch_lines(node: str, switch: Term) -> list[str]:
 
 
 def doubt_lines(node: str, switch: Term, value: Unknown) -> list[str]:
-    """Return why the instances of a block are not known."""
-    return [wrapped(f"The instances of {node} are not known: {switch.path[-1]} ({switch.place})"
-                    f" needs {value.origin.name}, which {value.origin.reason}.")]
+    """Return why the instances of a block are not known, with the way to the unknown value."""
+    origin, delay = value.origin, value.origin.delay
+    lines = [f"{node} cannot be planned until {origin.resource} exists:" if origin.resource
+             else f"The files do not tell which instances {node} has:"]
+    lines += [f"  {term.name} uses {term.node.value.text} ({term.place})"
+              for term in way_to_origin(switch, origin)]
+    lines.append(f"  It needs {origin.name}, which {origin.reason}.")
+    if delay:
+        cause = Cause(delay.argument, delay.reference.text, delay.spot)
+        lines.append(f"  {delay.block.address} delays it: {cause_text(cause, switch.module.config)}")
+    return lines
 
 
 def open_between(context: Setting, question: Question, first: set[str],
@@ -15954,7 +16552,7 @@ def why_changed(context: Setting) -> Document:
         plan, config = read_planned(context, name)
         notes = [note for note in plan.notes if note != FLAG_UNKNOWN]
         context.view.note("".join(wrapped(f"Note: {note}") + "\n\n" for note in notes))
-    planned = planned_configuration(config)
+    planned = planned_configuration(config, plan.tool)
     way = WayBack(plan, planned)
     if not context.arguments:
         return {"causes": explanation(way, config)}

@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # Compare minigraph's graph of a stack with that of tofu or terraform, whichever is on PATH.
 #
-#   bash code/smoke.sh                  every stack in code/fixtures that needs no `init`
+#   bash code/smoke.sh                  every stack in code/fixtures, after `init` in a scratch copy
 #   bash code/smoke.sh DIR [DIR ...]    your own: any stack on which `tofu init` or `terraform init` has run
 #
 # Both have to name the same resources, data sources included, with the same reduced edges between
 # them; a loop that one refuses, the other refuses too, with the same members. Nothing is written.
-# Exit status: 0 all the same (or nothing to compare with), 1 any difference.
+# A fixture that needs a cloud's provider is skipped, as that would be a large download.
+# Exit status: 0 all the same (or no tool to compare with), 1 any difference, or nothing compared.
 set -u
 code=$(cd "$(dirname "$0")" && pwd) || exit 1
 tool=$(command -v tofu || command -v terraform)
@@ -14,14 +15,16 @@ if [ -z "$tool" ]; then
     echo "skipped: neither tofu nor terraform is on PATH"
     exit 0
 fi
-if [ $# -eq 0 ]; then set -- "$code"/fixtures/*/; fi
-unset TF_CLI_ARGS TF_CLI_ARGS_graph TF_LOG
+unset TF_CLI_ARGS TF_CLI_ARGS_graph TF_CLI_ARGS_init TF_LOG
 export CHECKPOINT_DISABLE=1 PYTHONDONTWRITEBYTECODE=1 PYTHONPATH="$code"
 exec python3 - "$tool" "$code/main.py" "$@" <<'PYTHON'
 import re
+import shutil
 import subprocess
 import sys
+import tempfile
 from collections import Counter
+from pathlib import Path
 
 import main
 
@@ -59,9 +62,11 @@ def said(*command):
 
 def compared(directory):
     """Return "same", "differs" or "skipped", and what there is to say."""
-    our_failure, ours, our_complaint = said(sys.executable, MINIGRAPH, f"-chdir={directory}", "graph")
-    if "No configuration files" in our_complaint:
+    if not Path(directory).is_dir():
+        return "differs", ["there is no such directory"]
+    if not main.configuration_files(directory):
         return "skipped", ["it holds no configuration"]
+    our_failure, ours, our_complaint = said(sys.executable, MINIGRAPH, f"-chdir={directory}", "graph")
     failed, theirs, complaint = said(TOOL, f"-chdir={directory}", "graph", "-type=plan")
     if failed and NO_INIT.search(complaint):
         return "skipped", ["it needs `init` first"]
@@ -69,10 +74,14 @@ def compared(directory):
         return "differs", ["only one refuses it:", (complaint if failed else our_complaint).strip()]
     if failed:
         one, two = refused(our_complaint), refused(complaint)
-        facts = [f"both refuse: {'a loop of ' + ', '.join(sorted(one)) if one else 'no loop'}"]
+        if not one and not two:
+            return "differs", ["both refuse it, but not for a loop:", complaint.strip(), our_complaint.strip()]
+        facts = [f"both refuse: a loop of {', '.join(sorted(one))}"]
     else:
         one, two = ({*graph, *(f"{node} -> {need}" for node in graph for need in graph[node])}
                     for graph in (resources(ours), resources(theirs)))
+        if not one and not two:
+            return "skipped", ["it has no resources"]
         edges = sum(" -> " in item for item in one)
         facts = [f"{len(one) - edges} resources, {edges} edges"]
     facts += [f"only in minigraph: {item}" for item in sorted(one - two)]
@@ -80,12 +89,24 @@ def compared(directory):
     return "same" if one == two else "differs", facts
 
 
+def compared_copy(fixture):
+    """Compare a fixture in a scratch copy, on which `init` has run."""
+    graph = main.resource_graph(main.config_graph(main.load_config(fixture))[0])
+    others = {node.split(".")[-2].partition("_")[0] for node in graph} - {"terraform", "local", "random", "time"}
+    if others:
+        return "skipped", [f"it needs the provider {min(others)}"]
+    with tempfile.TemporaryDirectory() as scratch:
+        copy = shutil.copytree(fixture, f"{scratch}/copy")
+        failed, _, complaint = said(TOOL, f"-chdir={copy}", "init", "-input=false", "-no-color")
+        return ("skipped", [f"`init` failed: {complaint.strip().splitlines()[0]}"]) if failed else compared(copy)
+
+
 verdicts = Counter()
-for directory in DIRECTORIES:
-    verdict, facts = compared(directory)
+for directory in DIRECTORIES or sorted(str(path) for path in Path(MINIGRAPH).parent.glob("fixtures/*") if path.is_dir()):
+    verdict, facts = (compared if DIRECTORIES else compared_copy)(directory)
     verdicts[verdict] += 1
     print(f"{verdict:8}  {directory.rstrip('/')}: " + "\n          ".join(facts), flush=True)
 version = said(TOOL, "version")[1].partition("\n")[0]
 print(f"{verdicts['same']} same, {verdicts['differs']} different, {verdicts['skipped']} skipped (compared with {version})")
-sys.exit(verdicts["differs"] > 0)
+sys.exit(verdicts["differs"] > 0 or not verdicts["same"])
 PYTHON

@@ -37,6 +37,7 @@ CODE = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(CODE))
 sys.path.insert(0, str(Path(__file__).resolve().parent))
 import crash  # noqa: E402
+import random_expressions
 
 STATE, JOURNAL, CONFIG, NATIVE, PLAN = crash.STATE, crash.JOURNAL, "main.tf.json", "main.tf", "plan.out"
 SECONDS, NATIVE_SECONDS = 20, 2  # an input that takes longer counts as a failure
@@ -126,7 +127,8 @@ provider.create = create_and_die
 
 def samples() -> dict[str, Files]:
     """Return, for each kind of damaged file, a sound directory that holds one, made by minigraph itself."""
-    made: dict[str, Files] = {}
+    made: dict[str, Files] = {"expressions": {
+        "scope.tf": random_expressions.SCOPE.encode(), NATIVE: b"".join(b'resource "x_y" "r%d" {}\n' % n for n in range(3))}}
     with tempfile.TemporaryDirectory(prefix="minigraph-fuzz-") as name:
         directory = Path(name)
         (directory / CONFIG).write_text(json.dumps(STACK, indent=2, ensure_ascii=False))
@@ -149,8 +151,10 @@ def samples() -> dict[str, Files]:
     return made
 
 
-DAMAGED = {"config": CONFIG, "native": NATIVE, "any stack": NATIVE, "state": STATE, "journal": JOURNAL, "plan": PLAN}
+DAMAGED = {"config": CONFIG, "native": NATIVE, "any stack": NATIVE, "state": STATE, "journal": JOURNAL, "plan": PLAN,
+           "expressions": NATIVE}
 COMMANDS: dict[str, list[list[str]]] = {
+    "expressions": [["order"], ["order", "-json"], ["review"], ["why", "x_y.r0"], ["why", "x_y.r1"], ["why", "x_y.r2"]],
     "config": [["validate"], ["validate", "-json"], ["order"], ["graph"], ["graph", "-draw-cycles"], ["plan"],
                ["plan", "-json"], ["apply"], ["plan", "-out=new.out"]],
     "native": [["validate"], ["plan"], ["plan", "-json"], ["apply"], ["graph", "-type=plan"], ["plan", "-out=new.out"]],
@@ -161,7 +165,7 @@ COMMANDS: dict[str, list[list[str]]] = {
               ["graph", "-type=apply"], ["plan", "-json"]],
     "journal": [["plan"], ["apply"], ["destroy"], ["show"], ["show", "-json"], ["state", "list"], ["output"]],
     "plan": [["apply", PLAN], ["show", PLAN], ["show", "-json", PLAN], ["graph", f"-plan={PLAN}"]]}
-NATIVE_KINDS = ("native", "any stack")
+NATIVE_KINDS = ("native", "any stack", "expressions")
 CHANGING = {"apply", "destroy"}
 
 # --- damage ---------------------------------------------------------------------------
@@ -372,6 +376,10 @@ def make_input(sound: dict[str, Files], name: str) -> Input:
     kind = draw.choice(sorted(DAMAGED))
     command = draw.choice(COMMANDS[kind])
     files = dict(sound[kind])
+    if kind == "expressions":
+        blocks = [f'resource "x_y" "r{number}" {{\n  {argument} = {random_expressions.expression(draw, form)}\n}}\n'
+                  for number, (argument, form) in enumerate([("count", "N"), ("for_each", "M"), ("for_each", "L")] * 3)]
+        files[NATIVE] = "".join(blocks).encode()
     what, files[DAMAGED[kind]] = damage(draw, files[DAMAGED[kind]])
     return Input(name, kind, what, command, files)
 

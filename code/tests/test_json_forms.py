@@ -60,7 +60,7 @@ class UnknownValues(unittest.TestCase):
             "after": {"input": {"l": ["x", 1.5], "z": None}, "triggers_replace": None},
             "after_unknown": {"id": True, "input": {"k": True, "l": [False, False]},
                               "output": True},
-            "before_sensitive": False, "after_sensitive": {}})
+            "before_sensitive": False, "after_sensitive": {"input": {"l": [False, False]}}})
 
     def test_an_unknown_element_is_null_and_keeps_its_place(self) -> None:
         found = document(outputs=[OutputChange("p", "create", None,
