@@ -41,9 +41,9 @@ Contents (search for the name of a section; each uses only what stands above it)
   RUN   the walk · providers · the state file and its lock · the journal · what the first release
         wrote · recovery · applying
   ASK   plans of real stacks · plan files · the steps of a real plan · what is dangerous in a plan
-        · why a plan changes what it changes · hidden dependencies · what exists together ·
-        findings · reviewing directories · Terragrunt units · the order of many stacks · two
-        revisions
+        · what a plan changes · where a changed value comes from · which edits explain a plan ·
+        hidden dependencies · what exists together · findings · reviewing directories · Terragrunt
+        units · the order of many stacks · two revisions
   SHOW  states and plans as JSON · values as text · plans and states as text · errors and warnings
         · progress · what a command works with · making and saving plans · commands that show
         something · the log of an apply · what decided how long an apply took · what a failed apply
@@ -75,6 +75,7 @@ from heapq import heapify, heappop, heappush
 from json.encoder import encode_basestring  # writes a string as JSON and keeps non-ASCII characters
 from typing import (AbstractSet, Any, BinaryIO, Callable, Collection, Iterable, Iterator, Mapping,
                     NamedTuple, Optional, Sequence, Union)
+from weakref import WeakValueDictionary
 
 # === READ =============================================================================
 
@@ -2140,6 +2141,7 @@ def same(left: Value, right: Value) -> bool:
 
 
 SECRET_NAME = re.compile("passw|secret|token|private_key|credential", re.IGNORECASE)
+HIDDEN_VALUE = "(sensitive value)"
 MOST_SHOWN = 60  # values with more characters than this are truncated
 
 
@@ -2156,7 +2158,7 @@ def shown_text(value: Value, name: str = "", most: int = MOST_SHOWN) -> str:
     """
     if isinstance(value, Sensitive) or SECRET_NAME.search(name) and value and (
             isinstance(value, (str, dict, list))):
-        return "(sensitive value)"
+        return HIDDEN_VALUE
     if isinstance(value, Unknown):
         return "(known after apply)" if value.origin.resource else "(not known)"
     if isinstance(value, dict):
@@ -3286,6 +3288,10 @@ def found_above(directory: str, name: str) -> str:
     return os.path.join(directory, name)
 
 
+# The copies of git revisions, by their directory. They write a file only when it is asked for.
+REVISIONS: "WeakValueDictionary[str, Revision]" = WeakValueDictionary()
+
+
 class Files:
     """The files that expressions may read: regular ones, in the repository or in its modules."""
 
@@ -3298,6 +3304,8 @@ class Files:
     def path(self, name: str) -> str:
         """Return where a file really is, if it may be read."""
         written = os.path.join(self.directory, name)
+        if self.top in REVISIONS:
+            REVISIONS[self.top].fetch(os.path.normpath(written))
         path = os.path.realpath(written)
         self.asked.update((os.path.normpath(written), path))
         if name.startswith("~") or ".git" in path.split(os.sep) or is_waiting(path) or not any(
@@ -4230,6 +4238,13 @@ class ModuleInstance(Evaluator):
             self.work.go_through(value)
         return convert(value, type_in(type_tree(block)))
 
+    def has_default(self, block: Block) -> bool:
+        """Return whether the value of a variable equals its default."""
+        def compare() -> bool:
+            default = convert(self.argument(block, ("default",)), type_in(type_tree(block)))
+            return bool(identity_of(default) == identity_of(self.value_of(block)))
+        return "default" in block.body and self.remembered(f"{block.address}=", compare) is True
+
     def instances(self, block: Block) -> Value:
         """Return {key: each.value} for the instances of a block, or an unknown value."""
         path = repetition_of(block)
@@ -4349,7 +4364,10 @@ class ModuleInstance(Evaluator):
         address, kind = self.address_of(block, key), block.address.rpartition(".")[0]
         origin = Origin(f"{address}.{name}", "only the provider knows")
         if name in self.inputs.objects.get(address, ()):
-            return self.inputs.objects[address][name]
+            value = self.inputs.objects[address][name]
+            if isinstance(value, float):
+                return read_number(repr(value))
+            return LooseList(value) if isinstance(value, list) else value
         if name in block.body:
             if isinstance(block.body[name], NestedBlocks) or name in ignored_arguments(block.body):
                 return Unknown(origin=origin)
@@ -4389,6 +4407,15 @@ class ModuleInstance(Evaluator):
             child.creates_any(inner) for child in children
             for inner in child.config.of_kind("resource", "module"))
 
+    def waits_of(self, block: Block) -> Iterator[tuple["ModuleInstance", Use]]:
+        """Yield the references that delay a data source while what they name has changes."""
+        holder: Optional[Block] = block
+        for module in self.outwards():
+            for use in module.config.uses.get(holder.address, ()) if holder else ():
+                if use.explicit or holder is block and use.reference.root == "resource":
+                    yield module, use
+            holder = module.call
+
     def delay(self, block: Block, key: Value) -> Unknown:
         """Return the result of a data source, with the reason if a first plan cannot read it.
 
@@ -4396,14 +4423,10 @@ class ModuleInstance(Evaluator):
         arguments is unknown until apply.
         """
         late = "is not read until apply"
-        holder: Optional[Block] = block
-        for module in self.outwards():
-            for use in module.config.uses.get(holder.address, ()) if holder else ():
-                target = declared(module.config, use.reference)
-                is_direct = holder is block and use.reference.root == "resource"
-                if target and (use.explicit or is_direct) and module.creates_any(target):
-                    return Unknown(origin=Origin("", late, module.address_of(target), use))
-            holder = module.call
+        for module, use in self.waits_of(block):
+            target = declared(module.config, use.reference)
+            if target and module.creates_any(target):
+                return Unknown(origin=Origin("", late, module.address_of(target), use))
         for name in block.body:
             if name not in ("count", "for_each", "depends_on", "provider", "lifecycle", "dynamic"):
                 for each in unknowns_in(self.known_argument(block, (name,), key)):
@@ -4513,14 +4536,15 @@ class Term(NamedTuple):
     def place(self) -> str:
         """The file and line of the expression, or the option that gives the value."""
         name = self.block.address[len("var."):]
-        if self.node.kind == "given" and (place := self.module.inputs.place(name, self.steps)):
+        place = self.module.inputs.place(name, self.steps) if self.node.kind == "given" else ""
+        if place not in ("", "the plan"):
             return place
         return self.module.config.line_of(self.spot)
 
     @property
     def identity(self) -> tuple[Any, ...]:
         """Something hashable that is equal for equal terms."""
-        rounds = tuple((id(loop.node), loop.steps) for loop in self.loops.values())
+        rounds = tuple(loop.steps for loop in self.loops.values())
         return (id(self.module), self.block.address, self.key, self.path, self.node.kind,
                 self.node.source, self.node.start, self.node.end, self.steps, rounds)
 
@@ -4549,6 +4573,8 @@ def definitions_of(term: Term) -> list[Term]:
     """Return the terms that define what a reference names. A computed attribute has none."""
     module, reference = term.module, term.node.value
     root, steps = reference.whole[0], [*reference.whole[1:], *term.steps]
+    if f"{root}.value" in term.loops and steps[:1] == ["value"]:  # it is in a dynamic block
+        root, steps = f"{root}.value", steps[1:]
     if root in term.loops:
         return [term.loops[root]._replace(steps=(*term.loops[root].steps, *steps))]
     if root == "each" and steps[:1] == ["value"] and "for_each" in term.block.body:
@@ -4589,7 +4615,9 @@ def variable_term(module: ModuleInstance, block: Block, steps: Path) -> Term:
         if is_set(block, "nullable", True) or unmarked(
                 module.parent.known_argument(module.call, (name,), module.key)) is not None:
             return term_at(module.parent, module.call, (name, *steps), module.key)
-    if not module.parent and name in module.inputs.variables:
+    given = None if module.parent else module.inputs.variables.get(name)
+    # A plan lists every variable, also those that have their default.
+    if given and not (given.source == "the plan" and module.has_default(block)):
         return Term(module, block, None, (), Expression("given"), steps)
     if "default" not in block.body:
         return Term(module, block, None, (), Expression("invalid"))
@@ -4674,6 +4702,8 @@ def call_sources(term: Term, arguments: list[Term]) -> Sources:
 def collection_sources(term: Term) -> Sources:
     """Return the element of a collection that matters, or else everything that it is made of."""
     node = term.node
+    if node.kind == "written" and term.steps and not written_part(node.value, term.steps[:1])[1]:
+        return Sources([term.member(*term.steps)], True)
     members: list[tuple[Value, Term]] = []
     choosers: list[Term] = []
     if node.kind == "for":
@@ -7057,7 +7087,7 @@ def only_adds_nulls(old: Value, new: Value) -> bool:
     """Return whether new keepers differ only by added nulls, which the provider takes in place."""
     if isinstance(new, Unknown) or old is not None and new is None:
         return new is None and not old
-    return {**dict.fromkeys(new or ()), **(old or {})} == new
+    return bool({**dict.fromkeys(new or ()), **(old or {})} == new)
 
 
 def plan_resource(evaluator: Evaluator, resource: Resource, prior: Optional[Instance],
@@ -8864,9 +8894,7 @@ def provider_source(recorded: str) -> str:
     return recorded.partition('["')[2].partition('"]')[0]
 
 
-# The placeholder for "(known after apply)" in a plan. An empty tuple is falsy, like None, and
-# cannot be mistaken for a real value, because real values are never tuples.
-LATER: Value = ()
+LATER = Unknown(origin=Origin("a planned value", "is unknown until apply", "its object"))
 
 
 class Tool(NamedTuple):
@@ -8951,18 +8979,25 @@ class Planned(NamedTuple):
     reason: str = ""  # the "action_reason" field in the plan's JSON
     forced: tuple[str, ...] = ()  # the arguments that force a replacement
     secret: frozenset[str] = frozenset()  # the attributes that contain something sensitive
+    marks: tuple[Path, ...] = ()  # the paths of the sensitive values, if the plan has them
 
     @property
     def block(self) -> str:
         """The address without keys."""
         return location_of(self.address).block
 
+    @property
+    def secret_paths(self) -> tuple[Path, ...]:
+        """The paths of the values that must not be shown."""
+        return self.marks or tuple((name,) for name in sorted(self.secret))
+
 
 class Recorded(NamedTuple):
-    """What the state records about an object besides its attributes."""
+    """What the state records about an object."""
 
     dependencies: tuple[str, ...] = ()
     create_before_destroy: bool = False
+    attributes: Attributes = {}
 
 
 class RealPlan(NamedTuple):
@@ -9060,7 +9095,56 @@ def understood(plan: RealPlan) -> RealPlan:
         if strange:
             plan.notes.append(f"minigraph does not know the {what} of {some(strange)}, so this"
                               " answer may be incomplete. A newer minigraph may know it.")
-    return plan._replace(changes=changes)
+    drift = {change.address: change for change in plan.drift}
+    return plan._replace(changes=[without_habits(each, drift.get(each.address)) for each in changes])
+
+
+ADDED_TAGS = {  # tags_all merges a resource's tags with its provider's default_tags
+    "tags_all": ("tags", ("default_tags", 0, "tags")),
+    "terraform_labels": ("labels", ("default_labels",))}
+
+
+def without_habits(change: Planned, drift: Optional[Planned]) -> Planned:
+    """Return a change without the differences that only the habits of real providers make.
+
+    They store an unset argument as "", 0, false or [], but plan it as null. And after a default
+    tag is edited, a refresh moves its old value into the object's own tags.
+    """
+    if change.action == "no-op" or not (change.before and change.after):
+        return change
+    before = dict(change.before)
+    for name, (own, _) in ADDED_TAGS.items():
+        if drift and drift.before.get(name) and drift.before[name] == drift.after.get(name):
+            before[own] = drift.before.get(own)
+    evened = {name: was if name in change.forced else evened_out(was, change.after.get(name))
+              for name, was in before.items()}
+    return change._replace(before=before if evened == change.after else evened)
+
+
+def evened_out(was: Value, becomes: Value) -> Value:
+    """Return an old value in which each empty part is spelled as the new value spells it."""
+    if was == becomes or not (was or becomes):
+        return becomes
+    if isinstance(was, dict) and isinstance(becomes, dict):
+        return {name: evened_out(item, becomes.get(name)) for name, item in was.items()
+                if item or name in becomes}
+    if isinstance(was, list) and isinstance(becomes, list):
+        if len(was) == len(becomes) == 1:
+            return [evened_out(was[0], becomes[0])]
+        new = {essence_of(item): item for item in becomes}
+        return [new.get(essence_of(item), item) for item in was]
+    return was
+
+
+def essence_of(value: Value) -> Value:
+    """Return something hashable that leaves out order, types and empty parts, as providers may."""
+    value = unmarked(value)
+    if isinstance(value, dict):
+        parts = ((name, essence_of(item)) for name, item in value.items())
+        return frozenset(part for part in parts if part[1]) or ""
+    if isinstance(value, list):
+        return frozenset(map(essence_of, value)) or ""
+    return "true" if value is True else str(value or "")
 
 
 def shown_invocation(item: Document) -> Invocation:
@@ -9147,15 +9231,23 @@ def whole_references(texts: Sequence[str]) -> list[str]:
 def shown_change(item: Document) -> Planned:
     """Return one planned change from its JSON."""
     change = item["change"]
-    hidden = [change.get(side) for side in ("before_sensitive", "after_sensitive")]
+    marks = (*marked_paths(change.get("before_sensitive")),
+             *marked_paths(change.get("after_sensitive")))
     return Planned(
         item["address"], ", ".join(change["actions"]), item.get("deposed", ""),
         item.get("previous_address", ""), f'provider["{item.get("provider_name", "")}"]',
         change.get("before") or {},
-        with_later(change.get("after"), change.get("after_unknown")) or {},
+        as_map(with_later(change.get("after"), change.get("after_unknown"))),
         item.get("action_reason", ""), tuple(path[0] for path in change.get("replace_paths", ())),
-        frozenset(name for names in hidden if isinstance(names, dict)
-                  for name, mark in names.items() if "true" in compact_json(mark)))
+        frozenset(path[0] for path in marks if path), marks)
+
+
+def marked_paths(mask: Value, path: Path = ()) -> Iterator[Path]:
+    """Yield the paths at which a mask such as after_sensitive is true."""
+    if mask is True:
+        yield path
+    for step, inner in pairs_of(mask) if isinstance(mask, (dict, list)) else ():
+        yield from marked_paths(inner, (*path, step))
 
 
 def with_later(value: Value, unknown: Value) -> Value:
@@ -9179,7 +9271,8 @@ def shown_objects(plan: Document) -> dict[str, Recorded]:
         module = pending.pop()
         pending.extend(module.get("child_modules", ()))
         for item in module.get("resources", ()):
-            objects[item["address"]] = Recorded(tuple(item.get("depends_on", ())))
+            objects[item["address"]] = Recorded(tuple(item.get("depends_on", ())), False,
+                                                as_map(item.get("values")))
     return objects
 
 
@@ -9230,15 +9323,20 @@ def read_invocation(content: bytes) -> Invocation:
                       trigger.get(1, b"").decode(), trigger.get(2, 0) % 2 == 1)
 
 
+def stored_attributes(item: Document) -> Attributes:
+    """Return the attributes of an object in a state file, without the types of dynamic ones."""
+    return {name: value["value"] if {*as_map(value)} == {"value", "type"} else value
+            for name, value in (item.get("attributes") or {}).items()}
+
+
 def data_read_anew(before: Document, after: Document) -> Iterator[Planned]:
     """Yield the data sources whose result differs between the two states."""
-    was, becomes = ({
-        address: {name: value["value"] if isinstance(value, dict) and {*value} == {"value", "type"}
-                  else value for name, value in (item.get("attributes") or {}).items()}
-        for address, item, _ in objects_in(state) if is_data(address)} for state in (before, after))
-    for address in was.keys() & becomes:
-        if was[address] != becomes[address]:
-            yield Planned(address, "read", before=was[address], after=becomes[address])
+    old = {address: item for address, item, _ in objects_in(before) if is_data(address)}
+    for address, item, _ in objects_in(after):
+        was, becomes = stored_attributes(old.get(address, item)), stored_attributes(item)
+        if was != becomes:
+            marks = [read_paths(each.get("sensitive_attributes")) for each in (old[address], item)]
+            yield Planned(address, "read", before=was, after=becomes, marks=sum(marks, ()))
 
 
 def old_address(found: dict[int, Any]) -> str:
@@ -9259,7 +9357,7 @@ def read_change(content: bytes, tool: Tool) -> Planned:
     change = list(fields(found[CHANGE]))
     action = tool.action_of(dict(change).get(ACTION, 0))
     packed = [dict(fields(value))[1] for number, value in change if number == VALUES]
-    values = [unpack_value(value, 0)[0] or {} for value in packed]
+    values = [as_map(unpack_value(value, 0)[0]) for value in packed]
     if action == "create":
         values.insert(0, {})
     if action == "no-op":
@@ -9267,17 +9365,19 @@ def read_change(content: bytes, tool: Tool) -> Planned:
     address, deposed, previous, provider = (found.get(number, b"").decode() for number in (
         ADDRESS, DEPOSED_KEY, PREVIOUS_ADDRESS, PROVIDER))
     reason = tool.reason_of(found.get(REASON, 0))
-    forced = [first_step(path) for number, path in fields(content) if number == FORCING_PATHS]
-    secret = frozenset(first_step(path) for number, path in change if number in SENSITIVE_PATHS)
+    forced = [packed_path(path) for number, path in fields(content) if number == FORCING_PATHS]
+    marks = tuple(packed_path(path) for number, path in change if number in SENSITIVE_PATHS)
     before, after = [*values, {}, {}][:2]
     return Planned(address, action, deposed, previous, provider, before, after, reason,
-                   tuple(forced), secret)
+                   tuple(path[0] for path in forced if path),
+                   frozenset(path[0] for path in marks if path), marks)
 
 
-def first_step(path: bytes) -> str:
-    """Return the top-level attribute of a protobuf-encoded path, such as "tags" for tags["a"]."""
-    steps = [dict(fields(step)) for _, step in fields(path)]
-    return str(steps[0].get(1, b"").decode()) if steps else ""
+def packed_path(path: bytes) -> Path:
+    """Return a path in a plan file, such as ("tags", "a"). It ends before an element of a set."""
+    steps = [content.decode() if number == 1 else unpack_value(dict(fields(content))[1], 0)[0]
+             for _, step in fields(path) for number, content in fields(step)]
+    return tuple(itertools.takewhile(lambda step: isinstance(step, (str, int)), steps))
 
 
 def fields(content: bytes) -> Iterator[tuple[int, Any]]:
@@ -9362,7 +9462,7 @@ def packed_size(content: bytes, code: int, at: int) -> tuple[str, int, int]:
 def recorded_objects(state: Document) -> dict[str, Recorded]:
     """Map the address of each non-deposed object in a state to its recorded metadata."""
     return {address: Recorded(tuple(item.get("dependencies") or ()),
-                              bool(item.get("create_before_destroy")))
+                              bool(item.get("create_before_destroy")), stored_attributes(item))
             for address, item, _ in objects_in(state) if "deposed" not in item}
 
 
@@ -9886,9 +9986,9 @@ def create_first(review: PlanReview, change: Planned) -> str:
     spread = sorted(block for block in reach if not is_data(block))
     if spread:
         text += f"; it then applies to {some(spread)} too"
-    name = same_name(change.address, change.before, change.after)
+    name = clashing_name(change)
     if name:
-        text += f'. Two objects cannot both be named "{name}": vary the name, e.g. with name_prefix'
+        text += f". Two objects cannot both be named {name}: vary the name, e.g. with name_prefix"
     only = shared_alone(change, change)
     if only:
         return f"Give the new object another {only}: two objects cannot share one. Then set {text}."
@@ -9910,7 +10010,7 @@ def who_asks(config: PlannedConfig, block: str) -> str:
 def name_taken(review: PlanReview) -> Iterator[Finding]:
     """Report replacements that are created while the old object still has the same name."""
     for change in real_changes(review.plan, "create, delete"):
-        name = same_name(change.address, change.before, change.after)
+        name = clashing_name(change)
         if name:
             asking = who_asks(review.config, change.block)
             because = ""
@@ -9918,7 +10018,7 @@ def name_taken(review: PlanReview) -> Iterator[Finding]:
                 because = f", because {asking} depends on it and has create_before_destroy"
             yield Finding(
                 "name-taken", "warning" if because else "note", change.address, change.address,
-                f'The new {change.address} is created while the old one is still named "{name}"'
+                f'The new {change.address} is created while the old one is still named {name}'
                 f"{because}. That fails if the name has to be unique.",
                 "Change the name too, for example with name_prefix, or remove create_before_destroy"
                 f" from {asking or change.block}.")
@@ -9969,11 +10069,10 @@ def texts_in(value: Value) -> Iterator[tuple[str, str]]:
 
 
 def with_metadata(attributes: Attributes) -> Attributes:
-    """Merge the metadata block, where Kubernetes objects keep their name, into the attributes."""
-    metadata = attributes.get("metadata")
-    if isinstance(metadata, list) and metadata and isinstance(metadata[0], dict):
-        return {**attributes, **metadata[0]}
-    return attributes
+    """Return the known attributes, with those of the block in which Kubernetes keeps the name."""
+    found = {**attributes, **settings_of(attributes, "metadata")} if isinstance(
+        attributes.get("metadata"), list) else attributes
+    return {name: value for name, value in found.items() if value is not LATER}
 
 
 def type_and_label(address: str, attributes: Attributes) -> tuple[str, str]:
@@ -10001,99 +10100,82 @@ def same_name(address: str, before: Attributes, after: Attributes) -> str:
     return str(same[0]) if same else ""
 
 
-# --- why a plan changes what it changes -----------------------------------------------
-# Example: subnet.a uses vpc.v.id, and vpc.v uses var.cidr. If a plan replaces both resources,
-# we follow these references backward and report the edit of var.cidr as the cause.
+def clashing_name(change: Planned) -> str:
+    """Return, ready to print, the name that an object shares with its replacement, or ""."""
+    name = same_name(change.address, change.before, change.after)
+    is_secret = any(name in leaves_of(written_part(change.before, path)[0])
+                    for path in change.secret_paths)
+    return name and shown_text(Sensitive(name) if is_secret else name, most=200)
+
+
+# --- what a plan changes --------------------------------------------------------------
+# tags {"a": 1, "b": 2} become {"a": 1, "b": 3}  ->  Lead(the term of tags.b, was=2, becomes=3)
 
 HAPPENED = {"replace_because_tainted": "is tainted",
             "replace_by_request": "is replaced on request (-replace)"}
-EDITED, SUSPECTED = "was edited", "may have been edited"
 CHANGED_OUTSIDE = "was changed outside of Terraform and is set back"
 RETURNED, DOUBTED = "has a different result than before", "may have a different result than before"
-BLOCK_GONE = ("delete_because_no_resource_config", "delete_because_no_module")
-HIDING = r"\b(merge|coalesce|try)\("  # in these calls, one argument can override another
-ADDED_TAGS = {  # tags_all merges a resource's tags with its provider's default_tags
-    "tags_all": ("tags", ("default_tags", 0, "tags")),
-    "terraform_labels": ("labels", ("default_labels",))}
+BLOCK_GONE = ("delete_because_no_resource_config", "delete_because_no_module",
+              "delete_because_no_move_target")
 OUTCOMES = {"update": "updates", "create": "adds", "delete": "removes", "forget": "forgets",
-            "read": "reads"}  # all other actions are replacements
+            "read": "reads"}  # the other known actions are replacements
 ORDER = {"replaces": "is replaced", "removes": "is destroyed", "updates": "is updated",
-         "adds": "is new", "forgets": "is forgotten", "reads": "is read during apply"}
+         "adds": "is new", "forgets": "is forgotten", "reads": "is read during apply",
+         "affects": "gets an action that minigraph does not know"}
+# How sure a cause is: git shows it, the plan says it, the new value leads to it, or it may be one.
+SETTLED, RECORDED, TRACED, SUSPECTED = range(4)
+UNSEEN = Unknown()  # an old value that the plan does not show
 
 
-class Altered(NamedTuple):
-    """A part of a block, such as tags.Owner, with its old value and its new one."""
+class Lead(NamedTuple):
+    """A value that has changed, or may have, on the way from an object back to an edit."""
 
-    scope: Scope
-    home: str  # the module prefix with its instance keys, such as module.m["a"].
-    block: Block
-    key: str = ""  # the instance key, such as ["a"] or [0]
-    path: Path = ()
-    was: Value = None  # the old value, LATER if it is unknown
-    becomes: Value = None  # the new value, LATER if it is known only after apply
-    exact: bool = True  # False if ``was`` and ``becomes`` are an enclosing expression's JSON
-    hidden: bool = False  # whether another value can override this one, as in merge(this, other)
+    term: Term
+    was: Value
+    becomes: Value
+    rank: int = TRACED
+    start: Any = None  # the Lead of the argument in which the plan shows the change
+    site: Optional[Term] = None  # the last reference on the way
+    is_secret: bool = False
+    is_keys: bool = False  # whether ``was`` and ``becomes`` are only the keys of the value
+    is_shadowed: bool = False  # whether another argument of merge() may have given the old value
 
-    @property
-    def level(self) -> str:
-        """The address of the block, with the keys of its modules: module.m["a"].local.tags."""
-        return f"{self.home}{self.block.address}"
+    def to(self, term: Term, *values: Value) -> "Lead":
+        """Return the lead one step further back, with its old and new value if they differ."""
+        was, becomes = values or (self.was, self.becomes)
+        return Lead(term, was, becomes, self.rank, self.start or self,
+                    self.term if self.term.node.kind == "reference" else self.site,
+                    self.is_secret, self.is_keys and not values, self.is_shadowed)
 
-    @property
-    def name(self) -> str:
-        """The address of the part in the configuration: module.m.local.tags.Owner."""
-        own_step = self.block.kind in ("local", "output", "variable")  # var.a, not var.a.default
-        steps = steps_text(self.path[1:] if own_step else self.path)
-        return f"{self.scope.prefix}{self.block.address}{steps}"
-
-    @property
-    def own_name(self) -> str:
-        """The name to check for words like "password". For a resource, this is only the path."""
-        owner = "" if self.block.kind in RESOURCES else self.block.address
-        return owner + steps_text(self.path)
+    def suspect(self, term: Term) -> "Lead":
+        """Return the lead to an input of which the plan shows neither the old nor the new value."""
+        return self.to(term, UNSEEN, UNSEEN)._replace(rank=SUSPECTED)
 
 
 class Edit(NamedTuple):
-    """The root cause of a change, such as Edit("var.a", "was edited")."""
+    """The root cause of a change. Without ``what``, it is the value at the end of ``lead``."""
 
     name: str
-    what: str
-    part: Optional[Altered] = None
+    what: str = ""
+    lead: Optional[Lead] = None
+    rank: int = RECORDED
+    rivals: tuple[Any, ...] = ()  # other edits that would explain the same changes
 
 
+class Delay(NamedTuple):
+    """A reference that keeps a data source from being read during the plan."""
+
+    module: ModuleInstance
+    use: Use
+
+
+Behind = Union[Lead, Edit, Delay, str]  # the direct cause of a change; a str is an object's address
 UNEXPLAINED = Edit("Neither the plan nor the configuration", "shows why")
-Behind = Union[Altered, Edit, str]  # the direct cause of a change; a str is an object's address
-
-
-def edit_of(part: Altered, what: str = EDITED) -> Edit:
-    """Return the ``Edit`` that names a part of the configuration as the cause."""
-    return Edit(part.name, what, part)
-
-
-def node_of(origin: Behind) -> str:
-    """Return a cause's graph node. All calls of a module share the node for an edit in it."""
-    if isinstance(origin, str):
-        return origin
-    if isinstance(origin, Altered):
-        around = "" if origin.exact else f" {origin.was} {origin.becomes}"
-        return f"{origin.home}{origin.key} {origin.name}{around}"
-    if origin.part is None:
-        return f"{origin.name} {origin.what}"
-    spot = spot_inside(origin.part.block, origin.part.path)
-    return f"{spot.file} {spot.at} {spot.path} {origin.part.path} {origin.what}"
-
-
-def covers(edit: Edit, other: Edit) -> bool:
-    """Return whether ``other`` is the same edit as ``edit``, or a part of it."""
-    if not (edit.part and other.part and {edit.what, other.what} <= {EDITED, SUSPECTED}):
-        return node_of(edit) == node_of(other)
-    path, inner = edit.part.path, other.part.path
-    return edit.part.block.spot == other.part.block.spot and inner[:len(path)] == path
 
 
 def outcome_of(change: Planned) -> str:
     """Return what a plan does to an object, as a key of ORDER."""
-    return OUTCOMES.get(change.action, "replaces")
+    return OUTCOMES.get(change.action, "replaces" if change.action in KNOWN_ACTIONS else "affects")
 
 
 def levels(address: str) -> Iterator[tuple[str, str]]:
@@ -10106,8 +10188,10 @@ def levels(address: str) -> Iterator[tuple[str, str]]:
 
 
 def key_value(key: str) -> Any:
-    """Parse an instance key such as [0] or ["a"] into its value. An empty key stays empty."""
-    return (*traversal_steps(f"x{key}"), "")[1]
+    """Parse an instance key such as [0] or ["a"] into its value. No key gives None."""
+    if not key.startswith('["'):
+        return int(key[1:-1]) if key else None
+    return tree_of(f"${{{key[1:-1]}}}").value
 
 
 def instance_keys(changes: Iterable[Planned]) -> dict[str, tuple[set[str], set[str]]]:
@@ -10123,746 +10207,872 @@ def instance_keys(changes: Iterable[Planned]) -> dict[str, tuple[set[str], set[s
     return found
 
 
-def uses_at(part: Altered, rest: Path = ()) -> list[Use]:
-    """Return the references written at ``part.path``, after dropping ``rest`` from its end."""
-    place = part.path[:len(part.path) - len(rest)]
-    return [use for use in part.scope.config.uses[part.block.address] if use.path == place]
+def term_of(root: ModuleInstance, address: str) -> Optional[Term]:
+    """Return the body of an object or module instance, or None if the configuration lacks it."""
+    module: Optional[ModuleInstance] = root
+    found = None
+    for level, key in levels(address):
+        block = module.config.blocks.get(module_of(level)[1]) if module else None
+        if module is None or block is None:
+            return None
+        found = term_at(module, block, (), key_value(key))
+        module = module.child(block, found.key)
+    return found
 
 
-def is_reference(template: str) -> bool:
-    """Return whether a template is only a reference, such as ${var.a}, with no text around it."""
-    pieces = parse_template(template)
-    return len(pieces) == 1 and isinstance(pieces[0], Reference)
+class PlanFacts:
+    """A plan, with an evaluator that has its variables and objects. ``old`` has earlier files."""
+
+    def __init__(self, plan: RealPlan, config: PlannedConfig, old: Optional[Config] = None) -> None:
+        self.plan, self.graph = plan, config.deps
+        self.drift = {change.address: change for change in plan.drift}
+        self.objects = {change.address: change for change in plan.drift if is_data(change.address)}
+        self.objects.update((each.address, each) for each in plan.changes if not each.deposed)
+        self.keys = instance_keys(self.objects.values())
+        self.parsed_keys: dict[str, list[list[Value]]] = {}
+        self.renamed = {new.address: gone.address for gone, new in twins(plan)}
+        self.blocks: dict[str, list[Planned]] = {}
+        for change in self.objects.values():
+            self.blocks.setdefault(change.block, []).append(change)
+        self.root = self.evaluator(config.causes.scopes[""].config, "after")
+        self.old = self.evaluator(old, "before") if old else None
+
+    def evaluator(self, config: Config, side: str) -> ModuleInstance:
+        """Return an evaluator that sees the objects as they are "before" or "after" the plan."""
+        from copy import copy
+        inputs = copy(config.inputs or Inputs(""))
+        inputs.objects = {**{name: each.attributes for name, each in self.plan.objects.items()},
+                          **{name: getattr(each, side) for name, each in self.objects.items()}}
+        root = ModuleInstance(config, inputs)
+        root.work.steps += 1000 * len(self.objects)
+        return root
+
+    @functools.cached_property
+    def secrets(self) -> set[str]:
+        """The sensitive texts. Providers copy some of them into attributes without a mark."""
+        values = [written_part(side, path) for change in self.objects.values()
+                  for path in change.secret_paths for side in (change.before, change.after)]
+        values += [(root.value_of(block), ()) for root in filter(None, (self.root, self.old))
+                   for block in root.config.of_kind("variable") if is_set(block, "sensitive")]
+        return {text for value, rest in values if not rest for text in leaves_of(value)
+                if isinstance(text, str) and len(text) > 4}
+
+    @functools.cached_property
+    def unchanged(self) -> set[Path]:
+        """The named values that stand in an argument which stays, so that they stay too."""
+        pending = []
+        for changes in self.blocks.values():
+            change = changes[0]
+            body = term_of(self.root, change.address) if change.before and change.after else None
+            if body is None:
+                continue
+            for name in body.block.body.keys() - ignored_arguments(body.block.body):
+                if change.before.get(name) and change.before[name] == change.after.get(name):
+                    pending.append(body.member(name))
+            if "count" in body.block.body and all(each.before and each.after for each in changes):
+                pending.append(body.member("count"))
+        found: set[Path] = set()
+        for term in pending:  # the list grows in the loop
+            kind = term.node.kind
+            if kind == "reference" and term.node.value.root in ("var", "local", "module"):
+                pending += [each for each in definitions_of(term) if value_key(each) not in found]
+                found.update(map(value_key, definitions_of(term)))
+            elif kind in ("template", "written") and not isinstance(term.node.value, NestedBlocks):
+                pending += sources_of(term).inputs
+            elif kind == "conditional" and term.path == ("count",):
+                pending += sources_of(term).choosers
+        return found
+
+    def sorted_keys(self, level: str) -> list[list[Value]]:
+        """Return the keys of a block's instances before and after the plan."""
+        if level not in self.parsed_keys:
+            self.parsed_keys[level] = [[*map(key_value, sorted(side))] for side in self.keys[level]]
+        return self.parsed_keys[level]
+
+    def stays(self, term: Term) -> bool:
+        """Return whether a value, or one that contains it, is known not to have changed."""
+        key = value_key(term)
+        return any(key[:size] in self.unchanged for size in range(1, len(key) + 1))
 
 
-def computed_steps(name: str, code: str, key: str) -> Path:
-    """Return the path that follows ``name`` in ``code``: x[f(1)].id gives ("*", "id") for x."""
-    name = re.escape(name)
-    found = re.search(
-        rf"(?:{name}\[([^\]]*)\]|\blookup\({name},([^,)]*)[^)]*\))(?:\.({NAME}))?", code)
-    index = (found[1] or found[2] or "").strip() if found else ""
-    if found and found[3]:
-        return (key_value(key) if key and index in ("each.key", "count.index") else "*", found[3])
-    is_own_key = index == "each.key" and not re.search(rf"{name}\b(?![\[,]\s*each\.key)", code)
-    return (key_value(key),) if key and is_own_key else ()
+def value_key(term: Term) -> Path:
+    """Return what identifies a part of a named value in one instance of a module."""
+    return (term.module.address_of(term.block, term.key), *term.path, *term.steps)
 
 
-def changed_parts(part: Altered, written: Value, in_block: bool = False) -> Iterator[Altered]:
-    """Yield the smallest parts of a value that change: tags.Owner instead of all tags.
+def differences(was: Value, becomes: Value, path: Path = (),
+                whole: Collection[Path] = ()) -> Iterator[tuple[Path, Value, Value]]:
+    """Yield the smallest parts of a value that change, also inside JSON text.
 
-    Inside a nested block, arguments that only the provider sets are ignored.
-    A list of several elements is not split up, because it may be an unordered set.
+    A list of several elements stays together, as it may be a set. So do the paths in ``whole``.
     """
-    was, becomes = part.was, part.becomes
-    sides = [side for side in (was, becomes, written) if isinstance(side, list) and len(side) == 1]
-    if isinstance(was, dict) and isinstance(becomes, dict):
-        inside = written if isinstance(written, dict) else {}
-        made = [each.labels[0] for each in nested_blocks(inside, "dynamic", 1)
-                if in_block and each.labels[0] in inside]
-        if any(was.get(name) != becomes.get(name) for name in made):
-            yield behind_function(part)  # in a plan, dynamic and ordinary blocks look the same
-        names = [name for name in inside if name not in made] if in_block else {**was, **becomes}
-        for name in names:
-            inner = part._replace(
-                path=(*part.path, name), was=was.get(name), becomes=becomes.get(name))
-            yield from changed_parts(inner, inside.get(name))
-    elif len(sides) == 3:
-        inner = part._replace(path=(*part.path, 0), was=was[0], becomes=becomes[0])
-        yield from changed_parts(inner, written[0], in_block or isinstance(written, NestedBlocks))
-    elif was != becomes:
-        yield part
+    if was == becomes:
+        return
+    old, new = was, becomes
+    if isinstance(was, str) and isinstance(becomes, str) and was.lstrip()[:1] in ("[", "{"):
+        with suppress(ValueError):
+            new = json.loads(becomes)
+            old = evened_out(json.loads(was), new)
+    if path in whole or old == new or (old is was) != (new is becomes):
+        yield path, was, becomes
+    elif isinstance(old, dict) and isinstance(new, dict):
+        for name in {**old, **new}:
+            yield from differences(old.get(name), new.get(name), (*path, name), whole)
+    elif all(isinstance(side, list) and len(side) == 1 and as_map(side[0]) for side in (old, new)):
+        yield from differences(old[0], new[0], (*path, 0), whole)
+    else:
+        yield path, old, new
 
 
-def behind_function(part: Altered) -> Altered:
-    """Mark a part as inexact, because we know only the result of an expression that uses it."""
-    becomes = part.becomes if part.becomes == LATER else compact_json(part.becomes)
-    return part._replace(
-        was=compact_json(part.was), becomes=becomes, exact=False) if part.exact else part
+def what_changed(facts: PlanFacts, change: Planned) -> list[list[Behind]]:
+    """Return the possible causes of each thing that changes in an object."""
+    address, drift = change.address, facts.drift.get(change.address)
+    body = term_of(facts.root, address)
+    if change.reason in HAPPENED:
+        return [[Edit(address, HAPPENED[change.reason])]]
+    if drift and drift.action == "delete":
+        return [[Edit(address, "was removed outside of Terraform")]]
+    if body is None or change.action in ("create", "delete", "forget"):
+        return [changed_instances(facts, change, body)]
+    found: list[list[Behind]] = []
+    if change.reason == "replace_by_triggers":
+        found.append([
+            Lead(term_at(body.module, body.block, use.path, body.key).part(
+                Expression("reference", use.reference)), UNSEEN, LATER)
+            for use in body.module.config.uses[body.block.address]
+            if "replace_triggered_by" in use.path
+        ] or [edit_in(body, address, "is replaced because of replace_triggered_by")])
+    if change.reason == "read_because_dependency_pending":
+        found.append([Delay(*each) for each in body.module.waits_of(body.block)])
+    found += ([each] for each in changed_arguments(facts, change, body))
+    if not found and change is drift:
+        return [[edit_in(body, address, RETURNED)]]
+    return found
 
 
-def stood_beside(part: Altered) -> bool:
-    """Return whether an element's old value is still present in the enclosing list or map."""
-    if part.block.kind not in ("local", "variable") or len(part.path) < 2 or not part.exact:
-        return False
-    around = written_part(part.block.body, part.path[:-1])[0]
-    others = [*around.values()] if isinstance(around, dict) else around
-    return isinstance(others, list) and part.was in others
+def edit_in(body: Term, name: str, what: str, rank: int = RECORDED) -> Edit:
+    """Return a cause that has a place but no values."""
+    return Edit(name, what, Lead(body, UNSEEN, UNSEEN), rank)
 
 
-def moves(literal: Value, part: Altered) -> tuple[int, int, Sequence[str]]:
-    """Search a part for a literal. Return (old count, new count, new value split at matches)."""
-    text = json_text(literal).strip('"')
-    if not text or text not in part.was + part.becomes:
-        return 0, 0, []  # skip the regex, as most literals of a large map occur in neither value
-    word = re.compile(rf"(?<!\w){re.escape(text)}(?!\w)")
-    around = word.split(part.becomes)
-    return len(word.findall(part.was)), len(around) - 1, around
+def changed_arguments(facts: PlanFacts, change: Planned, body: Term) -> list[Behind]:
+    """Return a lead for each changed part of an argument, or else what the provider changes."""
+    written, marks = body.block.body, change.secret_paths
+    names = {*written, *(each.labels[0] for each in nested_blocks(written, "dynamic", 1))}
+    skipped = ignored_arguments(written).union(META_ARGUMENTS)
+    drift = None if is_data(change.address) else facts.drift.get(change.address)
+    found: list[Behind] = []
+    unwritten: list[Behind] = []
+    for path, was, becomes in differences(change.before, change.after, (), set(marks) - {()}):
+        name = path[0]
+        lead = Lead(body._replace(steps=path), was, becomes if change.before else LATER,
+                    is_secret=any(path[:len(mark)] == mark[:len(path)] for mark in marks))
+        own, default = ADDED_TAGS.get(name, ("", ()))
+        is_own_tag = own and (not path[1:] or any(
+            path[1] in as_map(side.get(own)) for side in (change.before, change.after)))
+        if name in skipped or is_own_tag or not change.before and is_known(becomes):
+            continue
+        if drift and is_set_back(change, drift, path):
+            found.append(Edit(lead_name(lead), CHANGED_OUTSIDE, lead))
+        elif own and (provider := provider_term(body)):
+            found.append(lead._replace(term=provider._replace(steps=(*default, *path[1:]))))
+        elif name in names:
+            found.append(lead)
+        elif is_known(becomes) and not is_data(change.address):
+            is_removed = not becomes or facts.old and name in getattr(
+                getattr(term_of(facts.old, change.address), "block", None), "body", ())
+            what = "is no longer set" if is_removed else "gets another value from the provider"
+            is_cause = name in change.forced or change.action == "update" and is_removed
+            (found if is_cause else unwritten).append(edit_in(body, f"{body.name}.{name}", what))
+    return found or unwritten
 
 
-def literal_edit(part: Altered, literal: Value) -> list[Behind]:
-    """Return a list with an ``Edit`` if the literal may have been edited, or else an empty list.
+def is_set_back(change: Planned, drift: Planned, path: Path) -> bool:
+    """Return whether a plan only undoes what the refresh found at a path."""
+    stored, found, planned = (
+        essence_of(None if rest and not isinstance(value, str) else value)
+        for value, rest in (written_part(side, path)
+                            for side in (drift.before, change.before, change.after)))
+    return bool(stored == planned != found)
 
-    A plan shows only the results of an expression, not the literals in it. So a literal counts as
-    edited if it occurs more often in the new result than in the old one. If it occurs in neither,
-    it is only a suspect, because a function may have transformed it.
-    """
-    if part.becomes == LATER or part.exact:
-        return [] if part.becomes == LATER else [edit_of(part)]
-    before, after, around = moves(literal, part)
-    if literal == "":
+
+def provider_term(body: Term) -> Optional[Term]:
+    """Return the body of the provider block that a resource uses."""
+    name = provider_of(body.block)
+    for module in body.module.outwards():
+        if f"provider.{name}" in module.config.blocks:
+            return term_at(module, module.config.blocks[f"provider.{name}"], ())
+        name = handed_over(module.call).get(name, name) if module.call else name
+    return None
+
+
+def changed_instances(facts: PlanFacts, change: Planned, body: Optional[Term]) -> list[Behind]:
+    """Return the reasons why an object is added or removed, such as a changed count."""
+    if body is None:
+        if change.reason not in BLOCK_GONE and change.action != "forget":
+            return []  # the plan was made from another configuration
+        gone = next(level for level, _ in levels(change.address) if not term_of(facts.root, level))
+        return [Edit(without_keys(gone), "is no longer in the configuration")]
+    side = 0 if change.action == "create" else 1
+    # Blame the outermost module of which a whole instance comes or goes. What is inside it may
+    # have been switched on or off too.
+    found: list[Behind] = []
+    for level, key in levels(change.address):
+        if key not in facts.keys[level][side]:
+            causes = changed_keys(facts, change, level, term_of(facts.root, level) or body)
+            if not found and all(facts.keys[level]):
+                return causes
+            found += causes
+    return found
+
+
+def changed_keys(facts: PlanFacts, change: Planned, level: str, body: Term) -> list[Behind]:
+    """Return why a block or a module call has other instances than before."""
+    before, after = facts.sorted_keys(level)
+    forms = {int: "count", str: "for_each"}
+    old, new = (forms.get(type(keys[0]), "") if keys else None for keys in (before, after))
+    if before and after and old != new:
+        form = f"now has {new}" if new else f"no longer has {old}"
+        form += f" instead of {old}" if old and new else ""
+        return [edit_in(body, body.name, f"{form}; to keep the object, write a moved block")]
+    if change.address in facts.renamed and not before:
+        return [edit_in(body, body.name, f"is new, and {facts.renamed[change.address]} with the"
+                        " same name is destroyed; to keep the object, write a moved block")]
+    if facts.old and not before and not term_of(facts.old, level):
+        return [edit_in(body, body.name, "is new", SETTLED)]
+    path = repetition_of(body.block)
+    found: list[Behind] = []
+    if not before and not facts.old:
+        found.append(edit_in(body, body.name, "is new", SUSPECTED))
+    if path:
+        values: Document = {"count": (len(before), len(after)), "for_each": (before, after),
+                            "enabled": (bool(before), bool(after))}
+        was, becomes = values[path[-1]]
+        found.append(Lead(term_at(body.module, body.block, path), was, becomes,
+                          TRACED if before else SUSPECTED, is_keys=path[-1] == "for_each"))
+    return found
+
+
+def lead_name(lead: Lead) -> str:
+    """Return the name of a lead's value. The keys inside a secret are left out."""
+    term = lead.term
+    if lead.is_secret and lead.start:
+        return term._replace(path=term.path[:1], within=()).name
+    return term.name + steps_text(tuple(itertools.takewhile(is_known, term.steps)))
+
+
+# --- where a changed value comes from -------------------------------------------------
+# name = "${local.app}-db" was "shop-db" and becomes "bank-db"  ->  local.app was "shop"
+
+IMPURE = ("timestamp", "plantimestamp", "uuid", "bcrypt")
+
+
+def behind_lead(facts: PlanFacts, lead: Lead) -> list[Behind]:
+    """Take one step back from a changed value: to its inputs, to an object, or to an edit."""
+    term, node = lead.term, lead.term.node
+    named = declared(term.module.config, node.value) if node.kind == "reference" else None
+    if is_set(term.block, "sensitive") or term.calls("sensitive") or named and (
+            is_set(named, "sensitive")):
+        lead = lead._replace(is_secret=True)
+    if lead.rank == SETTLED and (settled := compared_with_old(facts, lead)) is not None:
+        return settled
+    if named and named.kind in RESOURCES and node.value.whole[0] not in term.bound:
+        return changed_objects(facts, lead, named) or edit_at(lead, by_default=True)
+    if node.kind == "call" and node.value in IMPURE:
+        return [edit_in(term, lead_name(lead), f"calls {node.value}(), which returns something"
+                        " else every time")]
+    if node.kind == "written" and term.steps and "dynamic" in as_map(node.value):
+        blocks, choosers = made_blocks(term)
+        if choosers:
+            return changed_elements(lead, blocks, choosers, term.steps[1:])
+    sources = sources_of(term)
+    if lead.rank == SETTLED:
+        return [lead.to(each) for each in [*sources.inputs, *sources.choosers]]
+    if lead.becomes is LATER:
+        return [lead.to(each) for each in [*sources.inputs, *sources.choosers]
+                if sources.is_copy or unknowns_in(each.value)]
+    found = copied_from(lead, sources) if sources.is_copy else computed_from(lead, sources)
+    found = [each for each in found if not (isinstance(each, Lead) and all_stay(facts, each.term))]
+    return found or edit_at(lead, by_default=bool(sources.inputs) or node.kind == "reference")
+
+
+def all_stay(facts: PlanFacts, term: Term) -> bool:
+    """Return whether a term is a named value, or an operand naming one, that has not changed."""
+    is_operand = term.node.kind == "reference" and not is_argument(term)
+    found = definitions_of(term) if is_operand else [term]
+    return bool(found) and all(is_argument(each) and facts.stays(each) for each in found)
+
+
+def is_argument(term: Term) -> bool:
+    """Return whether a term is all that is written at its path, and not an operand in there."""
+    return term.node.kind in ("given", "written", "invalid") or (
+        term.node == tree_of(written_part(term.block.body, term.path)[0]))
+
+
+def edit_at(lead: Lead, by_default: bool = False) -> list[Behind]:
+    """Return the edit of a lead's own place. A mere suspect is not blamed ``by_default``."""
+    term = lead.term
+    is_providers = term.block.kind in RESOURCES and term.node.kind == "written" and (
+        term.steps and lead.becomes)
+    if lead.becomes is LATER or lead.rank == SETTLED or is_providers or (
+            by_default and lead.rank == SUSPECTED):
         return []
-    if after <= before:
-        # An edited number or bool need not show in the result: 2 + 3 gives 5.
-        is_hidden = after < before and isinstance(literal, (int, Decimal))
-        return [edit_of(part, SUSPECTED)] if is_hidden or not before else []
-    start, size = len(around[0]), (len(part.was) - sum(map(len, around))) // after
-    old: Value = part.was[start:start + max(size, 0)]
-    if old.join(around) != part.was:
-        old = LATER  # the surrounding text changed too, so the old literal is unknown
-    elif not isinstance(literal, str) and re.fullmatch(r"\d+|true|false", old):
-        old = json.loads(old)
-    return [edit_of(part._replace(was=old, becomes=literal, exact=True),
-                    SUSPECTED if part.hidden or before else EDITED)]
+    return [Edit(lead_name(lead), "", lead, lead.rank)]
 
 
-def open_json(config: Config) -> None:
-    """Replace each jsonencode({...}) with the object in it, so that its parts can be compared."""
-    for address, block in config.blocks.items():
-        text, body = config.sources.get(block.spot.file, ""), WrittenBody()
-        for name, value in block.body.items():
-            call = isinstance(value, str) and re.match(r"\$\{jsonencode\(\s*(?=[\[{])", value)
-            start = text.find(value[2:-1], spot_inside(block, (name,)).at) if call else -1
-            if call and start >= 0 and not block.spot.file.endswith(".json"):
-                inner, end = native_value(text, start + call.end() - 2, block.spot.file, ")")
-                if end == start + len(value) - 4:  # nothing follows the call
-                    body[name] = inner
-        if body:
-            whole = WrittenBody()
-            whole.update({**block.body, **body})
-            whole.spots = getattr(block.body, "spots", {})
-            config.blocks[address] = block._replace(body=whole)
-            config.uses[address] = uses_in(config.blocks[address], config)
+def changed_objects(facts: PlanFacts, lead: Lead, block: Block) -> list[Behind]:
+    """Return the changed objects, or arguments of objects, that a reference names."""
+    module = lead.term.module
+    found: list[Behind] = []
+    for key, steps in instances_named(lead.term, block):
+        address, body = module.address_of(block, key), term_at(module, block, (), key)
+        change = facts.objects.get(address)
+        if change is None and block.kind == "data" and facts.plan.is_shown:  # it has no old result
+            found.append(edit_in(body, body.name, DOUBTED, SUSPECTED))
+            found += [lead.to(body)] if lead.rank == SETTLED else (
+                changed_operands(lead, [body]) or [lead.suspect(body)])
+        if change is None or change.action == "no-op":
+            continue
+        was, becomes = (written_part(side, steps)[0] for side in (change.before, change.after))
+        if not (steps and change.before and change.after):
+            found.append(address)
+        elif was != becomes and steps[0] in block.body:
+            found += [each._replace(rank=min(each.rank, lead.rank)) if isinstance(each, Lead) else each
+                      for each in changed_arguments(facts, change, body)
+                      if argument_of(each) == steps[0]]
+        elif was != becomes:
+            is_result = block.kind == "data" and not changed_arguments(facts, change, body)
+            name = lead_name(Lead(body._replace(steps=steps), was, becomes))
+            found.append(edit_in(body, body.name if lead.is_secret else name, RETURNED)
+                         if is_result and is_known(becomes) else address)
+    before, after = facts.keys.get(module.address_of(block), (set(), set()))
+    if len(instances_named(lead.term, block)) == len(after):  # it names those that are gone too
+        found += [module.address_of(block) + key for key in sorted(before - after)]
+    return found
+
+
+def argument_of(cause: Behind) -> str:
+    """Return the argument of an object that a direct cause of its change is about, or ""."""
+    lead = cause.lead if isinstance(cause, Edit) else cause
+    if isinstance(lead, Lead) and lead.term.steps:
+        return str(lead.term.steps[0])
+    return cause.name.rpartition(".")[2] if isinstance(cause, Edit) else ""
+
+
+def copied_from(lead: Lead, sources: Sources) -> list[Behind]:
+    """Follow a value that was passed on. If the old one is still there, the choice has changed."""
+    term, (source,), choosers = lead.term, sources.inputs, sources.choosers
+    onward = lead.to(source)
+    if term.calls("merge"):
+        onward = onward._replace(is_shadowed=source.node is not term.node.parts[-1])
+    suspects: list[Behind] = [lead.suspect(each) for each in choosers if each.node.kind != "literal"]
+    if lead.was is UNSEEN:
+        return [onward, *suspects]
+    others = []
+    if term.node.kind == "conditional":
+        others = [term.part(each, *term.steps) for each in term.node.parts[1:]]
+        holds = unmarked(choosers[0].value)
+        suspects = [lead.to(choosers[0], not holds, holds)]
+    elif choosers and len(source.steps) > len(term.steps):
+        others = elements_beside(source._replace(steps=()), term.steps)
+    elif term.node.kind == "reference" and term.node.text.endswith("]") and not source.steps:
+        others = elements_beside(term_at(source.module, source.block, source.path[:-1]), ())
+    if any(essence_of(compared_part(lead, each)) == essence_of(lead.was) for each in others):
+        if lead.was or source.node.kind == "literal":
+            return suspects
+    elif not choosers or others and lead.becomes or (
+            source.node.kind != "literal" and lead.becomes):
+        return [onward]
+    return [each._replace(rank=SUSPECTED) for each in [onward, *suspects] if isinstance(each, Lead)]
+
+
+def elements_beside(table: Term, steps: Path) -> list[Term]:
+    """Return the elements of a table that could have been chosen instead."""
+    value = unmarked(table.value)
+    keys = value if isinstance(value, dict) else range(len(value) if isinstance(value, list) else 0)
+    return [table._replace(steps=(key, *steps)) for key in itertools.islice(keys, MOST_ROUNDS)]
+
+
+def compared_part(lead: Lead, term: Term) -> Value:
+    """Return the value of a term, or only its keys if that is what the lead is about."""
+    value = wholly_unmarked(term.value)
+    return list(value) if lead.is_keys and isinstance(value, dict) else value
+
+
+def computed_from(lead: Lead, sources: Sources) -> list[Behind]:
+    """Return the inputs whose change shows in a result, or else all of them as suspects."""
+    term, (inputs, _, choosers) = lead.term, sources
+    kind = term.node.kind
+    if kind in ("written", "tuple", "object") and not choosers:
+        if lead.is_keys and isinstance(unmarked(term.value), dict) or not any(
+                node.kind in ("reference", "call") for node in nodes_in(term.node)) and (
+                not isinstance(term.node.value, NestedBlocks)):
+            return edit_at(lead)
+    if kind in ("written", "tuple", "for") and not lead.is_keys and not term.steps and all(
+            isinstance(side, list) for side in (lead.was, lead.becomes)):
+        return changed_elements(lead, inputs, choosers)
+    if kind == "operator" and term.node.value in ("!", "&&", "||") and type(lead.was) is bool:
+        now = lead.becomes != (term.node.value == "!")
+        flipped = [lead.to(each, not now, now) for each in inputs
+                   if unmarked(each.value) is not (not now)]
+        return [each._replace(rank=SUSPECTED) if flipped[1:] else each for each in flipped]
+    if term.calls(UNSHOWN) and len(inputs) == 1 and not term.steps and (
+            not isinstance(unmarked(inputs[0].value), str)):
+        return [lead.to(inputs[0])]
+    inputs = [each for each in [*inputs, *choosers] if each.node.kind != "literal"]
+    found = changed_operands(lead, inputs)
+    if found is not None:
+        return found
+    if term.calls("merge") and term.steps:  # a key is gone, and any argument may have had it
+        return [lead.to(each)._replace(rank=SUSPECTED) for each in inputs]
+    return [*map(lead.suspect, inputs), *read_files_of(lead, SUSPECTED),
+            *(edit_at(lead._replace(rank=SUSPECTED)) if inputs else ())]
+
+
+def read_files_of(lead: Lead, rank: int) -> list[Behind]:
+    """Return the file that a call such as templatefile() reads, as a cause."""
+    term = lead.term
+    if term.node.kind != "call" or "file" not in term.node.value or not term.node.parts:
+        return []
+    name = term.part(term.node.parts[0]).value
+    name = os.path.normpath(name) if isinstance(name, str) else f"that {term.name} reads"
+    return [Edit(f"the file {name}", "was edited" if rank == SETTLED else "may have been edited",
+                 None, rank)]
+
+
+def changed_operands(lead: Lead, inputs: list[Term]) -> Optional[list[Behind]]:
+    """Return the inputs that hold what is new in a text or a list, or None if we cannot tell."""
+    was, becomes = lead.was, lead.becomes
+    if was is UNSEEN:
+        return None
+    if isinstance(was, list) and isinstance(becomes, list):
+        added = set(map(essence_of, becomes)) - set(map(essence_of, was))
+        values = [(each, compared_part(lead, each)) for each in inputs]
+        return [lead.to(each) if essence_of(value) == essence_of(becomes)
+                else lead.to(each, UNSEEN, value)._replace(is_keys=lead.is_keys)
+                for each, value in values if isinstance(value, list) and (
+                    added.intersection(map(essence_of, value))
+                    or value and essence_of(value) == essence_of(becomes))] or None
+    if not (isinstance(was, str) and isinstance(becomes, str)):
+        return None
+    fitting: list[Behind] = []
+    new: list[Behind] = []
+    is_complete, pending = lead.term.node.kind == "template", list(inputs)
+    for term in itertools.islice(pending, MOST_ROUNDS):  # the list grows in the loop
+        value = unmarked(term.value)
+        if isinstance(value, (dict, list)):
+            pending += [term._replace(steps=(*term.steps, key)) for key, _ in pairs_of(value)]
+        text = convert(value, STRING) if type(value) in TYPES else ""
+        is_complete = is_complete and bool(text)
+        old = replaced_piece(was, becomes, text)
+        if old is not None:
+            fitting.append(lead.to(term, int(old) if type(value) is int and re.fullmatch(
+                "[0-9]{1,18}", old) else old, value))
+        elif len(text) > 2 and text in becomes and text not in was:
+            new.append(lead.to(term, UNSEEN, value))
+    return fitting or new or ([] if is_complete else None)
+
+
+def replaced_piece(was: str, becomes: str, piece: str) -> Optional[str]:
+    """Return what stood in place of a piece of text, if that alone explains the difference."""
+    around = becomes.split(piece) if piece else []
+    choices = [around] if around[1:] else []
+    choices += [[piece.join(around[:at]), piece.join(around[at:])]
+                for at in range(1, min(len(around), MOST_ROUNDS))]
+    for texts in choices:
+        size = (len(was) - sum(map(len, texts))) // (len(texts) - 1)
+        old = was[len(texts[0]):][:size]
+        if size > 0 and old.join(texts) == was and ("\n" in old) == ("\n" in piece):
+            return old
+    return None
+
+
+def made_blocks(body: Term) -> tuple[list[Term], list[Term]]:
+    """Return the inner blocks that ``body.steps`` begin with, and the for_each of dynamic ones."""
+    def inner(*path: Any) -> Term:
+        return term_at(body.module, body.block, (*body.path, *path), body.key)._replace(
+            bound=body.bound, loops=body.loops)
+    name, choosers = body.steps[0], []
+    blocks = [inner(*each.path) for each in nested_blocks(body.node.value, name)]
+    for labels, settings, path in nested_blocks(body.node.value, "dynamic", 1):
+        if labels != (name,):
+            continue
+        source, named = inner(*path, "for_each"), address_in(settings.get("iterator"))
+        iterator, items = named.text if named else name, unmarked(source.value)
+        choosers.append(source)
+        for key, item in pairs_of(items) if isinstance(items, (dict, list)) else [(UNKNOWN,) * 2]:
+            element = source._replace(steps=() if isinstance(items, SetValue) else (key,))
+            blocks += [inner(*path, *content.path)._replace(
+                bound={**body.bound, iterator: {"key": key, "value": item}},
+                loops={**body.loops, f"{iterator}.value": element})
+                for content in nested_blocks(settings, "content")]
+    return blocks, choosers
+
+
+def changed_elements(lead: Lead, members: list[Term], choosers: list[Term],
+                     steps: Path = ()) -> list[Behind]:
+    """Follow the elements of a list that differ. A plan may list them in another order."""
+    if lead.rank == SETTLED or lead.becomes is LATER or steps and len(members) == 1:
+        return [lead.to(each) for each in [*(each._replace(steps=steps[1:]) for each in members),
+                                           *(choosers if not steps else ())]]
+    was, becomes = (side if isinstance(side, list) else [] for side in (lead.was, lead.becomes))
+    old, new = ({essence_of(item): item for item in side} for side in (was, becomes))
+    gone = [old[key] for key in old if key not in new]
+    came = [new[key] for key in new if key not in old]
+    if not members or not came or len(came) != len(gone) or len(came) > MOST_ROUNDS:
+        late = [lead.to(each, UNSEEN, LATER) for each in members if not is_known(came)]
+        is_resized = len(was) != len(becomes) and not choosers
+        return [*map(lead.suspect, choosers), *(edit_at(lead) if is_resized else late)]
+    values = [each.value for each in members]
+    found: list[Behind] = []
+    for item in came:
+        member = members[most_alike(item, values)]
+        for path, before, after in differences(gone.pop(most_alike(item, gone)), item):
+            if before or after:
+                found.append(lead.to(member._replace(steps=path), before, after))
+    return found
+
+
+def most_alike(value: Value, others: list[Value]) -> int:
+    """Return the position of the value among ``others`` that has most in common with this one."""
+    def parts(item: Value) -> frozenset[Value]:
+        essence = essence_of(item)
+        return essence if isinstance(essence, frozenset) else frozenset([essence])
+    own = parts(value)
+    return max(range(len(others)), key=lambda at: len(own & parts(others[at])))
+
+
+def compared_with_old(facts: PlanFacts, lead: Lead) -> Optional[list[Behind]]:
+    """Return the edits that git shows at a lead's place, or None if we have to look further."""
+    term, module = lead.term, facts.old
+    for each in reversed([*term.module.outwards()]):
+        if module and each.call:
+            call = module.config.blocks.get(each.call.address)
+            module = module.child(call, each.key) if call else None
+    block = module.config.blocks.get(term.block.address) if module else None
+    if module is None or block is None:
+        return []
+    if files := read_files_of(lead, SETTLED):
+        name = Expression("call", "file", term.node.parts[:1])
+        texts = [term.part(name)._replace(module=each).value for each in (module, term.module)]
+        if is_known(texts) and texts[0] != texts[1]:
+            return files
+    if not is_argument(term):
+        return None
+    path = (*term.path, *term.steps)
+    old = variable_term(module, block, path[len(term.path[:1]):]) if block.kind == "variable" else (
+        term_at(module, block, path, term.key))
+    if term.node.kind == "given" and not term.module.inputs.variables[term.name[len("var."):]].file:
+        return []  # it comes from the command line, of which git knows nothing
+    return edits_between(lead, old)
+
+
+def edits_between(lead: Lead, old: Term) -> Optional[list[Behind]]:
+    """Compare what is written for a value in two revisions. None means that it reads the same."""
+    term, node = lead.term, lead.term.node
+    if node.kind == "written" and term.steps:
+        if term.steps[0] is SOME_KEY or not written_part(node.value, term.steps[:1])[1]:
+            return None
+        if old.node.kind == "written" and old.steps:  # neither has it, but a dynamic block may
+            return None
+    was, becomes = old.value, term.value
+    if not unknowns_in([was, becomes]) and was == becomes:
+        return []
+    if node.kind == old.node.kind == "written" and not (term.steps or old.steps):
+        if len(node.value) == len(old.node.value) and {*as_map(node.value)} == {
+                *as_map(old.node.value)}:
+            return None
+    elif node.kind != "given" and tree_outline(node) == tree_outline(old.node) and (
+            term.block.kind == old.block.kind):
+        return None
+    if term.block.kind == "variable" and old.block.kind == "module" and term.module.parent:
+        call = term_at(term.module.parent, term.module.call or old.block, ())
+        return [edit_in(call, f"{call.name}.{old.path[0]}", "is no longer set", SETTLED)]
+    found = []
+    for path, before, after in [*differences(was, becomes)] or [((), was, becomes)]:
+        inner = term._replace(steps=(*term.steps, *path))
+        while inner.steps and inner.node.kind != "reference" and sources_of(inner).is_copy:
+            inner = sources_of(inner).inputs[0]
+        found.append(lead.to(inner, before, after))
+    return [Edit(lead_name(each), "", each, SETTLED) for each in found]
+
+
+def tree_outline(tree: Expression) -> list[Value]:
+    """Return a tree in a form that does not change with spacing or comments."""
+    return [(node.kind, node.value, len(node.parts)) for node in nodes_in(tree)]
+
+
+# --- which edits explain a plan -------------------------------------------------------
+# Example: subnet.a uses vpc.v.id, and vpc.v uses var.cidr. If a plan replaces both resources,
+# we follow these references backward and report the edit of var.cidr as the cause.
 
 
 class WayBack:
     """The graph that leads from each change in a plan back to the edits that caused it."""
 
-    def __init__(self, plan: RealPlan, config: PlannedConfig) -> None:
-        self.scopes, self.variables = config.causes.scopes, plan.variables
-        self.graph, self.is_first = config.deps, all(map(is_data, plan.objects))
-        for scope in self.scopes.values():
-            open_json(scope.config)
-        self.is_shown, self.has_files = plan.is_shown, bool(self.scopes[""].config.sources)
-        self.renamed = {new.address: old.address for old, new in twins(plan)}
-        self.drift = {change.address: change for change in plan.drift}
-        current = [change for change in plan.changes if not change.deposed]
-        self.objects = {change.address: change for change in plan.drift if is_data(change.address)}
-        self.objects.update((change.address, change) for change in current)
-        self.blocks: dict[str, list[Planned]] = {}
-        self.instances: dict[str, dict[str, Planned]] = {}  # changes by resource, then by key
-        for change in self.objects.values():
-            where = location_of(change.address)
-            self.blocks.setdefault(where.block, []).append(change)
-            self.instances.setdefault(where.module + where.resource, {})[where.key] = change
-        self.keys = instance_keys(self.objects.values())
+    def __init__(self, plan: RealPlan, config: PlannedConfig, old: Optional[Config] = None) -> None:
+        self.facts = PlanFacts(plan, config, old)
+        self.objects = self.facts.objects
         self.deps: Deps = {}
-        self.uses: dict[Edge, Use] = {}  # the reference that creates each edge
-        self.parts: dict[str, Altered] = {}
-        self.edits: dict[str, Edit] = {}
+        self.nodes: dict[str, Behind] = {}
+        self.names: dict[Any, str] = {}  # the node of each cause, by what identifies the cause
+        self.edits: dict[str, list[Edit]] = {}  # the ways on which each edit was reached
         self.heads: dict[str, str] = {}  # maps the node of each change to its object's address
-        self.innocent: set[tuple[str, Path]] = set()  # parts that did not change
-        self.acquit()
-        self.explore([change.address for change in current])
-        hidden = self.spread([node for node, part in self.parts.items() if self.is_secret(part)],
-                             lambda pieces: len(pieces) == 1)
-        named = {node for node, part in self.parts.items() if SECRET_NAME.search(part.own_name)}
-        hidden |= named.union(*(self.deps[node] & self.edits.keys() for node in named))
-        # The inputs of a sensitive value are sensitive too, unless the plan shows them anyway.
-        shown = self.spread([node for node, part in self.parts.items()
-                             if part.block.kind in RESOURCES and node not in hidden],
-                            lambda pieces: None not in pieces)
-        self.secret = hidden | reachable(self.deps, *hidden) - shown
-        self.secret |= {node for node, (_, what, part) in self.edits.items()
-                        if part and what == CHANGED_OUTSIDE and (self.is_secret(part)
-                        or SECRET_NAME.search(f"{part.own_name} {part.was} {part.becomes}"))}
+        self.pending: list[str] = []
+        for address, change in self.objects.items() if not whole_cause(self) else ():
+            if change.action != "no-op":
+                self.add_object(address, change)
+        for node in self.pending:  # the list grows in the loop
+            cause = self.nodes[node]
+            if isinstance(cause, Lead):
+                self.deps[node] = set(map(self.node_of, behind_lead(self.facts, cause)))
+            elif isinstance(cause, Delay):
+                target = without_keys(cause.module.prefix) + cause.use.reference.target
+                self.deps[node] = {
+                    change.address for block in reachable(config.deps, target) | {target}
+                    for change in self.facts.blocks.get(block, ())
+                    if change.action not in ("no-op", "read")}
 
-    def spread(self, nodes: list[str], passes: Callable[[Sequence[Part]], bool]) -> set[str]:
-        """Return all nodes reachable from ``nodes``, stopping where ``passes`` returns false."""
-        found = set(nodes)
-        for node in nodes:  # the list grows in the loop
-            part = self.parts.get(node)
-            value = written_part(part.block.body, part.path)[0] if part else None
-            if passes(parse_template(value) if isinstance(value, str) else ("",)):
-                nodes += self.deps[node] - found
-                found |= self.deps[node]
-        return found
+    def add_object(self, address: str, change: Planned) -> None:
+        """Add the changes of an object. If some force a replacement, only those affect others."""
+        self.deps[address], forcing = set(), set()
+        for number, causes in enumerate(what_changed(self.facts, change) or [[]]):
+            head = f"{address} <- {number}"
+            if self.facts.old:
+                causes += [each._replace(rank=SETTLED) for each in causes if isinstance(each, Lead)]
+            self.deps[head] = set(map(self.node_of, causes))
+            self.deps[address] |= self.deps[head]
+            if any(argument_of(each) in change.forced for each in causes):
+                forcing |= self.deps[head]
+            if not is_data(address):
+                self.heads[head] = address
+        self.deps[address] = forcing or self.deps[address]
 
-    def explore(self, planned: list[str]) -> None:
-        """Trace the changes back to edits, visiting exact values first as the best evidence."""
-        exact: list[tuple[str, Behind]] = [(address, address) for address in planned]
-        vague: list[tuple[str, Behind]] = []
-        while exact or vague:
-            node, origin = (exact or vague).pop()
-            if node in self.deps:
-                continue
-            found: dict[str, Behind] = {}
-            if isinstance(origin, Edit):
-                self.edits[node] = origin
-            elif isinstance(origin, Altered):
-                self.parts[node] = origin
-                found = {node_of(each): each for each in self.behind_part(origin)}
-            elif self.objects[origin].action != "no-op":
-                found = self.add_object(self.objects[origin])
-            self.deps.setdefault(node, set(found))
-            for name, each in found.items():
-                is_vague = isinstance(each, Altered) and not each.exact
-                (vague if is_vague else exact).append((name, each))
-
-    def add_object(self, change: Planned) -> dict[str, Behind]:
-        """Return what caused the changes of an object, and add each change to ``heads``."""
-        found: dict[str, Behind] = {}
-        for number, choice in enumerate([*self.behind_object(change)] or [[]]):
-            nodes = {node_of(each): each for each in choice}
-            found.update(nodes)
-            if not is_data(change.address):
-                head = f"{change.address} <- {number}"
-                self.heads[head], self.deps[head] = change.address, set(nodes)
-        # If some arguments force a replacement, only they count as causes of downstream changes.
-        forcing = {node for node, each in found.items() if isinstance(each, Altered)
-                   and not set(change.forced).isdisjoint(each.path)}
-        self.deps[change.address] = forcing or set(found)
-        return found
-
-    def block_of(self, change: Planned) -> Optional[Altered]:
-        """Return the block that declares an object, or None if the configuration lacks it."""
-        where = location_of(change.address)
-        scope = self.scopes.get(without_keys(where.module))
-        block = scope.config.blocks.get(where.resource) if scope else None
-        return Altered(scope, where.module, block, where.key) if scope and block else None
-
-    def call_of(self, part: Altered) -> Optional[Altered]:
-        """Return the module call that encloses ``part``, or None in the root module."""
-        scope = part.scope
-        if scope.parent is None or scope.call is None:
-            return None
-        home = re.fullmatch(rf"(.*?)module\.[^.\[]+({KEY})?\.", part.home)
-        assert home  # a child module's prefix always matches
-        return part._replace(scope=scope.parent, home=home[1], block=scope.call, key=home[2] or "")
-
-    def behind_object(self, change: Planned) -> Iterator[list[Behind]]:
-        """Yield a list of possible causes for each change of an object."""
-        block, drift = self.block_of(change), self.drift.get(change.address)
-        if change.reason in HAPPENED:
-            yield [Edit(change.address, HAPPENED[change.reason])]
-        elif drift and drift.action == "delete":
-            yield [Edit(change.address, "was removed outside of Terraform")]
-        elif block is None or change.action in ("create", "delete", "forget"):
-            yield self.behind_instance(change, block)
-        elif self.is_new_result(change):
-            yield [Edit(change.address, RETURNED, block)]
+    def node_of(self, cause: Behind) -> str:
+        """Return the node of a cause, and add it if it is new."""
+        if isinstance(cause, str):
+            return cause
+        key: Path
+        if isinstance(cause, Lead):
+            values = id(cause.was) if isinstance(cause.was, (dict, list)) else cause.was
+            key = (cause.term.identity, values, cause.becomes is LATER, cause.rank, cause.is_secret,
+                   cause.site and (cause.site.block.spot, cause.site.path))
+        elif isinstance(cause, Edit):
+            key = (edit_place(cause), cause.rank)
         else:
-            if change.reason == "replace_by_triggers" and "lifecycle" in block.block.body:
-                yield [block._replace(path=("lifecycle", 0, "replace_triggered_by"))]
-            elif change.reason == "replace_by_triggers":  # a plan's JSON has no lifecycle blocks
-                yield [Edit(change.address, "is replaced because of replace_triggered_by", block)]
-            call: Optional[Altered] = block
-            while call and change.reason == "read_because_dependency_pending":
-                if "depends_on" in call.block.body:
-                    yield [call._replace(path=("depends_on",))]
-                call = self.call_of(call)
-            found = [*self.changed_arguments(block, change), *self.added_tags(block, change)]
-            yield from found or self.not_written(block, change)
-
-    def added_tags(self, block: Altered, change: Planned) -> Iterator[list[Behind]]:
-        """Yield the causes of changes in the default tags or labels of an object's provider."""
-        scope, address = provider_block(block.scope, provider_of(block.block))
-        for name, (own, path) in ADDED_TAGS.items() if address else ():
-            if change.after.get(name) == self.drift.get(change.address, change).before.get(name):
-                continue  # the tags are unchanged, or the plan only reverts drift
-            part = Altered(scope, scope.prefix, scope.config.blocks[address], "", path,
-                           change.before.get(name), change.after.get(name))
-            tags = {*(change.before.get(own) or ()), *(change.after.get(own) or ())}
-            for each in changed_parts(part, written_part(part.block.body, path)[0]):
-                if each.path != path and each.path[-1] not in tags:
-                    yield [each]
-
-    def not_written(self, block: Altered, change: Planned) -> Iterator[list[Behind]]:
-        """Yield the changed arguments that the configuration does not set."""
-        drift = self.drift.get(change.address, change)
-        for name, was in change.before.items():
-            becomes = change.after.get(name)
-            if was and name not in block.block.body and becomes not in (was, LATER):
-                what = "gets another value from the provider" if becomes else "is no longer set"
-                what = CHANGED_OUTSIDE if becomes == drift.before.get(name) else what
-                yield [edit_of(block._replace(path=(name,), was=was, becomes=becomes), what)]
-
-    def changed_arguments(self, block: Altered, change: Planned) -> Iterator[list[Behind]]:
-        """Yield a list of possible causes for each changed argument or part of one."""
-        drift, body = self.drift.get(change.address), block.block.body
-        dynamic = {labels[0]: path for labels, _, path in nested_blocks(body, "dynamic", 1)}
-        skipped = ignored_arguments(body).union(META_ARGUMENTS)
-        for name in {**body, **dynamic}:
-            sides = [side.get(name) for side in (change.before, change.after)]
-            is_json = isinstance(body.get(name), (dict, list)) and isinstance(sides[0], str)
-            try:
-                sides = [json.loads(side) if is_json and side else side for side in sides]
-            except (TypeError, ValueError):  # it is not JSON after all
-                is_json = False
-            part = block._replace(path=(name,), was=sides[0], becomes=sides[1])
-            if part.was == part.becomes or name in skipped:
-                continue
-            if not change.before and "[]" not in compact_json(part.becomes):
-                continue  # only unknown values (encoded as []) can delay reading a data source
-            if drift and part.becomes == drift.before.get(name) and not is_data(change.address):
-                yield [edit_of(part, CHANGED_OUTSIDE)]
-            elif name in dynamic:
-                written = [part] if name in body else []
-                yield [*written, behind_function(part._replace(path=dynamic[name]))]
-            else:
-                parts = [*changed_parts(part, body[name], is_json)]
-                for each in [part] if is_json and not parts else parts:
-                    yield [each]
-
-    def behind_instance(self, change: Planned, block: Optional[Altered]) -> list[Behind]:
-        """Return the reasons why an object is added or removed, such as a changed count."""
-        if block is None and change.reason not in BLOCK_GONE and change.action != "forget":
-            return []  # the plan was made from another configuration
-        if block is None:
-            gone = [without_keys(level) for level, _ in levels(change.address)]
-            name = next(level for level in gone if f"{level}." not in self.scopes)
-            return [Edit(name, "is no longer in the configuration")]
-        side, call = 0 if change.action == "create" else 1, self.call_of(block)
-        while call and call.key not in self.keys[call.level][side]:  # the module was added/removed
-            block, call = call, self.call_of(call)
-        found: list[Behind] = []
-        name, what = without_keys(block.level), "has other instances than before"
-        before, after = (list(map(key_value, sorted(keys))) for keys in self.keys[block.level])
-        old, new = ("" if "" in keys else "count" if int in map(type, keys) else "for_each"
-                    for keys in (before, after))
-        if "for_each" in block.block.body:
-            found.append(block._replace(path=("for_each",), was=before, becomes=after))
-        if "count" in block.block.body:
-            found.append(block._replace(path=("count",), was=len(before), becomes=len(after)))
-        if change.action == "delete" and not change.reason:
-            what = "is destroyed on request (-destroy)"
-        elif before and after and old != new:
-            form = f"now has {new}" if new else f"no longer has {old}"
-            form += f" instead of {old}" if old and new else ""
-            return [Edit(name, f"{form}; to keep the object, write a moved block", block)]
-        elif change.address in self.renamed:
-            what = (f"is new, and {self.renamed[change.address]} with the same name is destroyed;"
-                    " to keep the object, write a moved block")
-        elif not before:
-            what = "is new"
-        return found if found and before else [*found, Edit(name, what, block)]
-
-    def behind_part(self, part: Altered) -> list[Behind]:
-        """Return why a part changed: either its inputs changed, or the part itself was edited."""
-        if part.path[-1] in BARE_REFERENCES:
-            return self.waited_for(part)
-        value, rest = self.written(part)
-        if part.path[0] == "default" and part.block.kind == "variable":
-            if rest and not isinstance(value, (dict, list)):  # a plain value has no inner parts
-                part = part._replace(path=part.path[:-len(rest)])
-            return literal_edit(part, value)
-        if isinstance(value, (dict, list)):
-            return self.inside(part, value, rest)
-        if not isinstance(value, str) or {*map(type, parse_template(value))} == {str}:
-            return literal_edit(part, value)
-        found = [each for each in self.in_template(part, value, rest) if not self.is_innocent(each)]
-        impure = re.search(r"\b(timestamp|uuid|bcrypt)\(", value)
-        file = re.search(r'\b(?:template)?file\w*\(\s*"([^"]+)"', value)
-        if file and part.becomes != LATER:
-            found.append(Edit(f"the file {os.path.basename(file[1])}", SUSPECTED))
-        elif impure and not found:
-            what = f"calls {impure[1]}(), which returns something else every time"
-            found.append(edit_of(part, what))
-        elif part.becomes != LATER and (not found or not is_reference(value)):
-            found.append(edit_of(part, SUSPECTED if found or not part.exact else EDITED))
-        return found
-
-    def written(self, part: Altered) -> tuple[Value, Path]:
-        """Look up a part's configured value. Return it and any path steps not yet followed."""
-        name = part.block.address[len("var."):]
-        if part.block.kind == "variable" and not part.scope.parent and name in self.variables:
-            return written_part(self.variables[name], part.path[1:])
-        return written_part(part.block.body, part.path)
-
-    def inside(self, part: Altered, value: Value, rest: Path) -> list[Behind]:
-        """Return what may have changed in a list or object of the configuration."""
-        if rest and not any("{" in str(name) for name in value):  # no key is computed
-            return [edit_of(part)] if part.becomes in (None, "null") else []
-        if isinstance(value, dict) and isinstance(part.becomes, list):  # a list of for_each keys
-            return [edit_of(part)] if part.was else []
-        if not part.exact and isinstance(value, list) and (
-                compact_json(sorted(map(str, value))) == part.becomes):  # as in toset(list)
-            part = part._replace(was=json.loads(part.was), becomes=value, exact=True)
-        uses = part.scope.config.uses[part.block.address]
-        if part.exact and not any(use.path[:len(part.path)] == part.path for use in uses):
-            return [edit_of(part)]
-        path = part.path[:len(part.path) - len(rest)]
-        names = value if isinstance(value, dict) else range(len(value))
-        found: list[Behind] = []
-        for name in names:
-            found += self.behind_part(behind_function(part._replace(path=(*path, name))))
-        return found if part.becomes == LATER else [*found, edit_of(part, SUSPECTED)]
-
-    def in_template(self, part: Altered, text: str, rest: Path) -> Iterator[Behind]:
-        """Follow a template's references, and yield the possible causes of its new value."""
-        is_alone = is_reference(text)
-        inner = part if is_alone else behind_function(part)
-        found: list[tuple[Use, Behind]] = []
-        for use in uses_at(part, rest):
-            steps = use.reference.steps
-            if is_alone and self.has_files or "merge(" in text:
-                steps = (*steps, *rest)
-            elif not steps:  # a parsed reference stops at a computed key, such as [each.key]
-                steps = computed_steps(use.reference.text, text, part.key)
-                if steps and "lookup(" in text and any(
-                        isinstance(each, Altered) and self.written(each)[1]
-                        for each in self.referred(inner, use.reference, steps)):
-                    steps = ()  # the key may have been removed, so examine the whole map
-            found += [(use, origin) for origin in self.referred(inner, use.reference, steps)
-                      if "[" not in text or not isinstance(origin, Altered)
-                      or not stood_beside(origin)]
-        options = {node_of(origin): origin for _, origin in found
-                   if isinstance(origin, Altered) and not self.is_innocent(origin)}
-        chosen = set() if inner.exact or part.becomes == LATER else self.chosen(inner, options)
-        # In merge(), only maps can override each other, so single values are not rivals.
-        rivals = [value for value, missing in map(self.written, options.values())
-                  if "merge(" not in text or isinstance(value, dict) or rest and not missing]
-        is_hidden = " if " in text or len(rivals) > 1 and bool(re.search(HIDING, text))
-        for use, origin in found:
-            if node_of(origin) not in chosen:
-                self.uses[part.level + part.key, node_of(origin)] = use
-                if isinstance(origin, Altered):
-                    origin = origin._replace(hidden=origin.hidden or is_hidden)
-                yield origin
-
-    def chosen(self, part: Altered, options: dict[str, Altered]) -> set[str]:
-        """Return the inputs that serve only as lookup tables, and so did not cause the change.
-
-        For example, local.sizes[var.env] changes from "small" to "large". If local.sizes holds both
-        values, the edit must be in var.env.
-        """
-        lost: set[str] = set()
-        won: set[str] = set()
-        for node, option in options.items():
-            values = [self.written(option)[0]]
-            for value in values:  # the list grows in the loop
-                if isinstance(value, (dict, list)):
-                    values += value.values() if isinstance(value, dict) else value
-                    continue
-                before, after, _ = moves(value, part)
-                if before != after:
-                    (won if after > before else lost).add(node)
-        chosen = lost | won if options.keys() - lost - won else lost
-        return chosen if lost and won and options.keys() - chosen else set()
-
-    def referred(self, part: Altered, reference: Reference, steps: Path) -> list[Behind]:
-        """Resolve a reference to the configured values or changed objects that it points to."""
-        if reference.root == "each" and steps[:1] == ("value",) and part.key:
-            return [part._replace(path=("for_each", key_value(part.key), *steps[1:]))]
-        block, outside = declared(part.scope.config, reference), part
-        if block is None:
-            return []
-        part, name = part._replace(block=block, key=""), reference.target.partition(".")[2]
-        if block.kind == "local":
-            return [part._replace(path=(name, *steps))]
-        if block.kind == "variable":
-            call = self.call_of(outside)
-            if call and name in call.block.body:
-                return [call._replace(path=(name, *steps))]
-            return [part._replace(path=("default", *steps))]
-        if block.kind != "module":
-            return self.in_objects(part, reference, steps)
-        return self.put_out(part, reference, steps)
-
-    def put_out(self, part: Altered, reference: Reference, steps: Path) -> list[Behind]:
-        """Return the module output that a reference names, or all outputs if it names none."""
-        scope, key = self.scopes.get(f"{part.scope.prefix}{part.block.address}."), ""
-        if scope is None:
-            return []
-        if reference.indexed or steps[:1] == ("*",):
-            key, steps = key_text(steps[0]).replace("[*]", ""), steps[1:]
-        outputs = [*scope.config.of_kind("output")]
-        named = [output for output in outputs if steps and output.address == f"output.{steps[0]}"]
-        return [part._replace(scope=scope, home=f"{part.level}{key}.", block=output,
-                              path=("value", *steps[1:])) for output in named or outputs]
-
-    def in_objects(self, part: Altered, reference: Reference, steps: Path) -> list[Behind]:
-        """Return the changed objects, or arguments of objects, that a reference names."""
-        every = self.blocks.get(f"{part.scope.prefix}{reference.target}", [])
-        if not every and self.is_shown and part.block.kind == "data":  # show -json omits old values
-            return [edit_of(part._replace(path=()), DOUBTED), *(
-                behind_function(part._replace(path=(name,))) for name in part.block.body)]
-        instances = self.instances.get(part.level, {})
-        here = list(instances.values()) or every
-        if steps and (reference.indexed or steps[0] == "*" or key_text(steps[0]) in instances):
-            if key_text(steps[0]) in instances:
-                here = [instances[key_text(steps[0])]]
-            steps = steps[1:]
-        found: list[Behind] = []
-        for change in here:
-            sides = [written_part(side, steps) for side in (change.before, change.after)]
-            was, becomes = (None if rest and value != LATER else value for value, rest in sides)
-            stays = bool(change.before and change.after)
-            is_same = was == becomes or part.becomes == LATER != becomes
-            if change.action == "no-op" or steps and stays and is_same:
-                continue
-            value = part._replace(path=steps, key=location_of(change.address).key,
-                                  was=was, becomes=becomes, exact=True)
-            if steps and stays and steps[0] in part.block.body:
-                found.append(value)
-            elif steps and self.is_new_result(change):
-                found.append(edit_of(value, RETURNED))
-            else:
-                found.append(change.address)
-        return found
-
-    def is_new_result(self, change: Planned) -> bool:
-        """Return whether a data source's result changed although its arguments did not."""
-        block = self.block_of(change)
-        return (change is self.drift.get(change.address) and is_data(change.address)
-                and block is not None and not [*self.changed_arguments(block, change)])
-
-    def waited_for(self, part: Altered) -> list[Behind]:
-        """Return the changed objects that depends_on or replace_triggered_by names."""
-        found: list[Behind] = []
-        for use in part.scope.config.uses[part.block.address]:
-            if use.path[:-1] != part.path:
-                continue
-            target = part.scope.prefix + use.reference.target
-            behind = reachable(self.graph, target) | {target} if use.explicit else set()
-            named: list[Behind] = [
-                address for address, change in self.objects.items()
-                if change.action not in ("no-op", "read")
-                and (change.block in behind or change.block.startswith(f"{target}."))]
-            if not use.explicit:
-                named = self.referred(part, use.reference, use.reference.steps)
-            self.uses.update(((part.level + part.key, node_of(each)), use) for each in named)
-            found += named
-        return found
-
-    def is_secret(self, part: Altered) -> bool:
-        """Return whether the provider or configuration marks a value as sensitive."""
-        change = self.objects.get(part.level + part.key)
-        return (part.block.body.get("sensitive") is True
-                or change is not None and not change.secret.isdisjoint(map(str, part.path)))
-
-    def is_innocent(self, origin: Behind) -> bool:
-        """Return whether a part, or a value that contains it, is known not to have changed."""
-        if not isinstance(origin, Altered):
-            return False
-        block = origin.scope.prefix + origin.block.address
-        return any((block, origin.path[:size]) in self.innocent
-                   for size in range(len(origin.path) + 1))
-
-    def acquit(self) -> None:
-        """If an argument is unchanged, mark its inputs as unchanged too."""
-        pending: list[Altered] = []
-        for changes in self.blocks.values():
-            block = self.block_of(min(changes))
-            if block and all(change.before and change.after for change in changes):
-                names = set(block.block.body) - ignored_arguments(block.block.body)
-                paths: list[Path] = [(name,) for name in sorted(names)]
-                for path in paths:  # the list grows in the loop
-                    sides = [(written_part(change.before, path), written_part(change.after, path))
-                             for change in changes]
-                    value = written_part(block.block.body, path)[0]
-                    if all(was == becomes != (None, ()) and not was[1] for was, becomes in sides):
-                        pending.append(block._replace(path=path))
-                    elif isinstance(value, dict):
-                        paths += [(*path, name) for name in value]
-                if len({len(side) for side in self.keys[block.level]}) == 1:
-                    pending.append(block._replace(path=("count",)))
-        while pending:
-            part = pending.pop()
-            if self.is_innocent(part):
-                continue
-            self.innocent.add((part.scope.prefix + part.block.address, part.path))
-            value, rest = written_part(part.block.body, part.path)
-            is_plain = isinstance(value, str) and None not in parse_template(value)
-            for use in uses_at(part, rest):
-                condition = f"${{{use.reference.text} ?"  # count = var.enabled ? 1 : 0
-                if is_plain or str(value).startswith(condition):
-                    found = self.referred(part, use.reference, (*use.reference.steps, *rest))
-                    pending += [each for each in found if isinstance(each, Altered)
-                                and each.block.kind not in RESOURCES]
+            key = (cause.module, cause.use.spot)
+        if key not in self.names:
+            self.names[key] = f"#{len(self.names):07}"
+            self.nodes[self.names[key]], self.deps[self.names[key]] = cause, set()
+            self.pending.append(self.names[key])
+        if isinstance(cause, Edit):
+            self.edits.setdefault(self.names[key], []).append(cause)
+        return self.names[key]
 
 
-def is_literal(part: Altered) -> bool:
-    """Return whether a part is a literal string, number or bool, without interpolation."""
-    value = written_part(part.block.body, part.path)[0]
-    return not isinstance(value, (dict, list)) and "${" not in str(value)
-
-
-def doubt_of(edit: Edit) -> int:
-    """Rank an edit from 0 (certain) to 5 (doubtful), to choose between equally good causes.
-
-    People edit values more often than the expressions and blocks that use them.
-    """
-    part = edit.part
-    if part is None and edit.what == SUSPECTED:
-        return 3  # the suspect is a file that an expression reads
-    if part is None or edit.what not in (EDITED, SUSPECTED, DOUBTED):
-        return 4 if part and "{" in str(part.block.body.get("count")) else 0
-    if edit.what == EDITED:
-        return 1 if part.block.kind in ("local", "variable") else 0
-    if part.block.kind in RESOURCES or part.scope.call and part.path[0] == "default":
-        return 5
-    return 2 if is_literal(part) and part.exact and not part.hidden else 3
+def edit_place(edit: Edit) -> Path:
+    """Return what identifies an edit. A line of a module is one edit for all its calls."""
+    if edit.lead is None or edit.what:
+        return edit.name, edit.what
+    return edit.lead.term.block.spot, edit.name[len(without_keys(edit.lead.term.module.prefix)):]
 
 
 def whole_cause(way: WayBack) -> Optional[Edit]:
     """Return the cause of a plan that creates or destroys everything, or else None."""
-    changes = [way.objects[address] for address in set(way.heads.values())]
-    if len(changes) > 1 and way.is_first and {"create", "read"}.issuperset(
-            each.action for each in way.objects.values()):
-        return Edit("the stack", "has no objects yet")
-    if changes and all(each.action == "delete" and not each.reason for each in changes):
+    plan = way.facts.plan
+    changes = [each for each in plan.changes
+               if not module_of(each.address)[1].startswith(("data.", "ephemeral."))]
+    if plan.is_destroy:
         return Edit("the plan", "was made with -destroy")
+    if len(changes) > 1 and all(map(is_data, plan.objects)) and not plan.drift and all(
+            each.action == "create" for each in changes):
+        return Edit("the stack", "has no objects yet")
+    if plan.is_shown and changes and all(
+            each.action == "delete" and not each.reason for each in changes):
+        return Edit("the plan", "destroys every object and gives no reason, as with -destroy")
     return None
 
 
-def around(edit: Edit, equal: Iterable[Edit]) -> Edit:
-    """If several parts of one value are equally suspect, blame the whole value instead."""
-    if edit.what != SUSPECTED or edit.part is None:
-        return edit
-    same = [each.part.path for each in equal if each.part and each.what == SUSPECTED
-            and each.part.block.spot == edit.part.block.spot]
-    path = tuple(os.path.commonprefix(same))
-    whole = edit.part._replace(path=path, exact=False)
-    return edit if path == edit.part.path else edit_of(whole, SUSPECTED)
+def doubt_of(edit: Edit) -> int:
+    """Rank a suspect from 0 (likely) upwards: people edit their own values most often."""
+    if edit.lead is None:
+        return 0
+    term = edit.lead.term
+    is_value = term.node.kind in ("literal", "given", "written", "invalid") and (
+        is_argument(term) or bool(term.within) or term.block.kind == "variable")
+    return (2 if term.module.parent else 0) + (0 if is_value and edit.what != DOUBTED else 1)
 
 
 def explain(way: WayBack) -> list[tuple[Edit, list[Planned]]]:
     """Return a few edits that explain the whole plan, each with the changes that it explains.
 
-    This is a greedy set cover: repeatedly pick the edit that explains the most remaining changes.
+    Every edit that a change leads to is named. For changes that have only suspects, this is a
+    greedy set cover: it picks the suspect that explains the most of those that remain.
     """
     whole = whole_cause(way)
     if whole:
-        return [(whole, [way.objects[address] for address in sorted(set(way.heads.values()))])]
-    edits = {**way.edits, node_of(UNEXPLAINED): UNEXPLAINED}
-    doubt = {node: doubt_of(edit) for node, edit in edits.items()}
-    # If the same edit is both suspected and proven, count it as proven.
-    certain = {node.removesuffix(EDITED) + SUSPECTED: node for node in edits}
-    reasons = {head: {certain.get(node, node) for node in found} for head, found in contract(
-        way.deps, [*way.heads, *way.edits]).items()}
-    explained = {address for head, address in way.heads.items() if reasons[head]}
+        return [(whole, [change for address, change in sorted(way.objects.items())
+                         if change.action != "no-op" and not is_data(address)])]
+    edits = {node: found[0] for node, found in way.edits.items()}
+    reached = contract(way.deps, [*way.heads, *edits])
     explains: Deps = {}
-    heads_of = dict(way.heads)
-    for head, address in way.heads.items():
-        found = reasons[head] if address in explained else {node_of(UNEXPLAINED)}
-        proved = {node for node in found if doubt[node] < 2}
-        given = [(node, edits[node].part) for node in proved]
-        parts = {node for node, part in given
-                 if part and part.was == LATER and part.block.kind == "variable"}
-        for node in proved or found:  # prefer proven edits to suspected ones
-            explains.setdefault(node, set()).add(head)
-            if node in parts and len(parts) > 1:  # report every variable that changed the string
-                explains[node].add(f"{head} {node}")
-                heads_of[f"{head} {node}"] = address
-    ahead = [(-len(heads), doubt[node], node) for node, heads in explains.items()]
-    heapify(ahead)
-    left, causes = set(heads_of), []
+    suspects: Deps = {}
+    for head in way.heads:
+        best = min((edits[node].rank for node in reached[head]), default=SUSPECTED)
+        most = {SETTLED: RECORDED, RECORDED: TRACED}.get(best, best)
+        for node in reached[head]:
+            if edits[node].rank <= most:
+                (suspects if best == SUSPECTED else explains).setdefault(node, set()).add(head)
+    sure: dict[Path, str] = {}  # the edits that are sure, by their place and each place around it
+    for node in sorted(explains, key=lambda node: (edits[node].rank, node)):
+        spot, name = edit_place(edits[node])
+        places = [(spot, name[:end.start()]) for end in re.finditer(r"[.\[]|\Z", name)]
+        outer = next(each for place in places
+                     if (each := way.names.get((place, edits[node].rank), "")) in explains)
+        explains[outer] = explains.pop(node) | explains.get(outer, set())
+        for place in places:
+            sure.setdefault(place, outer)
+    for node, heads in suspects.items():
+        explains.get(sure.get(edit_place(edits[node]), ""), set()).update(heads)
+    left = set(way.heads).difference(*explains.values())
+    ahead = sorted((-len(heads), doubt_of(edits[node]), node) for node, heads in suspects.items())
     while ahead:
-        count, _, node = heappop(ahead)
-        heads = explains[node] & left
+        count, doubt, node = heappop(ahead)
+        heads = suspects[node] & left
         if len(heads) == -count:
-            addresses = sorted({heads_of[head] for head in heads})
-            rivals = {node, *reasons.get(min(heads), ())} & explains.keys()
-            equal = (edits[each] for each in rivals if explains[each] & left == heads)
-            causes.append((around(edits[node], equal), [way.objects[each] for each in addresses]))
+            edits[node] = edits[node]._replace(rivals=tuple(
+                edits[each] for each in sorted(reached[min(heads)] - {node})
+                if heads <= suspects[each] and doubt_of(edits[each]) <= doubt))
+            explains[node] = heads
             left -= heads
         elif heads:
-            heappush(ahead, (-len(heads), doubt[node], node))
-    return sorted(causes, key=lambda cause: -len(cause[1]))
+            heappush(ahead, (-len(heads), doubt, node))
+    found = [(edits[node], {way.heads[head] for head in explains[node]}) for node in sorted(explains)]
+    found.append((UNEXPLAINED, set(way.heads.values()).difference(*(each for _, each in found))))
+    return [(edit, [way.objects[address] for address in sorted(addresses)])
+            for edit, addresses in sorted(found, key=lambda cause: -len(cause[1])) if addresses]
 
 
 def shown_values(was: Value, becomes: Value) -> list[str]:
     """Format an old and a new value. Long values are shortened to the part that differs."""
-    texts = ["(known after apply)" if side == LATER else compact_json(side)
-             for side in (was, becomes)]
+    texts = [shown_text(side, most=MAX_VALUE_SIZE) for side in (was, becomes)]
     if max(map(len, texts)) <= MOST_SHOWN:
         return texts
-    if isinstance(was, dict) and isinstance(becomes, dict):
-        parts = [{name: one[name] for name in one if one[name] != other.get(name)}
-                 for one, other in ((was, becomes), (becomes, was))]
-        if parts != [was, becomes]:
-            return shown_values(*parts)
     if isinstance(was, list) and isinstance(becomes, list):
-        sides = [[each for each in one if each not in other]
-                 for one, other in ((was, becomes), (becomes, was))]
+        shared = set(map(essence_of, was)).intersection(map(essence_of, becomes))
+        sides = [[each for each in side if essence_of(each) not in shared] for side in (was, becomes)]
         if len(sides[0]) == len(sides[1]) == 1:  # only one element differs
             return shown_values(sides[0][0], sides[1][0])
-        texts = [f"[..., {compact_json(side)[1:]}" if side else "[...]" for side in sides]
-        return [text if len(text) <= MOST_SHOWN else f"{text[:MOST_SHOWN]}..." for text in texts]
+        if shared and any(sides):
+            return [f"[..., {shown_text(side)[1:]}" if side else "[...]" for side in sides]
     start = max(0, len(os.path.commonprefix(texts)) - 20)
-    return [f"...{text[start:start + MOST_SHOWN]}..." for text in texts]
+    return [("..." if start else "") + text[start:start + MOST_SHOWN]
+            + ("..." if text[start + MOST_SHOWN:] else "") for text in texts]
 
 
-def edit_sentence(way: WayBack, edit: Edit, config: Config, changed: str = ":") -> str:
-    """Return what was edited, its old and new value, and where. Sensitive values are left out."""
-    part, what = edit.part, f" {edit.what}"
-    place = config.line_of(spot_inside(part.block, part.path)) if part else ""
-    # The results of data sources are never shown, because we cannot tell which are secrets.
-    if part and part.exact and edit.what in (EDITED, SUSPECTED, CHANGED_OUTSIDE):
-        was, becomes = shown_values(part.was, part.becomes)
-        is_guess = edit.what == SUSPECTED and is_literal(part)
-        what = f"{what}:" if is_guess or edit.what == CHANGED_OUTSIDE else changed
-        if node_of(edit) in way.secret:
-            what += " another sensitive value"
-        elif part.was in (LATER, None):
-            what += f" now {becomes}"
-        elif part.becomes is None:
-            what += f" {was} is gone"
-        else:
-            what += f" {was} is now {becomes}"
-    return f"{edit.name}{what}" + (f" ({place})" if place else "")
+def old_and_new(way: WayBack, lead: Lead, is_secret: bool) -> str:
+    """Return '"a" is now "b"' for a lead, unless one of the two is sensitive."""
+    term, sides = lead.term, [lead.was, lead.becomes]
+    name = steps_text((*term.path, *term.within, *term.steps)) if (
+        term.block.kind in ("module", *RESOURCES)) else module_of(lead_name(lead))[1]
+    is_secret = is_secret or holds_secret(sides) or any(
+        secret in text for text in leaves_of(sides) if isinstance(text, str)
+        for secret in way.facts.secrets)
+    if any(HIDDEN_VALUE in shown_text(Sensitive(side) if is_secret else side, name) for side in sides):
+        return "another sensitive value"
+    was, becomes = shown_values(*sides)
+    if unmarked(lead.was) is None or isinstance(lead.was, Unknown):
+        return f"now {becomes}"
+    return f"{was} is gone" if unmarked(lead.becomes) is None else f"{was} is now {becomes}"
+
+
+def place_of_edit(edit: Edit) -> str:
+    """Return the file and line of an edit, or "" if it has none."""
+    if edit.lead is None:
+        return ""
+    term = edit.lead.term
+    if term.node.kind == "written":
+        term = term_at(term.module, term.block, (*term.path, *term.steps))
+    written, new = written_part(term.block.body, term.path)[0], edit.lead.becomes
+    if term.steps and isinstance(new, str) and isinstance(written, str) and written.count(new) == 1:
+        return term.module.config.line_of(term.spot._replace(near=new))  # it is in a long text
+    return term.place
+
+
+def edit_sentence(way: WayBack, edit: Edit, changed: str = ":") -> str:
+    """Return what was edited and where, and as much of its values as there is evidence for.
+
+    A plan shows the old value of an argument, but not its old expression. So that a variable had
+    this value needs git, or two references that agree. Otherwise we speak of the argument.
+    """
+    def placed_text(each: Edit, text: str) -> str:
+        return f"{text} ({place_of_edit(each)})".removesuffix(" ()")
+    if edit.lead and edit.what == CHANGED_OUTSIDE:
+        values = old_and_new(way, edit.lead, edit.lead.is_secret)
+        return placed_text(edit, f"{edit.name} {edit.what}: {values}")
+    if edit.what or edit.rank == SUSPECTED or edit.lead is None:
+        texts = [placed_text(each, f"{each.name} {each.what or 'may have been edited'}")
+                 for each in (edit, *edit.rivals)]
+        more = f", or one of {len(texts) - 4} more" if texts[4:] else ""
+        return ", or ".join(texts[:4]) + more
+    leads = [each.lead for each in way.edits[way.names[edit_place(edit), edit.rank]] if each.lead]
+    lead = min(leads, key=lambda each: (each.is_secret, each.was is UNSEEN, each.is_shadowed))
+    is_secret = lead.is_secret or any(
+        each.is_secret and (each.start or each).was == each.was for each in leads)
+    sites = {(each.site.block.spot, each.site.path) for each in leads
+             if each.site and essence_of(each.was) == essence_of(lead.was)}
+    is_proved = len(sites) > 1 and not lead.is_shadowed and lead.was is not UNSEEN
+    if edit.rank == SETTLED or lead.site is None or is_proved:
+        return placed_text(edit, f"{edit.name}{changed} {old_and_new(way, lead, is_secret)}")
+    is_secret = is_secret or old_and_new(way, lead, False).endswith("sensitive value")
+    start = lead.start._replace(start=lead.start, is_secret=True) if lead.is_secret and (
+        not lead.start.is_secret) else lead.start
+    return placed_text(edit, f"{lead_name(start)}{changed} {old_and_new(way, start, is_secret)},"
+                       f" from {edit.name}")
 
 
 def explanation(way: WayBack, config: Config) -> list[Document]:
     """Return the causes of a plan. Those that replace or update many objects come first."""
     found = []
     for edit, objects in explain(way):
-        spot = spot_inside(edit.part.block, edit.part.path) if edit.part else None
         outcomes = {outcome: [each.address for each in objects if outcome_of(each) == outcome]
                     for outcome in ORDER}
-        found.append({"cause": edit.name, "place": config.line_of(spot) if spot else "",
-                      "text": edit_sentence(way, edit, config), **present(**outcomes)})
+        found.append({"cause": edit.name, "place": place_of_edit(edit),
+                      "text": edit_sentence(way, edit), **present(**outcomes)})
     return sorted(found, key=lambda cause: {"replaces", "updates"}.isdisjoint(cause))
 
 
 def chain_of(way: WayBack, address: str, config: Config) -> tuple[list[str], str]:
     """Trace a change back to the edit that caused it. Return the steps and a summary sentence."""
-    behind, whole = reachable(way.deps, address), whole_cause(way)
-    state = ORDER[outcome_of(way.objects[address])]
+    state, whole = ORDER[outcome_of(way.objects[address])], whole_cause(way)
     if whole:
-        return [], f"{address} {state} because {edit_sentence(way, whole, config)}."
-    ends = sorted(behind & way.edits.keys())
+        return [], f"{address} {state} because {edit_sentence(way, whole)}."
+    ends = sorted(reachable(way.deps, address) & way.edits.keys())
     found = next(((edit, node) for edit, _ in explain(way) for node in ends
-                  if covers(edit, way.edits[node])), None)
+                  if edit_place(edit) == edit_place(way.edits[node][0])
+                  or is_part(edit.name, [way.edits[node][0].name])), None)
     if found is None:
         return [], f"{address} changes, and neither the plan nor the configuration shows why."
-    lines, late, subject, edit = [], "", "", found[0]
-    path = shortest_path(way.deps, address, found[1])
-    for node, need in zip(path, path[1:]):
+    lines, late, subject, (edit, end) = [], "", "", found
+    for node in shortest_path(way.deps, address, end):
+        cause = way.nodes.get(node)
         if node in way.objects:
             subject = f"{node} {ORDER[outcome_of(way.objects[node])]}"
-            if is_data(node) and node in way.drift:
+            if is_data(node) and node in way.facts.drift:
                 subject = f"{node} returns something else"
-        part = way.parts.get(node)
-        use = way.uses.get((part.level + part.key, need)) if part else None
-        if part and use:
+        elif isinstance(cause, Delay):
+            use = cause.use
             reason = cause_text(Cause(use.argument, use.reference.text, use.spot), config)
-            lines.append(f"{subject or part.name}: {reason}")
-            if use.explicit:
-                late = f"; {subject}, because of {reason}"
+            lines.append(f"{subject}: {reason}")
+            late = f"; {subject}, because of {reason}"
+        elif isinstance(cause, Lead) and cause.term.node.kind == "reference":
+            path = cause.term.path[:1] if cause.is_secret else cause.term.path
+            use = Use(cause.term.node.value, cause.term.block, path)
+            reason = cause_text(Cause(use.argument, use.reference.text, use.spot), config)
+            lines.append(f"{subject or lead_name(cause)}: {reason}")
             subject = ""
-    lines.append(edit_sentence(way, edit, config))
-    because = edit_sentence(way, edit, config, " changed:")
+    lines.append(edit_sentence(way, edit))
+    because = edit_sentence(way, edit, " changed:")
     if because.startswith(f"{address} {state}"):  # avoid saying "x is new because x is new"
         return lines, f"{because}."
     if because.startswith(f"{address} "):
@@ -10874,12 +11084,12 @@ def order_asked(change: Planned, planned: PlannedConfig, config: Config) -> list
     """If an object inherits create_before_destroy, explain from where and suggest a fix."""
     asking = who_asks(planned, change.block) if change.action == "create, delete" else ""
     block = planned.causes.block_of(asking)
-    name = same_name(change.address, change.before, change.after)
+    name = clashing_name(change)
     if block is None or asking == change.block:
         return []
     advice = f"-> Remove create_before_destroy from {asking}."
     if name:
-        advice = (f'-> Two objects cannot both be named "{name}". Let the name change, as with'
+        advice = (f'-> Two objects cannot both be named {name}. Let the name change, as with'
                   f" name_prefix, or remove create_before_destroy from {asking}.")
     return [f"{change.address} is created before the old one is destroyed, because {asking} needs"
             f" it and asks for create_before_destroy ({config.line_of(block.spot)}).", advice]
@@ -10887,14 +11097,15 @@ def order_asked(change: Planned, planned: PlannedConfig, config: Config) -> list
 
 def late_reads(way: WayBack) -> Iterator[Finding]:
     """Report objects that are replaced only because depends_on delays reading a data source."""
-    waits = {node for node, part in way.parts.items() if part.path == ("depends_on",)}
-    at_once = {node: needs - waits for node, needs in way.deps.items()}
+    waits = {node: each for node, each in way.nodes.items()
+             if isinstance(each, Delay) and each.use.explicit}
+    at_once = {node: needs.difference(waits) for node, needs in way.deps.items()}
     explained = reachable(invert(at_once), *way.edits) if waits else set()
     for wait in sorted(waits):
         for address in sorted(reachable(invert(way.deps), wait) - explained):
             if address in way.objects and outcome_of(way.objects[address]) == "replaces":
-                data, entry = shortest_path(way.deps, address, wait)[-2], way.parts[wait]
-                where = f"{entry.scope.prefix}{entry.block.address}"
+                data, entry = shortest_path(way.deps, address, wait)[-2], waits[wait]
+                where = without_keys(entry.module.address_of(entry.use.block))
                 yield Finding(
                     "late-read", "warning", address, data,
                     f"{address} is replaced only because the plan cannot read {data} yet. The"
@@ -12142,6 +12353,10 @@ class UnitFile(Evaluator):
 
     def in_parent_folders(self, name: str = UNIT, *fallback: str) -> str:
         """Return the result of find_in_parent_folders()."""
+        place = self.directory
+        while self.unit.top in REVISIONS and len(place) > len(self.unit.top):
+            place = os.path.dirname(place)
+            REVISIONS[self.unit.top].fetch(os.path.join(place, name))
         found = found_above(os.path.dirname(self.directory), name)
         require(found or fallback, "a file of this name")
         return os.path.normpath(found) if found else fallback[0]
@@ -12910,16 +13125,20 @@ def module_of_unit(directory: str, unit: Optional[Unit]) -> str:
 #   ->  OrderChange(gone=[Told("aws_instance.app", "aws_iam_policy.p", "depends_on = ...")], ...)
 
 LINK, SUBMODULE = "120000", "160000"  # modes of entries in a git tree
-KEPT_FILES = re.compile(rf"{CONFIG_FILE}$|\.hcl$|\.tfvars(\.json)?$")  # files to copy from git
+# These files are always copied from git. Others follow when an expression reads them.
+KEPT_FILES = re.compile(rf"{CONFIG_FILE}$|\.(hcl|tfvars)(\.json)?$|\.(tfbackend|conf|config)$")
 
 
 def git(directory: str, *words: str, given: bytes = b"") -> bytes:
     """Return what a git command prints; if it fails, raise MinigraphError with its message."""
     import subprocess
+    # A hook gets these from git, and they hold only at the top of the work tree.
+    environment = {name: value for name, value in os.environ.items()
+                   if name not in ("GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE")}
     try:
         done = subprocess.run(["git", "-C", directory or ".", *words], input=given,
                               stdout=subprocess.PIPE, stderr=subprocess.PIPE,
-                              env={**os.environ, "LC_ALL": "C"})  # keep git's messages in English
+                              env={**environment, "LC_ALL": "C"})  # keep its messages in English
     except OSError as error:
         raise MinigraphError("Cannot run git", "minigraph needs git to read old versions. Check"
                              f" that git is installed: {reason_of(error)}.") from None
@@ -12933,56 +13152,114 @@ def git(directory: str, *words: str, given: bytes = b"") -> bytes:
 
 
 def commit_of(directory: str, revision: str) -> str:
-    """Return the commit that a revision names, or "" in a repository without commits."""
-    name = revision.removesuffix("...")
-    try:
-        if name.startswith("-"):  # git would read it as an option
-            raise MinigraphError(name)
-        if name != revision:
-            return git(directory, "merge-base", name, "HEAD").decode().strip()
-        return git(directory, "rev-parse", "--verify", f"{name}^{{commit}}").decode().strip()
-    except MinigraphError:
-        git(directory, "rev-parse", "--show-toplevel")  # fails if there is no repository
-        if name == "HEAD":
-            return ""
-        raise MinigraphError(f'Unknown git revision "{name}"',
-                             "Name a branch, a tag or a commit. To compare with the point where"
-                             ' your branch started, add three dots, as in "main...".') from None
+    """Return the commit that a revision names, or "" in a repository without commits.
+
+    A...B, or A... for A...HEAD, is the commit at which B left A.
+    """
+    name, dots, other = revision.partition("...")
+    name, commit = name.partition("..")[0] or "HEAD", ""
+    for each in () if name.startswith("-") else (name, f"origin/{name}"):  # CI has no local main
+        with suppress(MinigraphError):
+            commit = git(directory, "rev-parse", "--verify", f"{each}^{{commit}}").decode().strip()
+            break
+    if commit and dots:
+        end = commit_of(directory, other or "HEAD")
+        with suppress(MinigraphError):
+            return git(directory, "merge-base", commit, end).decode().strip()
+    elif commit:
+        return commit
+    is_shallow = git(directory, "rev-parse", "--is-shallow-repository").strip() == b"true"
+    if name == "HEAD" and not commit:
+        return ""
+    branch = name.removeprefix("origin/")
+    wanted = f" {branch}:refs/remotes/origin/{branch}" if re.fullmatch(
+        r"(?![0-9a-f]{7,}$)\w[\w./-]*", branch) else ""
+    if is_shallow:
+        raise MinigraphError(f'This shallow clone does not reach "{revision}"',
+                             f"Fetch its history first:\n  git fetch --unshallow origin{wanted}")
+    if commit:
+        raise MinigraphError(f'"{revision}" names no commit', "The two have no history in common.")
+    raise MinigraphError(f'Unknown git revision "{name}"',
+                         "Name a branch, a tag or a commit. To compare with the point where"
+                         ' your branch started, add three dots, as in "main...".'
+                         + (wanted and f" To fetch a branch, run:\n  git fetch origin{wanted}"))
+
+
+def git_names(directory: str, *words: str) -> list[str]:
+    """Return the entries that a git command lists with the option -z."""
+    return os.fsdecode(git(directory, words[0], "-z", *words[1:])).split("\0")[:-1]
 
 
 class Revision:
     """A temporary copy of a git revision's configuration, deleted when this object is freed."""
 
     def __init__(self, directory: str, revision: str) -> None:
+        self.commit = commit_of(directory, revision)
+        self.top = os.fsdecode(git(directory, "rev-parse", "--show-toplevel")).rstrip("\n")
+        self.modes: dict[str, str] = {}  # the files of the commit that are not yet in the copy
+
+    @functools.cached_property
+    def root(self) -> str:
+        """The top of the copy, which is made when it is first needed."""
         import tempfile
-        commit = commit_of(directory, revision)
-        self.top = git(directory, "rev-parse", "--show-toplevel").decode().rstrip("\n")
         self.holder = tempfile.TemporaryDirectory(prefix="minigraph-")
-        if not commit:
-            return
-        listed = git(self.top, "ls-tree", "-r", "-z", commit).decode("utf-8", "surrogateescape")
-        modes = {name: entry[:6] for entry, _, name in (
-            line.partition("\t") for line in listed.split("\0")) if "\n" not in name}
-        names = [name for name, mode in modes.items() if mode != SUBMODULE
-                 and (mode == LINK or KEPT_FILES.search(name))]
-        asked = "".join(f"{commit}:{name}\n" for name in names).encode("utf-8", "surrogateescape")
-        packed, position = git(self.top, "cat-file", "--batch", given=asked), 0
+        root = self.__dict__["root"] = os.path.join(os.path.realpath(self.holder.name),
+                                                    os.path.basename(self.top))
+        os.makedirs(os.path.join(root, ".git"))
+        REVISIONS[root] = self
+        for line in git_names(self.top, "ls-tree", "-r", self.commit) if self.commit else ():
+            entry, _, name = line.partition("\t")
+            if entry.startswith(SUBMODULE):  # the commit lacks its files, so use the current ones
+                self.keep(name, os.fsencode(os.path.join(self.top, name)), True)
+            elif "\n" not in name:
+                self.modes[name] = entry[:6]
+        self.copy([name for name, mode in self.modes.items()
+                   if mode == LINK or KEPT_FILES.search(name)])
+        for name in git_names(self.top, "ls-files", "-oi", "--exclude-standard", "--directory"):
+            path = os.path.join(self.top, name)  # what git ignores was probably there before too
+            if KEPT_FILES.search(name) and not os.path.lexists(os.path.join(root, name)):
+                self.keep(name, os.fsencode(path), True)
+        return root
+
+    def copy(self, names: list[str]) -> None:
+        """Write files of the commit into the copy."""
+        asked = os.fsencode("".join(f"{self.commit}:{name}\n" for name in names))
+        packed, position = git(self.top, "cat-file", "--batch", given=asked) if names else b"", 0
         for name in names:
             end = packed.index(b"\n", position)
-            start, size = end + 1, int(packed[position:end].split()[-1])
-            position = start + size + 1
-            self.keep(name, packed[start:start + size], modes[name] == LINK)
-        for name, mode in modes.items():
-            if mode == SUBMODULE:  # the commit lacks a submodule's files, so use the current ones
-                self.keep(name, os.fsencode(os.path.join(self.top, name)), True)
+            size, position = packed[position:end].split()[-1], end + 1
+            is_link = self.modes.pop(name) == LINK
+            if size.isdigit():  # otherwise, the clone lacks this file
+                self.keep(name, packed[position:position + int(size)], is_link)
+                position += int(size) + 1
+
+    def fetch(self, path: str) -> None:
+        """Write a file or a directory into the copy, because an expression reads it."""
+        name = os.path.relpath(os.path.realpath(path), self.root)
+        if not os.path.isfile(path):
+            self.copy([name] if name in self.modes else [
+                each for each in self.modes if each.startswith(f"{name}/") or name == "."])
+
+    def load(self, directory: str, options: Sequence[tuple[str, str]] = ()) -> Config:
+        """Return the configuration that the stack or unit in a directory had."""
+        place = self.place(directory)
+        for option, name in options:
+            if option == "var-file":
+                self.fetch(os.path.join(place, name))
+        options = [(option, text if option == "var" or os.path.exists(os.path.join(place, text))
+                    else os.path.abspath(os.path.join(directory, text))) for option, text in options]
+        unit = unit_in(place)
+        return load_stack(module_of_unit(place, unit) or place, options, unit)
 
     def keep(self, name: str, content: bytes, is_link: bool) -> None:
         """Write a file into the copy. If ``is_link``, create a symlink to ``content`` instead."""
-        path = os.path.join(self.holder.name, name)
+        path = os.path.join(self.root, name)
+        if not is_inside(os.path.realpath(path), self.root):
+            return
         os.makedirs(os.path.dirname(path), exist_ok=True)
         if is_link:
             target = os.path.normpath(os.path.join(os.path.dirname(path), os.fsdecode(content)))
-            if target.startswith((self.holder.name, self.top)):
+            if target.startswith((self.root, self.top)):
                 os.symlink(content, os.fsencode(path))
             return
         with open(path, "wb") as file:
@@ -12991,7 +13268,7 @@ class Revision:
     def place(self, directory: str) -> str:
         """Return where ``directory`` is in the copy, after symlinking its .terraform there."""
         here = os.path.realpath(directory or ".")
-        there = os.path.join(self.holder.name, os.path.relpath(here, os.path.realpath(self.top)))
+        there = os.path.join(self.root, os.path.relpath(here, os.path.realpath(self.top)))
         there = os.path.normpath(there)
         os.makedirs(there, exist_ok=True)
         modules = os.path.join(here, ".terraform")
@@ -16303,7 +16580,7 @@ def cmd_review(context: Setting) -> int:
         revision = Revision(context.directory, options["since"])
         then = review(map(revision.place, directories or [context.directory or "."]))
         result = result._replace(findings=new_findings(
-            result.findings, revision.top, then.findings, revision.holder.name))
+            result.findings, revision.top, then.findings, revision.root))
     context.view.diagnostics(result.problems)
     shown = [item for item in result.findings if options["all"] or item.level != "note"]
     if options["format"] == "sarif":
@@ -16488,7 +16765,7 @@ def doubt_lines(node: str, switch: Term, value: Unknown) -> list[str]:
     origin, delay = value.origin, value.origin.delay
     lines = [f"{node} cannot be planned until {origin.resource} exists:" if origin.resource
              else f"The files do not tell which instances {node} has:"]
-    lines += [f"  {term.name} uses {term.node.value.text} ({term.place})"
+    lines += [f"  {term._replace(within=()).name} uses {term.node.value.text} ({term.place})"
               for term in way_to_origin(switch, origin)]
     lines.append(f"  It needs {origin.name}, which {origin.reason}.")
     if delay:
@@ -16553,7 +16830,14 @@ def why_changed(context: Setting) -> Document:
         notes = [note for note in plan.notes if note != FLAG_UNKNOWN]
         context.view.note("".join(wrapped(f"Note: {note}") + "\n\n" for note in notes))
     planned = planned_configuration(config, plan.tool)
-    way = WayBack(plan, planned)
+    since = context.options["since"]
+    revision = Revision(context.directory, since) if since else None
+    if revision and not configuration_files(revision.place(context.directory)):
+        raise ConfigError(f"{since} has no configuration in this directory",
+                          "Run this command in the directory where the plan was made.")
+    files = {given.source for given in root_instance(config).inputs.variables.values() if given.file}
+    chosen = [("var-file", name) for name in sorted(files) if not READ_ALWAYS.fullmatch(name)]
+    way = WayBack(plan, planned, revision.load(context.directory, chosen) if revision else None)
     if not context.arguments:
         return {"causes": explanation(way, config)}
     try:
@@ -16571,6 +16855,9 @@ def why_changed(context: Setting) -> Document:
 
 def cmd_why(context: Setting) -> int:
     """Show why one thing waits for another, or what causes the changes in a plan."""
+    if context.options["since"] and not context.options["plan"]:
+        raise MinigraphError("-since needs -plan=FILE here", "It finds the edits behind a plan. To"
+                             ' compare the order of two revisions, use "minigraph diff".')
     changed: Document = {}
     if context.options["plan"] and len(context.arguments) < 2:
         changed = why_changed(context)
@@ -16761,7 +17048,7 @@ OPTIONS = {
         "=false", "Trust the state, without checking the real objects", *SWITCHED_ON),
     "refresh-only": Option("", "Only update the state to match the real objects", *SWITCH),
     "replace": Option("=ADDRESS", "Replace this even if nothing changed; can be repeated", []),
-    "since": Option("=REVISION", "Show only findings that are new since this git revision"),
+    "since": Option("=REVISION", "Answer for what has changed since this git revision"),
     "state": Option("=FILE", "The state file; terraform.tfstate by default"),
     "state-out": Option("=FILE", "Write the new state there, and leave the old file alone"),
     "target": Option("=ADDRESS", "Only this and what it needs; can be repeated", []),
@@ -16776,7 +17063,7 @@ PLANNING = ("destroy refresh-only refresh target exclude replace parallelism inp
 
 COMMANDS = {
     "validate": Command(cmd_validate, "[PATH...]", "json var var-file"),
-    "why": Command(cmd_why, "[A] [B]", "all destroy plan json var var-file"),
+    "why": Command(cmd_why, "[A] [B]", "all destroy plan since json var var-file"),
     "review": Command(cmd_review, "[PATH...]", "since plan all json var var-file"),
     "diff": Command(cmd_diff, "[REVISION|OLD NEW]", "all json var var-file"),
     "order": Command(cmd_order, "[ADDRESS]", "all full plan destroy type json var var-file"),

@@ -37,7 +37,7 @@ CODE = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(CODE))
 sys.path.insert(0, str(Path(__file__).resolve().parent))
 import crash  # noqa: E402
-import random_expressions
+import random_expressions  # noqa: E402
 
 STATE, JOURNAL, CONFIG, NATIVE, PLAN = crash.STATE, crash.JOURNAL, "main.tf.json", "main.tf", "plan.out"
 SECONDS, NATIVE_SECONDS = 20, 2  # an input that takes longer counts as a failure

@@ -35,12 +35,13 @@ def change(address: str, action: str, before: dict[str, Any], after: dict[str, A
 
 
 def way_of(text: str, changes: list[Planned], modules: Optional[dict[str, str]] = None,
-           drift: Any = ()) -> Any:
+           drift: Any = (), old: str = "", **more: Any) -> Any:
     """Return the way back from the changes of a plan with this main.tf, and its configuration."""
     texts = {"": {"main.tf": text}, **{name: {"main.tf": held} for name, held in (modules or {}).items()}}
     config = main.load_config("", texts)
-    plan = RealPlan(changes, {}, texts, [], [], drift=drift)
-    return main.WayBack(plan, main.planned_configuration(config)), config
+    plan = RealPlan(changes, {}, texts, [], [], drift=drift, **more)
+    before = main.load_config("", {**texts, "": {"main.tf": old}}) if old else None
+    return main.WayBack(main.understood(plan), main.planned_configuration(config), before), config
 
 
 def causes(text: str, *changes: Planned, **more: Any) -> str:
@@ -66,7 +67,7 @@ class TheFewestEditsExplainAPlan(unittest.TestCase):
         found = main.causes_text(main.explanation(*way_of(STACK, list(MOVED))))
         self.assertEqual(found, (
             "2 changes, 1 cause:\n"
-            'var.place: "west" is now "east" (main.tf:1)\n'
+            'cloud_net.a.place: "west" is now "east", from var.place (main.tf:1)\n'
             "  replaces 2: cloud_host.b, cloud_net.a\n"))
 
     def test_the_text_of_a_template_is_told_from_the_values_in_it(self) -> None:
@@ -75,7 +76,7 @@ class TheFewestEditsExplainAPlan(unittest.TestCase):
             'cloud_host.b.name: "shop-box" is now "shop-host" (main.tf:12)\n  updates 1: cloud_host.b'))
         edited = change("cloud_host.b", "update", {"name": "bar-host"}, {"name": "shop-host"})
         self.assertEqual(causes(STACK, edited), (
-            'local.name: "bar" is now "shop" (main.tf:3)\n  updates 1: cloud_host.b'))
+            'cloud_host.b.name: "bar-host" is now "shop-host", from local.name (main.tf:3)\n  updates 1: cloud_host.b'))
 
     def test_one_tag_of_a_common_map_also_behind_a_function(self) -> None:
         old, new = {"Team": "web", "Owner": "bob"}, {"Team": "web", "Owner": "ann"}
@@ -95,7 +96,7 @@ class TheFewestEditsExplainAPlan(unittest.TestCase):
         other = change("cloud_disk.c", "update", {"size": 1}, {"size": 2})
         text = STACK + 'resource "cloud_disk" "new" {}\nresource "cloud_disk" "c" { size = 2 }\n'
         self.assertEqual(causes(text, new, *old, other, *MOVED), (
-            'var.place: "west" is now "east" (main.tf:1)\n  replaces 2: cloud_host.b, cloud_net.a\n'
+            'cloud_net.a.place: "west" is now "east", from var.place (main.tf:1)\n  replaces 2: cloud_host.b, cloud_net.a\n'
             "cloud_disk.c.size: 1 is now 2 (main.tf:16)\n  updates 1: cloud_disk.c\n"
             "cloud_tape.old is no longer in the configuration\n"
             "  removes 4: cloud_tape.old[0], cloud_tape.old[1], cloud_tape.old[2] and 1 more\n"
@@ -130,13 +131,13 @@ class TheFewestEditsExplainAPlan(unittest.TestCase):
         text = ('variable "env" { default = "prod" }\nresource "x_y" "a" {\n  size = var.env == "prod" ? 2 : 1\n'
                 '  name = "vm-${var.env}"\n}')
         grown = change("x_y.a", "update", {"size": 1, "name": "vm-dev"}, {"size": 2, "name": "vm-prod"})
-        self.assertEqual(causes(text, grown), 'var.env: "dev" is now "prod" (main.tf:1)\n  updates 1: x_y.a')
+        self.assertEqual(causes(text, grown), 'x_y.a.name: "vm-dev" is now "vm-prod", from var.env (main.tf:1)\n  updates 1: x_y.a')
 
     def test_of_for_each_only_the_keys_count(self) -> None:
         text = ('resource "x_y" "queue" {}\nlocals {\n  all = {\n    a = { url = "x" }\n    b = { url = x_y.queue.id }\n  }\n}\n'
                 'resource "x_y" "app" {\n  for_each = local.all\n}')
         added = [change(f"x_y.{name}", "create", {}, {"id": main.LATER}) for name in ("queue", 'app["b"]')]
-        self.assertIn('local.all: ["a"] is now ["a","b"] (main.tf:3)\n  adds 1: x_y.app["b"]',
+        self.assertIn('x_y.app.for_each: ["a"] is now ["a","b"], from local.all (main.tf:3)\n  adds 1: x_y.app["b"]',
                       causes(text, *added, change('x_y.app["a"]', "no-op", {"id": "1"}, {"id": "1"})))
 
     def test_a_block_that_is_written_and_made_in_a_loop_gets_no_edit_of_its_own(self) -> None:
@@ -161,7 +162,8 @@ resource "x_app" "b" {
             return {"box": [{"env": [{"value": host}, {"value": "x"}]}]}
         self.assertEqual(causes(
             text, change("x_db.a", "delete, create", {"size": 1, "host": "h"}, {"size": 2, "host": main.LATER}, "size"),
-            change("x_app.b", "update", box("h"), box(main.LATER))).partition("\n")[0], "var.size: 1 is now 2 (main.tf:1)")
+            change("x_app.b", "update", box("h"), box(main.LATER))).partition("\n")[0],
+            "x_db.a.size: 1 is now 2, from var.size (main.tf:1)")
 
     def test_a_value_that_a_file_gives_may_have_changed_with_it(self) -> None:
         text = 'locals {\n  all = yamldecode(file("all.yaml"))\n}\nresource "x_y" "a" {\n  size = length(local.all)\n}'
@@ -179,7 +181,8 @@ resource "x_app" "b" {
                 'resource "x_y" "a" {\n  box = jsonencode([{ cpu = var.cpu, memory = var.memory }])\n}')
         boxes = [{"box": json.dumps([{"cpu": size, "memory": 2 * size, "added": []}])} for size in (256, 512)]
         self.assertEqual(sorted(line for line in causes(text, change("x_y.a", "update", *boxes)).splitlines() if "now" in line),
-                         ["var.cpu: 256 is now 512 (main.tf:1)", "var.memory: 512 is now 1024 (main.tf:2)"])
+                         ["x_y.a.box[0].cpu: 256 is now 512, from var.cpu (main.tf:1)",
+                          "x_y.a.box[0].memory: 512 is now 1024, from var.memory (main.tf:2)"])
 
     def test_a_text_that_was_no_json_before_is_one_value(self) -> None:
         text = 'resource "x_y" "a" {\n  box = jsonencode({ cpu = 512 })\n}'
@@ -216,7 +219,7 @@ resource "x_app" "b" {
             self.assertEqual("var.env may have been edited (main.tf:1)\n  updates 1: x_y.z",
                              causes(text % value, resized), value)
         edited = change("x_y.z", "update", {"size": "medium"}, {"size": "large"})
-        self.assertEqual('local.sizes.prod: "medium" is now "large" (main.tf:3)\n  updates 1: x_y.z',
+        self.assertEqual('x_y.z.size: "medium" is now "large", from local.sizes.prod (main.tf:3)\n  updates 1: x_y.z',
                          causes(text % "local.sizes[var.env]", edited))
 
     def test_a_value_that_another_one_may_have_hidden_is_only_suspected(self) -> None:
@@ -224,7 +227,7 @@ resource "x_app" "b" {
                 'resource "x_y" "a" { set = merge(local.all, var.own) }\n'
                 'resource "x_y" "b" { set = merge(local.all, var.own) }\n')
         both = [change(f"x_y.{name}", "update", {"set": {"days": 30, "cpu": 1}}, {"set": {"days": 7, "cpu": 1}}) for name in "ab"]
-        self.assertEqual("local.all.days may have been edited: 30 is now 7 (main.tf:1)\n  updates 2: x_y.a, x_y.b",
+        self.assertEqual("x_y.a.set.days: 30 is now 7, from local.all.days (main.tf:1)\n  updates 2: x_y.a, x_y.b",
                          causes(text, *both))
 
     def test_of_equally_suspect_parts_of_a_value_the_whole_is_named(self) -> None:
@@ -237,7 +240,8 @@ resource "x_app" "b" {
                 'resource "x_y" "a" {\n  name = "${var.app}-${var.env}"\n}')
         found = causes(text, change("x_y.a", "update", {"name": "bank-dev"}, {"name": "shop-prod"}))
         self.assertEqual(sorted(line for line in found.splitlines() if "now" in line),
-                         ['var.app: now "shop" (main.tf:2)', 'var.env: now "prod" (main.tf:1)'])
+                         ['x_y.a.name: "bank-dev" is now "shop-prod", from var.app (main.tf:2)',
+                          'x_y.a.name: "bank-dev" is now "shop-prod", from var.env (main.tf:1)'])
 
     def test_depends_on_passes_changes_on_through_what_stays(self) -> None:
         text = ('resource "x_y" "server" {\n  size = 2\n}\nresource "x_y" "policy" {\n  depends_on = [x_y.server]\n}\n'
@@ -253,8 +257,8 @@ resource "x_app" "b" {
         new = [change(f"x_y.{name}", "create", {}, {"id": main.LATER}) for name in "ab"]
         gone = [change(f"x_y.{name}", "delete", {"id": name}, {}) for name in "ab"]
         self.assertEqual(causes(text, *new), "the stack has no objects yet\n  adds 2: x_y.a, x_y.b")
-        self.assertEqual(causes(text, *gone), "the plan was made with -destroy\n  removes 2: x_y.a, x_y.b")
-        self.assertEqual(chain(text, "x_y.a", *gone), ["x_y.a is destroyed because the plan was made with -destroy."])
+        self.assertEqual(causes(text, *gone, is_destroy=True), "the plan was made with -destroy\n  removes 2: x_y.a, x_y.b")
+        self.assertEqual(chain(text, "x_y.a", *gone, is_destroy=True), ["x_y.a is destroyed because the plan was made with -destroy."])
 
     def test_of_a_long_list_what_came_and_went_is_shown(self) -> None:
         names = [f"service-{number}" for number in range(20)]
@@ -266,6 +270,33 @@ resource "x_app" "b" {
         lost = change("cloud_net.a", "update", {"place": "west", "size": 1}, {"place": "west", "size": main.LATER})
         self.assertEqual(causes(STACK, lost), (
             "Neither the plan nor the configuration shows why\n  updates 1: cloud_net.a"))
+
+
+class TheOldFilesSettleIt(unittest.TestCase):
+    TEXT = 'variable "a" { default = 1 }\nvariable "b" { default = 2 }\nresource "x_y" "z" { size = var.b * 2 }'
+    GROWN = change("x_y.z", "update", {"size": 2}, {"size": 4})
+
+    def test_a_value_was_edited(self) -> None:
+        self.assertIn("var.b: 1 is now 2 (main.tf:2)\n", causes(self.TEXT, self.GROWN, old=self.TEXT.replace("= 2", "= 1")))
+
+    def test_an_argument_refers_to_something_else(self) -> None:
+        self.assertIn("x_y.z.size: 2 is now 4 (main.tf:3)\n",
+                      causes(self.TEXT, self.GROWN, old=self.TEXT.replace("var.b", "var.a")))
+
+
+class HabitsOfRealProviders(unittest.TestCase):
+
+    def test_an_empty_value_is_null_unless_it_forces_the_replacement(self) -> None:
+        for forced, told in (("size", False), ("pool", True)):
+            made = change("x_y.z", "delete, create", {"size": 1, "pool": ""}, {"size": 2, "pool": None}, forced)
+            self.assertEqual(told, "pool" in causes('resource "x_y" "z" {\n size = 2\n pool = null\n}', made))
+
+    def test_an_old_default_tag_among_the_own_ones_is_no_drift(self) -> None:
+        stored, found = ({"tags": own, "tags_all": {"a": "1"}} for own in ({}, {"a": "1"}))
+        self.assertEqual('provider.x.default_tags[0].tags.a: "1" is now "2" (main.tf:2)\n  updates 1: x_y.z', causes(
+            'provider "x" {\n default_tags { tags = { a = "2" } }\n}\nresource "x_y" "z" {}',
+            change("x_y.z", "update", found, {"tags": {}, "tags_all": {"a": "2"}}),
+            drift=[change("x_y.z", "update", stored, found)]))
 
 
 class NotEveryCauseIsAnEdit(unittest.TestCase):
@@ -301,8 +332,8 @@ class NotEveryCauseIsAnEdit(unittest.TestCase):
         self.assertEqual(causes(
             text, *kept, change("x_y.n[2]", "create", {}, {}), change('x_y.e["a"]', "no-op", {"id": "a"}, {"id": "a"}),
             change('x_y.e["b"]', "delete", {"id": "b"}, {})), (
-            "var.size: 2 is now 3 (main.tf:1)\n  adds 1: x_y.n[2]\n"
-            'local.all: ["a","b"] is now ["a"] (main.tf:3)\n  removes 1: x_y.e["b"]'))
+            "x_y.n.count: 2 is now 3, from var.size (main.tf:1)\n  adds 1: x_y.n[2]\n"
+            'x_y.e.for_each: ["a","b"] is now ["a"], from local.all (main.tf:3)\n  removes 1: x_y.e["b"]'))
 
     def test_a_block_that_gets_or_loses_for_each_is_one_cause(self) -> None:
         for text, old, new, verb in (('for_each = toset(["a"])', "x_y.z", 'x_y.z["a"]', "now has"),
@@ -328,7 +359,8 @@ class NotEveryCauseIsAnEdit(unittest.TestCase):
                    for name, own in (("a", {}), ("b", {"Name": "b"}))]
         self.assertEqual(causes(text, *changes), (
             'provider.aws.default_tags[0].tags.Cost: "41" is now "42" (main.tf:4)\n  updates 2: aws_vpc.a, aws_vpc.b\n'
-            'var.owner: "ops" is now "sre" (main.tf:1)\n  updates 2: aws_vpc.a, aws_vpc.b'))
+            'provider.aws.default_tags[0].tags.Owner: "ops" is now "sre", from var.owner (main.tf:1)\n'
+            '  updates 2: aws_vpc.a, aws_vpc.b'))
 
     def test_an_argument_that_the_configuration_does_not_set(self) -> None:
         text = 'resource "x_y" "z" {}'
@@ -343,7 +375,7 @@ class NotEveryCauseIsAnEdit(unittest.TestCase):
                 'resource "x_y" "z" { net = data.x_net.n.all.id }')
         after = change("x_y.z", "update", {"net": "1"}, {"net": "2"})
         for name, told in (("a", 'data.x_net.n.all.id has a different result than before (main.tf:2)'),
-                           ("b", 'var.net: "b" is now "a" (main.tf:1)')):
+                           ("b", 'data.x_net.n.name: "b" is now "a", from var.net (main.tf:1)')):
             old, new = ({"attributes": {"name": name, "all": {"value": {"id": number}, "type": ["object", {"id": "string"}]}}}
                         for name, number in ((name, "1"), ("a", "2")))
             states = ({"resources": [{"mode": "data", "type": "x_net", "name": "n", "instances": [item]}]} for item in (old, new))
@@ -396,17 +428,17 @@ class LookalikesDoNotMislead(unittest.TestCase):
     def test_another_variable_may_have_the_old_value_by_chance(self) -> None:
         text = ('variable "a" { default = "large" }\nvariable "b" { default = "small" }\n'
                 'resource "x_y" "a" { size = var.a }')
-        self.assertRegex(causes(text, change("x_y.a", "update", {"size": "small"}, {"size": "large"})), r"\Avar.a: ")
+        self.assertRegex(causes(text, change("x_y.a", "update", {"size": "small"}, {"size": "large"})), r"from var.a ")
 
     def test_a_map_can_be_read_at_more_than_the_own_key(self) -> None:
         text = 'locals {\n m = { b = "mid", z = "two" }\n k = "z"\n}\nresource "x_y" "a" { v = %s }'
         for value, key, old, new in (('"${local.m[each.key]}-${local.m[local.k]}"', "b", "mid-one", "mid-two"),
                                      ('lookup(local.m, each.key, "small")', "a", "big", "small")):
-            self.assertRegex(causes(text % value, change(f'x_y.a["{key}"]', "update", {"v": old}, {"v": new})), r"\Alocal.m")
+            self.assertRegex(causes(text % value, change(f'x_y.a["{key}"]', "update", {"v": old}, {"v": new})), r"(\A|from )local.m")
 
     def test_lookup_leads_to_the_own_key_although_another_has_the_same_value(self) -> None:
         text = 'locals { m = { a = "large", b = "large" } }\nresource "x_y" "z" { v = lookup(local.m, each.key, "") }'
-        self.assertRegex(causes(text, change('x_y.z["b"]', "update", {"v": "small"}, {"v": "large"})), r"\Alocal.m.b: ")
+        self.assertRegex(causes(text, change('x_y.z["b"]', "update", {"v": "small"}, {"v": "large"})), r"from local.m.b ")
 
     def test_blocks_named_labels_are_no_default_labels(self) -> None:
         sides = [{"image": image, "labels": [{"label": "a"}]} for image in "ab"]
@@ -416,7 +448,7 @@ class LookalikesDoNotMislead(unittest.TestCase):
     def test_a_default_tag_that_drifted_was_not_edited(self) -> None:
         text = 'provider "x" {\n default_tags {\n  tags = { a = "1" }\n }\n}\nresource "x_y" "a" {}'
         ours, theirs = ({"tags_all": {"a": value}} for value in "12")
-        self.assertIn("x_y.a.tags_all was changed outside", causes(
+        self.assertIn("x_y.a.tags_all.a was changed outside", causes(
             text, change("x_y.a", "update", theirs, ours), drift=[change("x_y.a", "update", ours, theirs)]))
 
 
@@ -446,14 +478,14 @@ class TheSentenceForAReview(unittest.TestCase):
                 'resource "x_y" "b" { size = f(var.env) }')
         found = chain(text, "x_y.b", change("x_y.a", "update", {"env": "dev"}, {"env": "prod"}),
                       change("x_y.b", "update", {"size": 1}, {"size": 2}))
-        self.assertEqual(found[-1], 'x_y.b is updated because var.env changed: "dev" is now "prod" (main.tf:1).')
+        self.assertEqual(found[-1], 'x_y.b is updated because x_y.a.env changed: "dev" is now "prod", from var.env (main.tf:1).')
 
     def test_says_what_happens_to_an_object_and_which_edit_makes_it_so(self) -> None:
         self.assertEqual(chain(STACK, "cloud_host.b", *MOVED), [
             "cloud_host.b is replaced: net = cloud_net.a.id (main.tf:11)",
             "cloud_net.a is replaced: place = var.place (main.tf:7)",
-            'var.place: "west" is now "east" (main.tf:1)',
-            'cloud_host.b is replaced because var.place changed: "west" is now "east" (main.tf:1).'])
+            'cloud_net.a.place: "west" is now "east", from var.place (main.tf:1)',
+            'cloud_host.b is replaced because cloud_net.a.place changed: "west" is now "east", from var.place (main.tf:1).'])
 
     def test_of_what_is_merely_new_it_says_no_more(self) -> None:
         text = 'resource "cloud_disk" "new" {}'
@@ -467,8 +499,9 @@ class ADataSourceThatIsReadLate(unittest.TestCase):
             "module.access.aws_entry.admin is replaced: arn = data.aws_me.me.id (access/main.tf:2)",
             "module.access.data.aws_me.me is read during apply: depends_on = module.logs (main.tf:7)",
             "module.logs.aws_log.this is updated: days = var.days (logs/main.tf:2)",
-            "module.logs.days: 7 is now 30 (main.tf:3)",
-            "module.access.aws_entry.admin is replaced because module.logs.days changed: 7 is now 30 (main.tf:3);"
+            "module.logs.aws_log.this.days: 7 is now 30, from module.logs.days (main.tf:3)",
+            "module.access.aws_entry.admin is replaced because module.logs.aws_log.this.days changed: 7 is now 30,"
+            " from module.logs.days (main.tf:3);"
             " module.access.data.aws_me.me is read during apply, because of depends_on = module.logs (main.tf:7)."])
 
     def test_a_replacement_for_nothing_else_is_a_finding(self) -> None:
@@ -498,16 +531,17 @@ class WhyOfOneObject(InStack):
     def test_the_whole_plan_has_one_cause(self) -> None:
         self.assertEqual(self.done("why", "-plan=p"), (
             "2 changes, 1 cause:\n"
-            "local.words: 2 is now 3 (main.tf.json:16)\n  replaces 2: local_file.sign, random_pet.name\n"))
+            "random_pet.name.length: 2 is now 3, from local.words (main.tf.json:16)\n"
+            "  replaces 2: local_file.sign, random_pet.name\n"))
 
     def test_the_way_back_stands_before_what_it_waits_for(self) -> None:
         lines = self.done("why", "-plan=p", "local_file.sign").splitlines()
         self.assertEqual(lines[:6], [
             "local_file.sign is replaced: content = random_pet.name.id (main.tf.json:10)",
             "random_pet.name is replaced: length = local.words (main.tf.json:5)",
-            "local.words: 2 is now 3 (main.tf.json:16)",
+            "random_pet.name.length: 2 is now 3, from local.words (main.tf.json:16)",
             "",
-            "local_file.sign is replaced because local.words changed: 2 is now 3 (main.tf.json:16).",
+            "local_file.sign is replaced because random_pet.name.length changed: 2 is now 3, from local.words (main.tf.json:16).",
             ""])
         self.assertIn("local_file.sign waits for random_pet.name", "\n".join(lines[6:]))
 
