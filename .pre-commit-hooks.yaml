@@ -7,8 +7,9 @@
   require_serial: true
 - id: minigraph-review
   name: minigraph review
-  description: What a change leaves without an order, in every Terraform and OpenTofu directory it touches
+  description: What a change destroys or leaves without an order, in every Terraform and OpenTofu directory it touches
   entry: code/main.py review -since=HEAD
   language: script
-  files: \.(tf|tofu)(\.json)?$
+  files: \.(tf|tofu|tfvars|hcl)(\.json)?$
+  always_run: true  # pre-commit names no file for a commit that only deletes
   require_serial: true

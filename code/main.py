@@ -42,8 +42,9 @@ Contents (search for the name of a section; each uses only what stands above it)
         wrote · recovery · applying
   ASK   plans of real stacks · plan files · the steps of a real plan · what is dangerous in a plan
         · what a plan changes · where a changed value comes from · which edits explain a plan ·
-        hidden dependencies · what exists together · findings · reviewing directories · Terragrunt
-        units · the order of many stacks · two revisions
+        hidden dependencies · what exists together · findings · what a change destroys · reviewing
+        directories · Terragrunt units · the order of many stacks · two revisions · the stacks that
+        a change touches
   SHOW  states and plans as JSON · values as text · plans and states as text · errors and warnings
         · progress · what a command works with · making and saving plans · commands that show
         something · the log of an apply · what decided how long an apply took · what a failed apply
@@ -1882,6 +1883,16 @@ def installed_modules(directory: str) -> dict[str, str]:
         return {entry["Key"]: entry["Dir"] for entry in found["Modules"] if entry["Key"]}
     except (OSError, ValueError, LookupError, TypeError):
         return {}
+
+
+def backend_block(config: Config) -> Optional[Nested]:
+    """Return the backend or cloud block of a module, with its type as the label."""
+    for settings in reversed([*config.of_kind("terraform")]):  # an override file comes last
+        for found in nested_blocks(settings.body, "backend", 1):
+            return found
+        for found in nested_blocks(settings.body, "cloud"):
+            return found._replace(labels=("cloud",))
+    return None
 
 
 # === VALUE ============================================================================
@@ -3959,6 +3970,7 @@ class Inputs:
         self.workspace = selected_workspace(directory)
         self.sources: dict[str, str] = {}  # the text of each file of variables
         self.unchosen: list[str] = []  # the files that only a -var-file would bring in
+        self.options: Sequence[tuple[str, str]] = ()  # the -var and -var-file that were given
         self.chosen = {"-var"}  # the sources that the command line names
         self.problems: list[Diagnostic] = []
         self.objects: Mapping[str, Document] = {}  # the attributes of objects, if a plan has them
@@ -9132,6 +9144,8 @@ def evened_out(was: Value, becomes: Value) -> Value:
         if len(was) == len(becomes) == 1:
             return [evened_out(was[0], becomes[0])]
         new = {essence_of(item): item for item in becomes}
+        if all(map(as_map, was)) and len(was) == len(new) and new.keys() == essence_of(was):
+            return becomes  # providers sort lists of objects
         return [new.get(essence_of(item), item) for item in was]
     return was
 
@@ -9832,7 +9846,7 @@ class Finding(NamedTuple):
 
 
 class PlanReview(NamedTuple):
-    """The input shared by the rules that check a plan for dangers, such as ``renamed``."""
+    """The input shared by the rules that check a plan for dangers, such as ``name_taken``."""
 
     plan: RealPlan
     graph: StepGraph
@@ -9861,7 +9875,7 @@ def plan_findings(plan: RealPlan, graph: StepGraph, config: PlannedConfig) -> li
     providers = set(config.providers.values())
     named = {node: needs - providers for node, needs in config.deps.items()}
     review = PlanReview(plan, graph, config, contract(named, config.settings), holders)
-    rules = lost_with_provider, renamed, removed_too_early, gone_while_used, name_taken, order_lost
+    rules = lost_with_provider, removed_too_early, gone_while_used, name_taken, order_lost
     return one_a_block(finding for rule in rules for finding in rule(review))
 
 
@@ -9928,20 +9942,9 @@ def shared_alone(old: Planned, new: Planned) -> str:
     return name if old.before.get(name) and old.before[name] == new.after.get(name) else ""
 
 
-def renamed(review: PlanReview) -> Iterator[Finding]:
-    """Report objects that may be recreated at a new address before the old copy is destroyed."""
-    for old, new in twins(review.plan):
-        if destroy_node(old.address) not in reachable(review.graph.deps, new.address):
-            yield Finding(
-                "renamed", "warning", old.address, new.address,
-                f"{old.address} is destroyed and {new.address} is created with the same"
-                f" {shared_alone(old, new) or 'name'}, in no fixed order, so the create may fail.",
-                f"moved {{\n  from = {old.address}\n  to   = {new.address}\n}}")
-
-
 def removed_too_early(review: PlanReview) -> Iterator[Finding]:
     """Yield a finding for each object that is destroyed before its users stop using it."""
-    moved = {old.address for old, _ in twins(review.plan)}  # the ``renamed`` rule handles these
+    moved = {old.address for old, _ in twins(review.plan)}  # ``loss_findings`` reports these
     for change in real_changes(review.plan, "delete"):
         users = [user.address for user in review.users(change, "update")
                  if change.block in review.plan.objects.get(user.address, Recorded()).dependencies
@@ -10016,10 +10019,14 @@ def name_taken(review: PlanReview) -> Iterator[Finding]:
             because = ""
             if asking not in ("", change.block):
                 because = f", because {asking} depends on it and has create_before_destroy"
+            is_file = "filename" in change.before and "local_" in change.block
+            result = "Destroying the old one then deletes the new file." if is_file else (
+                "That fails if the name has to be unique.")
             yield Finding(
-                "name-taken", "warning" if because else "note", change.address, change.address,
+                "name-taken", "warning" if because or is_file else "note", change.address,
+                change.address,
                 f'The new {change.address} is created while the old one is still named {name}'
-                f"{because}. That fails if the name has to be unique.",
+                f"{because}. {result}",
                 "Change the name too, for example with name_prefix, or remove create_before_destroy"
                 f" from {asking or change.block}.")
 
@@ -10313,7 +10320,9 @@ def differences(was: Value, becomes: Value, path: Path = (),
         with suppress(ValueError):
             new = json.loads(becomes)
             old = evened_out(json.loads(was), new)
-    if path in whole or old == new or (old is was) != (new is becomes):
+    if old == new:
+        return
+    if path in whole or (old is was) != (new is becomes):
         yield path, was, becomes
     elif isinstance(old, dict) and isinstance(new, dict):
         for name in {**old, **new}:
@@ -11150,6 +11159,10 @@ HIDDEN = [  # learned from public stacks, where depends_on was often added after
     Hidden("The instance would start without the permissions that its user_data may need.",
            POLICY, ROLE, "aws_instance",
            "aws_iam_instance_profile", waiter_says=r"\buser_data\w* = ", needed_says=NO_AGENT),
+    Hidden("The instance would start without the permissions that its startup script may need.",
+           r"google_(?!service_account)\w+_iam_(member|binding)", "google_service_account",
+           "google_compute_instance", waiter_says=r"startup.script\S* = ",
+           needed_says=r"\A(?!.*role = roles/(logging|monitoring))"),
     Hidden("Without these permissions, no node can join the cluster, and a destroy leaves network"
            " interfaces behind.", POLICY, ROLE, "aws_eks_(cluster|node_group)"),
     Hidden("Destroying the stack hangs if the role's permissions are deleted first.",
@@ -11300,7 +11313,7 @@ HIDDEN = [  # learned from public stacks, where depends_on was often added after
 BY_NAME = Hidden("Terraform does not wait for a resource whose name is hard-coded.", each=True)
 LOOKED_UP = Hidden("The data source finds nothing, as the object does not exist yet.", each=True)
 OWN_LOG = Hidden("The apply fails if AWS has already auto-created this log group.", each=True)
-BY_FILE = Hidden("The command needs a file that does not exist yet.", each=True)
+BY_FILE = Hidden("It needs a file that does not exist yet.", each=True)
 API_OFF = Hidden("The apply fails while the Google API is not enabled in the project.")
 NO_AGENT_YET = Hidden("Google creates this service account only after its API is enabled.")
 UNKNOWN_KIND = Hidden("Kubernetes does not know the manifest's kind until the chart is installed.")
@@ -11327,6 +11340,8 @@ WITH_NAMES = {  # maps a regex for a hard-coded ARN or IAM member to the attribu
     r"member = (serviceAccount):([^@]+)@.*": "member"}
 NO_USE = {"cidr_blocks", "count", "depends_on", "destination_cidr_block", "environment", "for_each",
           "lifecycle", "provisioner", "tags", "triggers"}  # Survey.uses skips these arguments
+GRANTEES = ("principal_id", "object_id", "member")  # the arguments that say who gets a permission
+STORING = r"azurerm_(app_configuration_key|key_vault_secret)"  # their "value" is only stored
 WATCHERS = r"aws_cloudwatch_(dashboard|metric_alarm)|google_monitoring_\w+"  # skipped by by_name
 # Two resources are considered unrelated if they differ in one of these arguments.
 HOMES = ("cluster_name", "principal_arn", "project", "region", "resource_group_name", "resource_id")
@@ -11377,6 +11392,12 @@ class Found(NamedTuple):
         """Return an argument as a string, with locals and variables replaced by their values."""
         return comparable_text(self.value(self.block.body.get(argument)))
 
+    def texts_in_instances(self, argument: str) -> list[str]:
+        """Return the ``text`` of an argument in each instance, if the instances are known."""
+        module = typical_instance(self.scope)
+        return [comparable_text(module.known_argument(self.block, (argument,), key))
+                for key in module.keys_of(self.block) if key not in (None, SOME_KEY)]
+
 
 def typical_key(block: Block) -> Value:
     """Return the key that stands for any instance of a block."""
@@ -11409,6 +11430,19 @@ def typical_instance(scope: Scope, is_open: bool = False) -> ModuleInstance:
     return module
 
 
+MODULE_TYPES = {  # what well-known modules make
+    "eks/aws": "aws_eks_cluster", "ecs/aws": "aws_ecs_cluster", "s3-bucket/aws": "aws_s3_bucket",
+    "lambda/aws": "aws_lambda_function", "dynamodb-table/aws": "aws_dynamodb_table",
+    "sqs/aws": "aws_sqs_queue", "sns/aws": "aws_sns_topic", "ecr/aws": "aws_ecr_repository",
+    "network/google": "google_compute_network", "kubernetes-engine/google": "google_container_cluster"}
+
+
+def made_by(source: str) -> str:
+    """Return the type that a module of the registry makes, or a name such as "aws_module"."""
+    provider = source.partition("//")[0].rpartition("/")[2]
+    return MODULE_TYPES.get(source.partition("/")[2], f"{provider}_module")
+
+
 class Survey:
     """An index of a configuration's resources, used to search for hidden dependencies."""
 
@@ -11424,9 +11458,15 @@ class Survey:
                 self.found[node] = Found(scope, block, re.sub(r"_v\d\Z", "", kind))
                 self.types.setdefault(self.found[node].kind, []).append(node)
                 used[node] = {prefix + need for need, use in edges_of(scope.config, block.address)
-                              if NO_USE.isdisjoint(use.path)}
+                              if NO_USE.isdisjoint(use.path)
+                              and not (use.path == ("value",) and re.match(STORING, kind))}
         self.uses = contract(used, self.found)  # maps each resource to the resources it refers to
         self.used_by = invert(self.uses)
+        for node in causes.missing:  # only ``by_name`` looks at these
+            home, name = module_of(node)
+            scope = causes.scopes[home and f"{home}."]
+            call = scope.config.blocks[name]
+            self.found[node] = Found(scope, call, made_by(str(call.body.get("source"))))
         self.texts = functools.lru_cache(maxsize=None)(self.texts_of)
 
     @functools.cached_property
@@ -11511,7 +11551,18 @@ def by_type(survey: Survey) -> Iterator[Missing]:
                 name = r"\S+" if name in ("@", "asuid") else re.escape(name) or "(?!)"
                 yield from (Missing(row, waiter, needed) for waiter in users
                             if survey.says(waiter, row.waiter_says.replace("NAME", name))
-                            and survey.share(row.also, waiter, needed))
+                            and survey.share(row.also, waiter, needed)
+                            and not grants_to_another(survey, waiter, needed))
+
+
+def grants_to_another(survey: Survey, waiter: str, needed: str) -> bool:
+    """Return whether a grant is for an identity of this stack that the waiter does not use."""
+    grant = survey.found[needed]
+    named = [grant.scope.prefix + target for target, use in edges_of(
+        grant.scope.config, grant.block.address) if use.path[0] in GRANTEES]
+    identities = {node for node in named if node in survey.uses and (
+        not survey.found[node].kind.startswith(("data.", "google_project_service")))}
+    return bool(identities) and identities.isdisjoint(reachable(survey.uses, waiter) | {waiter})
 
 
 SYMBOL = r"\$\{[0-9a-f]{16}\}"  # stands for an unknown value in a text
@@ -11549,6 +11600,34 @@ def template_symbol(value: Unknown) -> str:
     """Return a partly known string for ``comparable_text``. A very long one becomes one symbol."""
     text = "".join(map(comparable_text, value.recipe[1:]))
     return text if len(text) < 100_000 else value_symbol(value)
+
+
+WILDCARD = "\0"  # stands for an unknown piece of a name
+
+
+def name_pattern(value: Value) -> str:
+    """Return a partly known name with a WILDCARD for each piece that is unknown."""
+    return re.sub(f"(?:{SYMBOL})+", WILDCARD, comparable_text(value)) or WILDCARD
+
+
+def may_be_same(one: str, other: str) -> bool:
+    """Return whether two partly known names can turn out to be equal."""
+    if WILDCARD not in one:
+        one, other = other, one
+    if WILDCARD not in one:
+        return one == other
+    first, *middle, last = one.split(WILDCARD)
+    if WILDCARD in other:
+        start, *_, end = other.split(WILDCARD)
+        return (first.startswith(start) or start.startswith(first)) and (
+            last.endswith(end) or end.endswith(last))
+    position = len(first)
+    for piece in middle:
+        position = other.find(piece, position)
+        if position < 0:
+            return False
+        position += len(piece)
+    return other.startswith(first) and other[position:].endswith(last)
 
 
 def everything_said(found: Found, *names: str) -> str:
@@ -11604,38 +11683,63 @@ def by_name(survey: Survey) -> Iterator[Missing]:
     named after the type, like role or role_name. Names that two blocks share are skipped.
     """
     named: dict[tuple[str, str], dict[Spot, list[tuple[str, str]]]] = {}
-    for kind, nodes in survey.types.items():
+    for node, found in survey.found.items():
+        kind = found.kind
         in_cluster = kind.startswith(("kubernetes_", "k8s_"))
         if kind.startswith("data.") or in_cluster and not kind.endswith("_namespace"):
             continue  # Kubernetes itself waits for missing objects, except for a namespace
-        words = kind.split("_")
-        ends = ["_".join(words[first:]) for first in (1, 2) if words[first:]]
-        for node in nodes:
-            (name, attribute), spot = own_name(survey.found[node]), survey.found[node].block.spot
-            for end in ends if name else ():
-                named.setdefault((end, name), {}).setdefault(spot, []).append((node, attribute))
+        words, (name, attribute) = kind.split("_"), own_name(found)
+        names = {name, *found.texts_in_instances(attribute)} - {""}
+        for first, each in itertools.product(range(1, len(words)), names):
+            named.setdefault(("_".join(words[first:]), each), {}).setdefault(
+                found.block.spot, []).append((node, attribute))
     known_ends = {end for end, _ in named}
     for waiter, found in survey.found.items():
         if found.block.kind == "data" or re.fullmatch(WATCHERS, found.kind):
             continue
-        body = found.block.body
-        in_use = {name: value for name, value in body.items()
-                  if settings_of(body, name).get("enabled") is not False}
-        for argument, text in texts_in(in_use):
-            if named_in(argument, "")[0] not in known_ends and not argument.endswith(
-                    ("_arn", "member")):
-                continue
-            text = comparable_text(found.value(text))
-            end, name, whole = named_in(argument, text)
-            blocks = {} if f"_{found.kind}".endswith(f"_{end}") else named.get((end, name), {})
-            for needed, attribute in [*blocks.values()][0] if len(blocks) == 1 else ():
+        for argument, text, (end, name, whole) in names_used(found, known_ends):
+            blocks = [each for each in named.get((end, name), {}).values()
+                      if can_mean(found, end, survey.found[each[0][0]])]
+            for needed, attribute in blocks[0] if len(blocks) == 1 else ():
                 other = survey.found[needed]
-                family = other.kind.partition("_")[0]
-                home = re.findall(r"@([\w-]+)\.iam", text) or [project_of(found)]
-                if found.kind.startswith((f"{family}_", "helm_release")) and (
-                        family != "google" or home == [project_of(other)]):
+                home = "".join(re.findall(r"@([\w-]+)\.iam", text)[:1]) or project_of(found)
+                if not (other.kind.startswith("google_") and differ(home, project_of(other))):
                     yield Missing(BY_NAME, waiter, needed,
-                                  f"{argument} = {{}}.{whole or attribute}")
+                                  argument and f"{argument} = {{}}.{whole or attribute}")
+
+
+def can_mean(waiter: Found, end: str, other: Found) -> bool:
+    """Return whether an argument like zone_name can mean a resource whose type ends that way."""
+    start = other.kind.removesuffix(end).split("_")[:-1]
+    family = "_".join(start[:1] if len(start) < 3 else start[:2])  # else it needs the same service
+    return (waiter.kind.startswith((f"{family}_", "helm_release"))
+            and not f"_{waiter.kind}".endswith(f"_{end}"))
+
+
+def names_used(found: Found, ends: set[str]) -> Iterator[tuple[str, str, tuple[str, str, str]]]:
+    """Yield (argument, its text, what ``named_in`` finds) for each name that a block spells out.
+
+    The argument is "" if the name is only a part of it, so that no reference can replace it.
+    """
+    body = found.block.body
+    for argument, written in texts_in({name: value for name, value in body.items() if name not in (
+            "tags", "labels", "source") and settings_of(body, name).get("enabled") is not False}):
+        single = argument.removesuffix("s")
+        if ends.isdisjoint(named_in(each, "")[0] for each in (argument, single)) and (
+                not single.endswith(("_arn", "member", "resource_id"))):
+            continue
+        value = unmarked(found.value(written))
+        for text in map(comparable_text, value if isinstance(value, list) else [value]):
+            yield "" if isinstance(value, list) else argument, text, named_in(argument, text)
+            if single != argument:
+                yield "", text, named_in(single, text)
+            if argument == "resource_id" and (path := re.fullmatch(r"(\w+)[/:](.*)", text)):
+                yield from (("", text, (path[1], name, "")) for name in re.split("[/:]", path[2])[-2:])
+
+
+def differ(one: str, other: str) -> bool:
+    """Return whether two comparable texts are sure to be different values."""
+    return bool(one and other) and not may_be_same(name_pattern(one), name_pattern(other))
 
 
 def project_of(found: Found) -> str:
@@ -11686,15 +11790,18 @@ def by_own_log(survey: Survey) -> Iterator[Missing]:
 
 
 def by_file(survey: Survey) -> Iterator[Missing]:
-    """Yield the resources whose provisioner uses a file written by the same stack."""
+    """Yield the resources whose provisioner or source uses a file written by the same stack."""
     files = {node: survey.found[node].text("filename")
              for node in survey.of_type("local_(sensitive_)?file")}
-    for waiter in survey.of_type("null_resource|terraform_data") if files else ():
+    for waiter in survey.uses.keys() - files.keys() if files else ():
         found = survey.found[waiter]
         commands = [comparable_text(found.value(text)) for argument, text in texts_in(
             found.block.body.get("provisioner")) if argument in ("command", "interpreter")]
+        paths = {os.path.normpath(comparable_text(found.value(text))) for argument, text in texts_in(
+            found.block.body) if argument in ("source", "source_file", "filename")}
         for needed, file in files.items():
-            if len(file) > 4 and any(file in command for command in commands):
+            if len(file) > 4 and (os.path.normpath(file) in paths
+                                  or any(file in command for command in commands)):
                 yield Missing(BY_FILE, waiter, needed)
 
 
@@ -11702,7 +11809,7 @@ def needs_api(name: str, api: str) -> bool:
     """Return whether a resource type or service agent, such as "pubsub_topic", needs ``api``."""
     words = re.sub("[_-]", "", name)
     named = [APIS[start] for start in APIS if words.startswith(start)]
-    return api in named if named else words.startswith(api)
+    return api in (named or itertools.accumulate(re.findall("[a-z]+", name)))
 
 
 def apis_switched_on(survey: Survey) -> dict[str, set[str]]:
@@ -11825,22 +11932,36 @@ def alias_of(found: Found) -> str:
     scope = found.scope
     family = found.kind.rpartition(".")[2].partition("_")[0]
     name = provider_name(found.block.body.get("provider") or family)
+    name = handed_over(found.block).get(name, name)
     while scope.call and scope.parent:
         name, scope = handed_over(scope.call).get(name, name), scope.parent
     return name.partition(".")[2]
 
 
+def account_of(found: Found) -> Document:
+    """Return the settings of a resource's provider that can choose an account or a region."""
+    scope, address = provider_block(found.scope, provider_of(found.block))
+    provider = Found(scope, scope.config.blocks.get(address, found.block))
+    return {name: value_symbol(provider.value(written))
+            for name, written in provider.block.body.items() if address
+            and name not in ("alias", "default_tags", "ignore_tags", "default_labels")}
+
+
 def together(one: Found, other: Found) -> bool:
     """Return whether two resources can be in the same account, region, cluster and so on."""
-    homes = [(one.text(name), other.text(name)) for name in HOMES]
-    apart = any(here and there and here != there for here, there in homes)
-    return alias_of(one) == alias_of(other) and not apart
+    for name in HOMES:
+        values = [each.value(each.block.body.get(name)) for each in (one, other)]
+        made_by = {each.origin.resource for each in values if isinstance(each, Unknown)} - {""}
+        if differ(*map(comparable_text, values)) or len(made_by) > 1:
+            return False
+    return alias_of(one) == alias_of(other) or account_of(one) == account_of(other) != {}
 
 
 # --- findings -------------------------------------------------------------------------
 # Turn missing dependencies, loops and needless depends_on entries into findings, each with a fix.
 
 Located = tuple[Spot, Finding]
+IMPLIED = "implied"  # the level of advice that other advice covers; it is never shown
 LEVELS = ("error", "warning", "note")  # notes are shown only with -all
 
 
@@ -11910,7 +12031,48 @@ def gaps(survey: Survey, waiters: Optional[Collection[str]] = None) -> list[Gap]
             continue
         has_other = (row, gap.pair.waiter) in satisfied
         found[place] = gap._replace(level="note") if has_other or is_minor(gap) else gap
-    return without_loops(survey.deps, found.values())
+    kept = without_loops(survey.deps, found.values())
+    return kept if waiters else without_implied(with_head_starts(survey, kept), order)
+
+
+# Creating one of these takes minutes.
+SLOW_TYPES = (r"aws_(eks_(cluster|node_group)|db_instance|rds_cluster_instance|msk_cluster"
+              r"|cloudfront_distribution|(opensearch|elasticsearch)_domain"
+              r"|elasticache_(cluster|replication_group))|google_(container_(cluster|node_pool)"
+              r"|sql_database_instance|redis_instance)|azurerm_(kubernetes_cluster|redis_cache"
+              r"|api_management|\w+_flexible_server|(application|virtual_network)_gateway)")
+
+
+def with_head_starts(survey: Survey, found: list[Gap]) -> list[Gap]:
+    """Make a note of each race in which only the waiter has to sit through minutes first."""
+    if not found:
+        return found
+    slow = survey.of_type(SLOW_TYPES)
+    for node in survey.types.get("time_sleep", ()):
+        with suppress(ValueError):
+            if parse_duration(survey.found[node].text("create_duration")) >= 120:
+                slow.append(node)
+    order = Order(survey.deps, filter(survey.may_exist, slow))
+
+    def is_safe(pair: Missing) -> bool:
+        ours = order.behind[pair.waiter]
+        theirs = order.behind[pair.needed] | order.bits.get(pair.needed, 0)
+        return (ours != theirs and ours & theirs == theirs and pair.needed in survey.uses
+                and "destroy" not in pair.row.wrong.lower())  # no head start helps on the way back
+    return [gap._replace(level="note") if is_safe(gap.pair) else gap for gap in found]
+
+
+def without_implied(found: list[Gap], order: Order) -> list[Gap]:
+    """Mark each gap that closes by itself once another one is mended."""
+    waiters: dict[str, int] = {}  # who is told to wait for a node, as a bitmask
+    covered: dict[str, int] = {}  # what a node will wait for through its new dependencies
+    for pair in (gap.pair for gap in found if gap.level == "warning"):
+        if not (order.waits(pair.waiter, pair.waiter) or order.waits(pair.needed, pair.needed)):
+            waiters[pair.needed] = waiters.get(pair.needed, 0) | order.bits[pair.waiter]
+            covered[pair.waiter] = covered.get(pair.waiter, 0) | order.behind[pair.needed]
+    return [gap._replace(level=IMPLIED)
+            if order.behind[gap.pair.waiter] & waiters.get(gap.pair.needed, 0)
+            or order.bits[gap.pair.needed] & covered.get(gap.pair.waiter, 0) else gap for gap in found]
 
 
 def is_minor(gap: Gap) -> bool:
@@ -11920,7 +12082,7 @@ def is_minor(gap: Gap) -> bool:
     """
     siblings = gap.waiter.block.kind == gap.needed.block.kind == "module"
     return (gap.pair.row.weak or siblings and gap.pair.row is not BY_NAME
-            or gap.waiter.block.spot.file.startswith(".terraform"))
+            or is_downloaded(gap.waiter.block.spot))
 
 
 def can_meet(survey: Survey, pair: Missing) -> bool:
@@ -11937,7 +12099,7 @@ def can_wait(survey: Survey, call: str) -> bool:
     The module must not configure a provider, or use its own data sources in count or for_each.
     """
     scopes = survey.causes.scopes
-    inside = [scopes[f"{call}."]]
+    inside = [scopes[f"{call}."]] if f"{call}." in scopes else []
     for scope in inside:  # the list grows in the loop
         inside += filter(None, (scopes.get(f"{scope.prefix}{m}.") for m in scope.config.modules))
     data = {each.prefix + block.address for each in inside for block in each.config.of_kind("data")}
@@ -11998,7 +12160,7 @@ def hidden_dependencies(survey: Survey) -> Iterator[Located]:
 def reference_to(gap: Gap) -> str:
     """Return a fix like "role = aws_iam_role.a.name", or "" if only depends_on would work."""
     waiter, needed = gap.waiter, gap.needed
-    if not gap.pair.reference or "module" in (waiter.block.kind, needed.block.kind):
+    if not gap.pair.reference or waiter.node != gap.pair.waiter or needed.block.kind == "module":
         return ""
     address = needed.block.address
     if needed.collection:
@@ -12024,7 +12186,8 @@ def written_twice(survey: Survey) -> Iterator[Located]:
     if find_cycle(deps):
         return
     entries = [(node, found, found.scope.prefix + target) for node, found in survey.found.items()
-               for target, use in edges_of(found.scope.config, found.block.address) if use.explicit]
+               for target, use in edges_of(found.scope.config, found.block.address) if use.explicit
+               and node in survey.uses]
     order, needed_by = Order(deps, {target for _, _, target in entries}), invert(deps)
     for node, (scope, block, _), target in entries:
         if target in survey.causes.missing or not survey.may_exist(node):
@@ -12128,7 +12291,12 @@ def blocked_finding(node: str, switch: Term, value: Unknown) -> Located:
 
 def own_spot(spots: Sequence[Spot]) -> Spot:
     """Return the first of some places that is not in a downloaded module."""
-    return min(spots, key=lambda spot: ".terraform" in spot.file.split(os.sep))
+    return min(spots, key=is_downloaded)
+
+
+def is_downloaded(spot: Spot) -> bool:
+    """Return whether a place is in a module that init has fetched, where nobody should edit."""
+    return ".terraform" in spot.file.split(os.sep)
 
 
 CLUSTERS = (r"aws_eks_cluster|google_container_cluster|\w+_(kubernetes|lke|k8s|containerengine)_cluster"
@@ -12156,6 +12324,387 @@ LOOKS = (loops, unknown_instances, early_manifests, hidden_dependencies, written
          delayed_reads)
 
 
+# --- what a change destroys -----------------------------------------------------------
+# aws_s3_bucket.a is now called aws_s3_bucket.b  ->  Move(old=aws_s3_bucket.a, new=aws_s3_bucket.b)
+
+# An address as (name, key) for each module and then the resource: (("module.m", 0), ("x.y", None))
+Levels = tuple[tuple[str, Value], ...]
+HOLDING_DATA = (
+    r"aws_(db_instance|(rds|docdb|neptune|redshift|msk|memorydb|elasticache)_cluster|s3_bucket"
+    r"|dynamodb_table|ebs_volume|(efs|fsx_\w+)_file_system|elasticache_replication_group|kms_key"
+    r"|(opensearch|elasticsearch)_domain|ecr_repository|secretsmanager_secret|backup_vault"
+    r"|cognito_user_pool|kinesis_stream|sqs_queue)"
+    r"|google_(sql_database(_instance)?|storage_bucket|bigquery_(dataset|table)|kms_crypto_key"
+    r"|compute_(region_)?disk|(spanner|firestore)_database|alloydb_cluster|secret_manager_secret"
+    r"|(bigtable|filestore|redis|spanner)_instance|artifact_registry_repository|project)"
+    r"|azurerm_(storage_(account|container|share)|managed_disk|key_vault|container_registry"
+    r"|(mssql|mysql|postgresql)(_flexible)?_(server|database|server_database)|redis_cache"
+    r"|cosmosdb_(account|\w+_(database|container)))"
+    r"|kubernetes_(persistent_volume(_claim)?|namespace)(_v1)?")
+MOST_COMPARED = 300  # above this many new objects of a type, only equal ones count as renamed
+
+
+class Move(NamedTuple):
+    """A moved block. ``home`` names the modules around it, and its addresses begin there."""
+
+    home: tuple[str, ...]
+    old: Levels
+    new: Levels
+
+    def of(self, address: Levels) -> Optional[Levels]:
+        """Return where the block moves an object, or None if it does not apply to it."""
+        start, end = len(self.home), len(self.home) + len(self.old)
+        if [name for name, _ in address[:end]] != [*self.home, *(name for name, _ in self.old)]:
+            return None
+        old, new = self.old, self.new
+        if old[-1][1] is None and new[-1][1] is None:  # without keys, it moves all instances
+            old, new = (with_last_key(side, address[end - 1][1]) for side in (old, new))
+        fits = all(key is SOME_KEY or key == other
+                   for (_, key), (_, other) in zip(address[start:end], old))
+        return (*address[:start], *new, *address[end:]) if fits else None
+
+
+def with_last_key(address: Levels, key: Value) -> Levels:
+    """Return an address with another key at its end."""
+    return (*address[:-1], (address[-1][0], key))
+
+
+def levels_in(address: str) -> Levels:
+    """Split an address into its levels."""
+    return tuple((module_of(level)[1], key_value(key)) for level, key in levels(address))
+
+
+def levels_text(address: Levels, unknown: str = "") -> str:
+    """Return an address as text, with ``unknown`` in place of a key that is not known."""
+    return ".".join(name + (unknown if key is SOME_KEY else key_text(key)) for name, key in address)
+
+
+def moves_in(config: Config, kind: str = "moved") -> list[Move]:
+    """Return the moved blocks of all modules. A "removed" block counts as a move to itself."""
+    found = []
+    for prefix, scope in config_graph(config)[1].scopes.items():
+        for block in scope.config.of_kind(kind):
+            old, new = (levels_in(str(block.body.get(name, block.body.get("from"))).strip("${} \n"))
+                        for name in ("from", "to"))
+            found.append(Move(tuple(modules_around(f"{prefix}x")), old, new))
+    return found
+
+
+def moved_address(address: Levels, moves: Sequence[Move]) -> Levels:
+    """Return where a chain of moved blocks takes an object."""
+    left = sorted(moves, key=lambda move: -len(move.home) - len(move.old))
+    while move := next((each for each in left if each.of(address)), None):
+        address = move.of(address) or address
+        left.remove(move)
+    return address
+
+
+def moved_block(node: str, moves: Sequence[Move]) -> str:
+    """Return the name that a node of the graph has after the moves."""
+    name, space, rest = node.partition(" ")
+    address = moved_address(tuple((level, SOME_KEY) for level, _ in levels_in(name)), moves)
+    return without_keys(levels_text(address)) + space + rest
+
+
+class Described(NamedTuple):
+    """An object before or after a change, with what tells it from others."""
+
+    kind: str  # its type, or the source of a module that is not here
+    traits: Document  # something hashable for each argument, or None if that is unknown
+    is_sure: bool = True  # whether the files show that it exists
+
+    @property
+    def label(self) -> Value:
+        """The name that the object has in the cloud, or None."""
+        names = [*NAMES, *named_after(self.kind, self.traits), ONLY_ONE.get(self.kind, "")]
+        return next(filter(None, map(self.traits.get, names)), None)
+
+
+Objects = dict[Levels, Described]
+
+
+def objects_of(root: ModuleInstance) -> dict[Levels, Term]:
+    """Return the body of each managed object, and of each module whose files are not here."""
+    found = {}
+    for module in root.inwards():
+        around = [(each.call.address, each.key) for each in module.outwards() if each.call][::-1]
+        for block in module.config.of_kind("resource", "module"):
+            for key in () if module.config.modules.get(block.address) else module.keys_of(block):
+                found[(*around, (block.address, key))] = term_at(module, block, (), key)
+    return found
+
+
+def described(body: Term, is_sure: bool) -> Described:
+    """Return an object as the files describe it."""
+    block, traits = body.block, {}
+    for name in block.body.keys() - {*META_ARGUMENTS, "providers", "version"}:
+        value = body.member(name).value
+        is_open = any(not each.origin.name.startswith("var.") for each in unknowns_in(value))
+        if unmarked(value) is not None:
+            traits[name] = None if is_open else value_symbol(value)
+    kind = type_and_name(block.address)[0] if block.kind == "resource" else (
+        str(block.body.get("source")).partition("?")[0])
+    return Described(kind, traits, is_sure and body.key is not SOME_KEY and not body.module.doubt())
+
+
+def kept_as(root: ModuleInstance, address: Levels) -> Optional[Levels]:
+    """Return the address at which a configuration may still have an object, or None."""
+    module: Optional[ModuleInstance] = root
+    for name, key in address:
+        if module is None or module.config.incomplete:
+            break
+        block = module.config.blocks.get(name)
+        if block is None:
+            return None
+        form = next((form for word, form in (("count", int), ("for_each", str))
+                     if word in block.body), type(None))
+        if block.kind == "resource" and key in (None, 0) and form is not str:
+            key = 0 if form is int else None  # the real tools make this move by themselves
+            address = with_last_key(address, key)
+        keys = module.instances(block)
+        is_open = isinstance(keys, Unknown)
+        if key is SOME_KEY:
+            if block.kind == "module" and not repetition_of(block):
+                return None
+        elif not isinstance(key, form) or not is_open and key not in keys:
+            return None
+        module = module.child(block, typical_key(block) if is_open or key is SOME_KEY else key)
+    return address
+
+
+def losses_between(old: Config, new: Config) -> tuple[list[str], list[Located]]:
+    """Return the objects that an apply of ``new`` destroys after one of ``old``, and findings."""
+    root, moves = root_instance(new), moves_in(new)
+    sure, now = objects_of(root_instance(old)), objects_of(root)
+    then, inputs = dict(sure), root.inputs
+    is_module = not (backend_block(old) or inputs.variables or any(old.of_kind("provider"))
+                     or os.path.exists(os.path.join(inputs.directory, "terraform.tfstate")))
+    for found, config in ((then, old), (now, new)) if is_module else ():  # callers choose the values
+        blocks = {without_keys(levels_text(address)) for address in found}
+        found.update((address, body) for address, body in objects_of(reviewed_root(config, True)).items()
+                     if without_keys(levels_text(address)) not in blocks)
+    forgotten = forgotten_blocks(new)
+    before: Objects = {}
+    gone = []
+    for first, body in then.items():
+        address = moved_address(first, moves)
+        kept = kept_as(root if first in sure else reviewed_root(new, True), address)
+        other = now.get(address)
+        if other and body.key is SOME_KEY and address == first and not any(
+                move.of(first) for move in moves) and (
+                "for_each" in body.block.body) != ("for_each" in other.block.body):
+            kept, address = None, with_last_key(address, 0 if "count" in body.block.body else "KEY")
+        before[kept or address] = described(body, first in sure)
+        if kept is None and not is_part(without_keys(levels_text(address)), forgotten):
+            gone.append(address)
+    after = {address: described(body, True) for address, body in now.items()}
+    return ([levels_text(address) for address in gone if before[address].is_sure],
+            loss_findings(root, before, after, gone, {}))
+
+
+def forgotten_blocks(config: Config) -> list[str]:
+    """Return what removed blocks take out of the state without destroying it."""
+    return [prefix + block_named(str(block.body.get("from")))
+            for prefix, scope in config_graph(config)[1].scopes.items()
+            for block in scope.config.of_kind("removed")
+            if settings_of(block.body, "lifecycle").get("destroy") is not True]
+
+
+def planned_losses(way: WayBack) -> list[Located]:
+    """Return the findings on what a plan destroys, by the same rules as for two revisions."""
+    changes = [each for each in way.objects.values() if not is_data(each.address)]
+    if whole_cause(way) or not any(each.action in DESTROYING for each in changes):
+        return []
+    written: Deps = {}  # the arguments that any block of a type sets; the others are the provider's
+    for scope in config_graph(way.facts.root.config)[1].scopes.values():
+        for block in scope.config.of_kind("resource"):
+            written.setdefault(type_and_name(block.address)[0], set(NAMES)).update(block.body)
+    before: Objects = {}
+    after: Objects = {}
+    for change in changes:
+        kind = type_and_name(location_of(change.address).resource)[0]
+        for found, side in ((before, change.before), (after, change.after)):
+            if side:
+                found[levels_in(change.address)] = Described(kind, {
+                    name: essence_of(value) if is_known(value) else None
+                    for name, value in side.items()
+                    if value and (name in written.get(kind, ()) or name == ONLY_ONE.get(kind))})
+    replaced = {levels_in(each.address): (
+        f"a change of {some(sorted(set(each.forced)))} forces that" if each.forced
+        else "it " + HAPPENED.get(each.reason, "has replace_triggered_by"))
+        for each in changes if each.action in DESTROYING[1:] and each.before}
+    gone = [levels_in(each.address) for each in changes if each.action == "delete" and each.before]
+    return loss_findings(way.facts.root, before, after, gone, replaced)
+
+
+def renamed_objects(gone: Objects, came: Objects) -> dict[Levels, Levels]:
+    """Pair objects that are destroyed with new ones that look like the same thing."""
+    unknown = {(each.kind, name) for each in [*gone.values(), *came.values()]
+               for name, trait in each.traits.items() if trait is None}
+
+    def content(each: Described) -> Value:
+        return frozenset(item for item in each.traits.items() if (each.kind, item[0]) not in unknown)
+    tests: list[Callable[[Levels, Described], Value]] = [
+        lambda address, each: (content(each), each.label, address[1:], address[-1]),
+        lambda address, each: (content(each), each.label, address[-1]),
+        lambda address, each: (content(each), each.label, address[-1][0]),
+        lambda address, each: each.label and (each.label, *map(each.traits.get, PLACES))]
+    pairs: dict[Levels, Levels] = {}
+    left = dict(came)
+    for test in tests:
+        groups: dict[Value, list[Levels]] = {}
+        for address, each in reversed(left.items()):
+            groups.setdefault((each.kind, test(address, each)), []).append(address)
+        for address, each in gone.items():
+            key = each.kind, test(address, each)
+            if address not in pairs and key[1] and groups.get(key):
+                pairs[address] = groups[key].pop()
+                del left[pairs[address]]
+    near: dict[Value, list[Levels]] = {}
+    for address, each in left.items():
+        near.setdefault(each.kind, []).append(address)
+        near.setdefault((each.kind, address[-1][1]), []).append(address)
+    scored = [(likeness(old, each, new, left[new]), old, new) for old, each in gone.items()
+              if old not in pairs for new in near.get(
+                  each.kind if len(near.get(each.kind, ())) <= MOST_COMPARED
+                  else (each.kind, old[-1][1]), [])[:MOST_COMPARED]]
+    for score, old, new in sorted(scored, key=lambda item: -item[0]):
+        if score >= 0.5 and old not in pairs and new in left:
+            pairs[old] = new
+            del left[new]
+    return pairs
+
+
+def likeness(old: Levels, one: Described, new: Levels, other: Described) -> float:
+    """Return about the share of arguments in which two objects agree. Their addresses break ties."""
+    names = [name for name in {**one.traits, **other.traits}
+             if None not in (one.traits.get(name, ""), other.traits.get(name, ""))]
+    both = [name for name in names if name in one.traits and name in other.traits]
+    same = [name for name in both if one.traits[name] == other.traits[name]]
+    is_sibling = [(name, type(key)) for name, key in old] == [(name, type(key)) for name, key in new]
+    if one.label and other.label and one.label != other.label or is_sibling and same != names:
+        return 0.0
+    words = [set(re.findall(r"[^\W_]+", levels_text(side))) for side in (old, new)]
+    share = 2 * len(same) / (len(names) + len(both)) if names else 1.0
+    return share + len(words[0] & words[1]) / len(words[0] | words[1]) / 100
+
+
+def fewest_moves(root: ModuleInstance, pairs: dict[Levels, Levels],
+                 before: Objects) -> dict[Move, list[Levels]]:
+    """Return the moved blocks that keep the objects, each as general as it can be."""
+    found: dict[Move, list[Levels]] = {}
+    under: dict[str, list[Levels]] = {}
+    for address in before:
+        for name, _ in address:
+            under.setdefault(name, []).append(address)
+
+    @functools.lru_cache(maxsize=None)
+    def is_right(move: Move) -> bool:
+        taken = move._replace(old=move.new, new=move.old)
+        return not any(taken.of(each) for each in under.get(move.new[-1][0], ())) and all(
+            pairs[each] == target if each in pairs else not kept_as(root, each)
+            for each in under[move.old[-1][0]] if (target := move.of(each)))
+    for old, new in pairs.items():
+        *general, single = possible_moves(root, old, new)
+        found.setdefault(next(filter(is_right, general), single), []).append(old)
+    return found
+
+
+def possible_moves(root: ModuleInstance, old: Levels, new: Levels) -> Iterator[Move]:
+    """Yield the moved blocks that take an object to a new address, the most general first."""
+    for cut in reversed(range(min(len(old), len(new)))):
+        source, target = old[:len(old) - cut], new[:len(new) - cut]
+        if old[len(source):] != new[len(target):] or cut and kept_as(root, source):
+            continue
+        shared = 0
+        while shared < min(len(source), len(target)) - 1 and source[shared] == target[shared]:
+            shared += 1
+        home = term_of(root, levels_text(target[:shared + 1]))
+        is_own = home and not is_downloaded(home.block.spot)
+        is_whole = source[-1][1] == target[-1][1] and not term_of(root, levels_text(source))
+        for start in (shared, 0) if is_own else (0,):
+            names = tuple(name for name, _ in source[:start])
+            if is_whole:
+                yield Move(names, *(with_last_key(each[start:], None) for each in (source, target)))
+            yield Move(names, source[start:], target[start:])
+
+
+def shifted_objects(before: Objects, after: Objects, gone: Sequence[Levels]
+                    ) -> Iterator[tuple[list[Levels], list[tuple[Levels, Levels]]]]:
+    """Yield what a shorter count destroys, with the (old, new) places of elements that move up."""
+    lists: dict[tuple[Levels, Levels], list[Levels]] = {}
+    for address in gone:
+        for at, (_, key) in enumerate(address):
+            if isinstance(key, int):
+                lists.setdefault((with_last_key(address[:at + 1], None), address[at + 1:]),
+                                 []).append(address)
+    for (head, tail), last in lists.items():
+        row = [each for index in range(max(address[len(head) - 1][1] for address in last) + 1)
+               if (each := with_last_key(head, index) + tail) in before]
+        shifts = []
+        for name in sorted(before[last[0]].traits):  # look for an argument that tells them apart
+            places = {before[each].traits.get(name): each for each in row}
+            if len(places) == len(row) and None not in places:
+                sources = [(places.get(after[each].traits.get(name)), each)
+                           for each in row if each in after]
+                shifts += [(old, new) for old, new in sources if old and old != new]
+        if shifts:
+            yield last, [*dict.fromkeys(shifts)]
+
+
+def loss_findings(root: ModuleInstance, before: Objects, after: Objects, gone: list[Levels],
+                  replaced: dict[Levels, str]) -> list[Located]:
+    """Report renamed objects, shifted lists and lost data. A removed block means it is intended."""
+    def finding(rule: str, lost: Sequence[Levels], other: Levels, told: str, fix: str,
+                place: Levels) -> Located:
+        holders = [levels_text(each) for each in lost if re.fullmatch(HOLDING_DATA, before[each].kind)]
+        if holders:
+            told += f" The data in {some(holders, 3)} would be lost."
+        if not any(before[each].is_sure for each in lost):
+            told += " That holds only where it exists, which the files do not tell."
+        return nearest_spot(root, place), Finding(
+            rule, "error" if holders else "warning", levels_text(lost[0]), levels_text(other), told, fix)
+    intended = [".".join([*move.home, levels_text(move.old)])
+                for move in moves_in(root.config, "removed")] if gone else []
+    gone = [each for each in gone if not is_part(without_keys(levels_text(each)), intended)]
+    pairs = renamed_objects({each: before[each] for each in gone},
+                            {address: each for address, each in after.items() if address not in before})
+    found, told = [], set(pairs)
+    for move, lost in fewest_moves(root, pairs, before).items():
+        old, new = (levels_text(side, "[KEY]") for side in (move.old, move.new))
+        what = "it" if len(lost) == 1 else f"its {len(lost)} objects"
+        found.append(finding(
+            "renamed", lost, pairs[lost[0]], f"{old} is destroyed and created again as {new}."
+            f" A moved block in this file keeps {what}.",
+            f"moved {{\n  from = {old}\n  to   = {new}\n}}", pairs[lost[0]][:len(move.home) + 1]))
+    for lost, shifts in shifted_objects(before, after, [each for each in gone if each not in told]):
+        told.update(lost)
+        steps = [f"{levels_text(new)} gets the values of {levels_text(old)}" for old, new in shifts]
+        found.append(finding(
+            "index-shift", lost, shifts[0][1], f"{some([*map(levels_text, lost)], 3)} is destroyed,"
+            f" but the element that left the list is {levels_text(shifts[0][1])}. {some(steps, 3)}.",
+            "First change count to for_each, with a moved block for each index. Then take the"
+            " element out.", lost[0]))
+    groups: dict[tuple[str, str], list[Levels]] = {}
+    for each in [*gone, *replaced]:
+        if each not in told and re.fullmatch(HOLDING_DATA, before[each].kind):
+            groups.setdefault((without_keys(levels_text(each)), replaced.get(each, "")), []).append(each)
+    for (block, reason), lost in groups.items():
+        how = f"is replaced, because {reason}" if reason else "is destroyed"
+        fix = 'write "# minigraph:ignore REASON" above the block.' if term_of(root, block) else (
+            f"say so:\nremoved {{\n  from = {block}\n  lifecycle {{ destroy = true }}\n}}")
+        found.append(finding("data-loss", lost, (), f"{levels_text(lost[0])} {how}.",
+                             f"If you mean it and have a backup, {fix}", lost[0]))
+    return found
+
+
+def nearest_spot(root: ModuleInstance, address: Levels) -> Spot:
+    """Return the place of an object's block, or of the nearest module call in the user's files."""
+    found = [term_of(root, levels_text(address[:size])) for size in range(len(address), 0, -1)]
+    return own_spot([*(each.block.spot for each in found if each),
+                     Spot(next(iter(root.config.sources), ""), -1)])
+
+
 # --- reviewing directories ------------------------------------------------------------
 # A "# minigraph:ignore REASON" comment silences a block that begins on the same line or the next.
 
@@ -12169,11 +12718,12 @@ class Reviewed(NamedTuple):
     checked: int
     problems: list[Diagnostic]
     missing: int = 0  # how many modules were not checked, as their files are missing
+    destroyed: tuple[str, ...] = ()  # the objects that a change destroys
 
 
 def file_and_line(spot: Spot, config: Config) -> tuple[str, int]:
-    """Return the file and the line of a spot. The line is 0 if the spot is in a plan's JSON."""
-    if spot.file not in config.sources:
+    """Return the file and the line of a spot. It is 0 in a plan's JSON, or if a block is gone."""
+    if spot.file not in config.sources or spot.at < 0:
         return os.path.basename(spot.file), 0
     return spot.file, place_of(spot, config.sources[spot.file]).line
 
@@ -12194,24 +12744,29 @@ def ignored_lines(causes: Causes, config: Config) -> dict[tuple[str, int], tuple
     return found
 
 
-def review_config(config: Config) -> Reviewed:
+def review_config(config: Config, losses: Sequence[Located] = ()) -> Reviewed:
     """Run the checks in LOOKS, and return the findings that no minigraph:ignore silences.
 
     A loop is an error. A missing dependency is usually a warning, and ``gaps`` decides what counts
     as one. A depends_on that is redundant or delays a data source is a note, shown only with -all.
+    ``losses`` are the findings on what a change destroys, which a comment can silence too.
     """
     deps, causes = config_graph(config)
     survey, ignored = Survey(deps, causes), ignored_lines(causes, config)
     starts = {file_and_line(block.spot, config) for scope in causes.scopes.values() if ignored
               for block in scope.config.blocks.values()}
-    found, used = [], set()
-    for spot, finding in (located for look in LOOKS for located in look(survey)):
+    found = []
+    # A comment on what holds data may acknowledge a loss that only -since or -plan can see.
+    holders = survey.of_type(HOLDING_DATA) if ignored else []
+    used = {ignored.get(file_and_line(nearest_spot(survey.root, levels_in(node)), config))
+            for node in holders}
+    for spot, finding in itertools.chain(losses, *(look(survey) for look in LOOKS)):
         file, line = file_and_line(spot, config)
         above = [each for each in starts if each[0] == file and each[1] <= line]
         silenced = ignored.get((file, line)) or ignored.get(max(above, default=(file, line)))
         if silenced and finding.rule != "loop":
             used.add(silenced)
-        else:
+        elif finding.level != IMPLIED and (finding.rule == "loop" or not is_downloaded(spot)):
             found.append(finding._replace(file=file, line=line))
     for file, line in sorted(set(ignored.values()) - used):
         if not os.path.dirname(file):  # modules get this check when they are reviewed themselves
@@ -12219,7 +12774,7 @@ def review_config(config: Config) -> Reviewed:
                 "unused-ignore", "warning", "", "", "minigraph:ignore has no finding to silence.",
                 "Remove this comment.", file, line))
     problems = [item for scope in causes.scopes.values() for item in scope.config.problems]
-    return Reviewed(found, len(survey.found), placed(errors_among(problems), config.sources),
+    return Reviewed(found, len(survey.uses), placed(errors_among(problems), config.sources),
                     len(causes.missing))
 
 
@@ -12254,19 +12809,22 @@ def review(directories: Iterable[str], load: Callable[[str], Config] = load_conf
 def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
     """Return the reviews of several directories as one."""
     findings: dict[tuple[str, int, str, str], Finding] = {}
-    problems, modules = [], {}
+    problems, modules, destroyed = [], {}, []
     for directory, result in results:
         modules[directory] = result  # a module counts once, even if several units run it
+        destroyed += [*result.destroyed]
         problems += [from_outside(item, directory) for item in result.problems]
         for finding in result.findings:
             file = os.path.normpath(os.path.join(directory, finding.file))
             pair = f"{module_of(finding.address)[1]} {module_of(finding.needs)[1]}"
+            pair += finding.message if finding.rule in ("renamed", "data-loss") else ""
             key = file, finding.line, finding.rule, pair
             findings.setdefault(key, finding._replace(file=file))
     order = sorted(findings.values(),
                    key=lambda item: (LEVELS.index(item.level), item.file, item.line, item))
     return Reviewed(order, sum(each.checked for each in modules.values()),
-                    [*dict.fromkeys(problems)], sum(each.missing for each in modules.values()))
+                    [*dict.fromkeys(problems)], sum(each.missing for each in modules.values()),
+                    tuple(destroyed))
 
 
 # --- Terragrunt units -----------------------------------------------------------------
@@ -12354,12 +12912,16 @@ class UnitFile(Evaluator):
     def in_parent_folders(self, name: str = UNIT, *fallback: str) -> str:
         """Return the result of find_in_parent_folders()."""
         place = self.directory
-        while self.unit.top in REVISIONS and len(place) > len(self.unit.top):
+        while place != os.path.dirname(place):
             place = os.path.dirname(place)
-            REVISIONS[self.unit.top].fetch(os.path.join(place, name))
-        found = found_above(os.path.dirname(self.directory), name)
-        require(found or fallback, "a file of this name")
-        return os.path.normpath(found) if found else fallback[0]
+            path = os.path.normpath(os.path.join(place, name))
+            if self.unit.top in REVISIONS:
+                REVISIONS[self.unit.top].fetch(path)
+            if os.path.exists(path):
+                return path
+            self.unit.asked.add(path)  # if a change has deleted it, another file is found now
+        require(fallback, "a file of this name")
+        return fallback[0]
 
     def other_file(self, name: str, *default: Value) -> Value:
         """Return the result of read_terragrunt_config()."""
@@ -12657,7 +13219,6 @@ def units_made(stack: Unit, above: tuple[str, ...] = ()) -> Iterator[Unit]:
 # A state is identified by its backend type and location: ("s3", "my-bucket", "vpc.tfstate").
 # An unknown piece of a name is written as WILDCARD.
 StateName = tuple[str, ...]
-WILDCARD = "\0"
 STATE_NAMES = {  # for each backend type, the arguments that identify a state
     "azurerm": ("storage_account_name", "container_name", "key"), "consul": ("path",),
     "cos": ("bucket", "prefix", "key"), "gcs": ("bucket", "prefix"), "http": ("address",),
@@ -12690,31 +13251,6 @@ class StackOrder(NamedTuple):
     files: Config  # source texts and errors, used to show the file and line of each cause
     notes: dict[str, list[str]]  # notes for the user, as lines grouped by heading
     directories: "Directories"
-
-
-def name_pattern(value: Value) -> str:
-    """Return a partly known name with a WILDCARD for each piece that is unknown."""
-    return re.sub(f"(?:{SYMBOL})+", WILDCARD, comparable_text(value)) or WILDCARD
-
-
-def may_be_same(one: str, other: str) -> bool:
-    """Return whether two partly known names can turn out to be equal."""
-    if WILDCARD not in one:
-        one, other = other, one
-    if WILDCARD not in one:
-        return one == other
-    first, *middle, last = one.split(WILDCARD)
-    if WILDCARD in other:
-        start, *_, end = other.split(WILDCARD)
-        return (first.startswith(start) or start.startswith(first)) and (
-            last.endswith(end) or end.endswith(last))
-    position = len(first)
-    for piece in middle:
-        position = other.find(piece, position)
-        if position < 0:
-            return False
-        position += len(piece)
-    return other.startswith(first) and other[position:].endswith(last)
 
 
 def state_name(kind: Value, settings: Value, directory: str) -> StateName:
@@ -12763,16 +13299,6 @@ def backend_from(kind: Value, settings: Value, directory: str) -> Backend:
     return Backend(state_name(kind, settings, directory), prefix if isinstance(prefix, str) else "")
 
 
-def backend_block(config: Config) -> Optional[Nested]:
-    """Return the backend or cloud block of a module, with its type as the label."""
-    for settings in reversed([*config.of_kind("terraform")]):  # an override file comes last
-        for found in nested_blocks(settings.body, "backend", 1):
-            return found
-        for found in nested_blocks(settings.body, "cloud"):
-            return found._replace(labels=("cloud",))
-    return None
-
-
 def states_read(module: ModuleInstance, block: Block, directory: str) -> Iterator[Need]:
     """Yield the state that each instance of a data source reads."""
     instances = module.instances(block)
@@ -12804,11 +13330,12 @@ class Directories:
     """The stacks in a directory tree. Only files that can affect their order are parsed."""
 
     def __init__(self, top: str, options: Sequence[tuple[str, str]] = ()) -> None:
-        self.top, self.options = os.path.abspath(top), options
+        self.top, self.options = os.path.realpath(top), options
         self.files = Config({})
         self.configs: dict[str, Config] = {}
         self.working: set[str] = set()  # directories with resources, data, modules or outputs
         self.settings: dict[str, list[str]] = {}  # .tfvars files of a directory and its subfolders
+        self.reading: set[str] = set()  # directories whose expressions may name other files
         self.units: dict[str, Unit] = {}
         self.roots: dict[str, ModuleInstance] = {}
         repository = Files(self.top, outermost_settings(self.top)).top
@@ -12860,6 +13387,9 @@ class Directories:
             texts = read_directory(directory, config, shown) if os.path.isdir(directory) else {}
             if any(map(WORKING.search, texts.values())):
                 self.working.add(directory)
+            if any("file" in text or "path." in text or text.count('"../') > text.count("module ")
+                   for text in texts.values()):
+                self.reading.add(directory)
             declare_files(config, {name: text for name, text in texts.items()
                                    if DECIDING.search(text)}, shown)
             self.files.problems += config.problems
@@ -13051,6 +13581,12 @@ def telling_words(name: str) -> set[str]:
     return set(re.findall(r"[^\W_]+", name)) - {"terraform", "tfstate", "state", "env"}
 
 
+def holds_configuration(directory: str) -> bool:
+    """Return whether a directory is there, and is a module or a unit."""
+    return os.path.isdir(directory) and (
+        bool(configuration_files(directory)) or os.path.isfile(os.path.join(directory, UNIT)))
+
+
 def is_stack(directory: str) -> bool:
     """Return whether a directory declares a resource, module call or output."""
     for name in configuration_files(directory):
@@ -13106,6 +13642,7 @@ def load_stack(directory: str, options: Sequence[tuple[str, str]] = (),
                unit: Optional[Unit] = None) -> Config:
     """Return the configuration in a directory, with its inputs and what ``unit`` adds to it."""
     inputs = unit.inputs(options) if unit else Inputs(directory).add_usual(options)
+    inputs.options = options
     config = load_config(directory or ".", inputs=inputs)
     if unit and (unit.unread or not unit.module or any(
             text is None and ".tfvars" not in name for name, text in unit.generated.items())):
@@ -13221,6 +13758,26 @@ class Revision:
                 self.keep(name, os.fsencode(path), True)
         return root
 
+    @functools.cached_property
+    def changed(self) -> list[str]:
+        """The paths of the files that differ in the work tree, new and deleted ones too."""
+        names = git_names(self.top, "ls-files", "-o" if self.commit else "-co", "--exclude-standard")
+        if self.commit:
+            names += git_names(self.top, "diff", "--name-only", "--no-renames", self.commit, "--")
+        return [os.path.join(self.top, name) for name in sorted(names)
+                if set(name.split("/")).isdisjoint(TOOL_FOLDERS) and ".tfstate" not in name]
+
+    @functools.cached_property
+    def renamed(self) -> dict[str, str]:
+        """The former name of each directory that "git mv" has moved."""
+        words = git_names(self.top, "diff", "--name-status", "-M", "--diff-filter=R", self.commit,
+                          "--") if self.commit else []
+        pairs = Counter((os.path.dirname(new), os.path.dirname(old))
+                        for old, new in zip(words[1::3], words[2::3]) if KEPT_FILES.search(new))
+        return {new: old for (new, old), _ in reversed(pairs.most_common())
+                if not holds_configuration(os.path.join(self.root, new))
+                and not holds_configuration(os.path.join(self.top, old))}
+
     def copy(self, names: list[str]) -> None:
         """Write files of the commit into the copy."""
         asked = os.fsencode("".join(f"{self.commit}:{name}\n" for name in names))
@@ -13268,8 +13825,10 @@ class Revision:
     def place(self, directory: str) -> str:
         """Return where ``directory`` is in the copy, after symlinking its .terraform there."""
         here = os.path.realpath(directory or ".")
-        there = os.path.join(self.root, os.path.relpath(here, os.path.realpath(self.top)))
-        there = os.path.normpath(there)
+        name = os.path.relpath(here, os.path.realpath(self.top))
+        there = os.path.normpath(os.path.join(self.root, self.renamed.get(name, name)))
+        if not is_inside(there, self.root):
+            raise MinigraphError(f"{directory} is not in this repository", "Use -chdir to go there.")
         os.makedirs(there, exist_ok=True)
         modules = os.path.join(here, ".terraform")
         if os.path.isdir(modules) and not os.path.lexists(os.path.join(there, ".terraform")):
@@ -13294,24 +13853,18 @@ class OrderChange(NamedTuple):
     no_longer: Deps  # what each resource no longer waits for
     added: list[str]  # new resources that are not part of any edge in ``came``
     removed: list[str]
-
-
-def moved_names(deps: Deps, causes: Causes) -> dict[str, str]:
-    """Map old node names to new ones, using the ``moved`` blocks of the newer revision."""
-    moves = [(scope.prefix + without_keys(str(block.body.get("from")).strip("${}")),
-              scope.prefix + without_keys(str(block.body.get("to")).strip("${}")))
-             for scope in causes.scopes.values() for block in scope.config.of_kind("moved")]
-    return {node: new + node[len(old):] for old, new in moves for node in deps
-            if node == old or node.startswith((f"{old}.", f"{old} "))}
+    destroyed: list[str] = []  # the objects that have no place in the new version
 
 
 def order_change(old: Config, new: Config) -> OrderChange:
     """Compare two versions of a configuration and return how their dependencies differ."""
     after, before = config_graph(new), config_graph(old)
+    moves = moves_in(new)
+    renamed = {node: moved_block(node, moves) for node in before[0] if moves}
     graphs: list[Deps] = []
     edges: list[dict[Edge, Told]] = []
     for config, (deps, causes), names in (
-            (old, before, moved_names(before[0], after[1])), (new, after, {})):
+            (old, before, renamed), (new, after, {})):
         deciding = {node for node in deps if is_resource(node)}.union(causes.missing)
         leading = reachable(invert(deps), *deciding) | deciding  # resources and their dependents
         told = [Told(names.get(node, node), names.get(need, need),
@@ -13337,18 +13890,199 @@ def order_change(old: Config, new: Config) -> OrderChange:
         waits[0], waits[1], added, removed)
 
 
-def finding_keys(findings: Iterable[Finding], top: str) -> dict[tuple[str, ...], Finding]:
-    """Index findings by a key that does not change when a block moves within its directory."""
-    top = os.path.realpath(top)
-    return {(os.path.relpath(os.path.realpath(os.path.dirname(finding.file)), top), finding.rule,
-             finding.address, finding.needs): finding for finding in findings}
+def new_findings(now: list[Finding], then: list[Finding], config: Config) -> list[Finding]:
+    """Return a stack's findings that it did not have before, even under other addresses."""
+    def short(address: str) -> str:
+        return module_of(without_keys(address))[1]
+    moved = {move.old[-1][0]: move.new[-1][0] for move in moves_in(config)}
+    exact = {(os.path.dirname(each.file), each.rule, each.address, each.needs) for each in then}
+    known = Counter((each.rule, *(moved.get(short(name), short(name))
+                                  for name in (each.address, each.needs))) for each in then)
+    found = []
+    for is_new, each in sorted(((os.path.dirname(each.file), each.rule, each.address, each.needs)
+                                not in exact, each) for each in now):
+        key = each.rule, short(each.address), short(each.needs)
+        known[key] -= 1
+        if is_new and known[key] < 0:
+            found.append(each)
+    return found
 
 
-def new_findings(now: Iterable[Finding], top: str, then: Iterable[Finding],
-                 old_top: str) -> list[Finding]:
-    """Return the findings that are in ``now`` but were not in ``then``."""
-    known = finding_keys(then, old_top)
-    return [finding for key, finding in finding_keys(now, top).items() if key not in known]
+def review_change(old: Config, new: Config, others: Iterable[tuple[str, Config, Config]] = ()
+                  ) -> Reviewed:
+    """Return what a change to a stack destroys, and the findings that it adds.
+
+    ``others`` has the name of each file of variables that may be chosen, and both versions with it.
+    """
+    destroyed, losses = losses_between(old, new)
+    for name, before, after in others:
+        gone, found = losses_between(before, after)
+        known = {(each.rule, each.address, each.fix) for _, each in losses}
+        destroyed += gone
+        losses += [(spot, each._replace(message=f"{each.message} This is with -var-file={name}."))
+                   for spot, each in found if (each.rule, each.address, each.fix) not in known]
+    result = review_config(new, losses)
+    then = review_config(old).findings if result.findings else []
+    return result._replace(findings=new_findings(result.findings, then, new),
+                           destroyed=tuple(dict.fromkeys(destroyed)))
+
+
+def review_since(revision: Revision, stack: str, new: Config,
+                 options: Sequence[tuple[str, str]]) -> Reviewed:
+    """Review the stack or unit in a directory against a revision."""
+    inputs = root_instance(new).inputs
+    if not holds_configuration(revision.place(stack)):  # it is new, but its module may not be
+        then = review_config(revision.load(inputs.files.directory)).findings
+        result = review_config(new)
+        return result._replace(findings=new_findings(result.findings, then, new))
+    choices = {name: [("var-file", name), *options] for name in inputs.unchosen
+               if not any(read_settings(os.path.join(place, name)).problem
+                          for place in (stack, revision.place(stack)))}
+    return review_change(revision.load(stack, options), new, (
+        (name, revision.load(stack, chosen), load_stack(inputs.files.directory, chosen, unit_in(stack)))
+        for name, chosen in choices.items()))
+
+
+# --- the stacks that a change touches -------------------------------------------------
+# modules/net/main.tf has changed  ->  {"live/net": Touch("modules/net/main.tf", "in a module ...")}
+
+DOCUMENTS = re.compile(r"(?i)\.(md|rst|adoc|tftest\.hcl)\Z|/(readme|license|codeowners|\.git)[^/]*\Z")
+
+
+class Touch(NamedTuple):
+    """A changed file, and why it matters to a stack."""
+
+    file: str
+    reason: str
+    is_sure: bool = True
+
+
+def touched_stacks(tree: Directories, changed: Sequence[str]) -> dict[str, Touch]:
+    """Return the stacks that changed files touch, or may touch, each with the first such file."""
+    homes = {stack: [stack, *(each.directory for each in tree.modules_in(tree.config_of(stack)))]
+             for stack in tree.stacks}
+    owners = {*tree.configs, *tree.units}
+    owned: dict[str, list[str]] = {}  # the changed files of each module or unit, and its folders
+    for path in changed:
+        place = path  # a submodule of git is listed as a directory
+        while place not in owners and place != os.path.dirname(place):
+            place = os.path.dirname(place)
+        if not DOCUMENTS.search(path):
+            owned.setdefault(place, []).append(path)
+    shared = [(path, stacks_around(tree, path)) for place in sorted(owned) for path in owned[place]
+              if place not in tree.stacks and re.search(
+                  r"\.(tfvars(\.json)?|tfbackend)\Z|backend[^/]*\.(hcl|conf)\Z|-versions?\Z", path)]
+    others = [path for path in changed if not re.search(rf"{CONFIG_FILE}\Z|/{UNIT}\Z", path)]
+    found, every = {}, set(changed)
+    for stack, places in homes.items():
+        touches = [touch for place in dict.fromkeys(places) for touch in module_touches(
+            place, owned, every, "its own file" if place == stack else "in a module that it uses")]
+        if not any(touch.is_sure for touch in touches):
+            touches += read_touches(tree, stack, every, others)
+        touches += [Touch(path, "it may be run with this file", False)
+                    for path, around in shared if is_inside(stack, around)]
+        if touches:
+            touch = max(touches, key=lambda each: each.is_sure)
+            found[tree.name(stack)] = touch._replace(file=tree.name(touch.file))
+    return found
+
+
+def stacks_around(tree: Directories, path: str) -> str:
+    """Return the nearest directory above a file that has stacks in it."""
+    while not any(is_inside(stack, path) for stack in tree.stacks):
+        path = os.path.dirname(path)
+    return path
+
+
+def module_touches(place: str, owned: dict[str, list[str]], changed: set[str],
+                   reason: str) -> Iterator[Touch]:
+    """Yield the changed files in the directory of a module or unit, also through links."""
+    for path in owned.get(place, ()):
+        is_beside = os.path.dirname(path) == place
+        if KEPT_FILES.search(path) and (is_beside or ".tfvars" in path):
+            yield Touch(path, reason)
+        elif not re.search(rf"{CONFIG_FILE}\Z|/{UNIT}\Z", path):
+            yield Touch(path, "it lies with the stack's files, so it may be used", False)
+    real = os.path.realpath(place)
+    for entry in sorted(os.scandir(real), key=lambda each: each.name) if os.path.isdir(real) else ():
+        if (entry.is_symlink() or real != place) and os.path.realpath(entry) in changed:
+            yield Touch(os.path.realpath(entry), f"{reason}, through a link")
+    while real != os.path.dirname(real):
+        real = os.path.dirname(real)
+        if real in changed:
+            yield Touch(real, "a submodule of git that it uses")
+
+
+def read_touches(tree: Directories, stack: str, changed: set[str],
+                 others: list[str]) -> Iterator[Touch]:
+    """Yield the changed files that a stack includes or reads. ``others`` are not configuration."""
+    unit, patterns = tree.units.get(stack), set()
+    if unit:
+        unit.variable_options()
+        for file in {*unit.files, *unit.included.values()}:
+            file.value({"locals": file.locals, "inputs": file.body.get("inputs") if others else None})
+            for node in path_nodes(file.body) if others else ():
+                patterns.add(path_pattern(os.path.dirname(file.path), partial(file.compute, node)))
+                patterns.add(path_pattern(stack, partial(file.compute, node)))
+        for path in sorted(unit.asked & changed):
+            yield Touch(path, "it includes or reads this file")
+        if (unit.unread or not is_known(unit.setting("terraform", "source")) and (
+                name_pattern(unit.setting("terraform", "source")).startswith((WILDCARD, ".", "/")))):
+            yield from (Touch(path, "not all of its files are known, so it may use this one", False)
+                        for path in sorted(changed) if KEPT_FILES.search(path)
+                        and os.path.dirname(path) not in tree.stacks)
+    modules = tree.modules_in(tree.config_of(stack)) if others and tree.stacks[stack] else []
+    if any(each.directory in tree.reading for each in modules):
+        for module in root_instance(tree.load(stack)).inwards():
+            for block in module.config.blocks.values():
+                nodes = path_nodes({**block.body, "source": None} if block.kind == "module"
+                                   else block.body)
+                keys = module.keys_of(block) if nodes and block.kind != "local" else [None]
+                patterns.update(path_pattern(tree.stacks[stack], partial(
+                    module.compute, node, module.bound_in(block, key))) for key in keys for node in nodes)
+    for path, pattern in itertools.product(others, sorted(patterns)):
+        if path == pattern:
+            yield Touch(path, "an expression reads this file")
+        elif may_be_same(pattern, path) or may_be_same(f"{pattern}/{WILDCARD}", path):
+            if not (DOCUMENTS.search(path) and pattern in (WILDCARD, stack)):
+                yield Touch(path, "an expression may read this file", False)
+
+
+def path_nodes(body: Body) -> list[Expression]:
+    """Return the expressions that name a file: for a function, or from path.module or from ../."""
+    found = []
+    settings = {name: value for name, value in body.items()
+                if name not in ("dependency", "dependencies", "include", "terraform")}
+    for node in nodes_in(tree_of(settings)):
+        first = node.parts[0] if node.parts else node
+        if node.kind == "call" and node.value == "fileset" and node.parts[1:]:
+            found.append(Expression("template", None, (first, tree_of("/"), node.parts[1])))
+        elif node.kind == "call" and node.parts and re.search("file|^read_|_read$", node.value):
+            found.append(first)
+        elif node.kind == "template" and first.kind == "reference" and first.value.root == "path":
+            found.append(node)
+        elif first.kind == "literal" and node.kind in ("literal", "template") and (
+                node.parts or not str(first.value).endswith("/")) and str(first.value).startswith("../"):
+            found.append(node)
+    return found
+
+
+def path_pattern(directory: str, compute: Callable[[], Value]) -> str:
+    """Return the full path that an expression names, with a WILDCARD for each unknown piece."""
+    name = re.sub(r"\*\*/?|[*?]|\{.*\}|\[.*\]", WILDCARD, name_pattern(value_or_unknown("", compute)))
+    if name.startswith(WILDCARD):
+        return WILDCARD + name.rpartition("..")[2].lstrip(WILDCARD)
+    path = os.path.normpath(os.path.join(directory, name))
+    return path if WILDCARD in path else os.path.realpath(path)
+
+
+def removed_stacks(revision: Revision, tree: Directories) -> list[str]:
+    """Return the stacks that a revision had and that are gone. Usually no copy is needed."""
+    if not any(path.endswith(UNITS) or KEPT_FILES.search(path) and not os.path.exists(path)
+               for path in revision.changed):
+        return []
+    old = Directories(revision.place(tree.top))
+    return sorted({*map(old.name, old.stacks)} - {*map(tree.name, tree.stacks)})
 
 
 # === SHOW =============================================================================
@@ -14908,8 +15642,50 @@ def show_place(context: Setting, drawn: Drawn, deps: Deps, name: str) -> None:
     context.answer({"places": asked, **drawn.facts}, text_of(lines))
 
 
+def touched_document(deps: Deps, touched: dict[str, Touch], removed: list[str]) -> Document:
+    """Return the touched stacks in waves, and apart from them the dependent and removed ones."""
+    order, knots = condensed({node: found - {node} for node, found in contract(deps, touched).items()})
+    found = [sorted(name for node in wave for name in knots.get(node, [node]))
+             for wave in waves(order)]
+    return {"waves": found, "touched": [
+        {"stack": name, "wave": number, "file": touched[name].file, "reason": touched[name].reason,
+         "sure": touched[name].is_sure} for number, wave in enumerate(found, 1) for name in wave],
+        "dependents": sorted(reachable(invert(deps), *touched) - touched.keys()), "removed": removed}
+
+
+def touched_lines(document: Document) -> list[str]:
+    """Return the text for a ``touched_document``."""
+    lines = [] if document["touched"] else ["The change touches no stack."]
+    for number, wave in itertools.groupby(document["touched"], lambda each: each["wave"]):
+        lines += [f"wave {number}:",
+                  *(f"  {each['stack']}: {each['file']} ({each['reason']})" for each in wave)]
+    for key, title in (("dependents", "Not touched, but they depend on those above:"),
+                       ("removed", "Removed or renamed; their objects stay until you destroy them:")):
+        if document[key]:
+            lines += ["", title, *(f"  {name}" for name in document[key])]
+    return lines
+
+
+def show_touched(context: Setting) -> int:
+    """Show the stacks that a change touches, in the order in which to apply them."""
+    below = stacks_below(context.directory, context.variables)
+    if below is None:
+        raise ConfigError("order -since needs a directory above stacks", "For a single stack, run"
+                          f' "minigraph diff {context.options["since"]}".')
+    if context.arguments or context.options["plan"] or of_destroy(context.options):
+        raise ConfigError("order -since takes no address, no -plan and no -destroy")
+    revision = Revision(context.directory, context.options["since"])
+    drawn, status = asked_stacks(context, below)
+    document = touched_document(drawn.deps, touched_stacks(below.directories, revision.changed),
+                                removed_stacks(revision, below.directories))
+    context.answer({**document, **drawn.facts}, text_of(touched_lines(document)))
+    return status
+
+
 def cmd_order(context: Setting) -> int:
     """Show the waves and the critical path, or the position of one ADDRESS."""
+    if context.options["since"]:
+        return show_touched(context)
     drawn, status = asked_graph(context, data=False)
     deps, knots = condensed(drawn.deps)
     if context.arguments:
@@ -16453,7 +17229,7 @@ def findings_text(findings: Iterable[Finding]) -> str:
         for item in places.values() if len(places) > 1 else ():
             own = f" -> {item.fix}" if len(fixes) > 1 else ""
             lines.append(f"      {os.path.basename(item.file)}:{item.line} {item.address}{own}")
-        lines += [f"    -> {first.fix}", ""] if len(fixes) == 1 else [""]
+        lines += ["    -> " + first.fix.replace("\n", "\n       "), ""] if len(fixes) == 1 else [""]
     return "\n".join(lines)
 
 
@@ -16474,6 +17250,8 @@ def said_of(group: list[Finding]) -> list[str]:
 RULES_TOLD = {
     "hidden-dependency": "A resource needs another, but no reference or depends_on makes it wait.",
     "unknown-until-apply": "A plan from an empty state fails, because it needs an unknown value.",
+    "data-loss": "An object that holds data is destroyed or replaced.",
+    "index-shift": "A list under count got shorter, so the wrong object is destroyed.",
     "failed-plan": "Planning stopped with an error, so the plan is incomplete.",
     "loop": "Resources need each other in a circle, so no order exists.",
     "redundant-depends-on": "An entry of depends_on adds nothing to the order.",
@@ -16481,7 +17259,7 @@ RULES_TOLD = {
     "unused-ignore": "A minigraph:ignore comment silences nothing.",
     "late-read": "An object is replaced only because depends_on delays reading a data source.",
     "lost-with-provider": "A provider's settings come from an object that is destroyed too early.",
-    "renamed": "An object is destroyed and recreated under another address, in no fixed order.",
+    "renamed": "An object is destroyed and recreated under another address.",
     "removed-too-early": "An object is destroyed before its users stop using it.",
     "gone-while-used": "An object is destroyed while others use it, and recreated later.",
     "name-taken": "An object is recreated under a name that the old one still has.",
@@ -16550,16 +17328,52 @@ def review_plan(context: Setting, name: str) -> Reviewed:
     plan, config = read_planned(context, name)
     planned = planned_configuration(config, plan.tool)
     found = []
-    late = one_a_block(late_reads(WayBack(plan, planned)))
-    graph, result = real_graph(plan, planned), review_config(config)
+    way = WayBack(plan, planned)
+    late, losses = one_a_block(late_reads(way)), planned_losses(way)
+    graph, result = real_graph(plan, planned), review_config(config, losses)
+    if context.options["since"]:
+        old = Revision(context.directory, context.options["since"]).load(context.directory)
+        result.findings[:] = new_findings(result.findings, review_config(old).findings, config)
     context.view.note(text_of(wrapped(f"Note: {note}") for note in plan.notes
                               if note not in (CUT_SHORT, FLAG_UNKNOWN)))
     for finding in [*plan_failures(plan, step_loops(graph, planned), result.findings),
                     *late, *plan_findings(plan, graph, planned)]:
         block = planned.causes.block_of(location_of(finding.address).block)
-        file, line = file_and_line(block.spot, config) if block else ("", 0)
+        if block and is_downloaded(block.spot) and "create_before_destroy" in finding.fix:
+            finding = finding._replace(fix="Only the authors of the module can change its lifecycle."
+                                       " Apply in two steps, or at a time when a gap does no harm.")
+        file, line = file_and_line(nearest_spot(way.facts.root, levels_in(finding.address)),
+                                   config) if block else ("", 0)
         found.append(finding._replace(file=file, line=line))
-    return result._replace(findings=found + result.findings, problems=[])
+    found = sorted(found + result.findings,
+                   key=lambda each: (each.rule != "data-loss", LEVELS.index(each.level)))
+    return result._replace(findings=found, problems=[])
+
+
+def changed_places(context: Setting, revision: Revision, is_hook: bool) -> list[str]:
+    """Return the directories to review for some changed files, such as env/prod.tfvars.
+
+    pre-commit does not name deleted files, nor the stacks that use a changed module.
+    """
+    top = os.path.realpath(context.directory or ".")
+    paths, found = [os.path.join(top, name) for name in context.arguments], []
+    if is_hook:
+        paths += [path for path in revision.changed
+                  if KEPT_FILES.search(path) and not os.path.lexists(path)]
+    for path in paths:
+        place = path
+        while not holds_configuration(place) and is_inside(os.path.dirname(place), top):
+            place = os.path.dirname(place)
+        if not is_hook and not (os.path.isfile(path) or path in revision.changed):
+            found.append(path)
+        elif configuration_files(module_of_unit(place, unit_in(place)) or place):
+            found.append(place)
+    if is_hook and paths:
+        tree = Directories(top)
+        found += [top] if is_stack(top) else [
+            os.path.join(top, name) for name in (touched_stacks(tree, paths) if tree.stacks else ())
+            if tree.stacks.get(os.path.join(top, name)) in tree.working]
+    return [os.path.relpath(place, top) for place in dict.fromkeys(found)]
 
 
 def cmd_review(context: Setting) -> int:
@@ -16568,19 +17382,27 @@ def cmd_review(context: Setting) -> int:
     To silence a block's findings, put "# minigraph:ignore REASON" above it.
     """
     options = context.options
-    asked = Checked([], []) if options["plan"] else asked_directories(context)
+    since = "" if options["plan"] else options["since"]
+    if since == "HEAD" and os.environ.get("PRE_COMMIT_FROM_REF"):  # pre-commit checks a range
+        since = f"{os.environ['PRE_COMMIT_FROM_REF']}...{os.environ.get('PRE_COMMIT_TO_REF', '')}"
+    revision = Revision(context.directory, since) if since else None
+    is_hook = revision and bool(os.environ.get("PRE_COMMIT"))
+    if revision and (is_hook or context.arguments):
+        context = context._replace(arguments=changed_places(context, revision, bool(is_hook)))
+    is_idle = options["plan"] or is_hook and not context.arguments
+    asked = Checked([], []) if is_idle else asked_directories(context)
     directories = [directory for directory, _ in asked.stacks]
     for directory in directories:
         if not configuration_files(directory):
             raise ConfigError(f"No configuration files in {directory}", what_is_here(directory))
+
+    def reviewed(config: Config) -> Reviewed:
+        inputs = root_instance(config).inputs
+        return review_since(revision, inputs.directory, config, inputs.options) if revision else (
+            review_config(config))
     result = review_plan(context, options["plan"]) if options["plan"] else merged_reviews(
-        (directory, review_config(load())) for directory, load in asked.stacks)
+        (directory, reviewed(load())) for directory, load in asked.stacks)
     result.problems.extend(asked.problems)
-    if options["since"]:
-        revision = Revision(context.directory, options["since"])
-        then = review(map(revision.place, directories or [context.directory or "."]))
-        result = result._replace(findings=new_findings(
-            result.findings, revision.top, then.findings, revision.root))
     context.view.diagnostics(result.problems)
     shown = [item for item in result.findings if options["all"] or item.level != "note"]
     if options["format"] == "sarif":
@@ -16597,7 +17419,8 @@ def cmd_review(context: Setting) -> int:
         if result.missing:
             looked_at += f"; {counted(result.missing, 'module')} not here, so not checked"
         documents = [finding._asdict() for finding in shown]
-        context.answer({"findings": documents, "checked": result.checked, **asked.facts},
+        context.answer({"findings": documents, "checked": result.checked, **asked.facts,
+                        **present(destroyed=result.destroyed)},
                        f"{findings_text(shown)}\n{number} in {looked_at}.\n".lstrip())
     if errors_among(result.problems):
         return 1
@@ -16627,6 +17450,9 @@ class Question(NamedTuple):
 def compared(context: Setting) -> tuple[list[str], list[Revision]]:
     """Return the two directories to compare, and any temporary git checkouts made for them."""
     names = context.arguments or ["HEAD"]
+    end = re.fullmatch(r"[^.].*?\.\.\.?([^.].*)", names[0])
+    if end and len(names) == 1 and end[1] != "HEAD":  # main...topic compares two commits
+        names = [names[0], end[1]]
     if len(names) == 2 and all(os.path.isdir(context.path(name)) for name in names):
         return [context.path(name) for name in names], []
     copies = [Revision(context.directory, name) for name in names]
@@ -16635,46 +17461,123 @@ def compared(context: Setting) -> tuple[list[str], list[Revision]]:
 
 
 def cmd_diff(context: Setting) -> int:
-    """Show how the order has changed since a revision or between two directories."""
-    (old, new), _copies = compared(context)
-    if not configuration_files(new) and not configuration_files(old):
+    """Show what a change destroys, and how it alters the order."""
+    (old, new), copies = compared(context)
+    below = stacks_below(new, context.variables)
+    if below:
+        return show_stacks_diff(context, old, below, copies)
+    configs = [load_stack(module_of_unit(place, unit_in(place)) or place, context.variables,
+                          unit_in(place)) for place in (old, new)]
+    if not any(config.sources or config.problems for config in configs):
         raise ConfigError("No configuration files", what_is_here(new))
-    loaded = {directory: load_stack(directory, context.variables) for directory in (old, new)}
-    before, after = (review([directory], loaded.__getitem__) for directory in (old, new))
-    causes = config_graph(loaded[new])[1]
-    if any(scope.config.incomplete for scope in causes.scopes.values()):  # a file is unreadable
+    document, text, status = stack_diff(context, context.directory if copies else new, *configs)
+    context.answer(document, text)
+    return status
+
+
+def stack_diff(context: Setting, directory: str, old: Config, new: Config) -> tuple[Document, str, int]:
+    """Return the difference between two versions of a stack as JSON and as text, and the status."""
+    earlier = review_config(old).problems
+    after = merged_reviews([(directory, review_change(old, new))])
+    causes = config_graph(new)[1]
+    if after.problems and any(scope.config.incomplete for scope in causes.scopes.values()):
         raise ConfigError(after.problems)
-    if before.problems:
+    if earlier:
         context.view.note(wrapped(
-            f"The old configuration has errors, such as: {before.problems[0].summary}. So some of"
+            f"The old configuration has errors, such as: {earlier[0].summary}. So some of"
             " what follows may not be new.") + "\n\n")
-    errors = errors_among(check_config(loaded[new], causes))
+    errors = errors_among(check_config(new, causes))
     context.view.diagnostics(errors)
-    change = order_change(loaded[old], loaded[new])
-    findings = [finding for finding in new_findings(after.findings, new, before.findings, old)
-                if finding.level != "note"]
+    change = order_change(old, new)._replace(destroyed=list(after.destroyed))
+    findings = [finding for finding in after.findings if finding.level != "note"]
     found = f"\nNew findings:\n\n{findings_text(findings)}" if findings else ""
-    context.answer({
-        "same": not any(change), "errors_before": len(before.problems),
-        "came": [edge._asdict() for edge in change.came],
-        "gone": [edge._asdict() for edge in change.gone],
-        "now_waits": {node: sorted(found) for node, found in change.now_waits.items()},
-        "no_longer_waits": {node: sorted(found) for node, found in change.no_longer.items()},
-        "added": change.added, "removed": change.removed,
-        "findings": [finding._asdict() for finding in findings]},
-        order_change_text(change, context.options["all"]) + found)
-    return 1 if errors else 0
+    return ({**change_document(change), "errors_before": len(earlier),
+             "findings": [finding._asdict() for finding in findings], **open_facts(causes)},
+            order_change_text(change, context.options["all"]) + found, 1 if errors else 0)
+
+
+def change_document(change: OrderChange) -> Document:
+    """Return a change of the order for ``diff -json``."""
+    return {"same": not any(change), "came": [edge._asdict() for edge in change.came],
+            "gone": [edge._asdict() for edge in change.gone],
+            "now_waits": {node: sorted(found) for node, found in change.now_waits.items()},
+            "no_longer_waits": {node: sorted(found) for node, found in change.no_longer.items()},
+            "added": change.added, "removed": change.removed, **present(destroyed=change.destroyed)}
+
+
+def differing_files(old: str, new: str, copies: list[Revision]) -> list[str]:
+    """Return the files that differ between two directories, as paths in the new one."""
+    import filecmp
+    if len(copies) == 1:
+        return copies[0].changed
+    if copies:
+        return [os.path.join(copies[1].root, name) for name in git_names(
+            copies[0].top, "diff", "--name-only", "--no-renames", *(each.commit for each in copies))]
+    names = set()
+    for top in (old, new):
+        for place, below, files in os.walk(top):
+            below[:] = [name for name in below if name not in TOOL_FOLDERS]
+            names |= {os.path.relpath(os.path.join(place, name), top) for name in files}
+    same = filecmp.cmpfiles(old, new, names, shallow=False)[0]
+    return [os.path.join(new, name) for name in sorted(names.difference(same))]
+
+
+def show_stacks_diff(context: Setting, old: str, below: StackOrder, copies: list[Revision]) -> int:
+    """Show which edges between stacks come and go, then what changes inside the touched stacks."""
+    before, tree = stacks_below(old, context.variables), below.directories
+    then, now = ({edge: Told(*edge, cause_text(cause, side.files))
+                  for edge, cause in sorted(side.causes.between_stacks.items())} if side else {}
+                 for side in (before, below))
+    former = {before.directories.name(stack): stack
+              for stack in before.directories.stacks} if before else {}
+    change = OrderChange([now[edge] for edge in now if edge not in then],
+                         [then[edge] for edge in then if edge not in now], {}, {},
+                         sorted(below.deps.keys() - former.keys()), [])
+    drawn, status = asked_stacks(context._replace(
+        options={**context.options, "full": True, "type": ""}), below)
+    touched = touched_stacks(tree, differing_files(old, tree.top, copies))
+    document = touched_document(below.deps, touched, sorted(former.keys() - below.deps.keys()))
+    lines = [*(edge_changes(change) or ["The edges between the stacks are the same.", ""]),
+             *touched_lines(document)]
+    inside: Document = {}
+    for stack, module in sorted(tree.stacks.items()):
+        name = tree.name(stack)
+        if not before or name not in touched or name not in former:
+            continue
+        text, place = "Its module is not here, so it was not compared.", tree.name(module or stack)
+        try:
+            if module in tree.working and before.directories.stacks[former[name]]:
+                inside[name], text, failed = stack_diff(
+                    context, context.path(place), before.directories.load(former[name]), tree.load(stack))
+                status = max(status, failed)
+        except ConfigError as error:
+            context.view.diagnostics(error.diagnostics)
+            text, status = "Its files have errors, so it was not compared.", 1
+        lines += ["", f"Inside {name}:", *(f"  {line}".rstrip() for line in text.splitlines())]
+    is_same = not (any(change) or document["removed"]) and all(each["same"] for each in inside.values())
+    context.answer({**change_document(change), "same": is_same, **document, "stacks": inside,
+                    "findings": [each for found in inside.values() for each in found["findings"]],
+                    **drawn.facts}, text_of(lines))
+    return status
+
+
+def edge_changes(change: OrderChange) -> list[str]:
+    """Return the lines that list the edges that come and go."""
+    lines = []
+    for title, told in (("New edges:", change.came), ("Edges that are gone:", change.gone)):
+        if told:
+            lines += [title, *(f"  {edge.address} needs {edge.needs}: {edge.cause}"
+                               for edge in told), ""]
+    return lines
 
 
 def order_change_text(change: OrderChange, whole: bool) -> str:
     """Describe how the dependency order changed. If ``whole`` is set, do not truncate lists."""
     if not any(change):
         return "The order is the same.\n"
-    lines = []
-    for title, told in (("New edges:", change.came), ("Edges that are gone:", change.gone)):
-        if told:
-            lines += [title, *(f"  {edge.address} needs {edge.needs}: {edge.cause}"
-                               for edge in told), ""]
+    lines = edge_changes(change)
+    if change.destroyed:
+        lines[:0] = ["An apply destroys:", *(f"  {name}" for name in change.destroyed), ""]
     for title, waits in (("So these now wait, and did not before:", change.now_waits),
                          ("So these no longer wait:", change.no_longer)):
         if waits:
@@ -16683,7 +17586,7 @@ def order_change_text(change: OrderChange, whole: bool) -> str:
     for title, names in (("New:", change.added), ("Gone:", change.removed)):
         if names:
             lines += [title, *(f"  {name}" for name in names), ""]
-    if not (change.now_waits or change.no_longer):
+    if not (change.now_waits or change.no_longer or change.destroyed):
         lines += ["What was there before runs in the same order.", ""]
     return text_of(lines[:-1])
 
@@ -17066,7 +17969,8 @@ COMMANDS = {
     "why": Command(cmd_why, "[A] [B]", "all destroy plan since json var var-file"),
     "review": Command(cmd_review, "[PATH...]", "since plan all json var var-file"),
     "diff": Command(cmd_diff, "[REVISION|OLD NEW]", "all json var var-file"),
-    "order": Command(cmd_order, "[ADDRESS]", "all full plan destroy type json var var-file"),
+    "order": Command(cmd_order, "[ADDRESS]",
+                     "all full since plan destroy type json var var-file"),
     "graph": Command(cmd_graph, "", "json focus depth type full draw-cycles plan var var-file"),
     "plan": Command(cmd_plan, "", f"out detailed-exitcode {PLANNING}"),
     "apply": Command(cmd_apply, "[PLANFILE]", f"auto-approve {PLANNING} {WRITING}"),

@@ -131,7 +131,8 @@ class TheFewestEditsExplainAPlan(unittest.TestCase):
         text = ('variable "env" { default = "prod" }\nresource "x_y" "a" {\n  size = var.env == "prod" ? 2 : 1\n'
                 '  name = "vm-${var.env}"\n}')
         grown = change("x_y.a", "update", {"size": 1, "name": "vm-dev"}, {"size": 2, "name": "vm-prod"})
-        self.assertEqual(causes(text, grown), 'x_y.a.name: "vm-dev" is now "vm-prod", from var.env (main.tf:1)\n  updates 1: x_y.a')
+        self.assertEqual(causes(text, grown),
+                         'x_y.a.name: "vm-dev" is now "vm-prod", from var.env (main.tf:1)\n  updates 1: x_y.a')
 
     def test_of_for_each_only_the_keys_count(self) -> None:
         text = ('resource "x_y" "queue" {}\nlocals {\n  all = {\n    a = { url = "x" }\n    b = { url = x_y.queue.id }\n  }\n}\n'
