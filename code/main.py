@@ -4628,7 +4628,7 @@ def variable_term(module: ModuleInstance, block: Block, steps: Path) -> Term:
                 module.parent.known_argument(module.call, (name,), module.key)) is not None:
             return term_at(module.parent, module.call, (name, *steps), module.key)
     given = None if module.parent else module.inputs.variables.get(name)
-    # A plan lists every variable, also those that have their default.
+    # A plan may also list the variables that have their default.
     if given and not (given.source == "the plan" and module.has_default(block)):
         return Term(module, block, None, (), Expression("given"), steps)
     if "default" not in block.body:
@@ -9547,7 +9547,7 @@ def planned_inputs(plan: RealPlan, directory: str) -> Inputs:
         inputs.variables = {}
         inputs.add_file(name)
         candidates.append(inputs.variables)
-    inputs.give_up("is not in the plan")
+    inputs.variables, inputs.others = {}, None  # a plan may omit those that have their default
     for name, value in plan.variables.items():
         value = exact_json(compact_json(value))
         alike = [found[name] for found in candidates if name in found and found[name].value == value]
@@ -12434,6 +12434,14 @@ def objects_of(root: ModuleInstance) -> dict[Levels, Term]:
     return found
 
 
+def with_first_indexes(address: Levels, body: Term) -> Levels:
+    """Put 0 for the index of each unknown count: if the block has any object, it has that one."""
+    blocks = [body.block, *(module.call for module in body.module.outwards() if module.call)]
+    return tuple((name, key if key is not SOME_KEY or "for_each" in block.body
+                  else {"count": 0}.get(repetition_of(block)[-1]))
+                 for (name, key), block in zip(address, reversed(blocks)))
+
+
 def described(body: Term, is_sure: bool) -> Described:
     """Return an object as the files describe it."""
     block, traits = body.block, {}
@@ -12464,7 +12472,7 @@ def kept_as(root: ModuleInstance, address: Levels) -> Optional[Levels]:
         keys = module.instances(block)
         is_open = isinstance(keys, Unknown)
         if key is SOME_KEY:
-            if block.kind == "module" and not repetition_of(block):
+            if form is not str:
                 return None
         elif not isinstance(key, form) or not is_open and key not in keys:
             return None
@@ -12477,7 +12485,7 @@ def losses_between(old: Config, new: Config) -> tuple[list[str], list[Located]]:
     root, moves = root_instance(new), moves_in(new)
     sure, now = objects_of(root_instance(old)), objects_of(root)
     then, inputs = dict(sure), root.inputs
-    is_module = not (backend_block(old) or inputs.variables or any(old.of_kind("provider"))
+    is_module = not (backend_block(old) or any(each.source for each in inputs.variables.values())
                      or os.path.exists(os.path.join(inputs.directory, "terraform.tfstate")))
     for found, config in ((then, old), (now, new)) if is_module else ():  # callers choose the values
         blocks = {without_keys(levels_text(address)) for address in found}
@@ -12487,17 +12495,14 @@ def losses_between(old: Config, new: Config) -> tuple[list[str], list[Located]]:
     before: Objects = {}
     gone = []
     for first, body in then.items():
-        address = moved_address(first, moves)
-        kept = kept_as(root if first in sure else reviewed_root(new, True), address)
-        other = now.get(address)
-        if other and body.key is SOME_KEY and address == first and not any(
-                move.of(first) for move in moves) and (
-                "for_each" in body.block.body) != ("for_each" in other.block.body):
-            kept, address = None, with_last_key(address, 0 if "count" in body.block.body else "KEY")
+        address = moved_address(with_first_indexes(first, body), moves)
+        kept = kept_as(root, address)
+        if first not in sure or body.key is SOME_KEY or body.module.doubt():
+            kept = kept or kept_as(reviewed_root(new, True), address)  # it may have been off too
         before[kept or address] = described(body, first in sure)
         if kept is None and not is_part(without_keys(levels_text(address)), forgotten):
             gone.append(address)
-    after = {address: described(body, True) for address, body in now.items()}
+    after = {with_first_indexes(address, body): described(body, True) for address, body in now.items()}
     return ([levels_text(address) for address in gone if before[address].is_sure],
             loss_findings(root, before, after, gone, {}))
 
@@ -13771,7 +13776,7 @@ class Revision:
     def renamed(self) -> dict[str, str]:
         """The former name of each directory that "git mv" has moved."""
         words = git_names(self.top, "diff", "--name-status", "-M", "--diff-filter=R", self.commit,
-                          "--") if self.commit else []
+                          "--", "*.tf", "*.tofu", "*.tf.json", "*.hcl") if self.commit else []
         pairs = Counter((os.path.dirname(new), os.path.dirname(old))
                         for old, new in zip(words[1::3], words[2::3]) if KEPT_FILES.search(new))
         return {new: old for (new, old), _ in reversed(pairs.most_common())
