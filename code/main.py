@@ -9,7 +9,7 @@ unknown values, builds a second graph of create and destroy steps, and walks it 
     python3 main.py plan | apply | destroy                     where only these four types occur
     python3 main.py -help                                      commands; for one: COMMAND -help
 
-text -> blocks -> graph -> order -> plan -> steps -> run -> words
+text -> blocks -> values -> graph -> order -> plan -> steps -> run -> answers -> words -> commands
 
 The reading path: these functions, in this order, are the engine.
 
@@ -24,8 +24,8 @@ The reading path: these functions, in this order, are the engine.
   walk                  workers take what is ready; what needs a failed step is skipped
   Apply                 each step: its entry in the journal, its provider, the state
 
-Two more starting points: read_native turns native syntax into the form of JSON syntax, and
-review_config explains how review decides what to report.
+More starting points: read_native turns native syntax into the form of JSON syntax, Parser makes
+a tree of an expression, Evaluator computes it, and review_config decides what review reports.
 
 Contents (search for the name of a section; each uses only what stands above it):
 
@@ -44,12 +44,12 @@ Contents (search for the name of a section; each uses only what stands above it)
         · what a plan changes · where a changed value comes from · which edits explain a plan ·
         hidden dependencies · what exists together · findings · what a change destroys · reviewing
         directories · Terragrunt units · the order of many stacks · two revisions · the stacks that
-        a change touches
+        a change touches · the log of an apply · what decided how long an apply took · what a
+        failed apply left
   SHOW  states and plans as JSON · values as text · plans and states as text · errors and warnings
-        · progress · what a command works with · making and saving plans · commands that show
-        something · the log of an apply · what decided how long an apply took · what a failed apply
-        left · showing timings · commands that change something · commands that answer questions ·
-        the command line
+        · progress · showing timings
+  CALL  what a command works with · making and saving plans · commands that show something ·
+        commands that change something · commands that answer questions · the command line
 """
 import errno
 import gc
@@ -75,8 +75,19 @@ from functools import partial
 from heapq import heapify, heappop, heappush
 from json.encoder import encode_basestring  # writes a string as JSON and keeps non-ASCII characters
 from typing import (AbstractSet, Any, BinaryIO, Callable, Collection, Iterable, Iterator, Mapping,
-                    NamedTuple, Optional, Sequence, Union)
+                    NamedTuple, Optional, Sequence, Union, cast)
 from weakref import WeakValueDictionary
+
+# What other programs may rely on: the names of the lesson, and those that the manual has offered.
+__all__ = [
+    "Apply", "Attributes", "CHECKS", "Cause", "Change", "ConfigError", "CycleError", "Deps",
+    "Evaluator", "Finding", "HIDDEN", "Hidden", "LOOKS", "MinigraphError", "Missing", "PROVIDERS",
+    "Problem", "Provider", "RULES", "Runtime", "SCHEMAS", "Schema", "Spot", "StepError", "Survey",
+    "UNKNOWN", "apply_graph", "config_graph", "critical_path", "destroy_node",
+    "effective_cbd", "find_cycle", "is_known", "load_config", "main", "make_plan",
+    "parse_resource", "plan_resource", "reachable", "recover", "reference_target", "render_dot",
+    "resource_graph", "state_deps", "stringify", "template_parts", "transitive_reduction", "walk",
+    "waves", "with_unknown_computed"]
 
 # === READ =============================================================================
 
@@ -91,6 +102,11 @@ MAX_VARYING_MODULES = 10_000  # calls of modules that compute the source of anot
 MAX_INSTANCES = 100_000  # instances of one block, and of all modules together
 MAX_VALUE_SIZE = 20_000_000  # characters in one value, where an element counts as ELEMENT_SIZE
 ELEMENT_SIZE = 40
+MAX_UNPACKED = 256 << 20  # bytes in a zip or gzip file, once it is unpacked
+RECORDED_LIMIT = 1_000_000  # above this many dependencies, a state records only the direct ones
+MOST_ROUNDS = 50  # how many rounds of a "for" are searched for where its result comes from
+MOST_COMPARED = 300  # above this many new objects of a type, only equal ones count as renamed
+MAX_ESCAPING = 4  # levels of escaping in a log, as when JSON is nested in a JSON string
 MAX_STACK_FILES = 20  # levels of terragrunt.stack.hcl files inside each other
 MAX_MADE_UNITS = 10_000  # units that one terragrunt.stack.hcl generates
 MAX_STEPS = 1_000_000  # steps of evaluation in one stack; each character of its files adds one
@@ -168,6 +184,20 @@ class CycleError(MinigraphError):
 
 KEY = r'\[(?:\d+|"(?:[^"\\]|\\.)*")\]'  # the key of an instance: [0] or ["a"]
 KEY_ESCAPES = str.maketrans({"\n": r"\n", "\r": r"\r", "\t": r"\t", '"': r"\"", "\\": r"\\"})
+
+
+class LazyPattern:
+    """A regular expression that is compiled on first use, because most commands need only a few."""
+
+    def __init__(self, pattern: str, flags: int = 0) -> None:
+        self.source = pattern, flags
+
+    def __getattr__(self, name: str) -> Any:
+        method = vars(self)[name] = getattr(re.compile(*self.source), name)
+        return method
+
+
+lazy_pattern = cast("Callable[..., re.Pattern[str]]", LazyPattern)
 
 
 def module_of(address: str) -> tuple[str, str]:
@@ -293,21 +323,21 @@ COMMENT = r"/\*(?:[^*]|\*(?!/))*\*/"
 BLANKS = rf"(?:[ \t\r\n\f\v]|(?:\#|//)[^\n]*(?:\n|\Z)|{COMMENT})*"
 NAME = r"[^\W\d][\w-]*"
 STEP = rf'\s*(?:\.\s*(?:{NAME}|\d+|\*)|\[\s*(?:\d+|"[^"\\$%\n]*"|\*)\s*\])'
-TRAVERSAL = re.compile(rf"{NAME}(?:{STEP})*")
-DOTTED = re.compile(rf"{NAME}(?:\.{NAME})*")  # the common case: a traversal without indexes, a.b.c
-PLAIN_INTERPOLATION = re.compile(rf"(?<!\$)\$\{{({NAME}(?:\.{NAME})+)\}}")
-STEPS = re.compile(rf'\.\s*({NAME}|\*)|(?:\.|\[)\s*(\d+)|\[\s*(?:"([^"]*)"|(\*))\s*\]')
-HEREDOC = re.compile(rf"<<(-?)({NAME})\r?\n")
-STRING_MARK = re.compile(
+TRAVERSAL = lazy_pattern(rf"{NAME}(?:{STEP})*")
+DOTTED = lazy_pattern(rf"{NAME}(?:\.{NAME})*")  # the common case: a.b.c, without indexes
+PLAIN_INTERPOLATION = lazy_pattern(rf"(?<!\$)\$\{{({NAME}(?:\.{NAME})+)\}}")
+STEPS = lazy_pattern(rf'\.\s*({NAME}|\*)|(?:\.|\[)\s*(\d+)|\[\s*(?:"([^"]*)"|(\*))\s*\]')
+HEREDOC = lazy_pattern(rf"<<(-?)({NAME})\r?\n")
+STRING_MARK = lazy_pattern(
     r'\\(?:u[0-9a-fA-F]{4}|U[0-9a-fA-F]{8}|.)|"|\n|(?<!\$)\$+\{|(?<!%)%+\{', re.DOTALL)
 # In a run of dollar signs, only the first can start a match. That keeps the search linear.
-TEMPLATE_MARK = re.compile(r"(?<!\$)\$+\{|(?<!%)%+\{")
+TEMPLATE_MARK = lazy_pattern(r"(?<!\$)\$+\{|(?<!%)%+\{")
 ESCAPES = {"n": "\n", "r": "\r", "t": "\t", '"': '"', "\\": "\\"}
 ESCAPE_ADVICE = 'If "${" is meant for another program, such as a shell, write "$${" instead.'
 CLOSING = {"(": ")", "[": "]", "{": "}"}
 CONSTANTS = {"true": True, "false": False, "null": None}
 # Matches the tokens needed to find an expression's end: delimiters, brackets, quotes, <<, comments.
-END_MARK = re.compile(
+END_MARK = lazy_pattern(
     r'["(\[{)\]}\n,=:]|<<-?(?=[^\W\d])|#[^\n]*|//[^\n]*|/\*.*?(?:\*/|\Z)|\Z', re.DOTALL)
 
 
@@ -508,7 +538,7 @@ def parse_reference(text: str) -> Reference:
 # "${var.on ? 1 : 0}"  ->  Expression("conditional", parts=(the reference var.on, 1, 0))
 
 FIXED_STEP = rf'\s*(?:\.\s*(?:{NAME}|\d+)|\[\s*(?:\d+|"[^"\\$%\n]*")\s*\])'
-TOKEN = re.compile(
+TOKEN = lazy_pattern(
     rf"""{BLANKS}(?:
     (?P<call>{NAME}(?:::{NAME})*[ \t]*\()
     |(?P<traversal>{NAME}(?:{FIXED_STEP})*)
@@ -522,7 +552,7 @@ TOKEN_ADVICE = {"'": ' Use double quotes (") around strings.',
                 "$": " Outside of quotes, write a reference without ${ }."}
 PRECEDENCE = {"||": 1, "&&": 2, "==": 3, "!=": 3, "<": 4, "<=": 4, ">": 4, ">=": 4, "+": 5, "-": 5,
               "*": 6, "/": 6, "%": 6}
-FOR = re.compile(rf"{BLANKS}for\s+({NAME})(?:\s*,\s*({NAME}))?\s+in\b", re.DOTALL)
+FOR = lazy_pattern(rf"{BLANKS}for\s+({NAME})(?:\s*,\s*({NAME}))?\s+in\b", re.DOTALL)
 
 FUNCTION_NAMES = set("""
 abs abspath alltrue anytrue assumeequal assumelistlength assumelistlengthmax assumelistlengthmin
@@ -964,17 +994,17 @@ BLOCK_LABELS = {  # how many labels a block at the top level has
     "output": 1, "provider": 1, "check": 1, "locals": 0, "terraform": 0, "moved": 0, "import": 0,
     "removed": 0, "language": 0}
 BLOCK_FORMS = ("", '"NAME" ', '"TYPE" "NAME" ')  # shown in errors; indexed by the number of labels
-SKIPPED = re.compile(BLANKS)
-SPACE = re.compile(rf"(?:[ \t]|{COMMENT})*")
+SKIPPED = lazy_pattern(BLANKS)
+SPACE = lazy_pattern(rf"(?:[ \t]|{COMMENT})*")
 # A fast path for "NAME = VALUE" lines whose value is a simple literal or a reference.
-PLAIN_ARGUMENT = re.compile(
+PLAIN_ARGUMENT = lazy_pattern(
     rf'({NAME})[ \t]*=[ \t]*'
     rf'(?:"([^"\\$%\n]*)"|(-?\d+|true|false|null)|({NAME}(?:\.{NAME})+))[ \t]*(?=\r?\n)')
-ARGUMENT = re.compile(rf"({NAME})(?:[ \t]|{COMMENT})*=(?!=)")
-BLOCK_HEAD = re.compile(rf'({NAME})(?![\w-])((?:[ \t]|"[^"\n]*"|{NAME}(?![\w-])|{COMMENT})*)\{{')
-LABEL = re.compile(rf'{COMMENT}|"([^"\n]*)"|({NAME})')
-NUMBER = re.compile(r"-?[ \t]*\d+(?:\.\d+)?(?:[eE][-+]?\d+)?")
-OBJECT_KEY = re.compile(rf"({NAME}|\d+)\s*(?:=(?![=>])|:)")
+ARGUMENT = lazy_pattern(rf"({NAME})(?:[ \t]|{COMMENT})*=(?!=)")
+BLOCK_HEAD = lazy_pattern(rf'({NAME})(?![\w-])((?:[ \t]|"[^"\n]*"|{NAME}(?![\w-])|{COMMENT})*)\{{')
+LABEL = lazy_pattern(rf'{COMMENT}|"([^"\n]*)"|({NAME})')
+NUMBER = lazy_pattern(r"-?[ \t]*\d+(?:\.\d+)?(?:[eE][-+]?\d+)?")
+OBJECT_KEY = lazy_pattern(rf"({NAME}|\d+)\s*(?:=(?![=>])|:)")
 
 
 def skip_blanks(text: str, position: int, blanks: "re.Pattern[str]" = SKIPPED) -> int:
@@ -1029,7 +1059,7 @@ def nested_block(text: str, head: "re.Match[str]", file: str, body: WrittenBody)
     return end
 
 
-LINE_END = re.compile(rf"(?:[ \t]|{COMMENT})*(?:\r?\n|\#|//|\Z)")
+LINE_END = lazy_pattern(rf"(?:[ \t]|{COMMENT})*(?:\r?\n|\#|//|\Z)")
 
 
 def end_line(text: str, position: int, what: str) -> None:
@@ -1196,7 +1226,7 @@ JSON_HINTS = {  # maps the character at which JSON parsing failed to a hint for 
     **dict.fromkeys("}],", "A value is missing, or there is one comma too many."),
     "'": "JSON strings need double quotes.",
     "\ufeff": "Save the file without a byte order mark."}
-JSON_BLANKS = re.compile(r"[\s,:]*")
+JSON_BLANKS = lazy_pattern(r"[\s,:]*")
 
 
 def read_json(text: str) -> Value:
@@ -1486,7 +1516,7 @@ def encoding_problem(data: bytes) -> Optional[SyntaxProblem]:
 
 # Characters that are invisible or look like a space. Terraform does not accept them as spaces.
 INVISIBLE = "[\u00a0\u00ad\u1680\u180e\u2000-\u200f\u2028-\u202f\u205f-\u2064\u3000\ufeff]"
-IN_CODE = re.compile(  # skips strings, comments and heredocs, where such characters are allowed
+IN_CODE = lazy_pattern(  # skips strings, comments and heredocs, where such characters are allowed
     r'"(?:[^"\\\n]|\\.)*"|#[^\r\n]*|//[^\r\n]*|/\*.*?\*/'
     r"|<<-?([^\W\d][\w-]*)\n.*?^[ \t]*\1[ \t]*$"
     rf"|({INVISIBLE})|(\r(?!\n))", re.DOTALL | re.MULTILINE)
@@ -2151,7 +2181,7 @@ def same(left: Value, right: Value) -> bool:
     return bool(left == right) and is_known(left) and type_of(left) == type_of(right)
 
 
-SECRET_NAME = re.compile("passw|secret|token|private_key|credential", re.IGNORECASE)
+SECRET_NAME = lazy_pattern("passw|secret|token|private_key|credential", re.IGNORECASE)
 HIDDEN_VALUE = "(sensitive value)"
 MOST_SHOWN = 60  # values with more characters than this are truncated
 
@@ -3325,8 +3355,9 @@ class Files:
         return path
 
     def content(self, name: str) -> bytes:
-        """Return a file's content. A missing file is not known, as a build may still write it."""
+        """Return a file's content."""
         path = self.path(name)
+        require(os.path.isfile(path), "a file that exists")
         check_size(os.path.getsize(path))
         return read_bytes(path)
 
@@ -3852,8 +3883,9 @@ class Evaluator:
             result = unknown_from(name, values, function.gives, blamed)
             result.refined |= function.gives is ANY or name == "jsonencode"
             is_bare = all(isinstance(each, Unknown) and not each.recipe for each in values)
-            may_be_found = name == "index" and is_known(values[1])
-            return in_doubt(result) if may_be_found or name in SEEING_MORE and not is_bare else result
+            if name in SEEING_MORE and not is_bare or name == "index" and is_known(values[1]):
+                return in_doubt(result)
+            return result
         found = function.run(*values)
         if isinstance(found, str):
             check_size(len(found))
@@ -3906,8 +3938,8 @@ def either_of(holds: Unknown, one: Value, other: Value) -> Value:
 # --- inputs ---------------------------------------------------------------------------
 # TF_VAR_zones=2 minigraph order -var=zones=3  ->  Inputs.variables {"zones": Given("3", "-var")}
 
-VARIABLE_FILE = re.compile(r"(?!.*(example|sample|template)).*\.tfvars(\.json)?")
-READ_ALWAYS = re.compile(r"terraform\.tfvars(\.json)?|.*\.auto\.tfvars(\.json)?")
+VARIABLE_FILE = lazy_pattern(r"(?!.*(example|sample|template)).*\.tfvars(\.json)?")
+READ_ALWAYS = lazy_pattern(r"terraform\.tfvars(\.json)?|.*\.auto\.tfvars(\.json)?")
 NOT_GIVEN = "has no value: pass it with -var or -var-file"
 
 
@@ -4388,7 +4420,8 @@ class ModuleInstance(Evaluator):
                 return value
             return Unknown(origin=origin) if unmarked(value) is None else loosely_typed(value)
         if block.kind == "data":
-            delay = self.remembered(f"{block.address}{key_text(key)} (delay)", self.delay, block, key)
+            delay = self.remembered(f"{block.address}{key_text(key)} (delay)", self.delay, block,
+                                    key)
             return Unknown(origin=delay.origin._replace(name=origin.name))
         is_copy = f"{kind}.{name}" == "terraform_data.output" and (
             type(sample_of(self.attribute(block, key, "input"))) in TYPES)
@@ -4496,7 +4529,6 @@ def instances_of(root: ModuleInstance) -> Instances:
 # --- where a value comes from ---------------------------------------------------------
 # count = local.on ? 1 : 0  ->  local.on  ->  var.backups  ->  false (terraform.tfvars:3)
 
-MOST_ROUNDS = 50  # how many rounds of a "for" are searched for where its result comes from
 PASSING_ON = ("sensitive", "nonsensitive", "jsonencode", *CASTS)  # these keep a value's parts
 
 
@@ -5148,6 +5180,39 @@ def contract(deps: Deps, keep: Iterable[str]) -> Deps:
             for node, found in deps.items() if node in kept}
 
 
+def deciding_edges(deps: Deps, keep: AbstractSet[str]) -> Deps:
+    """Return a graph of ``keep`` that has the waves and the critical path of the contracted one.
+
+    Contracting a node that joins two large groups makes an edge for every pair. Here each node
+    keeps only its latest dependency, and the members of a loop form a ring.
+    """
+    found: Deps = {}
+    latest: dict[str, tuple[int, str]] = {}  # (minus its wave, its name) for what a node stands for
+    for members in components(deps):
+        wave, name = min((latest[need] for node in members for need in deps.get(node, ())
+                          if need in latest), default=(0, ""))
+        kept = sorted(node for node in members if node in keep)
+        for node, following in zip(kept, kept[1:] + kept[:1]):
+            found[node] = {name, following} - {"", node}
+        latest.update(dict.fromkeys(members, (wave - 1, kept[0]) if kept else (wave, name)))
+    return found
+
+
+def contracted_around(deps: Deps, keep: AbstractSet[str], named: Sequence[set[str]]) -> Deps:
+    """Return those edges of the contracted graph that touch one group, or lie between two."""
+    found: Deps = {node: set() for node in keep}
+    ends, users = set().union(*named), invert(deps)
+    if len(named) > 1:
+        between = ends | reachable(deps, *ends) & reachable(users, *ends)
+        return {**found, **contract(within(deps, between), keep)}
+    onward, back = ({node: graph[node] for node in graph.keys() - keep} for graph in (deps, users))
+    for node in ends:
+        found[node] |= (deps[node] | reachable(onward, *deps[node])) & keep
+        for user in (users[node] | reachable(back, *users[node])) & keep:
+            found[user].add(node)
+    return found
+
+
 # --- the configuration graph ----------------------------------------------------------
 # aws_subnet.a { vpc_id = local.vpc }, locals { vpc = aws_vpc.b.id }
 #   ->  {"aws_subnet.a": {"local.vpc"}, "local.vpc": {"aws_vpc.b"}, "aws_vpc.b": set()}
@@ -5646,7 +5711,8 @@ rect { fill: #f4f6fa; stroke: #6b7a90 } text { fill: #1b2430 } path { fill: none
 .explicit { stroke-dasharray: 5 3 } .loop { stroke: #d22; stroke-width: 2 }
 marker path { fill: #8a97a8; fill: context-stroke }
 .create rect { fill: #d7f5dd } .update rect { fill: #fdf0c4 } .destroy rect { fill: #fbd5d5 }
-.replace rect { fill: #ead9f8 }
+.replace rect { fill: #ead9f8 } .likely { stroke-dasharray: 1 3 }
+rect.critical, path.critical { stroke: #d9730d; stroke-width: 2.5 }
 @media (prefers-color-scheme: dark) {
 svg { background: #15191f } rect { fill: #232a34; stroke: #7d8da3 } text { fill: #e4e9f0 }
 path { stroke: #7d8da3 } .title { fill: #a3b0c2 }
@@ -5675,6 +5741,8 @@ class Drawn(NamedTuple):
     sizes: dict[str, int] = {}  # the number of nodes inside each folded module
     weights: dict[Edge, int] = {}  # the number of edges merged into each line between two boxes
     marks: dict[str, str] = {}  # what follows a name: " (x3)" for 3 instances, or " (?)"
+    whole: Deps = {}  # the graph with its joining nodes, if ``deps`` has only the deciding edges
+    critical: Sequence[str] = ()  # the nodes or boxes on the critical path, in its order
     remark: str = ""  # explains ``marks`` and ``left_out``
     facts: Document = {}  # further keys of a JSON answer
     likely: AbstractSet[Edge] = frozenset()
@@ -5719,7 +5787,43 @@ def folded(drawn: Drawn, focus: Sequence[set[str]] = ()) -> Drawn:
                 result[box[node]].add(box[need])
                 weights[box[node], box[need]] += 1
     sizes = Counter(name for node, name in box.items() if name != node)
-    return drawn._replace(deps=result, sizes=sizes, weights=weights)
+    return drawn._replace(deps=result, sizes=sizes, weights=weights,
+                          critical=[box.get(node, node) for node in drawn.critical])
+
+
+def critical_nodes(drawn: Drawn) -> list[str]:
+    """Return the critical path that ``order`` shows, with the data sources that lie on it."""
+    steps = {node for node in drawn.deps if drawn.actions or not is_data(node)}
+    deps, knots = condensed(deciding_edges(drawn.deps, steps))
+    path = [knots.get(node, [node])[0] for node in critical_path(deps)]
+    found, users = path[:1], invert(drawn.deps)
+    for need, node in zip(path, path[1:]):
+        found += [node] if need in drawn.deps[node] else (
+            shortest_path(drawn.deps, node, need, users)[-2::-1])
+    return found if path[1:] and not drawn.red else []
+
+
+def legend_of(drawn: Drawn) -> str:
+    """Return one line that explains the signs which a picture uses."""
+    marks = set(drawn.marks.values())
+    signs = {"arrow: needs": True, "orange: critical path": drawn.critical, "red: loop": drawn.red,
+             "dashed: depends_on": drawn.explicit, "dotted: likely": drawn.likely,
+             "(x3): instances": marks - {" (?)"}, "(?): may not exist": " (?)" in marks,
+             "(7): folded blocks": drawn.sizes}
+    return ", ".join(text for text, is_used in signs.items() if is_used)
+
+
+def packed_columns(deps: Deps) -> dict[str, int]:
+    """Return ``columns_of``, but with the unconnected nodes of each module spread over columns."""
+    column, users = columns_of(deps), invert(deps)
+    alone = sorted((node for node in column if not deps.get(node) and not users[node]),
+                   key=sort_key)
+    width = max(max(column.values(), default=0) + 1, math.isqrt(len(alone) // 4))
+    for _, nodes in frames(alone):
+        group = list(nodes)
+        across = min(width, 1 + (len(group) - 1) // 3)
+        column.update((node, number % across) for number, node in enumerate(group))
+    return column
 
 
 def columns_of(deps: Deps) -> dict[str, int]:
@@ -5750,7 +5854,7 @@ class Picture:
     """
 
     def __init__(self, drawn: Drawn) -> None:
-        self.drawn, self.column = drawn, columns_of(drawn.deps)
+        self.drawn, self.column = drawn, packed_columns(drawn.deps)
         self.links: dict[Edge, None] = {}  # edges as (left node, right node), ignoring direction
         last = dict(self.column)  # the rightmost column in which each node needs a box or lane
         for node, found in sorted(drawn.deps.items()):
@@ -5758,6 +5862,8 @@ class Picture:
                 left, right = sorted((node, need), key=self.column.__getitem__)
                 self.links[left, right] = None
                 last[left] = max(last[left], self.column[right] - 1)
+        self.critical = set(drawn.critical)
+        self.alone = self.column.keys() - {node for link in self.links for node in link}
         # bands[module][column] lists the nodes that have a box or lane in that column.
         self.bands: dict[str, dict[int, list[str]]] = {}
         for node in sorted(self.column, key=sort_key):
@@ -5783,14 +5889,16 @@ class Picture:
         for module in sorted(self.bands, key=lambda path: path.split(".")):
             top += ROW if module else 0
             bottom = top
-            for column, nodes in self.bands[module].items():
-                nodes.sort(key=lambda node: wanted.get((node, column), 0.0))
-                height = top
-                for node in nodes:
-                    size = ROW if column == self.column[node] else LANE
-                    self.middle[node, column] = height + size / 2
-                    height += size + GAP
-                bottom = max(bottom, height)
+            for is_alone in (False, True):  # the unconnected boxes form a grid below the others
+                start = bottom
+                for column, nodes in self.bands[module].items():
+                    nodes.sort(key=lambda node: wanted.get((node, column), 0.0))
+                    height = start
+                    for node in [node for node in nodes if (node in self.alone) == is_alone]:
+                        size = ROW if column == self.column[node] else LANE
+                        self.middle[node, column] = height + size / 2
+                        height += size + GAP
+                    bottom = max(bottom, height)
             self.frames += [(module, top, bottom)] if module else []
             top = bottom + GAP
         return top
@@ -5817,7 +5925,9 @@ class Picture:
 def render_svg(drawn: Drawn) -> str:
     """Return the graph as a picture that every browser shows, in light and in dark mode."""
     picture = Picture(drawn)
-    width, height = round(picture.left[-1]), round(picture.height)
+    legend, critical = legend_of(drawn), set(zip(drawn.critical, drawn.critical[1:]))
+    width = round(max(picture.left[-1], len(legend) * LETTER + 40))
+    height = round(picture.height) + ROW
     lines = [f'<svg xmlns="http://www.w3.org/2000/svg" id="whole" width="{width}"'
              f' height="{height}" viewBox="0 0 {width} {height}">',
              f"<style>{PICTURE_STYLE}{FIT.format(width, height)}</style>",
@@ -5826,6 +5936,7 @@ def render_svg(drawn: Drawn) -> str:
     passed: dict[tuple[str, int], set[str]] = {}  # lane -> CSS classes of the edges in it
     for left, right in picture.links:
         mark, last = link_mark(drawn, left, right), picture.column[right] - 1
+        mark += " critical" if {(left, right), (right, left)} & critical else ""
         weight = drawn.weights.get((left, right), 0) + drawn.weights.get((right, left), 0)
         for column in range(picture.column[left], last):
             loads[left, column] += weight
@@ -5836,11 +5947,13 @@ def render_svg(drawn: Drawn) -> str:
         ends += thickness(weight)
         lines.append(f'<path class="{mark}" d="{picture.curve(left, last, right)}"{ends}/>')
     for (node, column), marks in passed.items():
-        mark = "loop" if "loop" in marks else min(marks)
+        mark = "loop" if "loop" in marks else max(sorted(marks),
+                                                  key=lambda each: "critical" in each)
         ends = ' marker-start="url(#need)"' if column == picture.column[node] else ""
         line = f"{picture.curve(node, column, node)} h{picture.widths[column + 1]:.0f}"
         lines.append(f'<path class="{mark}" d="{line}"{ends}{thickness(loads[node, column])}/>')
     lines += [box_drawn(picture, node) for node in picture.column]
+    lines.append(f'<text class="title" x="20" y="{height - 12}">{legend}</text>')
     cover = f'<title>Click to enlarge</title><rect width="{width}" height="{height}"/>'
     return "\n".join([*lines, f'<a href="#whole">{cover}</a>', "</svg>", ""])
 
@@ -5856,17 +5969,20 @@ def box_drawn(picture: Picture, node: str) -> str:
     label, column = label_of(picture.drawn, node), picture.column[node]
     left, top = round(picture.left[column]), round(picture.middle[node, column] - ROW / 2)
     width = round(box_width(picture.drawn, node))
+    mark = ' class="critical"' if node in picture.critical else ""
     return (
         f'<g class="{picture.drawn.actions.get(node, "node")}"><title>{escape(node)}</title>'
-        f'<rect x="{left}" y="{top}" width="{width}" height="{ROW}" rx="3"/>'
+        f'<rect x="{left}" y="{top}" width="{width}" height="{ROW}" rx="3"{mark}/>'
         f'<text x="{left + 8}" y="{top + 15}">{escape(label)}</text></g>')
 
 
 def link_mark(drawn: Drawn, left: str, right: str) -> str:
-    """Return the CSS class of an edge: "loop", "explicit" (from depends_on alone) or "plain"."""
+    """Return the CSS class of an edge: "loop", "likely", "explicit" (depends_on) or "plain"."""
     edge = (right, left) if left in drawn.deps.get(right, ()) else (left, right)
     if edge in drawn.red:
         return "loop"
+    if edge in drawn.likely:
+        return "likely"
     return "explicit" if edge in drawn.explicit else "plain"
 
 
@@ -5903,10 +6019,14 @@ def render_mermaid(drawn: Drawn) -> str:
             lines.append("  end")
     for node, need in edges:
         arrow = "-.->" if (node, need) in drawn.explicit else "-->"
+        arrow = "-. likely .->" if (node, need) in drawn.likely else arrow
         lines.append(f"  n{number[node]} {arrow} n{number[need]}")
     red = [str(position) for position, edge in enumerate(edges) if edge in drawn.red]
     if red:
         lines.append(f"  linkStyle {','.join(red)} stroke:red")
+    lines += [f"  style n{number[node]} stroke:#d9730d,stroke-width:3px"
+              for node in dict.fromkeys(drawn.critical) if node in number]
+    lines += [f"  legend[\"{legend_of(drawn)}\"]", "  style legend fill:none,stroke:none"]
     return "\n".join([*lines, ""])
 
 
@@ -6334,7 +6454,6 @@ def check_arguments(type_name: str, args: Attributes) -> list[Problem]:
 # {"version": 4, "resources": [{"type": "local_file", "name": "a", ...}], ...}
 #   <->  State.objects["local_file.a"]
 
-RECORDED_LIMIT = 1_000_000  # above this many dependencies, a state records only the direct ones
 DIRECT = "minigraph_dependencies"  # a state file with this key records only direct dependencies
 TERRAFORM_VERSION = "1.11.4"  # state files and JSON output have the format of this release
 VERSION = "1.1.0"  # minigraph's own version, also used in the package metadata
@@ -8935,7 +9054,8 @@ class Tool(NamedTuple):
 
     def action_of(self, code: int) -> str:
         """Return the action that a number in a plan file stands for (planfile.proto)."""
-        own = {9: "open", 10: "forget, create"} if self.name == "OpenTofu" else {9: "create, forget"}
+        own = {9: "open",
+               10: "forget, create"} if self.name == "OpenTofu" else {9: "create, forget"}
         return {**PLAN_ACTIONS, **own}.get(code, f"number {code}")
 
     def reason_of(self, code: int) -> str:
@@ -8956,15 +9076,15 @@ PLAN_REASONS = (  # the "action_reason" names, indexed by their numeric code in 
     "delete_because_no_move_target", "read_because_check_nested")
 TOFU_REASONS = ("delete_because_enabled_false", "forgot_because_lifecycle_destroy_in_state",
                 "forgot_because_lifecycle_destroy_in_config")
-TOFU_SIGNS = (r'"tofu init"|registry\.opentofu\.org|\bOpenTofu (v?\d|will|used)|"tofu\.ui"|\btofu: '
-              r"|: (Open|Close) complete")
+TOFU_SIGNS = ('"tofu init"', "registry.opentofu.org", "OpenTofu v", "OpenTofu will", '"tofu.ui"',
+              " tofu: ", ": Open complete")
 
 
 def tool_of(text: str, version: str = "") -> Tool:
     """Return the tool whose traces are in a text, such as a lock file or a log."""
-    told = re.search(r"\b(?:OpenTofu|Terraform) v?(\d[\d.]+)", text)
+    told = re.search(r"OpenTofu v?(\d[\d.]+)", text) or re.search(r"Terraform v?(\d[\d.]+)", text)
     numbers = tuple(map(int, re.findall(r"\d{1,6}", version or (told[1] if told else ""))[:3]))
-    if re.search(TOFU_SIGNS, text):
+    if any(sign in text for sign in TOFU_SIGNS):
         return Tool("OpenTofu", numbers)
     return Tool("Terraform" if numbers or "Terraform " in text else "", numbers)
 
@@ -9108,7 +9228,8 @@ def understood(plan: RealPlan) -> RealPlan:
             plan.notes.append(f"minigraph does not know the {what} of {some(strange)}, so this"
                               " answer may be incomplete. A newer minigraph may know it.")
     drift = {change.address: change for change in plan.drift}
-    return plan._replace(changes=[without_habits(each, drift.get(each.address)) for each in changes])
+    return plan._replace(
+        changes=[without_habits(each, drift.get(each.address)) for each in changes])
 
 
 ADDED_TAGS = {  # tags_all merges a resource's tags with its provider's default_tags
@@ -9325,7 +9446,8 @@ def read_plan_members(members: Mapping[str, bytes]) -> RealPlan:
     given = [dict(fields(content)) for number, content in plan if number == VARIABLES]
     variables = {item[1].decode(): unpack_value(dict(fields(item[2]))[1], 0)[0] for item in given}
     invocations = [read_invocation(content) for number, content in plan if number == INVOCATIONS]
-    return understood(RealPlan(changes, recorded_objects(state), files, targets, notes, False, drift,
+    return understood(RealPlan(changes, recorded_objects(state), files, targets, notes, False,
+                               drift,
                                variables, tool, (PLAN_MODE, 1) in plan, invocations))
 
 
@@ -9493,17 +9615,32 @@ def damaged(name: str, error: Exception) -> MinigraphError:
                           " file again in binary mode, or create it again.")
 
 
+def check_unpacked(size: int, name: str) -> None:
+    """Refuse a packed file whose content is larger than MAX_UNPACKED."""
+    if size > MAX_UNPACKED:
+        raise LimitReached("The packed file is too large", f"{name} unpacks to more than the limit"
+                           f" of {MAX_UNPACKED >> 20} MiB. Unpack a log yourself, and pass a plan"
+                           ' as the output of "show -json".')
+
+
 def members_of(data: bytes, name: str) -> dict[str, bytes]:
     """Unpack zip or gzip data into {file name: contents}. Plain data gives {name: data}."""
     import gzip
     import io
     import zipfile
     try:
-        data = gzip.decompress(data) if data[:2] == b"\x1f\x8b" else data
+        if data[:2] == b"\x1f\x8b":
+            with gzip.open(io.BytesIO(data)) as stream:
+                check_unpacked(stream.seek(MAX_UNPACKED + 1), name)  # this keeps nothing in memory
+            data = gzip.decompress(data)
         if data[:2] == b"PK":
             with zipfile.ZipFile(io.BytesIO(data)) as archive:
-                return {each: archive.read(each) for each in archive.namelist()
-                        if not each.endswith("/") and not each.startswith("__MACOSX/")}
+                check_unpacked(sum(each.file_size for each in archive.infolist()), name)
+                return {each.filename: archive.open(each).read(each.file_size + 1)
+                        for each in archive.infolist()
+                        if not each.is_dir() and not each.filename.startswith("__MACOSX/")}
+    except LimitReached:
+        raise
     except Exception as error:  # a damaged file can cause nearly any exception
         raise damaged(name, error) from None
     if data[257:262] == b"ustar":
@@ -9550,7 +9687,8 @@ def planned_inputs(plan: RealPlan, directory: str) -> Inputs:
     inputs.variables, inputs.others = {}, None  # a plan may omit those that have their default
     for name, value in plan.variables.items():
         value = exact_json(compact_json(value))
-        alike = [found[name] for found in candidates if name in found and found[name].value == value]
+        alike = [found[name]
+                 for found in candidates if name in found and found[name].value == value]
         is_sure = len(alike) == 1 or alike and READ_ALWAYS.fullmatch(alike[-1].source)
         inputs.variables[name] = alike[-1] if is_sure else Given(value, "the plan")
     return inputs
@@ -9599,7 +9737,8 @@ def real_graph(plan: RealPlan, config: PlannedConfig) -> StepGraph:
     loose = {step.name: step for step in steps if step.change.action not in KNOWN_ACTIONS
              or step.change.action == "forget" and not plan.tool.orders_forgetting}
     steps = [step for step in steps if step.name not in loose]
-    needs = needs_of_objects(plan, steps, config.deps)
+    has_destroys = any(step.destroys for step in steps)
+    needs = needs_of_objects(plan, steps if has_destroys else [], config.deps)
     configured = with_instances(steps, config.deps, plan.tool)
     steps += action_steps(plan, config, configured)
     graph = apply_graph(steps, configured, between_providers(steps, configured, [needs]))
@@ -9638,7 +9777,8 @@ def action_steps(plan: RealPlan, config: PlannedConfig, configured: Deps) -> lis
             name += f" ({'before' if each.is_before else 'after'} {each.trigger})"
         uses = config.causes.uses
         configured[block] = {need for need in config.deps.get(block, ())
-                             if (block, need) not in uses or uses[block, need].block.kind == "action"}
+                             if (block, need) not in uses
+                             or uses[block, need].block.kind == "action"}
         others = earlier.setdefault((trigger, each.is_before), [])
         configured[name] = configured[block] | {
             step for other, step in others if other.position < each.position}
@@ -9805,11 +9945,15 @@ def is_part(address: str, targets: Sequence[str]) -> bool:
 
 def rule_between(graph: StepGraph, name: str, other: str) -> str:
     """Return the rule that makes one step wait directly for another, or "" if none does."""
-    passing = {node: found for node, found in graph.deps.items() if node not in graph.steps}
     for rule, waits in graph.rules.items():
-        direct = waits.get(name, set())
-        if other in direct or other in reachable(passing, *direct):
-            return rule
+        groups = [waits.get(name, set())]
+        seen: set[str] = set()
+        for group in groups:  # the list grows in the loop
+            if other in group:
+                return rule
+            helpers = {node for node in group if node not in graph.steps and node not in seen}
+            seen |= helpers
+            groups += [graph.deps.get(node, set()) for node in helpers]
     return ""
 
 
@@ -10546,7 +10690,8 @@ def changed_objects(facts: PlanFacts, lead: Lead, block: Block) -> list[Behind]:
         if not (steps and change.before and change.after):
             found.append(address)
         elif was != becomes and steps[0] in block.body:
-            found += [each._replace(rank=min(each.rank, lead.rank)) if isinstance(each, Lead) else each
+            found += [each._replace(rank=min(each.rank, lead.rank)) if isinstance(each, Lead)
+                      else each
                       for each in changed_arguments(facts, change, body)
                       if argument_of(each) == steps[0]]
         elif was != becomes:
@@ -10574,7 +10719,8 @@ def copied_from(lead: Lead, sources: Sources) -> list[Behind]:
     onward = lead.to(source)
     if term.calls("merge"):
         onward = onward._replace(is_shadowed=source.node is not term.node.parts[-1])
-    suspects: list[Behind] = [lead.suspect(each) for each in choosers if each.node.kind != "literal"]
+    suspects: list[Behind] = [lead.suspect(each)
+                              for each in choosers if each.node.kind != "literal"]
     if lead.was is UNSEEN:
         return [onward, *suspects]
     others = []
@@ -10956,7 +11102,8 @@ def explain(way: WayBack) -> list[tuple[Edit, list[Planned]]]:
             left -= heads
         elif heads:
             heappush(ahead, (-len(heads), doubt, node))
-    found = [(edits[node], {way.heads[head] for head in explains[node]}) for node in sorted(explains)]
+    found = [(edits[node], {way.heads[head] for head in explains[node]})
+             for node in sorted(explains)]
     found.append((UNEXPLAINED, set(way.heads.values()).difference(*(each for _, each in found))))
     return [(edit, [way.objects[address] for address in sorted(addresses)])
             for edit, addresses in sorted(found, key=lambda cause: -len(cause[1])) if addresses]
@@ -10969,7 +11116,8 @@ def shown_values(was: Value, becomes: Value) -> list[str]:
         return texts
     if isinstance(was, list) and isinstance(becomes, list):
         shared = set(map(essence_of, was)).intersection(map(essence_of, becomes))
-        sides = [[each for each in side if essence_of(each) not in shared] for side in (was, becomes)]
+        sides = [[each for each in side if essence_of(each) not in shared]
+                 for side in (was, becomes)]
         if len(sides[0]) == len(sides[1]) == 1:  # only one element differs
             return shown_values(sides[0][0], sides[1][0])
         if shared and any(sides):
@@ -10987,7 +11135,8 @@ def old_and_new(way: WayBack, lead: Lead, is_secret: bool) -> str:
     is_secret = is_secret or holds_secret(sides) or any(
         secret in text for text in leaves_of(sides) if isinstance(text, str)
         for secret in way.facts.secrets)
-    if any(HIDDEN_VALUE in shown_text(Sensitive(side) if is_secret else side, name) for side in sides):
+    if any(HIDDEN_VALUE in shown_text(Sensitive(side) if is_secret else side, name)
+           for side in sides):
         return "another sensitive value"
     was, becomes = shown_values(*sides)
     if unmarked(lead.was) is None or isinstance(lead.was, Unknown):
@@ -11434,7 +11583,8 @@ MODULE_TYPES = {  # what well-known modules make
     "eks/aws": "aws_eks_cluster", "ecs/aws": "aws_ecs_cluster", "s3-bucket/aws": "aws_s3_bucket",
     "lambda/aws": "aws_lambda_function", "dynamodb-table/aws": "aws_dynamodb_table",
     "sqs/aws": "aws_sqs_queue", "sns/aws": "aws_sns_topic", "ecr/aws": "aws_ecr_repository",
-    "network/google": "google_compute_network", "kubernetes-engine/google": "google_container_cluster"}
+    "network/google": "google_compute_network",
+    "kubernetes-engine/google": "google_container_cluster"}
 
 
 def made_by(source: str) -> str:
@@ -11734,7 +11884,8 @@ def names_used(found: Found, ends: set[str]) -> Iterator[tuple[str, str, tuple[s
             if single != argument:
                 yield "", text, named_in(single, text)
             if argument == "resource_id" and (path := re.fullmatch(r"(\w+)[/:](.*)", text)):
-                yield from (("", text, (path[1], name, "")) for name in re.split("[/:]", path[2])[-2:])
+                yield from (("", text, (path[1], name, ""))
+                            for name in re.split("[/:]", path[2])[-2:])
 
 
 def differ(one: str, other: str) -> bool:
@@ -11797,7 +11948,8 @@ def by_file(survey: Survey) -> Iterator[Missing]:
         found = survey.found[waiter]
         commands = [comparable_text(found.value(text)) for argument, text in texts_in(
             found.block.body.get("provisioner")) if argument in ("command", "interpreter")]
-        paths = {os.path.normpath(comparable_text(found.value(text))) for argument, text in texts_in(
+        paths = {os.path.normpath(comparable_text(found.value(text)))
+                 for argument, text in texts_in(
             found.block.body) if argument in ("source", "source_file", "filename")}
         for needed, file in files.items():
             if len(file) > 4 and (os.path.normpath(file) in paths
@@ -12072,7 +12224,8 @@ def without_implied(found: list[Gap], order: Order) -> list[Gap]:
             covered[pair.waiter] = covered.get(pair.waiter, 0) | order.behind[pair.needed]
     return [gap._replace(level=IMPLIED)
             if order.behind[gap.pair.waiter] & waiters.get(gap.pair.needed, 0)
-            or order.bits[gap.pair.needed] & covered.get(gap.pair.waiter, 0) else gap for gap in found]
+            or order.bits[gap.pair.needed] & covered.get(gap.pair.waiter, 0) else gap
+            for gap in found]
 
 
 def is_minor(gap: Gap) -> bool:
@@ -12299,8 +12452,7 @@ def is_downloaded(spot: Spot) -> bool:
     return ".terraform" in spot.file.split(os.sep)
 
 
-CLUSTERS = (r"aws_eks_cluster|google_container_cluster|\w+_(kubernetes|lke|k8s|containerengine)_cluster"
-            "|kind_cluster")
+CLUSTER_TYPES = r"(aws_eks|google_container|kind|\w+_(kubernetes|lke|k8s|containerengine))_cluster"
 
 
 def early_manifests(survey: Survey) -> Iterator[Located]:
@@ -12308,7 +12460,7 @@ def early_manifests(survey: Survey) -> Iterator[Located]:
     manifests = survey.of_type("kubernetes_manifest")
     existing = instances_of(survey.root) if manifests else {}
     made = {node for node, found in existing.items() if found and isinstance(found, list)}
-    clusters = made.intersection(survey.of_type(CLUSTERS)) - survey.root.imported
+    clusters = made.intersection(survey.of_type(CLUSTER_TYPES)) - survey.root.imported
     for node in sorted(made.intersection(manifests)):
         scope, block, _ = survey.found[node]
         spots = [each.call.spot for each in typical_instance(scope).outwards() if each.call]
@@ -12341,7 +12493,6 @@ HOLDING_DATA = (
     r"|(mssql|mysql|postgresql)(_flexible)?_(server|database|server_database)|redis_cache"
     r"|cosmosdb_(account|\w+_(database|container)))"
     r"|kubernetes_(persistent_volume(_claim)?|namespace)(_v1)?")
-MOST_COMPARED = 300  # above this many new objects of a type, only equal ones count as renamed
 
 
 class Move(NamedTuple):
@@ -12487,9 +12638,11 @@ def losses_between(old: Config, new: Config) -> tuple[list[str], list[Located]]:
     then, inputs = dict(sure), root.inputs
     is_module = not (backend_block(old) or any(each.source for each in inputs.variables.values())
                      or os.path.exists(os.path.join(inputs.directory, "terraform.tfstate")))
-    for found, config in ((then, old), (now, new)) if is_module else ():  # callers choose the values
+    for found, config in ((then, old),
+                          (now, new)) if is_module else ():  # callers choose the values
         blocks = {without_keys(levels_text(address)) for address in found}
-        found.update((address, body) for address, body in objects_of(reviewed_root(config, True)).items()
+        found.update((address, body)
+                     for address, body in objects_of(reviewed_root(config, True)).items()
                      if without_keys(levels_text(address)) not in blocks)
     forgotten = forgotten_blocks(new)
     before: Objects = {}
@@ -12502,7 +12655,8 @@ def losses_between(old: Config, new: Config) -> tuple[list[str], list[Located]]:
         before[kept or address] = described(body, first in sure)
         if kept is None and not is_part(without_keys(levels_text(address)), forgotten):
             gone.append(address)
-    after = {with_first_indexes(address, body): described(body, True) for address, body in now.items()}
+    after = {with_first_indexes(address, body): described(body, True)
+             for address, body in now.items()}
     return ([levels_text(address) for address in gone if before[address].is_sure],
             loss_findings(root, before, after, gone, {}))
 
@@ -12548,7 +12702,8 @@ def renamed_objects(gone: Objects, came: Objects) -> dict[Levels, Levels]:
                for name, trait in each.traits.items() if trait is None}
 
     def content(each: Described) -> Value:
-        return frozenset(item for item in each.traits.items() if (each.kind, item[0]) not in unknown)
+        return frozenset(item
+                         for item in each.traits.items() if (each.kind, item[0]) not in unknown)
     tests: list[Callable[[Levels, Described], Value]] = [
         lambda address, each: (content(each), each.label, address[1:], address[-1]),
         lambda address, each: (content(each), each.label, address[-1]),
@@ -12581,12 +12736,13 @@ def renamed_objects(gone: Objects, came: Objects) -> dict[Levels, Levels]:
 
 
 def likeness(old: Levels, one: Described, new: Levels, other: Described) -> float:
-    """Return about the share of arguments in which two objects agree. Their addresses break ties."""
+    """Return the share of arguments in which two objects agree. Their addresses break ties."""
     names = [name for name in {**one.traits, **other.traits}
              if None not in (one.traits.get(name, ""), other.traits.get(name, ""))]
     both = [name for name in names if name in one.traits and name in other.traits]
     same = [name for name in both if one.traits[name] == other.traits[name]]
-    is_sibling = [(name, type(key)) for name, key in old] == [(name, type(key)) for name, key in new]
+    is_sibling = [(name, type(key)) for name, key in old] == [(name, type(key))
+                                                              for name, key in new]
     if one.label and other.label and one.label != other.label or is_sibling and same != names:
         return 0.0
     words = [set(re.findall(r"[^\W_]+", levels_text(side))) for side in (old, new)]
@@ -12662,18 +12818,21 @@ def loss_findings(root: ModuleInstance, before: Objects, after: Objects, gone: l
     """Report renamed objects, shifted lists and lost data. A removed block means it is intended."""
     def finding(rule: str, lost: Sequence[Levels], other: Levels, told: str, fix: str,
                 place: Levels) -> Located:
-        holders = [levels_text(each) for each in lost if re.fullmatch(HOLDING_DATA, before[each].kind)]
+        holders = [levels_text(each)
+                   for each in lost if re.fullmatch(HOLDING_DATA, before[each].kind)]
         if holders:
             told += f" The data in {some(holders, 3)} would be lost."
         if not any(before[each].is_sure for each in lost):
             told += " That holds only where it exists, which the files do not tell."
         return nearest_spot(root, place), Finding(
-            rule, "error" if holders else "warning", levels_text(lost[0]), levels_text(other), told, fix)
+            rule, "error" if holders else "warning", levels_text(lost[0]), levels_text(other),
+            told, fix)
     intended = [".".join([*move.home, levels_text(move.old)])
                 for move in moves_in(root.config, "removed")] if gone else []
     gone = [each for each in gone if not is_part(without_keys(levels_text(each)), intended)]
     pairs = renamed_objects({each: before[each] for each in gone},
-                            {address: each for address, each in after.items() if address not in before})
+                            {address: each
+                             for address, each in after.items() if address not in before})
     found, told = [], set(pairs)
     for move, lost in fewest_moves(root, pairs, before).items():
         old, new = (levels_text(side, "[KEY]") for side in (move.old, move.new))
@@ -12687,13 +12846,15 @@ def loss_findings(root: ModuleInstance, before: Objects, after: Objects, gone: l
         steps = [f"{levels_text(new)} gets the values of {levels_text(old)}" for old, new in shifts]
         found.append(finding(
             "index-shift", lost, shifts[0][1], f"{some([*map(levels_text, lost)], 3)} is destroyed,"
-            f" but the element that left the list is {levels_text(shifts[0][1])}. {some(steps, 3)}.",
+            f" but the element that left the list is {levels_text(shifts[0][1])}."
+            f" {some(steps, 3)}.",
             "First change count to for_each, with a moved block for each index. Then take the"
             " element out.", lost[0]))
     groups: dict[tuple[str, str], list[Levels]] = {}
     for each in [*gone, *replaced]:
         if each not in told and re.fullmatch(HOLDING_DATA, before[each].kind):
-            groups.setdefault((without_keys(levels_text(each)), replaced.get(each, "")), []).append(each)
+            groups.setdefault((without_keys(levels_text(each)), replaced.get(each, "")),
+                              []).append(each)
     for (block, reason), lost in groups.items():
         how = f"is replaced, because {reason}" if reason else "is destroyed"
         fix = 'write "# minigraph:ignore REASON" above the block.' if term_of(root, block) else (
@@ -12724,6 +12885,7 @@ class Reviewed(NamedTuple):
     problems: list[Diagnostic]
     missing: int = 0  # how many modules were not checked, as their files are missing
     destroyed: tuple[str, ...] = ()  # the objects that a change destroys
+    data_sources: int = 0  # how many of the checked blocks are data sources
 
 
 def file_and_line(spot: Spot, config: Config) -> tuple[str, int]:
@@ -12780,7 +12942,7 @@ def review_config(config: Config, losses: Sequence[Located] = ()) -> Reviewed:
                 "Remove this comment.", file, line))
     problems = [item for scope in causes.scopes.values() for item in scope.config.problems]
     return Reviewed(found, len(survey.uses), placed(errors_among(problems), config.sources),
-                    len(causes.missing))
+                    len(causes.missing), (), sum(map(is_data, survey.uses)))
 
 
 def from_outside(item: Diagnostic, directory: str) -> Diagnostic:
@@ -12829,7 +12991,7 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
                    key=lambda item: (LEVELS.index(item.level), item.file, item.line, item))
     return Reviewed(order, sum(each.checked for each in modules.values()),
                     [*dict.fromkeys(problems)], sum(each.missing for each in modules.values()),
-                    tuple(destroyed))
+                    tuple(destroyed), sum(each.data_sources for each in modules.values()))
 
 
 # --- Terragrunt units -----------------------------------------------------------------
@@ -13232,14 +13394,14 @@ STATE_NAMES = {  # for each backend type, the arguments that identify a state
     "remote": ("organization", "workspaces"), "s3": ("bucket", "key")}
 READERS = ("data.terraform_remote_state.", "data.tfe_outputs.")
 TOOL_FOLDERS = ("node_modules", ".git", ".terraform", ".venv", ".terragrunt-cache", GENERATED)
-SAMPLES = re.compile(r"(^|/)(examples?|tests|\.[^/]+)(/|$)")  # only a unit is a stack in there
+SAMPLES = lazy_pattern(r"(^|/)(examples?|tests|\.[^/]+)(/|$)")  # only a unit is a stack in there
 # A module in a matching directory counts as a test or shared code, unless it has a backend.
-NO_STACK = re.compile(r"(modules?|(^|/)test)(/|$)")
+NO_STACK = lazy_pattern(r"(modules?|(^|/)test)(/|$)")
 # A file can affect the order of stacks only if its text matches this pattern.
-DECIDING = re.compile(
+DECIDING = lazy_pattern(
     r'^\s*(terraform|module|locals|variable)\b|"(terraform|module|locals|variable)"\s*:'
     r'|terraform_remote_state|tfe_outputs', re.MULTILINE)
-WORKING = re.compile(
+WORKING = lazy_pattern(
     r'^\s*(resource|data|module|output)\b|"(resource|data|module|output)"\s*:', re.MULTILINE)
 ELSEWHERE = "These stacks read a state that no stack here writes, so edges may be missing"
 UNDETERMINED = "These stacks have a dependency that cannot be determined from the files"
@@ -13639,6 +13801,8 @@ def stacks_below(directory: str, options: Sequence[tuple[str, str]] = ()) -> Opt
         EXCLUDED: [name for name, value in excluded.items() if value is True],
         "Terragrunt may exclude these stacks, but the files do not tell": [
             name for name, value in excluded.items() if not is_known(value)],
+        "These are no stacks, because other units include them or are generated from them": [
+            *map(below.name, sorted(below.units.keys() - {*below.stacks, below.top}))],
         "These stacks appear once, not once per workspace or variable file": below.repeated()},
         below)
 
@@ -13668,7 +13832,7 @@ def module_of_unit(directory: str, unit: Optional[Unit]) -> str:
 
 LINK, SUBMODULE = "120000", "160000"  # modes of entries in a git tree
 # These files are always copied from git. Others follow when an expression reads them.
-KEPT_FILES = re.compile(rf"{CONFIG_FILE}$|\.(hcl|tfvars)(\.json)?$|\.(tfbackend|conf|config)$")
+KEPT_FILES = lazy_pattern(rf"{CONFIG_FILE}$|\.(hcl|tfvars)(\.json)?$|\.(tfbackend|conf|config)$")
 
 
 def git(directory: str, *words: str, given: bytes = b"") -> bytes:
@@ -13766,7 +13930,8 @@ class Revision:
     @functools.cached_property
     def changed(self) -> list[str]:
         """The paths of the files that differ in the work tree, new and deleted ones too."""
-        names = git_names(self.top, "ls-files", "-o" if self.commit else "-co", "--exclude-standard")
+        names = git_names(self.top, "ls-files", "-o" if self.commit else "-co",
+                          "--exclude-standard")
         if self.commit:
             names += git_names(self.top, "diff", "--name-only", "--no-renames", self.commit, "--")
         return [os.path.join(self.top, name) for name in sorted(names)
@@ -13809,7 +13974,8 @@ class Revision:
             if option == "var-file":
                 self.fetch(os.path.join(place, name))
         options = [(option, text if option == "var" or os.path.exists(os.path.join(place, text))
-                    else os.path.abspath(os.path.join(directory, text))) for option, text in options]
+                    else os.path.abspath(os.path.join(directory, text)))
+                   for option, text in options]
         unit = unit_in(place)
         return load_stack(module_of_unit(place, unit) or place, options, unit)
 
@@ -13833,7 +13999,8 @@ class Revision:
         name = os.path.relpath(here, os.path.realpath(self.top))
         there = os.path.normpath(os.path.join(self.root, self.renamed.get(name, name)))
         if not is_inside(there, self.root):
-            raise MinigraphError(f"{directory} is not in this repository", "Use -chdir to go there.")
+            raise MinigraphError(f"{directory} is not in this repository",
+                                 "Use -chdir to go there.")
         os.makedirs(there, exist_ok=True)
         modules = os.path.join(here, ".terraform")
         if os.path.isdir(modules) and not os.path.lexists(os.path.join(there, ".terraform")):
@@ -13944,14 +14111,16 @@ def review_since(revision: Revision, stack: str, new: Config,
                if not any(read_settings(os.path.join(place, name)).problem
                           for place in (stack, revision.place(stack)))}
     return review_change(revision.load(stack, options), new, (
-        (name, revision.load(stack, chosen), load_stack(inputs.files.directory, chosen, unit_in(stack)))
+        (name, revision.load(stack, chosen),
+         load_stack(inputs.files.directory, chosen, unit_in(stack)))
         for name, chosen in choices.items()))
 
 
 # --- the stacks that a change touches -------------------------------------------------
 # modules/net/main.tf has changed  ->  {"live/net": Touch("modules/net/main.tf", "in a module ...")}
 
-DOCUMENTS = re.compile(r"(?i)\.(md|rst|adoc|tftest\.hcl)\Z|/(readme|license|codeowners|\.git)[^/]*\Z")
+DOCUMENTS = lazy_pattern(
+    r"(?i)\.(md|rst|adoc|tftest\.hcl)\Z|/(readme|license|codeowners|\.git)[^/]*\Z")
 
 
 class Touch(NamedTuple):
@@ -14009,7 +14178,8 @@ def module_touches(place: str, owned: dict[str, list[str]], changed: set[str],
         elif not re.search(rf"{CONFIG_FILE}\Z|/{UNIT}\Z", path):
             yield Touch(path, "it lies with the stack's files, so it may be used", False)
     real = os.path.realpath(place)
-    for entry in sorted(os.scandir(real), key=lambda each: each.name) if os.path.isdir(real) else ():
+    for entry in sorted(os.scandir(real),
+                        key=lambda each: each.name) if os.path.isdir(real) else ():
         if (entry.is_symlink() or real != place) and os.path.realpath(entry) in changed:
             yield Touch(os.path.realpath(entry), f"{reason}, through a link")
     while real != os.path.dirname(real):
@@ -14025,14 +14195,16 @@ def read_touches(tree: Directories, stack: str, changed: set[str],
     if unit:
         unit.variable_options()
         for file in {*unit.files, *unit.included.values()}:
-            file.value({"locals": file.locals, "inputs": file.body.get("inputs") if others else None})
+            file.value(
+                {"locals": file.locals, "inputs": file.body.get("inputs") if others else None})
             for node in path_nodes(file.body) if others else ():
                 patterns.add(path_pattern(os.path.dirname(file.path), partial(file.compute, node)))
                 patterns.add(path_pattern(stack, partial(file.compute, node)))
         for path in sorted(unit.asked & changed):
             yield Touch(path, "it includes or reads this file")
         if (unit.unread or not is_known(unit.setting("terraform", "source")) and (
-                name_pattern(unit.setting("terraform", "source")).startswith((WILDCARD, ".", "/")))):
+                name_pattern(unit.setting("terraform", "source")).startswith((WILDCARD, ".",
+                                                                              "/")))):
             yield from (Touch(path, "not all of its files are known, so it may use this one", False)
                         for path in sorted(changed) if KEPT_FILES.search(path)
                         and os.path.dirname(path) not in tree.stacks)
@@ -14044,7 +14216,8 @@ def read_touches(tree: Directories, stack: str, changed: set[str],
                                    else block.body)
                 keys = module.keys_of(block) if nodes and block.kind != "local" else [None]
                 patterns.update(path_pattern(tree.stacks[stack], partial(
-                    module.compute, node, module.bound_in(block, key))) for key in keys for node in nodes)
+                    module.compute, node, module.bound_in(block, key))) for key in keys
+                                for node in nodes)
     for path, pattern in itertools.product(others, sorted(patterns)):
         if path == pattern:
             yield Touch(path, "an expression reads this file")
@@ -14067,14 +14240,16 @@ def path_nodes(body: Body) -> list[Expression]:
         elif node.kind == "template" and first.kind == "reference" and first.value.root == "path":
             found.append(node)
         elif first.kind == "literal" and node.kind in ("literal", "template") and (
-                node.parts or not str(first.value).endswith("/")) and str(first.value).startswith("../"):
+                node.parts
+                or not str(first.value).endswith("/")) and str(first.value).startswith("../"):
             found.append(node)
     return found
 
 
 def path_pattern(directory: str, compute: Callable[[], Value]) -> str:
     """Return the full path that an expression names, with a WILDCARD for each unknown piece."""
-    name = re.sub(r"\*\*/?|[*?]|\{.*\}|\[.*\]", WILDCARD, name_pattern(value_or_unknown("", compute)))
+    name = re.sub(r"\*\*/?|[*?]|\{.*\}|\[.*\]", WILDCARD,
+                  name_pattern(value_or_unknown("", compute)))
     if name.startswith(WILDCARD):
         return WILDCARD + name.rpartition("..")[2].lstrip(WILDCARD)
     path = os.path.normpath(os.path.join(directory, name))
@@ -14088,6 +14263,787 @@ def removed_stacks(revision: Revision, tree: Directories) -> list[str]:
         return []
     old = Directories(revision.place(tree.top))
     return sorted({*map(old.name, old.stacks)} - {*map(tree.name, tree.stacks)})
+
+
+# --- the log of an apply --------------------------------------------------------------
+# "aws_vpc.a: Creation complete after 12s"  ->  Mark("end", ..., "aws_vpc.a", "create", 12.0)
+# all marks of one apply  ->  LoggedApply([Timed("aws_vpc.a", "create", start=0, end=12), ...])
+
+LOG_ACTIONS = {  # for each action, the words logged when it starts and when it ends
+    "create": ("Creating", "Creation"), "update": ("Modifying", "Modifications"),
+    "delete": ("Destroying", "Destruction"), "read": ("Refreshing state", "Refresh")}
+
+
+LOGGED = {word.lower(): action for action, words in LOG_ACTIONS.items() for word in words}
+LOGGED.update(dict.fromkeys(("reading", "read", "refreshing"), "read"))
+LOGGED.update({"opening": "open", "closing": "close", "renewing": "renew", "renewal": "renew"})
+LOGGED.update({word: word for word in ("open", "close", "renew", "invoke")})
+LOGGED.pop("refreshing state")  # "Refreshing state..." is logged by the plan, not by the apply
+READING = ("read", "open", "renew", "close")  # actions that can also happen during planning
+FRESH = r"(?:(?<![\w.*\\])|(?<=\\[nrt]))"  # matches at the start of a word or after a literal \n
+MASK = r"\*|\[MASKED\]|\[REDACTED\]"  # what CI systems print instead of a secret
+MASKED_NAME = rf"(?:[^\W\d]|{MASK})(?:[\w-]|{MASK})*"
+MASKED_KEY = r'(?:\[(?:[\d*]+|"(?:[^"\\]|\\.)*")\]|\.\d+)?'  # an index: [0], ["key"] or legacy .0
+STEP_END = lazy_pattern(  # the address before ": Creating..."
+    rf"{FRESH}((?:module\.{MASKED_NAME}{MASKED_KEY}\.)*(?:data\.|ephemeral\.|action\.)?"
+    rf"{MASKED_NAME}\.{MASKED_NAME}{MASKED_KEY})(?: \(deposed object (\w+)\))?\Z")
+ELAPSED = r"((?:[\d*]{1,9}h)?(?:[\d*]{1,9}m)?[\d*]{1,9}s)"
+STILL = lazy_pattern(rf"{ELAPSED} elapsed[\])]")
+SIGN = lazy_pattern(  # matches an event, such as ": Creation complete" or "Apply complete!"
+    rf": (Still )?((?i:{'|'.join(LOGGED)}))(\.\.\.| complete| errored)(?![\w.]|\\*\"+\])"
+    rf"(?: after {ELAPSED})?"
+    r"|(Plan: (?=[\d*]+ to )|(?:Apply|Destroy) complete!|Error: |Error applying plan"
+    r"|Entering directory (?=['`])|with (?=[\w*-]+\.[^,]{1,300},))")
+SIGNS = {
+    "...": "start", " complete": "end", " errored": "failed", "Plan: ": "plan", "with ": "blamed",
+    "Entering directory ": "place",
+    "Apply complete!": "done", "Destroy complete!": "done"}  # everything else means "error"
+# Matches the prefix of text that the log merely quotes, such as a provisioner's output.
+QUOTED = (
+    r"\((?:\w+-exec|ansible|chef|file|habitat|puppet|salt-masterless)\): "
+    r"""|\s=\s+\\*["']|[^\W\d]\Z(?<!\\[nrt])""")
+QUOTED_STEP = rf"""{QUOTED}|│|\\u2502|Error: |Warning: |[\w*]\[\\*"+[^"]*\Z"""
+TERMINAL = (  # matches ANSI color codes (even without the ESC character) and hidden CI markers
+    r"(?:\x1b|\^\[|\\{1,4}(?:u001[bB]|x1[bB]|033|e))\[[\d;?]*[A-Za-z]"
+    r"|\x1b[_\]][^\x07\x1b\r\n]*\x07?|\[\d\d?(?:;\d\d?)*m(?!\d)")
+TIME = r"(?<!\d)(\d\d):(\d\d):(\d\d(?:[.,]\d+)?)"
+STAMP = rf"\d{{4}}[-/]\d\d[-/]\d\dT?|{TIME}(?:Z|[+-]\d\d:?\d\d| [AP]M)?"
+REACH = 1000  # how many characters of context to read on each side of a log event
+DAY = 86400.0
+ROUNDING = 2.0  # the margin of error, in seconds, for times in a log without time stamps
+
+
+class Mark(NamedTuple):
+    """One event in a log."""
+
+    kind: str  # the type of event: "still", "error" or a value of SIGNS, such as "start"
+    number: int  # its index among all marks of the log
+    stamp: Optional[float]  # the time of day in the line, in seconds
+    around: str  # the text before and after the event on its log line
+    text: str = ""  # the rest of the line after a phrase such as "Error: " or "Apply complete!"
+    address: str = ""
+    action: str = ""
+    seconds: Optional[float] = None  # how long the step had run by then, if the log says so
+    deposed: str = ""
+
+
+class Timed(NamedTuple):
+    """One step of an apply. Its times are seconds since the first step began."""
+
+    address: str
+    action: str  # create, update, delete, read, open, renew or close
+    start: float
+    end: Optional[float]  # None if the log does not show it
+    seen: float  # the time at which the log last mentioned the step
+    began: float  # the index of the step's first log event; used to order steps with equal times
+    ended: float = float("inf")  # the index of its last log event, or infinity if it never ended
+    failed: bool = False
+    deposed: str = ""
+
+    @property
+    def seconds(self) -> float:
+        """The step's duration. An unfinished step counts up to its last mention in the log."""
+        return self.seen - self.start
+
+    @property
+    def is_untimed(self) -> bool:
+        """Whether the step failed and the log does not say how long it had run."""
+        return self.failed and self.end is None and self.seen <= self.start
+
+    @property
+    def running(self) -> bool:
+        """Whether the log ends before the step does."""
+        return self.end is None and not self.failed
+
+
+class LoggedApply(NamedTuple):
+    """What a log says about one apply."""
+
+    steps: list[Timed]
+    unit: str  # the name of this apply, if several ran side by side
+    clock: Optional[float]  # the time of day when it began, if known
+    errors: list[tuple[str, str]]  # (first line of the message, resource address) for each error
+    done: str  # the summary after "Apply complete!", such as "3 added, 0 changed, ..."
+    masked: bool  # whether the log hides how long steps took
+
+
+def decoded_log(data: bytes, name: str) -> str:
+    """Decode a log in UTF-8, in UTF-16 (PowerShell) or in cp1252 (old Windows programs)."""
+    members = members_of(data, name)  # some CI systems zip their logs
+    if len(members) != 1:
+        raise MinigraphError(f"{name} holds {counted(len(members), 'file')}",
+                             f"Unpack this archive and pass a single log: {some([*members], 20)}."
+                             if members else "Name a file that holds the log of an apply.")
+    data, = members.values()
+    text = data.decode(encoding_of(data), "replace").removeprefix("\ufeff").replace("\u00a0", " ")
+    if "\ufffd" in text and data.decode("utf-8", "ignore").isascii():
+        return data.decode("cp1252", "replace")  # the non-ASCII bytes are not UTF-8
+    return text
+
+
+def read_log(text: str) -> list[list[Timed]]:
+    """Return the steps of each apply in a text log or a -json log, oldest first."""
+    return [apply.steps for apply in logged_applies(text)]
+
+
+def logged_applies(text: str) -> list[LoggedApply]:
+    """Return each apply in a log, oldest first. Ignore data sources read during planning."""
+    text = unit_lines(text)
+    marks = log_marks(with_action_steps(event_lines(text) or text))
+    runs: list[tuple[str, list[Mark]]] = []
+    latest: dict[str, list[Mark]] = {}
+    for mark, unit in zip(marks, units_of(marks)):
+        run = latest.get(unit, [])
+        while mark.kind == "plan" and run and run[-1].action in READING:
+            run.pop()
+        last = run[-1].kind if run else "done"
+        after_errors = mark.kind == "start" and last in ("error", "blamed")  # a new apply begins
+        if last == "done" or mark.kind == "plan" or after_errors:
+            run = latest[unit] = []
+            runs.append((unit, run))
+        if mark.address or run:
+            run.append(mark)
+    return [timed_apply(unit, run) for unit, run in runs if run]
+
+
+def unit_lines(text: str) -> str:
+    """Convert the JSON log of Terragrunt to its usual form, with the unit's name in each line."""
+    def converted(line: "re.Match[str]") -> str:
+        with suppress(RecursionError, *DAMAGE):
+            found = json.loads(line[0])
+            start = f"{found['time']} [{found['working-dir']}] " if "working-dir" in found else ""
+            return "\n".join(start + part for part in found["msg"].splitlines())
+        return line[0]
+    return re.sub(r'\{"time":.*', converted, text) if '"working-dir"' in text else text
+
+
+def with_action_steps(text: str) -> str:
+    """Rewrite "Action started: action.a.b" as "action.a.b: Invoke...", the form of other steps."""
+    endings = {"started": "...", "complete": " complete", "failed": " errored"}
+    if "Action " not in text:
+        return text
+    return re.sub(r"(?:(?<!\S)\S+(?:\.trigger\[\d+\]| \(\d+\)): )?Action (started|complete|failed):"
+                  rf" ((?:[\w.-]|{KEY})+)", lambda said: f"{said[2]}: Invoke{endings[said[1]]}",
+                  text)
+
+
+def event_lines(text: str) -> str:
+    """Convert a -json log to plain text lines, keeping any prefix before each JSON object."""
+    decode = json.JSONDecoder(strict=False).raw_decode
+    starts = [found.start() for found in re.finditer(r'\{\s*\\{0,7}"@', text)]
+    lines = []
+    for start, end in zip(starts, [*starts[1:], len(text)]):
+        before = text[max(0, start - REACH):start].rpartition("\n")[2].rpartition("}")[2]
+        event = re.sub(r"[\r\n]+", "", text[start:end])
+        for _ in range(MAX_ESCAPING):
+            event = unescaped(event) if re.match(r"\{\s*\\", event) else event
+        with suppress(ValueError, KeyError, RecursionError):  # events may be cut off or lack keys
+            found = decode(event)[0]
+            message = " ".join(found["@message"].splitlines())
+            lines.append(f"{found['@timestamp']} {before} {message}")
+            lines.append(f"{before} with {found['diagnostic']['address']},")
+    return "\n".join(lines)
+
+
+def unescaped(text: str) -> str:
+    """Undo one level of escaping: CSV's doubled quotes or JSON's backslashes."""
+    if '[""' in text:
+        return text.replace('""', '"')
+    text = re.sub(r"(?<!\\)\\[nrt]", "\n", text)
+    return re.sub(r"\\(?:u([0-9a-fA-F]{4})|(.))",
+                  lambda sign: chr(int(sign[1], 16)) if sign[1] else sign[2], text)
+
+
+def lines_within(line: str) -> list[str]:
+    """Return the log lines that were joined into one ``line``, for example in a JSON string."""
+    # Real line breaks have the fewest backslashes. Those with more are inside a quoted value.
+    least = min(map(len, re.findall(r"(\\+)[nr]", line)), default=1)
+    parts = [line]
+    for end in (r"\}\s*,\s*\{", r"""["'],\s*["']""", rf"<br\s*/?>|(?<!\\)\\{{{least}}}[nr]"):
+        parts = [piece for part in parts
+                 for piece in (re.split(end, part) if len(SIGN.findall(part)) > 1 else [part])]
+    return parts[:1] if re.search(r'\s=\s+"[^"]*\Z', parts[0]) else parts  # skip a multi-line value
+
+
+def log_marks(text: str) -> list[Mark]:
+    """Extract the apply events from a text log, ignoring any unrelated output."""
+    found: list[tuple[str, int, Mark]] = []
+    least: dict[str, int] = {}
+    place = ""  # the current directory, from GNU Make's latest "Entering directory" message
+    for line in re.finditer(r"[^\r\n]+", re.sub(TERMINAL, "", text)):
+        signs = SIGN.findall(line[0])
+        for part in lines_within(line[0]) if len(signs) > 1 else [line[0]] if signs else []:
+            for before, mark in marks_in(part, len(found), place):
+                place = mark.text if mark.kind == "place" else place
+                word, margin = margin_of(before) if before else ("", 0)
+                found.append((word, margin, mark))
+                if mark.address:
+                    least[word] = min(margin, least.get(word, margin))
+    # Drop events with extra indentation: they come from another log that is quoted in this one.
+    return [mark for word, margin, mark in found
+            if margin <= least.get(word, margin) + 1 or mark.kind in ("error", "blamed")]
+
+
+def margin_of(before: str) -> tuple[str, int]:
+    """Return the last word in the prefix of a log line, and the width of the indent after it."""
+    edge = before.rstrip(" \t\"'\\+~=->")
+    word = re.findall(r"[^\W\d]+", edge[-50:])[-1:]
+    return "".join(word), len(re.sub(r"[\"'\\]", "", before[len(edge):]))
+
+
+def marks_in(line: str, number: int, place: str) -> Iterator[tuple[str, Mark]]:
+    """Yield (preceding text, event) for each event in a log line, numbering from ``number``."""
+    since = 0
+    if "&" in line:
+        line = re.sub("&(?:quot|#34);", '"', line)
+    for sign in SIGN.finditer(line):
+        still, word, how, took, landmark = sign.groups()
+        before = line[max(since, sign.start() - REACH):sign.start()]
+        text, behind = line[sign.end():sign.end() + REACH], place
+        address = deposed = ""
+        if word:
+            before, address, deposed = step_at_end(before)
+        if (word and not address) or (
+                before and re.search(QUOTED_STEP if word else QUOTED, before)):
+            continue
+        since = sign.end() if word else sign.start()  # keep "Error: " in the next event's prefix
+        if before.count('"') % 2 or before.endswith("'"):  # the line is quoted, as in JSON
+            text, *rest = re.split(r"""\\*["'](?=[\s,})\]]|\Z)""", text, maxsplit=1)
+            behind = "".join([*rest, place])
+        if still:
+            took = "".join(STILL.findall(text)[:1])
+        around = f"{before}\n{behind}" if before or behind else ""
+        yield before, Mark(
+            "still" if still else SIGNS.get(how or landmark, "error"), number,
+            time_in(around) if around else None, re.sub(STAMP, "", around) if around else "",
+            text.strip(" ,"), address,
+            LOGGED[word.lower()] if word else "", seconds_told(took), deposed)
+        number += 1
+
+
+def step_at_end(text: str) -> tuple[str, str, str]:
+    """Split "text aws_vpc.a (deposed object 1f2e)" into "text ", "aws_vpc.a" and "1f2e"."""
+    for _ in range(MAX_ESCAPING):  # each pass removes one level of escaping from ["key"]
+        found = STEP_END.search(text)
+        if found:
+            return text[:found.start()], found[1], found[2] or ""
+        if '"]' not in text:
+            break
+        text = unescaped(text)
+    return text, "", ""
+
+
+@functools.lru_cache(maxsize=10_000)
+def seconds_told(length: str) -> Optional[float]:
+    """Return the seconds in a duration such as 1m20s, or None if it is missing or masked by ***."""
+    return parse_duration(length) if length and "*" not in length else None
+
+
+def time_in(text: str) -> Optional[float]:
+    """Return the first clock time in a text, such as 10:15:30, in seconds since midnight."""
+    found = re.search(TIME, text)
+    if not found:
+        return None
+    return int(found[1]) * 3600 + int(found[2]) * 60 + float(found[3].replace(",", "."))
+
+
+def units_of(marks: Sequence[Mark]) -> list[str]:
+    """Name the apply that logged each event. Names are empty unless applies ran in parallel.
+
+    Tools such as Terragrunt print the name at a fixed position in each line. So look for a word
+    that varies between steps but is the same on each step's start and end lines.
+    """
+    words = {around: words_around(around) for around in {mark.around for mark in marks}}
+    steps = [mark for mark in marks if mark.address]
+    lost = beginnings_lost(steps, [""] * len(steps))
+    places = []
+    for place in sorted({place for mark in steps for place in words[mark.around]}):
+        names = [words[mark.around].get(place, "") for mark in steps]
+        units = len(set(names))
+        if (not 1 < units < len(names) or not all(names)
+                or beginnings_lost(steps, names) != lost):
+            continue
+        changes = sum(name != after for name, after in zip(names, names[1:]))
+        if changes >= units or not any(name[:1].isdigit() for name in names):  # skip counters
+            places.append(place)
+    return [" ".join(filter(None, (words[mark.around].get(place) for place in places)))
+            for mark in marks]
+
+
+def words_around(around: str) -> dict[int, str]:
+    """Map positions to a log line's words. Words after the event get negative positions."""
+    before, _, behind = around.partition("\n")
+    words = dict(enumerate(re.findall(r"[\w./@#-]+", before)))
+    words.update((~place, word) for place, word in enumerate(
+        reversed(re.findall(r"[\w./@#-]+", behind))))
+    return words
+
+
+def beginnings_lost(steps: Sequence[Mark], names: Sequence[str]) -> int:
+    """Count events with no matching start event, assuming event i is from apply ``names[i]``."""
+    begun = set()
+    lost = 0
+    for step, name in zip(steps, names):
+        key = (name, step.address, step.action)
+        if step.kind == "start":
+            begun.add(key)
+        elif key not in begun:
+            lost += 1
+    return lost
+
+
+def stamped_times(marks: Sequence[Mark]) -> list[float]:
+    """Return the elapsed seconds at each log event, or [] if there are no usable time stamps."""
+    times: list[float] = []
+    now, last, longest = 0.0, marks[0].stamp, 0.0
+    begun = set()
+    for mark in marks:
+        if mark.stamp is None or last is None:
+            if mark.address:
+                return []
+        elif (mark.stamp - last) % DAY < DAY / 2:  # time moved forward, perhaps past midnight
+            now += (mark.stamp - last) % DAY
+            last = mark.stamp
+        times.append(now)
+        if mark.kind == "start":
+            begun.add((mark.address, mark.action))
+        elif (mark.address, mark.action) in begun:
+            longest = max(longest, mark.seconds or 0.0)
+    # If the whole log seems shorter than its longest step, the time stamps cannot be trusted.
+    return times if now >= longest - ROUNDING else []
+
+
+def timed_apply(unit: str, marks: Sequence[Mark]) -> LoggedApply:
+    """Build one apply's steps, errors and times from its log events."""
+    times = stamped_times(marks)
+    steps = timed_steps(marks, times)
+    first = min(step.start for step in steps)  # below 0 if a step began before the log
+    errors: list[tuple[str, str]] = []
+    for mark in marks:
+        if mark.kind == "error":
+            errors.append((mark.text, ""))
+        elif mark.kind == "blamed" and errors:
+            errors[-1] = (errors[-1][0], mark.text)
+    failed = {step.address for step in steps if step.failed}
+    ids = {mark.address: found for mark in marks if mark.address in failed
+           for found in re.findall(r"^\[id=([^\],]+)", mark.text)}
+    errors = [(text, address or owner_of_error(text, ids)) for text, address in errors]
+    return LoggedApply(
+        [step._replace(start=step.start - first, end=None if step.end is None else step.end - first,
+                       seen=step.seen - first) for step in steps],
+        unit, (marks[0].stamp or 0.0) + first if times else None, errors,
+        marks[-1].text if marks[-1].kind == "done" else "",
+        not times and any(mark.kind == "end" and mark.seconds is None for mark in marks))
+
+
+def owner_of_error(text: str, ids: dict[str, str]) -> str:
+    """Return the only object whose id is in an error. The error of a destroy has no address."""
+    owners = [address for address, found in ids.items()
+              if found in text and re.search(rf"(?<![\w./-]){re.escape(found)}(?!\.?[\w/-])", text)]
+    return owners[0] if len(owners) == 1 else ""
+
+
+def timed_steps(marks: Sequence[Mark], times: Sequence[float]) -> list[Timed]:
+    """Return the steps of one apply, in the order in which they began.
+
+    Without time stamps, times are estimated from lines like "Still creating... [10s elapsed]".
+    """
+    steps: list[Timed] = []
+    running: dict[tuple[str, str], list[int]] = {}
+    unended: dict[int, int] = {}  # maps each unfinished step to its latest event (both by index)
+    now = 0.0
+    for line, mark in enumerate(marks):
+        now = times[line] if times else now
+        if not mark.address:
+            if mark.kind in ("error", "done"):
+                end_lost_steps(steps, unended, now, mark.kind == "error")
+            continue
+        key = (mark.address, mark.action)
+        if mark.kind == "still" and key in running and not running[key]:
+            continue  # ignore a "Still ..." line that was logged after its step ended
+        numbers = running.setdefault(key, [])
+        if mark.kind == "start" or not numbers:  # the log may lack the step's first line
+            numbers.append(len(steps))
+            start = now - (mark.seconds or 0.0)
+            steps.append(Timed(mark.address, mark.action, start if times else max(0.0, start), None,
+                               now, mark.number, deposed=mark.deposed))
+        number = numbers[-1 if mark.kind == "start" else 0]  # assume the oldest step ends first
+        step = steps[number]
+        told = not times and mark.seconds is not None
+        now = max(now, step.start + (mark.seconds or 0.0)) if told else now
+        if mark.kind in ("start", "still"):
+            steps[number] = step._replace(seen=now, failed=False)
+            unended[number] = mark.number
+        else:
+            numbers.pop(0)
+            unended.pop(number, None)
+            steps[number] = step._replace(
+                start=now - (mark.seconds or 0.0) if told else step.start, end=now, seen=now,
+                ended=mark.number, failed=mark.kind == "failed")
+    return steps
+
+
+def end_lost_steps(steps: list[Timed], unended: dict[int, int], now: float, failed: bool) -> None:
+    """Mark every unfinished step as completed, or as failed if ``failed`` is set."""
+    # Errors are printed last, so a step may have failed long before ``now``. But if it is the
+    # only unfinished step, assume that the apply was waiting for it and that it ran until ``now``.
+    was_last = len(unended) == 1 and now > max(step.seen for step in steps)
+    for number in unended:
+        step = steps[number]
+        if failed:
+            steps[number] = step._replace(seen=now if was_last else step.seen, end=None,
+                                          ended=unended[number] + 0.5, failed=True)
+        else:
+            steps[number] = step._replace(seen=now, end=now)
+    unended.clear()
+
+
+def starts_of(applies: Sequence[LoggedApply]) -> list[float]:
+    """Return when each of several applies began, in seconds after the first one."""
+    starts: list[float] = []
+    for apply in applies:
+        clock, first = apply.clock, applies[0].clock
+        if clock is not None and first is not None:
+            starts.append((clock - first + DAY / 2) % DAY - DAY / 2)
+            continue
+        # Without time stamps, assume that this apply began when the previous logged step ended.
+        starts.append(max((
+            start + step.seen for start, other in zip(starts, applies) for step in other.steps
+            if step.ended < apply.steps[0].began), default=0.0))
+    return [start - min(starts) for start in starts]
+
+
+# --- what decided how long an apply took ----------------------------------------------
+# Combine the logged step times with the dependency graph to find the critical path.
+
+WORKERS = (1, 2, 4, 6, 10, 20, 30, 50)
+
+
+class Timings(NamedTuple):
+    """An apply's timing analysis. The fields from ``needs`` on are empty without a graph."""
+
+    steps: dict[str, Timed]  # by name, such as aws_vpc.a or aws_vpc.a (destroy)
+    total: float
+    work: float
+    rows: dict[str, int]  # maps each step to its row in the timeline (one row per worker)
+    needs: Deps = {}
+    waited: dict[str, float] = {}  # how long a step waited for a worker
+    slack: dict[str, float] = {}  # how much later a step could end without delaying the apply
+    chain: list[str] = []  # the critical path: each step in it waited for the previous one
+    workers: dict[int, float] = {}  # maps a worker count to the predicted duration of the apply
+
+
+def timings_of(logged: Sequence[Timed], graph: Optional[Deps] = None,
+               tool: Tool = ANY_TOOL) -> Timings:
+    """Return where an apply spent its time. ``graph`` says what each resource or local needs."""
+    steps: dict[str, Timed] = {}
+    seen: dict[str, int] = {}
+    for step in logged:
+        name = step_name(step)
+        seen[name] = seen.get(name, 0) + 1
+        if seen[name] > 1:  # a -json log does not mark deposed objects, so names can repeat
+            name = f"{name} #{seen[name]}"
+        steps[name] = step
+    needs: Deps = {}
+    decided: dict[str, str] = {}
+    if graph and any(without_keys(step.address) in graph for step in logged):
+        needs = believed_needs(logged_needs(steps, graph, tool), steps)
+        decided = last_needs(needs, steps)
+    if all(step.began == step.ended for step in logged):
+        steps = rebuilt_from_ends(steps, decided)
+    total = max(step.seen for step in steps.values())
+    seconds = {name: step.seconds for name, step in steps.items()}
+    found = Timings(steps, total, sum(seconds.values()), worker_rows(steps))
+    if not needs:
+        return found
+    chain = [max(steps, key=lambda name: (
+        not steps[name].is_untimed, steps[name].running, steps[name].seen, steps[name].ended))]
+    while decided[chain[-1]]:
+        chain.append(decided[chain[-1]])
+    ready = {name: steps[decided[name]].seen if decided[name] else 0.0 for name in steps}
+    return found._replace(
+        needs=needs, chain=chain[::-1], slack=slack_of(steps, needs, total),
+        waited={name: max(0.0, step.start - ready[name]) for name, step in steps.items()},
+        workers=predicted_times(needs, seconds, WORKERS))
+
+
+def step_name(step: Timed) -> str:
+    """Return the name of a step, such as aws_vpc.a or aws_vpc.a (destroy)."""
+    if step.action == "delete":
+        return destroy_node(step.address, step.deposed)
+    if step.action in ("renew", "close"):
+        return f"{step.address} ({step.action})"
+    return step.address
+
+
+def worker_rows(steps: dict[str, Timed]) -> dict[str, int]:
+    """Assign each step a timeline row (1, 2, ...) so that steps in the same row never overlap."""
+    busy: list[tuple[float, int]] = []  # a heap of (when the row becomes free, row number)
+    free: list[int] = []
+    rows = {}
+    for name in sorted(steps, key=lambda name: steps[name].began):
+        while busy and busy[0][0] <= steps[name].began:
+            heappush(free, heappop(busy)[1])
+        rows[name] = heappop(free) if free else len(busy) + 1
+        heappush(busy, (steps[name].ended, rows[name]))
+    return rows
+
+
+def rebuilt_from_ends(steps: dict[str, Timed], decided: dict[str, str]) -> dict[str, Timed]:
+    """Estimate step times when the log has only completion lines, respecting dependency order."""
+    result = dict(steps)
+    now = 0.0
+    for name in sorted(steps, key=lambda name: steps[name].ended):
+        step, need = steps[name], decided.get(name)
+        now = max(now, step.seen, result[need].seen + step.seconds if need else 0.0)
+        start = now - step.seconds
+        result[name] = step._replace(start=start, end=now, seen=now, began=start, ended=now)
+    return result
+
+
+def believed_needs(needs: Deps, steps: dict[str, Timed]) -> Deps:
+    """Return a graph in topological order, without the waits that the log contradicts."""
+    believed: Deps = {}
+    ends: dict[str, tuple[float, float]] = {}  # the line and the time by which a node was done
+    for name in topological_order(needs):
+        step, found = steps.get(name), set(needs.get(name, ()))
+        pending = list(found) if step and step.began < step.ended else []
+        seen = set(pending)
+        while step and pending:
+            need = pending.pop()
+            line, time = ends[need]
+            if line > step.began and time > step.start:  # it may have waited for a part of this
+                found.remove(need)
+                pending += believed[need] - seen
+                found |= believed[need] - seen
+                seen |= believed[need]
+        believed[name] = found
+        ends[name] = (step.ended, step.seen) if step and step.ended < math.inf else max(
+            (ends[need] for need in found), default=(-1.0, 0.0))
+    return believed
+
+
+def logged_needs(steps: dict[str, Timed], graph: Deps, tool: Tool = ANY_TOOL) -> Deps:
+    """Build the dependency graph of the logged steps, including the destroy steps."""
+    found, closing = [], []
+    for name, step in steps.items():
+        destroys = step.action == "delete"
+        late = destroys and steps.get(step.address, step).began < step.began
+        if step.action in ("renew", "close"):
+            closing.append(name)
+        else:
+            found.append(Step(name, step.address, destroys, late, step.deposed))
+    needs = with_instances([Step(step.address, step.address) for step in found], graph, tool)
+    if any(step.destroys for step in found):
+        needs = break_loops(apply_graph(found, needs, [Needs("logged", needs, needs)])).deps
+    users = invert(needs) if closing else {}
+    for name in closing:  # an ephemeral resource closes after all the steps that use it
+        address = steps[name].address
+        needs[name] = {address, *reachable(users, address)} & set(needs)
+    for name, step in steps.items():  # a repeated step ("X #2") has the same dependencies as X
+        needs.setdefault(name, needs.get(step.address, set()))
+    return needs
+
+
+def last_needs(needs: Deps, steps: dict[str, Timed]) -> dict[str, str]:
+    """Map each node to the last step it waited for, or to an empty string if there was none."""
+    ends = {name: (step.ended if step.end is None else step.seen, step.ended, name)
+            for name, step in steps.items()}
+    last: dict[str, tuple[float, float, str]] = {}
+    decided: dict[str, str] = {}
+    for name in needs:
+        began = float("inf")
+        if name in steps and steps[name].began < steps[name].ended:  # its start is known
+            began = steps[name].start + ROUNDING
+        # Skip dependencies that ended after this step began: the step did not wait for them.
+        found = [last[need] for need in needs[name] if last[need][0] <= began]
+        latest = max(found, default=(0.0, -1.0, ""))
+        decided[name], last[name] = latest[2], ends.get(name, latest)
+    return decided
+
+
+def slack_of(steps: dict[str, Timed], needs: Deps, total: float) -> dict[str, float]:
+    """Return how much time each step had to spare. ``needs`` is in topological order."""
+    latest = dict.fromkeys(needs, total)
+    for name in reversed(list(needs)):
+        start = latest[name] - steps[name].seconds if name in steps else latest[name]
+        for need in needs[name]:
+            latest[need] = min(latest[need], start)
+    return {name: max(0.0, latest[name] - step.seen) for name, step in steps.items()}
+
+
+def predicted_times(needs: Deps, seconds: dict[str, float],
+                    workers: Iterable[int]) -> dict[int, float]:
+    """Return how long tofu or terraform would take with each number of workers.
+
+    Steps run in the order in which they become ready. Locals and outputs take no time, but they
+    also have to wait for a worker.
+    """
+    names = [name for name in needs if name not in seconds] + list(seconds)
+    rank = {name: number for number, name in enumerate(names)}
+    users: list[list[int]] = [[] for _ in names]
+    for number, name in enumerate(names):
+        for need in needs[name]:
+            users[rank[need]].append(number)
+    counts = [len(needs[name]) for name in names]
+    lengths = [seconds.get(name, 0.0) for name in names]
+    return {count: served(users, counts, lengths, count) for count in workers}
+
+
+def served(users: list[list[int]], counts: list[int], lengths: list[float], workers: int) -> float:
+    """Simulate an apply and return its duration. Step i has ``counts[i]`` dependencies."""
+    waiting = list(counts)
+    queue = [number for number, count in enumerate(waiting) if not count]
+    running: list[tuple[float, int]] = []
+    now, started = 0.0, 0
+    while started < len(queue) or running:
+        for number in queue[started:started + workers - len(running)]:
+            heappush(running, (now + lengths[number], number))
+            started += 1
+        now, number = heappop(running)
+        for user in users[number]:
+            waiting[user] -= 1
+            if not waiting[user]:
+                queue.append(user)
+    return now
+
+
+def elapsed_text(seconds: int) -> str:
+    """Return whole seconds as the log writes them: 0s, 21s, 1m0s, 1h0m0s."""
+    minutes, hours = seconds // 60, seconds // 3600
+    if hours:
+        return f"{hours}h{minutes % 60}m{seconds % 60}s"
+    return f"{minutes}m{seconds % 60}s" if minutes else f"{seconds}s"
+
+
+def length_text(seconds: float) -> str:
+    """Return a duration as text: 0.25s, 41s, 12m5s."""
+    return f"{seconds:.2g}s" if seconds < 9.95 else elapsed_text(round(seconds))
+
+
+def seconds_number(time: Optional[float]) -> Optional[Decimal]:
+    """Return seconds for JSON, rounded to thousandths."""
+    return None if time is None else Decimal(str(round(time, 3)))
+
+
+# --- what a failed apply left ---------------------------------------------------------
+# Work out which steps finished, which failed and why, and which never started.
+
+PLANNED_NAME = r'(?<!\S)((?:[^\s:"]|"(?:[^"\\\n]|\\.)*")+)'  # such as aws_vpc.a["two words"]
+LISTED = lazy_pattern(  # matches a planned change, such as "# aws_vpc.a will be created"
+    rf"(?m)# {PLANNED_NAME} (?:will|must) be (created|updated|destroyed|replaced)"
+    rf"|# {PLANNED_NAME} is tainted, so must be (replaced)"
+    rf"|{PLANNED_NAME}: Plan to (create|update|delete|replace)$")
+
+
+class Race(NamedTuple):
+    """Something that a failed step needed but did not wait for."""
+
+    needed: str
+    outcome: str  # what happened to the needed resource, such as "which failed too"
+    fix: str  # the line to add to the configuration, so that the step waits
+    is_there: bool  # True if the needed resource now exists, so a second apply may succeed
+
+
+class Failure(NamedTuple):
+    """A failed step of an apply."""
+
+    name: str
+    seconds: Optional[float]  # None if the log does not say
+    error: str  # the first line of the error message
+    not_begun: list[str]  # the steps that could not begin because this one failed
+    is_sure: bool  # False if the log just stops, without an error for this step
+    races: list[Race] = []
+
+
+class Ending(NamedTuple):
+    """How a failed apply ended."""
+
+    done: list[str]
+    failures: list[Failure]
+    others: list[str]  # planned steps that never began but do not depend on a failed step
+    sure: bool  # True if the log includes the plan, so the planned steps are known
+    errors: list[str]  # error messages that are not tied to any step
+
+
+def listed_in(text: str) -> dict[str, str]:
+    """Map each address in the log's last plan to its action: {"aws_vpc.main": "create"}."""
+    plans = re.split(r"(?m)^\W*Plan: \d+ to ", re.sub(TERMINAL, "", text))
+    last = next(filter(None, map(LISTED.findall, reversed(plans))), [])
+    pairs = [filter(None, groups) for groups in last]  # each pair is (address, verb)
+    return {address: {"destroyed": "delete"}.get(word, word.rstrip("d")) for address, word in pairs}
+
+
+def not_begun(steps: dict[str, Timed], listed: dict[str, str]) -> dict[str, Timed]:
+    """Return the planned steps that never began, by name."""
+    begun = {(step.address, "delete" if step.action == "delete" else "create")
+             for step in steps.values()}
+    halves = {"delete": ("delete",), "replace": ("delete", "create")}
+    left = [Timed(address, half, 0.0, None, 0.0, float("inf")) for address, action in listed.items()
+            for half in halves.get(action, ("create",)) if (address, half) not in begun]
+    return {step_name(step): step for step in left}
+
+
+def ending_of(apply: LoggedApply, timings: Timings, text: str, graph: Deps,
+              planned: Optional[PlannedConfig] = None) -> Optional[Ending]:
+    """Return how an apply ended if it failed or its log is cut off, otherwise None."""
+    steps = timings.steps
+    failed = {name: step for name, step in steps.items() if step.failed or step.running}
+    errors = {address: text for text, address in reversed(apply.errors) if address}
+    if not failed and not apply.errors:
+        return None
+    unnamed = [text for text, address in apply.errors if not address]
+    if len(failed) == len(apply.errors) == len(unnamed) == 1:
+        errors, unnamed = {step.address: unnamed[0] for step in failed.values()}, []
+    changed = {step.address for step in steps.values() if step.action not in (*READING, "invoke")}
+    listed = listed_in(event_lines(text) or text)
+    sure = changed <= listed.keys()
+    if not sure:  # the log has no plan, so assume that every resource was planned
+        blocks = {without_keys(address) for address in changed}
+        listed = {node: "create" for node in graph
+                  if is_resource(node) and not is_data(node) and node not in blocks}
+    refused = errors.keys() - {step.address for step in failed.values()}  # failed before starting
+    left = not_begun(steps, {**dict.fromkeys(refused, "create"), **listed})
+    failed.update((address, left[address]) for address in sorted(refused & left.keys()))
+    skipped = left.keys() - failed.keys()
+    users = invert(logged_needs({**steps, **left}, graph, tool_of(text))) if graph else {}
+    survey = Survey(planned.deps, planned.causes) if planned else None
+    failures, explained = [], set()
+    for name, step in failed.items():
+        because = sorted(set(reachable(users, name)) & skipped, key=sort_key) if users else []
+        explained.update(because)
+        failures.append(Failure(
+            name, None if step.end is None else step.seconds, errors.get(step.address, ""), because,
+            step.failed or step.address in errors,
+            races_lost(step, steps, skipped if sure else (), survey)
+            if survey and (step.failed or step.address in errors) else []))
+    done = [name for name, step in steps.items() if step.end is not None and not step.failed]
+    others = sorted(skipped - explained, key=sort_key) if sure else []
+    return Ending(done, failures, others, sure, unnamed)
+
+
+def races_lost(step: Timed, steps: dict[str, Timed], skipped: Collection[str],
+               survey: Survey) -> list[Race]:
+    """Find resources that a failed step needed but did not wait for, and that were not ready."""
+    found = []
+    block = without_keys(step.address)
+    # Unlike ``review``, include minor findings too, since this step really did fail.
+    for gap in gaps(survey, [block]) if step.action == "create" and step.began < step.ended else ():
+        needed, outcome, is_there = gap.pair.needed, "", False
+        for other in steps.values():
+            if without_keys(other.address) == needed and other.action == "create":
+                if other.failed:
+                    outcome = "which failed too"
+                elif other.end is not None and other.end > step.start:
+                    late = length_text(other.end - step.start)
+                    outcome, is_there = f"which was not ready for another {late}", True
+        if any(without_keys(name) == needed for name in skipped):
+            outcome, is_there = "which was never created", False
+        if outcome:
+            line = reference_to(gap) or depends_on(gap.waiter.block, [gap.needed.block.address])
+            place = "" if gap.waiter.node == block else f" in {gap.waiter.node}"
+            found.append(Race(needed, outcome, line + place, is_there))
+    return found
 
 
 # === SHOW =============================================================================
@@ -14351,7 +15307,7 @@ def line_changes(old: list[str], new: list[str]) -> list[str]:
     return lines
 
 
-CONTROLS = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]")
+CONTROLS = lazy_pattern("[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]")
 
 
 def visible(text: str) -> str:
@@ -14610,18 +15566,7 @@ def diagnostic_document(diagnostic: Diagnostic) -> Document:
 # --- progress -------------------------------------------------------------------------
 # "apply_start" of local_file.a  ->  "local_file.a: Creating..."
 
-LOG_ACTIONS = {  # for each action, the words logged when it starts and when it ends
-    "create": ("Creating", "Creation"), "update": ("Modifying", "Modifications"),
-    "delete": ("Destroying", "Destruction"), "read": ("Refreshing state", "Refresh")}
 REASONS = {"replace_by_request": "requested", "replace_by_triggers": "replace_triggered_by"}
-
-
-def elapsed_text(seconds: int) -> str:
-    """Return whole seconds as the log writes them: 0s, 21s, 1m0s, 1h0m0s."""
-    minutes, hours = seconds // 60, seconds // 3600
-    if hours:
-        return f"{hours}h{minutes % 60}m{seconds % 60}s"
-    return f"{minutes}m{seconds % 60}s" if minutes else f"{seconds}s"
 
 
 def progress_line(kind: str, entry: Entry, object_id: str, elapsed: int) -> str:
@@ -14873,6 +15818,274 @@ class Signals:
         self.stop.event.set()
         if not self.walking:
             raise MinigraphError("Interrupted", "No step had started; nothing was changed.")
+
+
+# --- showing timings ------------------------------------------------------------------
+# Report an apply's timings as text with a bar chart, as JSON, or as a browser trace.
+
+BAR = 24  # characters in a bar that covers the whole apply
+ROWS = 4
+LEGEND = "█ runs  ░ waits for a worker  · time to spare, given enough workers"
+NO_GRAPH = (
+    "A log does not record dependencies. Run this command in the stack's directory, after "
+    '"terraform init", to see the chain that decided the time, which steps had time to spare, and '
+    "how long the apply would take with more or fewer workers.")
+
+
+def whole_steps(names: Sequence[str]) -> list[str]:
+    """Name each replacement only once: leave out "X (destroy)" if ``names`` also has X."""
+    return [name for name in names if name.replace(" (destroy)", "") == name
+            or name.replace(" (destroy)", "") not in names]
+
+
+def ending_lines(ending: Ending) -> list[str]:
+    """Return the lines that say how a failed apply ended."""
+    lines = ["", wrapped(f"Done: {some(ending.done)}.")] if ending.done else []
+    for failure in ending.failures:
+        after = "" if failure.seconds is None else f" after {length_text(failure.seconds)}"
+        error = f": {failure.error}" if failure.error else ""
+        how = "Failed" if failure.is_sure else "Failed, or the log ends too early"
+        lines += ["", wrapped(f"{how}: {failure.name}{after}{error}")]
+        for race in failure.races:
+            told = wrapped(f"It did not wait for {race.needed}, {race.outcome}.")
+            lines += [*(f"  {line}" for line in told.splitlines()), f"  -> {race.fix}"]
+        if failure.not_begun:
+            doubt = "" if ending.sure else ", or because there was nothing to do"
+            lines.append(wrapped(
+                f"Not started because of it{doubt}: {some(whole_steps(failure.not_begun))}."))
+    lines += ["", *(wrapped(f"Error: {error}") for error in ending.errors)] if ending.errors else []
+    if ending.others:
+        either = " either" if ending.failures else ""
+        lines += ["", wrapped(f"Not started{either}: {some(whole_steps(ending.others))}.")]
+    if not ending.errors and all(
+            failure.is_sure and failure.races and all(race.is_there for race in failure.races)
+            for failure in ending.failures):
+        lines += ["", "If that was the reason, apply again. The next run continues from here."]
+    return lines
+
+
+def ending_document(ending: Ending) -> Document:
+    """Return how a failed apply ended, for ``timings -json``."""
+    return {
+        "done": ending.done, "failed": [{
+            "step": failure.name, "seconds": seconds_number(failure.seconds),
+            "error": failure.error, "not_begun": failure.not_begun,
+            "did_not_wait_for": [
+                {"address": race.needed, "outcome": race.outcome, "fix": race.fix}
+                for race in failure.races]} for failure in ending.failures],
+        "errors": ending.errors, "not_begun": ending.others, "plan_in_log": ending.sure}
+
+
+def timings_report(text: str, graph: Optional[Deps] = None, order: Callable[[], Deps] = dict,
+                   planned: Optional[PlannedConfig] = None) -> tuple[str, Document, Document]:
+    """Return the report on a log's last apply: as text, as JSON, and as a trace for a browser."""
+    applies = logged_applies(text)
+    failure = units_failure(text, applies)
+    if not applies and failure:
+        return text_of(failure_lines(failure)), failure, {"traceEvents": []}
+    if not applies and re.search(r"(Apply|Destroy) complete!.* [1-9]\d* (added|changed|des)", text):
+        raise MinigraphError(
+            "This apply did not log its steps", "It was probably run with -concise, which leaves"
+            " them out. Run the next one without that option, or with -json.")
+    if not applies:
+        raise MinigraphError(
+            "No steps in this log",
+            'Use the log of an apply, with lines such as "aws_vpc.main: Creation complete after'
+            ' 12s" or the same in JSON. The log of a plan does not show times.')
+    if len({apply.unit for apply in applies}) > 1:
+        report, document, trace = units_report(applies, graph, order())
+        return text_of(failure_lines(failure)) + report, {**document, **failure}, trace
+    timings = timings_of(applies[-1].steps, graph, tool_of(text))
+    before = f"The last of {len(applies)} applies in this log:\n\n" if len(applies) > 1 else ""
+    after = "" if timings.chain else f"\n{wrapped(NO_GRAPH)}\n"
+    needs = planned.deps if planned else graph or {}
+    own = any(without_keys(step.address) in needs for step in applies[-1].steps)
+    ending = ending_of(applies[-1], timings, text, needs if own else {}, planned if own else None)
+    before = text_of(failure_lines(failure)) + before
+    document = {**timings_document(timings), **failure,
+                **present(ending=ending_document(ending) if ending else None)}
+    return (before + render_timings(timings, gaps_in(applies[-1]), ending) + after,
+            document, trace_document(timings))
+
+
+def units_failure(text: str, applies: Sequence[LoggedApply]) -> Document:
+    """Return the units of a Terragrunt run that failed, each with its error, and those not run."""
+    text = re.sub(TERMINAL, "", unit_lines(text))
+    failed = {unit: apply.errors[0][0]
+              for unit, apply in {apply.unit: apply for apply in applies}.items()
+              if unit and apply.errors}
+    for place, rest in re.findall(r'\* Failed to execute "[^\n]*" in (\S+)([^*]{0,500})', text):
+        unit = place.partition("/.terragrunt-cache")[0].removeprefix("./")
+        failed.setdefault(unit, "".join(re.findall(r"Error: (.*)", rest)[:1]))
+    # The summary has absolute paths. That of a failed unit shows where the run began.
+    tops = [path.removesuffix(unit) for path in re.findall(r"a failure in '([^'\n]+)'", text)
+            for unit in failed if path.endswith(f"/{unit}")]
+    skipped = {path.removeprefix(min(tops, default=""))
+               for path in re.findall(r"\* Unit '([^'\n]+)' did not run", text)}
+    return present(failed_units=failed, units_not_run=sorted(skipped))
+
+
+def failure_lines(failure: Document) -> list[str]:
+    """Return the lines with which the report on a failed Terragrunt run begins."""
+    lines = [f"{unit} failed: {error}".rstrip(": ")
+             for unit, error in failure.get("failed_units", {}).items()]
+    if "units_not_run" in failure:
+        lines.append(f"Never ran: {', '.join(failure['units_not_run'])}.")
+    return [*map(wrapped, lines), ""] if lines else []
+
+
+def units_needs(order: Deps, units: Collection[str]) -> Deps:
+    """Convert the stack dependency graph ``order`` to use the stack names found in the log."""
+    unit_of = {stack: unit for unit in units for stack in order
+               if f"/{stack}".endswith(f"/{unit.strip('./')}") or unit.endswith(f"/{stack}")}
+    return {unit_of[stack]: {unit_of[need] for need in found}
+            for stack, found in contract(order, unit_of).items()}
+
+
+def units_report(logged: Sequence[LoggedApply], graph: Optional[Deps],
+                 order: Deps) -> tuple[str, Document, Document]:
+    """Return the report on a log in which several applies ran side by side."""
+    units: dict[str, Timings] = {}
+    whole: dict[str, Timed] = {}
+    latest = {apply.unit: apply for apply in logged}
+    applies = sorted(latest.values(), key=lambda apply: apply.steps[0].began)
+    fitting = [apply.unit for apply in applies if graph and {
+        without_keys(step.address) for step in apply.steps} <= graph.keys()]
+    for apply, start in zip(applies, starts_of(applies)):
+        known = graph if fitting == [apply.unit] else None  # use the graph if no other apply fits
+        units[apply.unit] = found = timings_of(apply.steps, known)
+        end = start + found.total
+        whole[apply.unit] = Timed(apply.unit, "apply", start, end, end, start, end)
+    last = max(whole, key=lambda unit: whole[unit].seen)
+    needs = units_needs(order, whole)
+    run = timings_of(list(whole.values()), None if find_cycle(needs) else needs)
+    lines = [f"{len(units)} applies in one run: {length_text(run.total)}, decided by {last}", "",
+             *bar_lines(run, list(whole))]
+    if len(run.chain) > 1:
+        lines += ["", f"These had to run in this order: {' -> '.join(run.chain)}"]
+    for apply in applies:
+        times = [other.unit for other in logged].count(apply.unit)
+        heading = f"{apply.unit}, the last of {times} applies:" if times > 1 else f"{apply.unit}:"
+        ending = ending_of(apply, units[apply.unit], "", {})
+        lines += ["", heading, render_timings(units[apply.unit], gaps_in(apply), ending)[:-1]]
+    if not all(found.chain for found in units.values()):
+        lines += ["", wrapped(NO_GRAPH)]
+    documents = {unit: {"start": seconds_number(whole[unit].start), **timings_document(found)}
+                 for unit, found in units.items()}
+    events = [{**event, "pid": number, "ts": event["ts"] + round(whole[unit].start * 1e6)}
+              for number, (unit, found) in enumerate(units.items(), 1)  # one process ID per apply
+              for event in trace_document(found)["traceEvents"]]
+    return (text_of(lines), {**timings_document(units[last]), "unit": last, "units": documents},
+            {"displayTimeUnit": "ms", "traceEvents": events})
+
+
+def gaps_in(apply: LoggedApply) -> list[str]:
+    """Return notes on what a log lacks, such as masked durations or missing lines."""
+    gaps = ["This log hides how long some steps took."] if apply.masked else []
+    ended = [step.action for step in apply.steps if step.end is not None and not step.failed]
+    done = {"added": "create", "changed": "update", "destroyed": "delete"}
+    counts = re.findall(rf"(\d+) ({'|'.join(done)})", apply.done)
+    if any(ended.count(done[word]) < int(number) for number, word in counts):
+        said = ", ".join(f"{number} {word}" for number, word in counts)
+        gaps.append(f"Lines are missing: the log says {said}.")
+    return gaps
+
+
+def timings_document(timings: Timings) -> Document:
+    """Return what ``timings -json`` prints. Times are in seconds, or null if they are unknown."""
+    def rounded(**times: Optional[float]) -> Document:
+        return {name: seconds_number(time) for name, time in times.items()}
+    steps = {
+        name: {"address": step.address, "action": step.action, **rounded(
+            start=step.start, end=step.end, seconds=step.seconds,
+            waited=timings.waited.get(name), slack=timings.slack.get(name))}
+        for name, step in timings.steps.items()}
+    return {
+        **rounded(total=timings.total, work=timings.work),
+        "most_at_once": max(timings.rows.values()),
+        "chain": [steps[name] for name in timings.chain], "steps": list(steps.values()),
+        "workers": rounded(**{str(count): time for count, time in timings.workers.items()})}
+
+
+def trace_document(timings: Timings) -> Document:
+    """Return the steps for a browser's trace viewer, in microseconds, with a row per worker."""
+    steps = timings.steps
+    events = [
+        {"name": name, "cat": steps[name].action, "ph": "X", "pid": 1, "tid": row,
+         "ts": round(steps[name].start * 1e6), "dur": round(steps[name].seconds * 1e6)}
+        for name, row in timings.rows.items()]
+    return {"displayTimeUnit": "ms", "traceEvents": events}
+
+
+def lacks_workers(timings: Timings, best: float) -> bool:
+    """Return whether steps waited while all workers were busy, and more would save real time."""
+    if not timings.workers:
+        return False
+    busy = max(timings.rows.values())
+    seconds = {name: step.seconds for name, step in timings.steps.items()}
+    saved = min(timings.total, predicted_times(timings.needs, seconds, [busy])[busy]) - best
+    has_waited = max(timings.waited.values()) >= 1
+    return has_waited and saved >= max(ROUNDING, timings.total / 10)
+
+
+def render_timings(timings: Timings, remarks: Sequence[str] = (),
+                   ending: Optional[Ending] = None) -> str:
+    """Return the report on one apply, at most 80 columns wide. ``ending`` says how it failed."""
+    steps, chain = timings.steps, timings.chain
+    lines = [f"Apply: {length_text(timings.total)} for {counted(len(steps), 'step')} "
+             f"({length_text(timings.work)} of work, at most {max(timings.rows.values())} at once)",
+             *remarks]
+    times = timings.workers
+    best = min(times.values(), default=0.0)
+    enough = next((count for count, time in times.items() if time <= best * 1.01), 0)
+    if lacks_workers(timings, best):
+        lines.append(f"Too few workers: {enough} would take {length_text(times[enough])}.")
+    lines.append("")
+    longest = sorted((name for name, step in steps.items()
+                      if step.seconds * 100 >= timings.total and not step.is_untimed),
+                     key=lambda name: -steps[name].seconds)
+    if chain:
+        shown = [name for name in chain if name in longest] or chain
+        left = len(chain) - len(shown)
+        short = f" ({counted(left, 'short step')} left out)" if left else ""
+        lines += [f"The chain that decided the time{short}:", *bar_lines(timings, shown)]
+    beside = [name for name in longest if name not in chain][:ROWS]
+    if beside:
+        lines.append("The longest other steps:" if chain else "The longest steps:")
+        lines += bar_lines(timings, beside)
+    if ending:
+        lines += ending_lines(ending)
+    elif chain:
+        counts = [f"{count}: {length_text(times[count])}" for count in times if count <= enough]
+        told = f"With -parallelism {', '.join(counts)}. More would gain nothing."
+        lines += [LEGEND, "", wrapped(told)]
+    return text_of(lines)
+
+
+def bar_lines(timings: Timings, names: Sequence[str]) -> list[str]:
+    """Return a bar chart line for each step, in start order. Truncate long names on the left."""
+    room = 80 - BAR - 9
+    lines = []
+    for name in sorted(names, key=lambda name: timings.steps[name].began):
+        shown = name if len(name) <= room else f"…{name[1 - room:]}"
+        length = length_text(timings.steps[name].seconds)
+        lines.append(f"{length:>7} {bar_of(timings, name)} {shown}")
+    return lines
+
+
+def bar_of(timings: Timings, name: str) -> str:
+    """Draw a step's timeline bar: waiting time (░), running time (█) and slack (·)."""
+    step, scale = timings.steps[name], BAR / (timings.total or 1.0)
+    waited = timings.waited.get(name, 0.0)
+    slack = 0.0 if name in timings.chain else timings.slack.get(name, 0.0)
+    start = min(BAR - 1, int(step.start * scale))
+    queued = int((step.start - waited) * scale) if waited >= ROUNDING else start
+    end = max(start + 1, round(step.seen * scale))
+    spare = round((step.seen + slack) * scale) - end
+    return (" " * queued + "░" * (start - queued) + "█" * (end - start) + "·" * spare).ljust(BAR)
+
+
+# === CALL =============================================================================
 
 
 # --- what a command works with --------------------------------------------------------
@@ -15370,16 +16583,17 @@ def asked_graph(context: Setting, data: bool, needed: bool = True,
                 running: bool = True) -> tuple[Drawn, int]:
     """Return the graph that the options ask for, and the exit status: 1 if errors were found.
 
-    Errors go to stderr, and the graph shows whatever could be read. Data sources are included
-    if ``data`` is true. If ``needed`` is true, a directory without configuration is an error.
+    Errors go to stderr, and the graph shows whatever could be read. Data sources and all edges are
+    included if ``data`` is true; otherwise only what decides the waves.
+    If ``needed`` is true, a directory without configuration is an error.
     With ``running``, blocks without instances are left out.
     """
     steps = asked_steps(context)
     if steps:
         actions = {name: step_action(step) for name, step in steps.steps.items()}
-        deps = contract(steps.deps, steps.steps)
+        deps = (contract if data else deciding_edges)(steps.deps, steps.steps.keys())
         red = loop_edges(deps) if context.options.get("draw-cycles") else set()
-        return Drawn(deps, red=red, actions=actions, notes=steps.notes,
+        return Drawn(deps, red=red, actions=actions, notes=steps.notes, whole=steps.deps,
                      facts=present(notes=steps.notes)), 1 if red else 0
     below = stacks_below(context.directory, context.variables)
     if below:
@@ -15412,12 +16626,15 @@ def asked_graph(context: Setting, data: bool, needed: bool = True,
     # A variable, local or output that is asked about stays, to show what it reaches.
     shown.update(name for name in context.arguments if name in whole and not is_resource(name)
                  and not module_of(name)[1].startswith("module."))
-    # Drop self-edges. They occur when the inputs of a missing module refer to its own outputs.
-    deps = {node: found - {node} for node, found in contract(whole, shown).items()}
+    drawn = drawn._replace(deps=whole, notes=[HIDES] if status else [])
     if turned:
-        return turned_round(drawn._replace(deps=deps)), status
-    explicit = explicit_edges(whole, causes, deps) if data else set()
-    return drawn._replace(deps=deps, explicit=explicit, notes=[HIDES] if status else []), status
+        drawn, shown = turned_round(drawn), set(map(destroy_node, shown))
+    if not data:
+        return drawn._replace(deps=deciding_edges(drawn.deps, shown), whole=drawn.deps), status
+    # Drop self-edges. They occur when the inputs of a missing module refer to its own outputs.
+    deps = {node: found - {node} for node, found in contract(drawn.deps, shown).items()}
+    explicit = set() if turned else explicit_edges(whole, causes, deps)
+    return drawn._replace(deps=deps, explicit=explicit), status
 
 
 def open_facts(causes: Causes) -> Document:
@@ -15608,11 +16825,12 @@ def places(named: set[str], deps: Deps, found: list[list[str]]) -> list[Document
     """Return the wave number, all dependencies and all dependents of each node in ``named``."""
     result: list[Document] = []
     needed_by = invert(deps)
+    wave = {node: number for number, nodes in enumerate(found, 1) for node in nodes}
+    rank = {node: number for number, node in enumerate(sorted(wave, key=sort_key))}
     for node in sorted(named, key=sort_key):
-        wave = next(number for number, wave in enumerate(found, 1) if node in wave)
-        result.append({"address": node, "wave": wave,
-                       "before": sorted(reachable(deps, node), key=sort_key),
-                       "after": sorted(reachable(needed_by, node), key=sort_key)})
+        before, after = (sorted(reachable(graph, node).intersection(rank) - {node},
+                                key=rank.__getitem__) for graph in (deps, needed_by))
+        result.append({"address": node, "wave": wave[node], "before": before, "after": after})
     return result
 
 
@@ -15631,14 +16849,13 @@ def place_lines(name: str, found: list[Document], total: int) -> list[str]:
     return lines
 
 
-def show_place(context: Setting, drawn: Drawn, deps: Deps, name: str) -> None:
+def show_place(context: Setting, drawn: Drawn, found: list[list[str]], name: str) -> None:
     """Show what runs before and after a resource, or what a variable or a local reaches."""
     if is_data(name):
         raise ConfigError('"minigraph order" does not show data sources',
                           f'To see what this one waits for, run "minigraph why {name}".')
-    named = asked_nodes(context, name, {**dict.fromkeys(drawn.left_out, set()), **deps})
-    found = waves(deps)
-    asked = places(named - drawn.left_out, deps, found)
+    named = asked_nodes(context, name, {**dict.fromkeys(drawn.left_out, set()), **drawn.deps})
+    asked = places(named - drawn.left_out, drawn.whole or drawn.deps, found)
     lines = place_lines(name, asked, len(found)) if asked else [
         f'{name} has no instances, so it does not run. "minigraph why {name}" shows the reason.']
     if asked and not context.options["type"] and (
@@ -15649,13 +16866,12 @@ def show_place(context: Setting, drawn: Drawn, deps: Deps, name: str) -> None:
 
 def touched_document(deps: Deps, touched: dict[str, Touch], removed: list[str]) -> Document:
     """Return the touched stacks in waves, and apart from them the dependent and removed ones."""
-    order, knots = condensed({node: found - {node} for node, found in contract(deps, touched).items()})
-    found = [sorted(name for node in wave for name in knots.get(node, [node]))
-             for wave in waves(order)]
+    found = order_answer(Drawn(deciding_edges(deps, touched.keys()))).document()["waves"]
     return {"waves": found, "touched": [
         {"stack": name, "wave": number, "file": touched[name].file, "reason": touched[name].reason,
          "sure": touched[name].is_sure} for number, wave in enumerate(found, 1) for name in wave],
-        "dependents": sorted(reachable(invert(deps), *touched) - touched.keys()), "removed": removed}
+        "dependents": sorted(reachable(invert(deps), *touched) - touched.keys()),
+            "removed": removed}
 
 
 def touched_lines(document: Document) -> list[str]:
@@ -15665,7 +16881,8 @@ def touched_lines(document: Document) -> list[str]:
         lines += [f"wave {number}:",
                   *(f"  {each['stack']}: {each['file']} ({each['reason']})" for each in wave)]
     for key, title in (("dependents", "Not touched, but they depend on those above:"),
-                       ("removed", "Removed or renamed; their objects stay until you destroy them:")):
+                       ("removed",
+                        "Removed or renamed; their objects stay until you destroy them:")):
         if document[key]:
             lines += ["", title, *(f"  {name}" for name in document[key])]
     return lines
@@ -15687,30 +16904,53 @@ def show_touched(context: Setting) -> int:
     return status
 
 
+class OrderAnswer(NamedTuple):
+    """The waves and the critical path of a graph. Each loop is one node, listed in ``knots``."""
+
+    drawn: Drawn
+    waves: list[list[str]]
+    path: list[str]
+    knots: dict[str, list[str]]
+
+    def document(self) -> Document:
+        """Return the answer as JSON."""
+        knots = self.knots
+        return {"waves": [sorted(name for node in wave for name in knots.get(node, [node]))
+                          for wave in self.waves],
+                "critical_path": [knots.get(node, [node])[0] for node in self.path],
+                "steps": len(self.path), **present(refer_to_each_other=list(knots.values())),
+                **self.drawn.facts}
+
+    def text(self, whole: bool) -> str:
+        """Return the answer as text. With ``whole``, it has every name."""
+        drawn = self.drawn
+        noun = "step" if drawn.actions else drawn.noun
+        *marked, path = ([node + drawn.marks.get(node, "") for node in nodes]
+                         for nodes in (*self.waves, self.path))
+        lines = order_lines(marked, path, noun, whole or noun == "stack") if path else [
+            "nothing to order"]
+        lines += ["", drawn.remark] if drawn.remark else []
+        if self.knots and noun != "stack":
+            lines += ["", wrapped(f'Parts joined by "<->" refer to each other. {AFTER_INIT}')]
+        return text_of(lines + ["\n" + wrapped(f"Note: {note}") for note in drawn.notes])
+
+
+def order_answer(drawn: Drawn) -> OrderAnswer:
+    """Return the order of a graph that may have loops."""
+    deps, knots = condensed(drawn.deps)
+    return OrderAnswer(drawn, waves(deps), critical_path(deps), knots)
+
+
 def cmd_order(context: Setting) -> int:
     """Show the waves and the critical path, or the position of one ADDRESS."""
     if context.options["since"]:
         return show_touched(context)
     drawn, status = asked_graph(context, data=False)
-    deps, knots = condensed(drawn.deps)
+    answer = order_answer(drawn)
     if context.arguments:
-        show_place(context, drawn, deps, context.arguments[0])
-        return status
-    found, path = waves(deps), critical_path(deps)
-    noun = "step" if drawn.actions else drawn.noun
-    whole = context.options["all"] or noun == "stack"
-    *marked, chain = ([node + drawn.marks.get(node, "") for node in nodes]
-                      for nodes in (*found, path))
-    lines = order_lines(marked, chain, noun, whole) if path else ["nothing to order"]
-    lines += ["", drawn.remark] if drawn.remark else []
-    if knots and noun != "stack":
-        lines += ["", wrapped(f'Parts joined by "<->" refer to each other. {AFTER_INIT}')]
-    lines += ["\n" + wrapped(f"Note: {note}") for note in drawn.notes]
-    context.answer({
-        "waves": [sorted(name for node in wave for name in knots.get(node, [node]))
-                  for wave in found],
-        "critical_path": [knots.get(node, [node])[0] for node in path], "steps": len(path),
-        **present(refer_to_each_other=list(knots.values())), **drawn.facts}, text_of(lines))
+        show_place(context, drawn, answer.document()["waves"], context.arguments[0])
+    else:
+        context.answer(answer.document(), answer.text(context.options["all"]))
     return status
 
 
@@ -15732,6 +16972,8 @@ def cmd_graph(context: Setting) -> int:
         wrapped(f"Note: {note}") for note in drawn.facts.get("notes", ()))])))
     if not options["full"] and not drawn.red:
         deps = reduced_around(deps)
+    if options["format"] in ("svg", "mermaid"):
+        drawn = drawn._replace(critical=critical_nodes(drawn._replace(deps=deps)))
     focus = [matching(name, {**dict.fromkeys(drawn.left_out, set()), **deps}) - drawn.left_out
              for name in options["focus"]]
     if focus:
@@ -15880,1081 +17122,6 @@ def cmd_version(context: Setting) -> int:
     machine = f"{sys.platform}_{names.get(platform.machine(), platform.machine())}"
     context.answer({"minigraph_version": VERSION, "terraform_version": TERRAFORM_VERSION,
                     "platform": machine}, f"minigraph v{VERSION}\n")
-    return 0
-
-
-# --- the log of an apply --------------------------------------------------------------
-# "aws_vpc.a: Creation complete after 12s"  ->  Mark("end", ..., "aws_vpc.a", "create", 12.0)
-# all marks of one apply  ->  LoggedApply([Timed("aws_vpc.a", "create", start=0, end=12), ...])
-
-LOGGED = {word.lower(): action for action, words in LOG_ACTIONS.items() for word in words}
-LOGGED.update(dict.fromkeys(("reading", "read", "refreshing"), "read"))
-LOGGED.update({"opening": "open", "closing": "close", "renewing": "renew", "renewal": "renew"})
-LOGGED.update({word: word for word in ("open", "close", "renew", "invoke")})
-LOGGED.pop("refreshing state")  # "Refreshing state..." is logged by the plan, not by the apply
-READING = ("read", "open", "renew", "close")  # actions that can also happen during planning
-FRESH = r"(?:(?<![\w.*\\])|(?<=\\[nrt]))"  # matches at the start of a word or after a literal \n
-MASK = r"\*|\[MASKED\]|\[REDACTED\]"  # what CI systems print instead of a secret
-MASKED_NAME = rf"(?:[^\W\d]|{MASK})(?:[\w-]|{MASK})*"
-MASKED_KEY = r'(?:\[(?:[\d*]+|"(?:[^"\\]|\\.)*")\]|\.\d+)?'  # an index: [0], ["key"] or legacy .0
-STEP_END = re.compile(  # the address before ": Creating..."
-    rf"{FRESH}((?:module\.{MASKED_NAME}{MASKED_KEY}\.)*(?:data\.|ephemeral\.|action\.)?"
-    rf"{MASKED_NAME}\.{MASKED_NAME}{MASKED_KEY})(?: \(deposed object (\w+)\))?\Z")
-ELAPSED = r"((?:[\d*]{1,9}h)?(?:[\d*]{1,9}m)?[\d*]{1,9}s)"
-STILL = re.compile(rf"{ELAPSED} elapsed[\])]")
-SIGN = re.compile(  # matches an event, such as ": Creation complete" or "Apply complete!"
-    rf": (Still )?((?i:{'|'.join(LOGGED)}))(\.\.\.| complete| errored)(?![\w.]|\\*\"+\])"
-    rf"(?: after {ELAPSED})?"
-    r"|(Plan: (?=[\d*]+ to )|(?:Apply|Destroy) complete!|Error: |Error applying plan"
-    r"|Entering directory (?=['`])|with (?=[\w*-]+\.[^,]{1,300},))")
-SIGNS = {
-    "...": "start", " complete": "end", " errored": "failed", "Plan: ": "plan", "with ": "blamed",
-    "Entering directory ": "place",
-    "Apply complete!": "done", "Destroy complete!": "done"}  # everything else means "error"
-# Matches the prefix of text that the log merely quotes, such as a provisioner's output.
-QUOTED = (
-    r"\((?:\w+-exec|ansible|chef|file|habitat|puppet|salt-masterless)\): "
-    r"""|\s=\s+\\*["']|[^\W\d]\Z(?<!\\[nrt])""")
-QUOTED_STEP = rf"""{QUOTED}|│|\\u2502|Error: |Warning: |[\w*]\[\\*"+[^"]*\Z"""
-TERMINAL = (  # matches ANSI color codes (even without the ESC character) and hidden CI markers
-    r"(?:\x1b|\^\[|\\{1,4}(?:u001[bB]|x1[bB]|033|e))\[[\d;?]*[A-Za-z]"
-    r"|\x1b[_\]][^\x07\x1b\r\n]*\x07?|\[\d\d?(?:;\d\d?)*m(?!\d)")
-TIME = r"(?<!\d)(\d\d):(\d\d):(\d\d(?:[.,]\d+)?)"
-STAMP = rf"\d{{4}}[-/]\d\d[-/]\d\dT?|{TIME}(?:Z|[+-]\d\d:?\d\d| [AP]M)?"
-LAYERS = 4  # the maximum levels of escaping to undo, as when JSON is nested in a JSON string
-REACH = 1000  # how many characters of context to read on each side of a log event
-DAY = 86400.0
-ROUNDING = 2.0  # the margin of error, in seconds, for times in a log without time stamps
-
-
-class Mark(NamedTuple):
-    """One event in a log."""
-
-    kind: str  # the type of event: "still", "error" or a value of SIGNS, such as "start"
-    number: int  # its index among all marks of the log
-    stamp: Optional[float]  # the time of day in the line, in seconds
-    around: str  # the text before and after the event on its log line
-    text: str = ""  # the rest of the line after a phrase such as "Error: " or "Apply complete!"
-    address: str = ""
-    action: str = ""
-    seconds: Optional[float] = None  # how long the step had run by then, if the log says so
-    deposed: str = ""
-
-
-class Timed(NamedTuple):
-    """One step of an apply. Its times are seconds since the first step began."""
-
-    address: str
-    action: str  # create, update, delete, read, open, renew or close
-    start: float
-    end: Optional[float]  # None if the log does not show it
-    seen: float  # the time at which the log last mentioned the step
-    began: float  # the index of the step's first log event; used to order steps with equal times
-    ended: float = float("inf")  # the index of its last log event, or infinity if it never ended
-    failed: bool = False
-    deposed: str = ""
-
-    @property
-    def seconds(self) -> float:
-        """The step's duration. An unfinished step counts up to its last mention in the log."""
-        return self.seen - self.start
-
-    @property
-    def is_untimed(self) -> bool:
-        """Whether the step failed and the log does not say how long it had run."""
-        return self.failed and self.end is None and self.seen <= self.start
-
-    @property
-    def running(self) -> bool:
-        """Whether the log ends before the step does."""
-        return self.end is None and not self.failed
-
-
-class LoggedApply(NamedTuple):
-    """What a log says about one apply."""
-
-    steps: list[Timed]
-    unit: str  # the name of this apply, if several ran side by side
-    clock: Optional[float]  # the time of day when it began, if known
-    errors: list[tuple[str, str]]  # (first line of the message, resource address) for each error
-    done: str  # the summary after "Apply complete!", such as "3 added, 0 changed, ..."
-    masked: bool  # whether the log hides how long steps took
-
-
-def read_log(text: str) -> list[list[Timed]]:
-    """Return the steps of each apply in a text log or a -json log, oldest first."""
-    return [apply.steps for apply in logged_applies(text)]
-
-
-def logged_applies(text: str) -> list[LoggedApply]:
-    """Return each apply in a log, oldest first. Ignore data sources read during planning."""
-    text = unit_lines(text)
-    marks = log_marks(with_action_steps(event_lines(text) or text))
-    runs: list[tuple[str, list[Mark]]] = []
-    latest: dict[str, list[Mark]] = {}
-    for mark, unit in zip(marks, units_of(marks)):
-        run = latest.get(unit, [])
-        while mark.kind == "plan" and run and run[-1].action in READING:
-            run.pop()
-        last = run[-1].kind if run else "done"
-        after_errors = mark.kind == "start" and last in ("error", "blamed")  # a new apply begins
-        if last == "done" or mark.kind == "plan" or after_errors:
-            run = latest[unit] = []
-            runs.append((unit, run))
-        if mark.address or run:
-            run.append(mark)
-    return [timed_apply(unit, run) for unit, run in runs if run]
-
-
-def unit_lines(text: str) -> str:
-    """Convert the JSON log of Terragrunt to its usual form, with the unit's name in each line."""
-    def converted(line: "re.Match[str]") -> str:
-        with suppress(RecursionError, *DAMAGE):
-            found = json.loads(line[0])
-            start = f"{found['time']} [{found['working-dir']}] " if "working-dir" in found else ""
-            return "\n".join(start + part for part in found["msg"].splitlines())
-        return line[0]
-    return re.sub(r'\{"time":.*', converted, text) if '"working-dir"' in text else text
-
-
-def with_action_steps(text: str) -> str:
-    """Rewrite "Action started: action.a.b" as "action.a.b: Invoke...", the form of other steps."""
-    endings = {"started": "...", "complete": " complete", "failed": " errored"}
-    if "Action " not in text:
-        return text
-    return re.sub(r"(?:(?<!\S)\S+(?:\.trigger\[\d+\]| \(\d+\)): )?Action (started|complete|failed):"
-                  rf" ((?:[\w.-]|{KEY})+)", lambda said: f"{said[2]}: Invoke{endings[said[1]]}", text)
-
-
-def event_lines(text: str) -> str:
-    """Convert a -json log to plain text lines, keeping any prefix before each JSON object."""
-    decode = json.JSONDecoder(strict=False).raw_decode
-    starts = [found.start() for found in re.finditer(r'\{\s*\\{0,7}"@', text)]
-    lines = []
-    for start, end in zip(starts, [*starts[1:], len(text)]):
-        before = text[max(0, start - REACH):start].rpartition("\n")[2].rpartition("}")[2]
-        event = re.sub(r"[\r\n]+", "", text[start:end])
-        for _ in range(LAYERS):
-            event = unescaped(event) if re.match(r"\{\s*\\", event) else event
-        with suppress(ValueError, KeyError, RecursionError):  # events may be cut off or lack keys
-            found = decode(event)[0]
-            message = " ".join(found["@message"].splitlines())
-            lines.append(f"{found['@timestamp']} {before} {message}")
-            lines.append(f"{before} with {found['diagnostic']['address']},")
-    return "\n".join(lines)
-
-
-def unescaped(text: str) -> str:
-    """Undo one level of escaping: CSV's doubled quotes or JSON's backslashes."""
-    if '[""' in text:
-        return text.replace('""', '"')
-    text = re.sub(r"(?<!\\)\\[nrt]", "\n", text)
-    return re.sub(r"\\(?:u([0-9a-fA-F]{4})|(.))",
-                  lambda sign: chr(int(sign[1], 16)) if sign[1] else sign[2], text)
-
-
-def lines_within(line: str) -> list[str]:
-    """Return the log lines that were joined into one ``line``, for example in a JSON string."""
-    # Real line breaks have the fewest backslashes. Those with more are inside a quoted value.
-    least = min(map(len, re.findall(r"(\\+)[nr]", line)), default=1)
-    parts = [line]
-    for end in (r"\}\s*,\s*\{", r"""["'],\s*["']""", rf"<br\s*/?>|(?<!\\)\\{{{least}}}[nr]"):
-        parts = [piece for part in parts
-                 for piece in (re.split(end, part) if len(SIGN.findall(part)) > 1 else [part])]
-    return parts[:1] if re.search(r'\s=\s+"[^"]*\Z', parts[0]) else parts  # skip a multi-line value
-
-
-def log_marks(text: str) -> list[Mark]:
-    """Extract the apply events from a text log, ignoring any unrelated output."""
-    found: list[tuple[str, int, Mark]] = []
-    least: dict[str, int] = {}
-    place = ""  # the current directory, from GNU Make's latest "Entering directory" message
-    for line in re.finditer(r"[^\r\n]+", re.sub(TERMINAL, "", text)):
-        signs = SIGN.findall(line[0])
-        for part in lines_within(line[0]) if len(signs) > 1 else [line[0]] if signs else []:
-            for before, mark in marks_in(part, len(found), place):
-                place = mark.text if mark.kind == "place" else place
-                word, margin = margin_of(before) if before else ("", 0)
-                found.append((word, margin, mark))
-                if mark.address:
-                    least[word] = min(margin, least.get(word, margin))
-    # Drop events with extra indentation: they come from another log that is quoted in this one.
-    return [mark for word, margin, mark in found
-            if margin <= least.get(word, margin) + 1 or mark.kind in ("error", "blamed")]
-
-
-def margin_of(before: str) -> tuple[str, int]:
-    """Return the last word in the prefix of a log line, and the width of the indent after it."""
-    edge = before.rstrip(" \t\"'\\+~=->")
-    word = re.findall(r"[^\W\d]+", edge[-50:])[-1:]
-    return "".join(word), len(re.sub(r"[\"'\\]", "", before[len(edge):]))
-
-
-def marks_in(line: str, number: int, place: str) -> Iterator[tuple[str, Mark]]:
-    """Yield (preceding text, event) for each event in a log line, numbering from ``number``."""
-    since = 0
-    if "&" in line:
-        line = re.sub("&(?:quot|#34);", '"', line)
-    for sign in SIGN.finditer(line):
-        still, word, how, took, landmark = sign.groups()
-        before = line[max(since, sign.start() - REACH):sign.start()]
-        text, behind = line[sign.end():sign.end() + REACH], place
-        address = deposed = ""
-        if word:
-            before, address, deposed = step_at_end(before)
-        if (word and not address) or (
-                before and re.search(QUOTED_STEP if word else QUOTED, before)):
-            continue
-        since = sign.end() if word else sign.start()  # keep "Error: " in the next event's prefix
-        if before.count('"') % 2 or before.endswith("'"):  # the line is quoted, as in JSON
-            text, *rest = re.split(r"""\\*["'](?=[\s,})\]]|\Z)""", text, maxsplit=1)
-            behind = "".join([*rest, place])
-        if still:
-            took = "".join(STILL.findall(text)[:1])
-        around = f"{before}\n{behind}" if before or behind else ""
-        yield before, Mark(
-            "still" if still else SIGNS.get(how or landmark, "error"), number,
-            time_in(around) if around else None, re.sub(STAMP, "", around) if around else "",
-            text.strip(" ,"), address,
-            LOGGED[word.lower()] if word else "", seconds_told(took), deposed)
-        number += 1
-
-
-def step_at_end(text: str) -> tuple[str, str, str]:
-    """Split "text aws_vpc.a (deposed object 1f2e)" into "text ", "aws_vpc.a" and "1f2e"."""
-    for _ in range(LAYERS):  # each pass removes one level of escaping from ["key"]
-        found = STEP_END.search(text)
-        if found:
-            return text[:found.start()], found[1], found[2] or ""
-        if '"]' not in text:
-            break
-        text = unescaped(text)
-    return text, "", ""
-
-
-@functools.lru_cache(maxsize=10_000)
-def seconds_told(length: str) -> Optional[float]:
-    """Return the seconds in a duration such as 1m20s, or None if it is missing or masked by ***."""
-    return parse_duration(length) if length and "*" not in length else None
-
-
-def time_in(text: str) -> Optional[float]:
-    """Return the first clock time in a text, such as 10:15:30, in seconds since midnight."""
-    found = re.search(TIME, text)
-    if not found:
-        return None
-    return int(found[1]) * 3600 + int(found[2]) * 60 + float(found[3].replace(",", "."))
-
-
-def units_of(marks: Sequence[Mark]) -> list[str]:
-    """Name the apply that logged each event. Names are empty unless applies ran in parallel.
-
-    Tools such as Terragrunt print the name at a fixed position in each line. So look for a word
-    that varies between steps but is the same on each step's start and end lines.
-    """
-    words = {around: words_around(around) for around in {mark.around for mark in marks}}
-    steps = [mark for mark in marks if mark.address]
-    lost = beginnings_lost(steps, [""] * len(steps))
-    places = []
-    for place in sorted({place for mark in steps for place in words[mark.around]}):
-        names = [words[mark.around].get(place, "") for mark in steps]
-        units = len(set(names))
-        if (not 1 < units < len(names) or not all(names)
-                or beginnings_lost(steps, names) != lost):
-            continue
-        changes = sum(name != after for name, after in zip(names, names[1:]))
-        if changes >= units or not any(name[:1].isdigit() for name in names):  # skip counters
-            places.append(place)
-    return [" ".join(filter(None, (words[mark.around].get(place) for place in places)))
-            for mark in marks]
-
-
-def words_around(around: str) -> dict[int, str]:
-    """Map positions to a log line's words. Words after the event get negative positions."""
-    before, _, behind = around.partition("\n")
-    words = dict(enumerate(re.findall(r"[\w./@#-]+", before)))
-    words.update((~place, word) for place, word in enumerate(
-        reversed(re.findall(r"[\w./@#-]+", behind))))
-    return words
-
-
-def beginnings_lost(steps: Sequence[Mark], names: Sequence[str]) -> int:
-    """Count events with no matching start event, assuming event i is from apply ``names[i]``."""
-    begun = set()
-    lost = 0
-    for step, name in zip(steps, names):
-        key = (name, step.address, step.action)
-        if step.kind == "start":
-            begun.add(key)
-        elif key not in begun:
-            lost += 1
-    return lost
-
-
-def stamped_times(marks: Sequence[Mark]) -> list[float]:
-    """Return the elapsed seconds at each log event, or [] if there are no usable time stamps."""
-    times: list[float] = []
-    now, last, longest = 0.0, marks[0].stamp, 0.0
-    begun = set()
-    for mark in marks:
-        if mark.stamp is None or last is None:
-            if mark.address:
-                return []
-        elif (mark.stamp - last) % DAY < DAY / 2:  # time moved forward, perhaps past midnight
-            now += (mark.stamp - last) % DAY
-            last = mark.stamp
-        times.append(now)
-        if mark.kind == "start":
-            begun.add((mark.address, mark.action))
-        elif (mark.address, mark.action) in begun:
-            longest = max(longest, mark.seconds or 0.0)
-    # If the whole log seems shorter than its longest step, the time stamps cannot be trusted.
-    return times if now >= longest - ROUNDING else []
-
-
-def timed_apply(unit: str, marks: Sequence[Mark]) -> LoggedApply:
-    """Build one apply's steps, errors and times from its log events."""
-    times = stamped_times(marks)
-    steps = timed_steps(marks, times)
-    first = min(step.start for step in steps)  # below 0 if a step began before the log
-    errors: list[tuple[str, str]] = []
-    for mark in marks:
-        if mark.kind == "error":
-            errors.append((mark.text, ""))
-        elif mark.kind == "blamed" and errors:
-            errors[-1] = (errors[-1][0], mark.text)
-    failed = {step.address for step in steps if step.failed}
-    ids = {mark.address: found for mark in marks if mark.address in failed
-           for found in re.findall(r"^\[id=([^\],]+)", mark.text)}
-    errors = [(text, address or owner_of_error(text, ids)) for text, address in errors]
-    return LoggedApply(
-        [step._replace(start=step.start - first, end=None if step.end is None else step.end - first,
-                       seen=step.seen - first) for step in steps],
-        unit, (marks[0].stamp or 0.0) + first if times else None, errors,
-        marks[-1].text if marks[-1].kind == "done" else "",
-        not times and any(mark.kind == "end" and mark.seconds is None for mark in marks))
-
-
-def owner_of_error(text: str, ids: dict[str, str]) -> str:
-    """Return the only object whose id is in an error. The error of a destroy has no address."""
-    owners = [address for address, found in ids.items()
-              if found in text and re.search(rf"(?<![\w./-]){re.escape(found)}(?!\.?[\w/-])", text)]
-    return owners[0] if len(owners) == 1 else ""
-
-
-def timed_steps(marks: Sequence[Mark], times: Sequence[float]) -> list[Timed]:
-    """Return the steps of one apply, in the order in which they began.
-
-    Without time stamps, times are estimated from lines like "Still creating... [10s elapsed]".
-    """
-    steps: list[Timed] = []
-    running: dict[tuple[str, str], list[int]] = {}
-    unended: dict[int, int] = {}  # maps each unfinished step to its latest event (both by index)
-    now = 0.0
-    for line, mark in enumerate(marks):
-        now = times[line] if times else now
-        if not mark.address:
-            if mark.kind in ("error", "done"):
-                end_lost_steps(steps, unended, now, mark.kind == "error")
-            continue
-        key = (mark.address, mark.action)
-        if mark.kind == "still" and key in running and not running[key]:
-            continue  # ignore a "Still ..." line that was logged after its step ended
-        numbers = running.setdefault(key, [])
-        if mark.kind == "start" or not numbers:  # the log may lack the step's first line
-            numbers.append(len(steps))
-            start = now - (mark.seconds or 0.0)
-            steps.append(Timed(mark.address, mark.action, start if times else max(0.0, start), None,
-                               now, mark.number, deposed=mark.deposed))
-        number = numbers[-1 if mark.kind == "start" else 0]  # assume the oldest step ends first
-        step = steps[number]
-        told = not times and mark.seconds is not None
-        now = max(now, step.start + (mark.seconds or 0.0)) if told else now
-        if mark.kind in ("start", "still"):
-            steps[number] = step._replace(seen=now, failed=False)
-            unended[number] = mark.number
-        else:
-            numbers.pop(0)
-            unended.pop(number, None)
-            steps[number] = step._replace(
-                start=now - (mark.seconds or 0.0) if told else step.start, end=now, seen=now,
-                ended=mark.number, failed=mark.kind == "failed")
-    return steps
-
-
-def end_lost_steps(steps: list[Timed], unended: dict[int, int], now: float, failed: bool) -> None:
-    """Mark every unfinished step as completed, or as failed if ``failed`` is set."""
-    # Errors are printed last, so a step may have failed long before ``now``. But if it is the
-    # only unfinished step, assume that the apply was waiting for it and that it ran until ``now``.
-    was_last = len(unended) == 1 and now > max(step.seen for step in steps)
-    for number in unended:
-        step = steps[number]
-        if failed:
-            steps[number] = step._replace(seen=now if was_last else step.seen, end=None,
-                                          ended=unended[number] + 0.5, failed=True)
-        else:
-            steps[number] = step._replace(seen=now, end=now)
-    unended.clear()
-
-
-def starts_of(applies: Sequence[LoggedApply]) -> list[float]:
-    """Return when each of several applies began, in seconds after the first one."""
-    starts: list[float] = []
-    for apply in applies:
-        clock, first = apply.clock, applies[0].clock
-        if clock is not None and first is not None:
-            starts.append((clock - first + DAY / 2) % DAY - DAY / 2)
-            continue
-        # Without time stamps, assume that this apply began when the previous logged step ended.
-        starts.append(max((
-            start + step.seen for start, other in zip(starts, applies) for step in other.steps
-            if step.ended < apply.steps[0].began), default=0.0))
-    return [start - min(starts) for start in starts]
-
-
-# --- what decided how long an apply took ----------------------------------------------
-# Combine the logged step times with the dependency graph to find the critical path.
-
-WORKERS = (1, 2, 4, 6, 10, 20, 30, 50)
-
-
-class Timings(NamedTuple):
-    """An apply's timing analysis. The fields from ``needs`` on are empty without a graph."""
-
-    steps: dict[str, Timed]  # by name, such as aws_vpc.a or aws_vpc.a (destroy)
-    total: float
-    work: float
-    rows: dict[str, int]  # maps each step to its row in the timeline (one row per worker)
-    needs: Deps = {}
-    waited: dict[str, float] = {}  # how long a step waited for a worker
-    slack: dict[str, float] = {}  # how much later a step could end without delaying the apply
-    chain: list[str] = []  # the critical path: each step in it waited for the previous one
-    workers: dict[int, float] = {}  # maps a worker count to the predicted duration of the apply
-
-
-def timings_of(logged: Sequence[Timed], graph: Optional[Deps] = None,
-               tool: Tool = ANY_TOOL) -> Timings:
-    """Return where an apply spent its time. ``graph`` says what each resource or local needs."""
-    steps: dict[str, Timed] = {}
-    seen: dict[str, int] = {}
-    for step in logged:
-        name = step_name(step)
-        seen[name] = seen.get(name, 0) + 1
-        if seen[name] > 1:  # a -json log does not mark deposed objects, so names can repeat
-            name = f"{name} #{seen[name]}"
-        steps[name] = step
-    needs: Deps = {}
-    decided: dict[str, str] = {}
-    if graph and any(without_keys(step.address) in graph for step in logged):
-        needs = believed_needs(logged_needs(steps, graph, tool), steps)
-        decided = last_needs(needs, steps)
-    if all(step.began == step.ended for step in logged):
-        steps = rebuilt_from_ends(steps, decided)
-    total = max(step.seen for step in steps.values())
-    seconds = {name: step.seconds for name, step in steps.items()}
-    found = Timings(steps, total, sum(seconds.values()), worker_rows(steps))
-    if not needs:
-        return found
-    chain = [max(steps, key=lambda name: (
-        not steps[name].is_untimed, steps[name].running, steps[name].seen, steps[name].ended))]
-    while decided[chain[-1]]:
-        chain.append(decided[chain[-1]])
-    ready = {name: steps[decided[name]].seen if decided[name] else 0.0 for name in steps}
-    return found._replace(
-        needs=needs, chain=chain[::-1], slack=slack_of(steps, needs, total),
-        waited={name: max(0.0, step.start - ready[name]) for name, step in steps.items()},
-        workers=predicted_times(needs, seconds, WORKERS))
-
-
-def step_name(step: Timed) -> str:
-    """Return the name of a step, such as aws_vpc.a or aws_vpc.a (destroy)."""
-    if step.action == "delete":
-        return destroy_node(step.address, step.deposed)
-    if step.action in ("renew", "close"):
-        return f"{step.address} ({step.action})"
-    return step.address
-
-
-def worker_rows(steps: dict[str, Timed]) -> dict[str, int]:
-    """Assign each step a timeline row (1, 2, ...) so that steps in the same row never overlap."""
-    busy: list[tuple[float, int]] = []  # a heap of (when the row becomes free, row number)
-    free: list[int] = []
-    rows = {}
-    for name in sorted(steps, key=lambda name: steps[name].began):
-        while busy and busy[0][0] <= steps[name].began:
-            heappush(free, heappop(busy)[1])
-        rows[name] = heappop(free) if free else len(busy) + 1
-        heappush(busy, (steps[name].ended, rows[name]))
-    return rows
-
-
-def rebuilt_from_ends(steps: dict[str, Timed], decided: dict[str, str]) -> dict[str, Timed]:
-    """Estimate step times when the log has only completion lines, respecting dependency order."""
-    result = dict(steps)
-    now = 0.0
-    for name in sorted(steps, key=lambda name: steps[name].ended):
-        step, need = steps[name], decided.get(name)
-        now = max(now, step.seen, result[need].seen + step.seconds if need else 0.0)
-        start = now - step.seconds
-        result[name] = step._replace(start=start, end=now, seen=now, began=start, ended=now)
-    return result
-
-
-def believed_needs(needs: Deps, steps: dict[str, Timed]) -> Deps:
-    """Return a graph in topological order, without the waits that the log contradicts."""
-    believed: Deps = {}
-    ends: dict[str, tuple[float, float]] = {}  # the line and the time by which a node was done
-    for name in topological_order(needs):
-        step, found = steps.get(name), set(needs.get(name, ()))
-        pending = list(found) if step and step.began < step.ended else []
-        seen = set(pending)
-        while step and pending:
-            need = pending.pop()
-            line, time = ends[need]
-            if line > step.began and time > step.start:  # it may have waited for a part of this
-                found.remove(need)
-                pending += believed[need] - seen
-                found |= believed[need] - seen
-                seen |= believed[need]
-        believed[name] = found
-        ends[name] = (step.ended, step.seen) if step and step.ended < math.inf else max(
-            (ends[need] for need in found), default=(-1.0, 0.0))
-    return believed
-
-
-def logged_needs(steps: dict[str, Timed], graph: Deps, tool: Tool = ANY_TOOL) -> Deps:
-    """Build the dependency graph of the logged steps, including the destroy steps."""
-    found, closing = [], []
-    for name, step in steps.items():
-        destroys = step.action == "delete"
-        late = destroys and steps.get(step.address, step).began < step.began
-        if step.action in ("renew", "close"):
-            closing.append(name)
-        else:
-            found.append(Step(name, step.address, destroys, late, step.deposed))
-    needs = with_instances([Step(step.address, step.address) for step in found], graph, tool)
-    if any(step.destroys for step in found):
-        needs = break_loops(apply_graph(found, needs, [Needs("logged", needs, needs)])).deps
-    users = invert(needs) if closing else {}
-    for name in closing:  # an ephemeral resource closes after all the steps that use it
-        address = steps[name].address
-        needs[name] = {address, *reachable(users, address)} & set(needs)
-    for name, step in steps.items():  # a repeated step ("X #2") has the same dependencies as X
-        needs.setdefault(name, needs.get(step.address, set()))
-    return needs
-
-
-def last_needs(needs: Deps, steps: dict[str, Timed]) -> dict[str, str]:
-    """Map each node to the last step it waited for, or to an empty string if there was none."""
-    ends = {name: (step.ended if step.end is None else step.seen, step.ended, name)
-            for name, step in steps.items()}
-    last: dict[str, tuple[float, float, str]] = {}
-    decided: dict[str, str] = {}
-    for name in needs:
-        began = float("inf")
-        if name in steps and steps[name].began < steps[name].ended:  # its start is known
-            began = steps[name].start + ROUNDING
-        # Skip dependencies that ended after this step began: the step did not wait for them.
-        found = [last[need] for need in needs[name] if last[need][0] <= began]
-        latest = max(found, default=(0.0, -1.0, ""))
-        decided[name], last[name] = latest[2], ends.get(name, latest)
-    return decided
-
-
-def slack_of(steps: dict[str, Timed], needs: Deps, total: float) -> dict[str, float]:
-    """Return how much time each step had to spare. ``needs`` is in topological order."""
-    latest = dict.fromkeys(needs, total)
-    for name in reversed(list(needs)):
-        start = latest[name] - steps[name].seconds if name in steps else latest[name]
-        for need in needs[name]:
-            latest[need] = min(latest[need], start)
-    return {name: max(0.0, latest[name] - step.seen) for name, step in steps.items()}
-
-
-def predicted_times(needs: Deps, seconds: dict[str, float],
-                    workers: Iterable[int]) -> dict[int, float]:
-    """Return how long tofu or terraform would take with each number of workers.
-
-    Steps run in the order in which they become ready. Locals and outputs take no time, but they
-    also have to wait for a worker.
-    """
-    names = [name for name in needs if name not in seconds] + list(seconds)
-    rank = {name: number for number, name in enumerate(names)}
-    users: list[list[int]] = [[] for _ in names]
-    for number, name in enumerate(names):
-        for need in needs[name]:
-            users[rank[need]].append(number)
-    counts = [len(needs[name]) for name in names]
-    lengths = [seconds.get(name, 0.0) for name in names]
-    return {count: served(users, counts, lengths, count) for count in workers}
-
-
-def served(users: list[list[int]], counts: list[int], lengths: list[float], workers: int) -> float:
-    """Simulate an apply and return its duration. Step i has ``counts[i]`` dependencies."""
-    waiting = list(counts)
-    queue = [number for number, count in enumerate(waiting) if not count]
-    running: list[tuple[float, int]] = []
-    now, started = 0.0, 0
-    while started < len(queue) or running:
-        for number in queue[started:started + workers - len(running)]:
-            heappush(running, (now + lengths[number], number))
-            started += 1
-        now, number = heappop(running)
-        for user in users[number]:
-            waiting[user] -= 1
-            if not waiting[user]:
-                queue.append(user)
-    return now
-
-
-def length_text(seconds: float) -> str:
-    """Return a duration as text: 0.25s, 41s, 12m5s."""
-    return f"{seconds:.2g}s" if seconds < 9.95 else elapsed_text(round(seconds))
-
-
-def seconds_number(time: Optional[float]) -> Optional[Decimal]:
-    """Return seconds for JSON, rounded to thousandths."""
-    return None if time is None else Decimal(str(round(time, 3)))
-
-
-# --- what a failed apply left ---------------------------------------------------------
-# Work out which steps finished, which failed and why, and which never started.
-
-PLANNED_NAME = r'(?<!\S)((?:[^\s:"]|"(?:[^"\\\n]|\\.)*")+)'  # such as aws_vpc.a["two words"]
-LISTED = re.compile(  # matches a planned change, such as "# aws_vpc.a will be created"
-    rf"(?m)# {PLANNED_NAME} (?:will|must) be (created|updated|destroyed|replaced)"
-    rf"|# {PLANNED_NAME} is tainted, so must be (replaced)"
-    rf"|{PLANNED_NAME}: Plan to (create|update|delete|replace)$")
-
-
-class Race(NamedTuple):
-    """Something that a failed step needed but did not wait for."""
-
-    needed: str
-    outcome: str  # what happened to the needed resource, such as "which failed too"
-    fix: str  # the line to add to the configuration, so that the step waits
-    is_there: bool  # True if the needed resource now exists, so a second apply may succeed
-
-
-class Failure(NamedTuple):
-    """A failed step of an apply."""
-
-    name: str
-    seconds: Optional[float]  # None if the log does not say
-    error: str  # the first line of the error message
-    not_begun: list[str]  # the steps that could not begin because this one failed
-    is_sure: bool  # False if the log just stops, without an error for this step
-    races: list[Race] = []
-
-
-class Ending(NamedTuple):
-    """How a failed apply ended."""
-
-    done: list[str]
-    failures: list[Failure]
-    others: list[str]  # planned steps that never began but do not depend on a failed step
-    sure: bool  # True if the log includes the plan, so the planned steps are known
-    errors: list[str]  # error messages that are not tied to any step
-
-
-def listed_in(text: str) -> dict[str, str]:
-    """Map each address in the log's last plan to its action: {"aws_vpc.main": "create"}."""
-    plans = re.split(r"(?m)^\W*Plan: \d+ to ", re.sub(TERMINAL, "", text))
-    last = next(filter(None, map(LISTED.findall, reversed(plans))), [])
-    pairs = [filter(None, groups) for groups in last]  # each pair is (address, verb)
-    return {address: {"destroyed": "delete"}.get(word, word.rstrip("d")) for address, word in pairs}
-
-
-def not_begun(steps: dict[str, Timed], listed: dict[str, str]) -> dict[str, Timed]:
-    """Return the planned steps that never began, by name."""
-    begun = {(step.address, "delete" if step.action == "delete" else "create")
-             for step in steps.values()}
-    halves = {"delete": ("delete",), "replace": ("delete", "create")}
-    left = [Timed(address, half, 0.0, None, 0.0, float("inf")) for address, action in listed.items()
-            for half in halves.get(action, ("create",)) if (address, half) not in begun]
-    return {step_name(step): step for step in left}
-
-
-def ending_of(apply: LoggedApply, timings: Timings, text: str, graph: Deps,
-              planned: Optional[PlannedConfig] = None) -> Optional[Ending]:
-    """Return how an apply ended if it failed or its log is cut off, otherwise None."""
-    steps = timings.steps
-    failed = {name: step for name, step in steps.items() if step.failed or step.running}
-    errors = {address: text for text, address in reversed(apply.errors) if address}
-    if not failed and not apply.errors:
-        return None
-    unnamed = [text for text, address in apply.errors if not address]
-    if len(failed) == len(apply.errors) == len(unnamed) == 1:
-        errors, unnamed = {step.address: unnamed[0] for step in failed.values()}, []
-    changed = {step.address for step in steps.values() if step.action not in (*READING, "invoke")}
-    listed = listed_in(event_lines(text) or text)
-    sure = changed <= listed.keys()
-    if not sure:  # the log has no plan, so assume that every resource was planned
-        blocks = {without_keys(address) for address in changed}
-        listed = {node: "create" for node in graph
-                  if is_resource(node) and not is_data(node) and node not in blocks}
-    refused = errors.keys() - {step.address for step in failed.values()}  # failed before starting
-    left = not_begun(steps, {**dict.fromkeys(refused, "create"), **listed})
-    failed.update((address, left[address]) for address in sorted(refused & left.keys()))
-    skipped = left.keys() - failed.keys()
-    users = invert(logged_needs({**steps, **left}, graph, tool_of(text))) if graph else {}
-    survey = Survey(planned.deps, planned.causes) if planned else None
-    failures, explained = [], set()
-    for name, step in failed.items():
-        because = sorted(set(reachable(users, name)) & skipped, key=sort_key) if users else []
-        explained.update(because)
-        failures.append(Failure(
-            name, None if step.end is None else step.seconds, errors.get(step.address, ""), because,
-            step.failed or step.address in errors,
-            races_lost(step, steps, skipped if sure else (), survey)
-            if survey and (step.failed or step.address in errors) else []))
-    done = [name for name, step in steps.items() if step.end is not None and not step.failed]
-    others = sorted(skipped - explained, key=sort_key) if sure else []
-    return Ending(done, failures, others, sure, unnamed)
-
-
-def races_lost(step: Timed, steps: dict[str, Timed], skipped: Collection[str],
-               survey: Survey) -> list[Race]:
-    """Find resources that a failed step needed but did not wait for, and that were not ready."""
-    found = []
-    block = without_keys(step.address)
-    # Unlike ``review``, include minor findings too, since this step really did fail.
-    for gap in gaps(survey, [block]) if step.action == "create" and step.began < step.ended else ():
-        needed, outcome, is_there = gap.pair.needed, "", False
-        for other in steps.values():
-            if without_keys(other.address) == needed and other.action == "create":
-                if other.failed:
-                    outcome = "which failed too"
-                elif other.end is not None and other.end > step.start:
-                    late = length_text(other.end - step.start)
-                    outcome, is_there = f"which was not ready for another {late}", True
-        if any(without_keys(name) == needed for name in skipped):
-            outcome, is_there = "which was never created", False
-        if outcome:
-            line = reference_to(gap) or depends_on(gap.waiter.block, [gap.needed.block.address])
-            place = "" if gap.waiter.node == block else f" in {gap.waiter.node}"
-            found.append(Race(needed, outcome, line + place, is_there))
-    return found
-
-
-def whole_steps(names: Sequence[str]) -> list[str]:
-    """Name each replacement only once: leave out "X (destroy)" if ``names`` also has X."""
-    return [name for name in names if name.replace(" (destroy)", "") == name
-            or name.replace(" (destroy)", "") not in names]
-
-
-def ending_lines(ending: Ending) -> list[str]:
-    """Return the lines that say how a failed apply ended."""
-    lines = ["", wrapped(f"Done: {some(ending.done)}.")] if ending.done else []
-    for failure in ending.failures:
-        after = "" if failure.seconds is None else f" after {length_text(failure.seconds)}"
-        error = f": {failure.error}" if failure.error else ""
-        how = "Failed" if failure.is_sure else "Failed, or the log ends too early"
-        lines += ["", wrapped(f"{how}: {failure.name}{after}{error}")]
-        for race in failure.races:
-            told = wrapped(f"It did not wait for {race.needed}, {race.outcome}.")
-            lines += [*(f"  {line}" for line in told.splitlines()), f"  -> {race.fix}"]
-        if failure.not_begun:
-            doubt = "" if ending.sure else ", or because there was nothing to do"
-            lines.append(wrapped(
-                f"Not started because of it{doubt}: {some(whole_steps(failure.not_begun))}."))
-    lines += ["", *(wrapped(f"Error: {error}") for error in ending.errors)] if ending.errors else []
-    if ending.others:
-        either = " either" if ending.failures else ""
-        lines += ["", wrapped(f"Not started{either}: {some(whole_steps(ending.others))}.")]
-    if not ending.errors and all(
-            failure.is_sure and failure.races and all(race.is_there for race in failure.races)
-            for failure in ending.failures):
-        lines += ["", "If that was the reason, apply again. The next run continues from here."]
-    return lines
-
-
-def ending_document(ending: Ending) -> Document:
-    """Return how a failed apply ended, for ``timings -json``."""
-    return {
-        "done": ending.done, "failed": [{
-            "step": failure.name, "seconds": seconds_number(failure.seconds),
-            "error": failure.error, "not_begun": failure.not_begun,
-            "did_not_wait_for": [
-                {"address": race.needed, "outcome": race.outcome, "fix": race.fix}
-                for race in failure.races]} for failure in ending.failures],
-        "errors": ending.errors, "not_begun": ending.others, "plan_in_log": ending.sure}
-
-
-# --- showing timings ------------------------------------------------------------------
-# Report an apply's timings as text with a bar chart, as JSON, or as a browser trace.
-
-BAR = 24  # characters in a bar that covers the whole apply
-ROWS = 4
-LEGEND = "█ runs  ░ waits for a worker  · time to spare, given enough workers"
-NO_GRAPH = (
-    "A log does not record dependencies. Run this command in the stack's directory, after "
-    '"terraform init", to see the chain that decided the time, which steps had time to spare, and '
-    "how long the apply would take with more or fewer workers.")
-
-
-def timings_report(text: str, graph: Optional[Deps] = None, order: Callable[[], Deps] = dict,
-                   planned: Optional[PlannedConfig] = None) -> tuple[str, Document, Document]:
-    """Return the report on a log's last apply: as text, as JSON, and as a trace for a browser."""
-    applies = logged_applies(text)
-    failure = units_failure(text, applies)
-    if not applies and failure:
-        return text_of(failure_lines(failure)), failure, {"traceEvents": []}
-    if not applies and re.search(r"(Apply|Destroy) complete!.* [1-9]\d* (added|changed|des)", text):
-        raise MinigraphError(
-            "This apply did not log its steps", "It was probably run with -concise, which leaves"
-            " them out. Run the next one without that option, or with -json.")
-    if not applies:
-        raise MinigraphError(
-            "No steps in this log",
-            'Use the log of an apply, with lines such as "aws_vpc.main: Creation complete after'
-            ' 12s" or the same in JSON. The log of a plan does not show times.')
-    if len({apply.unit for apply in applies}) > 1:
-        report, document, trace = units_report(applies, graph, order())
-        return text_of(failure_lines(failure)) + report, {**document, **failure}, trace
-    timings = timings_of(applies[-1].steps, graph, tool_of(text))
-    before = f"The last of {len(applies)} applies in this log:\n\n" if len(applies) > 1 else ""
-    after = "" if timings.chain else f"\n{wrapped(NO_GRAPH)}\n"
-    needs = planned.deps if planned else graph or {}
-    own = any(without_keys(step.address) in needs for step in applies[-1].steps)
-    ending = ending_of(applies[-1], timings, text, needs if own else {}, planned if own else None)
-    before = text_of(failure_lines(failure)) + before
-    document = {**timings_document(timings), **failure,
-                **present(ending=ending_document(ending) if ending else None)}
-    return (before + render_timings(timings, gaps_in(applies[-1]), ending) + after,
-            document, trace_document(timings))
-
-
-def units_failure(text: str, applies: Sequence[LoggedApply]) -> Document:
-    """Return the units of a Terragrunt run that failed, each with its error, and those not run."""
-    text = re.sub(TERMINAL, "", unit_lines(text))
-    failed = {unit: apply.errors[0][0]
-              for unit, apply in {apply.unit: apply for apply in applies}.items()
-              if unit and apply.errors}
-    for place, rest in re.findall(r'\* Failed to execute "[^\n]*" in (\S+)([^*]{0,500})', text):
-        unit = place.partition("/.terragrunt-cache")[0].removeprefix("./")
-        failed.setdefault(unit, "".join(re.findall(r"Error: (.*)", rest)[:1]))
-    # The summary has absolute paths. That of a failed unit shows where the run began.
-    tops = [path.removesuffix(unit) for path in re.findall(r"a failure in '([^'\n]+)'", text)
-            for unit in failed if path.endswith(f"/{unit}")]
-    skipped = {path.removeprefix(min(tops, default=""))
-               for path in re.findall(r"\* Unit '([^'\n]+)' did not run", text)}
-    return present(failed_units=failed, units_not_run=sorted(skipped))
-
-
-def failure_lines(failure: Document) -> list[str]:
-    """Return the lines with which the report on a failed Terragrunt run begins."""
-    lines = [f"{unit} failed: {error}".rstrip(": ")
-             for unit, error in failure.get("failed_units", {}).items()]
-    if "units_not_run" in failure:
-        lines.append(f"Never ran: {', '.join(failure['units_not_run'])}.")
-    return [*map(wrapped, lines), ""] if lines else []
-
-
-def units_needs(order: Deps, units: Collection[str]) -> Deps:
-    """Convert the stack dependency graph ``order`` to use the stack names found in the log."""
-    unit_of = {stack: unit for unit in units for stack in order
-               if f"/{stack}".endswith(f"/{unit.strip('./')}") or unit.endswith(f"/{stack}")}
-    return {unit_of[stack]: {unit_of[need] for need in found}
-            for stack, found in contract(order, unit_of).items()}
-
-
-def units_report(logged: Sequence[LoggedApply], graph: Optional[Deps],
-                 order: Deps) -> tuple[str, Document, Document]:
-    """Return the report on a log in which several applies ran side by side."""
-    units: dict[str, Timings] = {}
-    whole: dict[str, Timed] = {}
-    latest = {apply.unit: apply for apply in logged}
-    applies = sorted(latest.values(), key=lambda apply: apply.steps[0].began)
-    fitting = [apply.unit for apply in applies if graph and {
-        without_keys(step.address) for step in apply.steps} <= graph.keys()]
-    for apply, start in zip(applies, starts_of(applies)):
-        known = graph if fitting == [apply.unit] else None  # use the graph if no other apply fits
-        units[apply.unit] = found = timings_of(apply.steps, known)
-        end = start + found.total
-        whole[apply.unit] = Timed(apply.unit, "apply", start, end, end, start, end)
-    last = max(whole, key=lambda unit: whole[unit].seen)
-    needs = units_needs(order, whole)
-    run = timings_of(list(whole.values()), None if find_cycle(needs) else needs)
-    lines = [f"{len(units)} applies in one run: {length_text(run.total)}, decided by {last}", "",
-             *bar_lines(run, list(whole))]
-    if len(run.chain) > 1:
-        lines += ["", f"These had to run in this order: {' -> '.join(run.chain)}"]
-    for apply in applies:
-        times = [other.unit for other in logged].count(apply.unit)
-        heading = f"{apply.unit}, the last of {times} applies:" if times > 1 else f"{apply.unit}:"
-        ending = ending_of(apply, units[apply.unit], "", {})
-        lines += ["", heading, render_timings(units[apply.unit], gaps_in(apply), ending)[:-1]]
-    if not all(found.chain for found in units.values()):
-        lines += ["", wrapped(NO_GRAPH)]
-    documents = {unit: {"start": seconds_number(whole[unit].start), **timings_document(found)}
-                 for unit, found in units.items()}
-    events = [{**event, "pid": number, "ts": event["ts"] + round(whole[unit].start * 1e6)}
-              for number, (unit, found) in enumerate(units.items(), 1)  # one process ID per apply
-              for event in trace_document(found)["traceEvents"]]
-    return (text_of(lines), {**timings_document(units[last]), "unit": last, "units": documents},
-            {"displayTimeUnit": "ms", "traceEvents": events})
-
-
-def gaps_in(apply: LoggedApply) -> list[str]:
-    """Return notes on what a log lacks, such as masked durations or missing lines."""
-    gaps = ["This log hides how long some steps took."] if apply.masked else []
-    ended = [step.action for step in apply.steps if step.end is not None and not step.failed]
-    done = {"added": "create", "changed": "update", "destroyed": "delete"}
-    counts = re.findall(rf"(\d+) ({'|'.join(done)})", apply.done)
-    if any(ended.count(done[word]) < int(number) for number, word in counts):
-        said = ", ".join(f"{number} {word}" for number, word in counts)
-        gaps.append(f"Lines are missing: the log says {said}.")
-    return gaps
-
-
-def timings_document(timings: Timings) -> Document:
-    """Return what ``timings -json`` prints. Times are in seconds, or null if they are unknown."""
-    def rounded(**times: Optional[float]) -> Document:
-        return {name: seconds_number(time) for name, time in times.items()}
-    steps = {
-        name: {"address": step.address, "action": step.action, **rounded(
-            start=step.start, end=step.end, seconds=step.seconds,
-            waited=timings.waited.get(name), slack=timings.slack.get(name))}
-        for name, step in timings.steps.items()}
-    return {
-        **rounded(total=timings.total, work=timings.work),
-        "most_at_once": max(timings.rows.values()),
-        "chain": [steps[name] for name in timings.chain], "steps": list(steps.values()),
-        "workers": rounded(**{str(count): time for count, time in timings.workers.items()})}
-
-
-def trace_document(timings: Timings) -> Document:
-    """Return the steps for a browser's trace viewer, in microseconds, with a row per worker."""
-    steps = timings.steps
-    events = [
-        {"name": name, "cat": steps[name].action, "ph": "X", "pid": 1, "tid": row,
-         "ts": round(steps[name].start * 1e6), "dur": round(steps[name].seconds * 1e6)}
-        for name, row in timings.rows.items()]
-    return {"displayTimeUnit": "ms", "traceEvents": events}
-
-
-def lacks_workers(timings: Timings, best: float) -> bool:
-    """Return whether steps waited while all workers were busy, and more would save real time."""
-    if not timings.workers:
-        return False
-    busy = max(timings.rows.values())
-    seconds = {name: step.seconds for name, step in timings.steps.items()}
-    saved = min(timings.total, predicted_times(timings.needs, seconds, [busy])[busy]) - best
-    has_waited = max(timings.waited.values()) >= 1
-    return has_waited and saved >= max(ROUNDING, timings.total / 10)
-
-
-def render_timings(timings: Timings, remarks: Sequence[str] = (),
-                   ending: Optional[Ending] = None) -> str:
-    """Return the report on one apply, at most 80 columns wide. ``ending`` says how it failed."""
-    steps, chain = timings.steps, timings.chain
-    lines = [f"Apply: {length_text(timings.total)} for {counted(len(steps), 'step')} "
-             f"({length_text(timings.work)} of work, at most {max(timings.rows.values())} at once)",
-             *remarks]
-    times = timings.workers
-    best = min(times.values(), default=0.0)
-    enough = next((count for count, time in times.items() if time <= best * 1.01), 0)
-    if lacks_workers(timings, best):
-        lines.append(f"Too few workers: {enough} would take {length_text(times[enough])}.")
-    lines.append("")
-    longest = sorted((name for name, step in steps.items()
-                      if step.seconds * 100 >= timings.total and not step.is_untimed),
-                     key=lambda name: -steps[name].seconds)
-    if chain:
-        shown = [name for name in chain if name in longest] or chain
-        left = len(chain) - len(shown)
-        short = f" ({counted(left, 'short step')} left out)" if left else ""
-        lines += [f"The chain that decided the time{short}:", *bar_lines(timings, shown)]
-    beside = [name for name in longest if name not in chain][:ROWS]
-    if beside:
-        lines.append("The longest other steps:" if chain else "The longest steps:")
-        lines += bar_lines(timings, beside)
-    if ending:
-        lines += ending_lines(ending)
-    elif chain:
-        counts = [f"{count}: {length_text(times[count])}" for count in times if count <= enough]
-        told = f"With -parallelism {', '.join(counts)}. More would gain nothing."
-        lines += [LEGEND, "", wrapped(told)]
-    return text_of(lines)
-
-
-def bar_lines(timings: Timings, names: Sequence[str]) -> list[str]:
-    """Return a bar chart line for each step, in start order. Truncate long names on the left."""
-    room = 80 - BAR - 9
-    lines = []
-    for name in sorted(names, key=lambda name: timings.steps[name].began):
-        shown = name if len(name) <= room else f"…{name[1 - room:]}"
-        length = length_text(timings.steps[name].seconds)
-        lines.append(f"{length:>7} {bar_of(timings, name)} {shown}")
-    return lines
-
-
-def bar_of(timings: Timings, name: str) -> str:
-    """Draw a step's timeline bar: waiting time (░), running time (█) and slack (·)."""
-    step, scale = timings.steps[name], BAR / (timings.total or 1.0)
-    waited = timings.waited.get(name, 0.0)
-    slack = 0.0 if name in timings.chain else timings.slack.get(name, 0.0)
-    start = min(BAR - 1, int(step.start * scale))
-    queued = int((step.start - waited) * scale) if waited >= ROUNDING else start
-    end = max(start + 1, round(step.seen * scale))
-    spare = round((step.seen + slack) * scale) - end
-    return (" " * queued + "░" * (start - queued) + "█" * (end - start) + "·" * spare).ljust(BAR)
-
-
-def decoded_log(data: bytes, name: str) -> str:
-    """Decode a log in UTF-8, in UTF-16 (PowerShell) or in cp1252 (old Windows programs)."""
-    members = members_of(data, name)  # some CI systems zip their logs
-    if len(members) != 1:
-        raise MinigraphError(f"{name} holds {counted(len(members), 'file')}",
-                             f"Unpack this archive and pass a single log: {some([*members], 20)}."
-                             if members else "Name a file that holds the log of an apply.")
-    data, = members.values()
-    text = data.decode(encoding_of(data), "replace").removeprefix("\ufeff").replace("\u00a0", " ")
-    if "\ufffd" in text and data.decode("utf-8", "ignore").isascii():
-        return data.decode("cp1252", "replace")  # the non-ASCII bytes are not UTF-8
-    return text
-
-
-TRACE_START = b'{"displayTimeUnit"'
-
-
-def cmd_timings(context: Setting) -> int:
-    """Show where an apply spent its time, from its log.
-
-    LOG is a file, or "-" for stdin. The default is minigraph's last apply log.
-    """
-    import pathlib
-    import stat
-    view, options = context.view, context.options
-    is_piped = stat.S_IFMT(os.fstat(0).st_mode) in (stat.S_IFIFO, stat.S_IFREG)
-    name = [*context.arguments, beside("terraform.tfstate", "timings")][0]
-    if not context.arguments and not os.path.exists(context.path(name)):
-        name = "-"  # as in: terraform apply | minigraph timings
-        if not is_piped:
-            raise MinigraphError(
-                '"minigraph timings" needs a log', "Save the output of an apply and pass that file:"
-                "\n  terraform apply 2>&1 | tee apply.log\n  minigraph timings apply.log")
-    elif is_piped and not context.arguments:  # stdin may be an unrelated pipe, so do not read it
-        view.note('Showing the last saved apply. To read stdin, use "minigraph timings -".\n\n')
-    path = pathlib.Path(context.path(name))
-    if name == "-":
-        data = sys.stdin.buffer.read()
-    else:
-        data = path.read_bytes() if path.is_fifo() else read_bytes(str(path))
-    log = decoded_log(data, name)
-    planned = planned_configuration(load_config(context.directory), tool_of(log))
-    hidden = [module for module in planned.causes.missing if re.search(f"{module}[.[]", log)]
-    if hidden:  # without these modules' files, the dependency graph is incomplete
-        view.note(missing_note(hidden) + "\n\n")
-    text, document, trace = timings_report(
-        log, {} if hidden else planned.deps,
-        lambda: getattr(stacks_below(context.directory), "deps", {}), planned)
-    if options["trace"]:
-        refuse_output_path(context, options["trace"], (TRACE_START,))
-        with open(context.path(options["trace"]), "w", encoding="utf-8") as file:
-            file.write(compact_json(trace))
-    context.answer(document, text)
     return 0
 
 
@@ -17183,6 +17350,48 @@ class Checked(NamedTuple):
                         if module not in below.directories.working]) for _, below in self.orders)
 
 
+TRACE_START = b'{"displayTimeUnit"'
+
+
+def cmd_timings(context: Setting) -> int:
+    """Show where an apply spent its time, from its log.
+
+    LOG is a file, or "-" for stdin. The default is minigraph's last apply log.
+    """
+    import pathlib
+    import stat
+    view, options = context.view, context.options
+    is_piped = stat.S_IFMT(os.fstat(0).st_mode) in (stat.S_IFIFO, stat.S_IFREG)
+    name = [*context.arguments, beside("terraform.tfstate", "timings")][0]
+    if not context.arguments and not os.path.exists(context.path(name)):
+        name = "-"  # as in: terraform apply | minigraph timings
+        if not is_piped:
+            raise MinigraphError(
+                '"minigraph timings" needs a log', "Save the output of an apply and pass that file:"
+                "\n  terraform apply 2>&1 | tee apply.log\n  minigraph timings apply.log")
+    elif is_piped and not context.arguments:  # stdin may be an unrelated pipe, so do not read it
+        view.note('Showing the last saved apply. To read stdin, use "minigraph timings -".\n\n')
+    path = pathlib.Path(context.path(name))
+    if name == "-":
+        data = sys.stdin.buffer.read()
+    else:
+        data = path.read_bytes() if path.is_fifo() else read_bytes(str(path))
+    log = decoded_log(data, name)
+    planned = planned_configuration(load_config(context.directory), tool_of(log))
+    hidden = [module for module in planned.causes.missing if re.search(f"{module}[.[]", log)]
+    if hidden:  # without these modules' files, the dependency graph is incomplete
+        view.note(missing_note(hidden) + "\n\n")
+    text, document, trace = timings_report(
+        log, {} if hidden else planned.deps,
+        lambda: getattr(stacks_below(context.directory), "deps", {}), planned)
+    if options["trace"]:
+        refuse_output_path(context, options["trace"], (TRACE_START,))
+        with open(context.path(options["trace"]), "w", encoding="utf-8") as file:
+            file.write(compact_json(trace))
+    context.answer(document, text)
+    return 0
+
+
 def asked_directories(context: Setting) -> Checked:
     """Return the stacks in the directories that the command line names."""
     found, units = Checked([], []), []
@@ -17224,7 +17433,8 @@ def findings_text(findings: Iterable[Finding]) -> str:
         first = group[0]
         if first.file != file:
             file = first.file
-            lines += [file or ("No longer in the configuration" if first.address else "The plan"), ""]
+            lines += [file or ("No longer in the configuration" if first.address else "The plan"),
+                      ""]
         places = {(item.file, item.line): item for item in group}
         where = f"line {first.line}, " if first.line else ""
         if len(places) > 1:
@@ -17345,7 +17555,7 @@ def review_plan(context: Setting, name: str) -> Reviewed:
                     *late, *plan_findings(plan, graph, planned)]:
         block = planned.causes.block_of(location_of(finding.address).block)
         if block and is_downloaded(block.spot) and "create_before_destroy" in finding.fix:
-            finding = finding._replace(fix="Only the authors of the module can change its lifecycle."
+            finding = finding._replace(fix="Only the module's authors can change its lifecycle."
                                        " Apply in two steps, or at a time when a gap does no harm.")
         file, line = file_and_line(nearest_spot(way.facts.root, levels_in(finding.address)),
                                    config) if block else ("", 0)
@@ -17414,7 +17624,9 @@ def cmd_review(context: Setting) -> int:
         context.view.document(sarif_document(shown))
     else:
         number = counted(len(alike(shown)), "finding") if shown else "No findings"
-        looked_at = counted(result.checked, "resource")
+        looked_at = counted(result.checked - result.data_sources, "resource")
+        if result.data_sources:
+            looked_at += f" and {counted(result.data_sources, 'data source')}"
         if len(directories) > max(1, len(context.arguments)):
             looked_at += f" of {len(directories)} stacks"
         if asked.absent:
@@ -17480,7 +17692,8 @@ def cmd_diff(context: Setting) -> int:
     return status
 
 
-def stack_diff(context: Setting, directory: str, old: Config, new: Config) -> tuple[Document, str, int]:
+def stack_diff(context: Setting, directory: str, old: Config, new: Config) -> tuple[Document, str,
+                                                                                    int]:
     """Return the difference between two versions of a stack as JSON and as text, and the status."""
     earlier = review_config(old).problems
     after = merged_reviews([(directory, review_change(old, new))])
@@ -17517,7 +17730,8 @@ def differing_files(old: str, new: str, copies: list[Revision]) -> list[str]:
         return copies[0].changed
     if copies:
         return [os.path.join(copies[1].root, name) for name in git_names(
-            copies[0].top, "diff", "--name-only", "--no-renames", *(each.commit for each in copies))]
+            copies[0].top, "diff", "--name-only", "--no-renames",
+            *(each.commit for each in copies))]
     names = set()
     for top in (old, new):
         for place, below, files in os.walk(top):
@@ -17553,13 +17767,15 @@ def show_stacks_diff(context: Setting, old: str, below: StackOrder, copies: list
         try:
             if module in tree.working and before.directories.stacks[former[name]]:
                 inside[name], text, failed = stack_diff(
-                    context, context.path(place), before.directories.load(former[name]), tree.load(stack))
+                    context, context.path(place), before.directories.load(former[name]),
+                    tree.load(stack))
                 status = max(status, failed)
         except ConfigError as error:
             context.view.diagnostics(error.diagnostics)
             text, status = "Its files have errors, so it was not compared.", 1
         lines += ["", f"Inside {name}:", *(f"  {line}".rstrip() for line in text.splitlines())]
-    is_same = not (any(change) or document["removed"]) and all(each["same"] for each in inside.values())
+    is_same = not (any(change) or document["removed"]) and all(each["same"]
+                                                               for each in inside.values())
     context.answer({**change_document(change), "same": is_same, **document, "stacks": inside,
                     "findings": [each for found in inside.values() for each in found["findings"]],
                     **drawn.facts}, text_of(lines))
@@ -17602,7 +17818,11 @@ def asked_causes(context: Setting) -> Question:
         steps = steps_of_plan(context, context.options["plan"])
         if len(context.arguments) == 2:
             context.view.note(text_of(wrapped(f"Note: {note}") for note in steps.notes))
-        return Question(contract(steps.deps, steps.steps), lambda edge: rule_between(steps, *edge))
+        names: Deps = {name: set() for name in steps.steps}
+        groups = [asked_nodes(context, name, names) for name in context.arguments]
+        rules = functools.lru_cache(maxsize=None)(partial(rule_between, steps))
+        return Question(contracted_around(steps.deps, set(names), groups),
+                        lambda edge: rules(*edge))
     below = stacks_below(context.directory, context.variables)
     if below:
         config, deps, causes = below.files, below.deps, below.causes
@@ -17678,7 +17898,8 @@ def doubt_lines(node: str, switch: Term, value: Unknown) -> list[str]:
     lines.append(f"  It needs {origin.name}, which {origin.reason}.")
     if delay:
         cause = Cause(delay.argument, delay.reference.text, delay.spot)
-        lines.append(f"  {delay.block.address} delays it: {cause_text(cause, switch.module.config)}")
+        lines.append(
+            f"  {delay.block.address} delays it: {cause_text(cause, switch.module.config)}")
     return lines
 
 
@@ -17743,7 +17964,8 @@ def why_changed(context: Setting) -> Document:
     if revision and not configuration_files(revision.place(context.directory)):
         raise ConfigError(f"{since} has no configuration in this directory",
                           "Run this command in the directory where the plan was made.")
-    files = {given.source for given in root_instance(config).inputs.variables.values() if given.file}
+    files = {given.source
+             for given in root_instance(config).inputs.variables.values() if given.file}
     chosen = [("var-file", name) for name in sorted(files) if not READ_ALWAYS.fullmatch(name)]
     way = WayBack(plan, planned, revision.load(context.directory, chosen) if revision else None)
     if not context.arguments:
@@ -17778,36 +18000,63 @@ def cmd_why(context: Setting) -> int:
             "Pass one resource address to see what it waits for, or two to see why the first waits"
             " for the second. The address is optional only with -plan=FILE.")
     question = asked_causes(context)
-    deps, cause, *_ = question
-    first, *others = [asked_nodes(context, name, deps) for name in context.arguments]
+    first, *others = [asked_nodes(context, name, question.deps) for name in context.arguments]
     if others:
-        return show_paths(context, question, first, others[0])
+        answer = paths_answer(context, question, first, others[0])
+    else:
+        answer = neighbors_answer(context, question, first, changed)
+    context.answer({**answer.document(question.cause), **changed, **open_facts(question.causes)},
+                   answer.text(partial(edge_lines, context, cause=question.cause)))
+    return answer.status
+
+
+class WhyAnswer(NamedTuple):
+    """Groups of edges with the paragraphs around them. About one name, it has no ``verdict``."""
+
+    verdict: str
+    status: int
+    edges: list[list[Edge]]  # the paths, or what one name needs and what needs it
+    paragraphs: list[Union[str, list[Edge]]]
+    existence: list[str]  # what switches one of the blocks off, or leaves its instances open
+
+    def document(self, cause: EdgeCause) -> Document:
+        """Return the answer as JSON."""
+        groups = [edge_documents(edges, cause) for edges in self.edges]
+        found = {"answer": self.verdict, "paths": groups} if self.verdict else dict(
+            zip(("needs", "needed_by"), groups))
+        return {**found, **present(instances=self.existence)}
+
+    def text(self, lines: Callable[[list[Edge]], str]) -> str:
+        """Return the answer as text. ``lines`` formats a group of edges."""
+        return "\n\n".join(each if isinstance(each, str) else lines(each)
+                           for each in self.paragraphs if each) + "\n"
+
+
+def neighbors_answer(context: Setting, question: Question, first: set[str],
+                     changed: Document) -> WhyAnswer:
+    """Return what the nodes of one name need and what needs them. ``changed`` is from a plan."""
+    deps = question.deps
     needs = edges_out(deps, first)
     users = [(user, node) for node, user in edges_out(invert(deps), first)]
     name = context.arguments[0]
     brief = {edge[1]: edge for edge in reversed(needs)}  # show only one edge per dependency
-    above = edge_lines(context, reversed(brief.values()), cause) or f"{name} waits for nothing."
-    if changed:
-        lines = [*changed["because"], "", changed["sentence"], *changed["order"], "", ""]
-        above = "\n".join(lines) + above
-    below = edge_lines(context, users, cause) or f"Nothing waits for {name}."
     ends = [f"Not known from the files: {end.text}" for end in dict.fromkeys(question.causes.open)
             if end.node in first and not question.root]
-    if ends:
-        above = "\n".join([above, *ends] if needs else ends)
-    if not users and any(end.possible & first for end in question.causes.open):
-        below = f"Nothing is known to wait for {name}, but some dependencies are not known."
+    nobody = f"Nothing waits for {name}."
+    if any(end.possible & first for end in question.causes.open):
+        nobody = f"Nothing is known to wait for {name}, but some dependencies are not known."
     existence = instance_lines(question, first)
-    context.answer({"needs": edge_documents(needs, cause),
-                    "needed_by": edge_documents(users, cause), **changed,
-                    **present(instances=existence), **open_facts(question.causes)},
-                   f"{text_of(existence)}\n{above}\n\n{below}\n".lstrip("\n"))
-    return 0
+    above = [changed["because"], [changed["sentence"], *changed["order"]]] if changed else []
+    return WhyAnswer("", 0, [needs, users], [
+        *map("\n".join, [existence, *above]), [*reversed(brief.values())],
+        "\n".join(ends) if needs or ends else f"{name} waits for nothing.", users or nobody],
+        existence)
 
 
-def show_paths(context: Setting, question: Question, first: set[str], second: set[str]) -> int:
-    """Show why ``first`` waits for ``second``. Return 0 if it does, 1 if not, 2 if unclear."""
-    deps, cause, doubtful, guessed, apart, *_ = question
+def paths_answer(context: Setting, question: Question, first: set[str],
+                 second: set[str]) -> WhyAnswer:
+    """Return why ``first`` waits for ``second``. The status is 0 for yes, 1 for no, else 2."""
+    deps, _, doubtful, guessed, apart, *_ = question
     beyond = {edge: module for edge, module in doubtful.items()
               if edge in guessed or module not in first | second}
     sure = {node: {need for need in found if (node, need) not in beyond}
@@ -17840,51 +18089,65 @@ def show_paths(context: Setting, question: Question, first: set[str], second: se
     elif not paths:
         answer, status = "neither", 1
         texts = [apart]
-    texts[1:1] = [edge_lines(context, path, cause) for path in edges]
     existence = instance_lines(question, first) + instance_lines(question, second)
-    texts += ["\n".join(existence)] if existence else []
-    context.answer({"answer": answer, "paths": [edge_documents(path, cause) for path in edges],
-                    **present(instances=existence), **open_facts(question.causes)},
-                   "\n\n".join(texts) + "\n")
-    return status
+    return WhyAnswer(answer, status, edges, [*texts[:1], *edges, *texts[1:], "\n".join(existence)],
+                     existence)
 
 
-def cmd_validate(context: Setting) -> int:
-    """Check syntax, names, blocks and loops, but not argument types or values."""
+class Validated(NamedTuple):
+    """The verdict on some stacks."""
+
+    diagnostics: list[Diagnostic]
+    total: int
+    faulty: int
+    notes: list[str]  # what was not checked
+
+    def document(self) -> Document:
+        """Return the verdict in the format of "terraform validate -json"."""
+        errors = len(errors_among(self.diagnostics))
+        return {"format_version": "1.0", "valid": not errors, "error_count": errors,
+                "warning_count": len(self.diagnostics) - errors,
+                "diagnostics": [diagnostic_document(item) for item in self.diagnostics]}
+
+    def text(self) -> str:
+        """Return the lines that follow the errors."""
+        if errors_among(self.diagnostics):
+            told = f"{self.faulty} of {self.total} configurations have errors.\n"
+            return told if self.total > 1 and self.faulty else ""
+        valid = f"All {self.total} configurations are" if self.total > 1 else "The configuration is"
+        return text_of([f"Success! {valid} valid.", *self.notes])
+
+
+def validation_of(asked: Checked, here: str) -> Validated:
+    """Check each stack. The files of all but the one in ``here`` are named with their directory."""
     notes: list[str] = []
-    asked = asked_directories(context)
-    found, total, faulty = asked.problems, len(asked.stacks), 0
+    found, faulty = asked.problems, 0
     for directory, load in asked.stacks:
         try:
             config = load()
             whole, causes = config_graph(config)
             cycle = cycle_error(config, whole, causes)
             problems = cycle.diagnostics if cycle else check_config(config, causes)
-            notes = unchecked(causes)
+            notes = unchecked(causes) if len(asked.stacks) == 1 else []
         except MinigraphError as error:
             problems = error.diagnostics
-        if context.arguments or directory != os.path.normpath(context.directory or "."):
-            problems = [from_outside(item, directory) for item in problems]
         if errors_among(problems):
             faulty += 1
-        found += problems
-    found = sorted(dict.fromkeys(found), key=lambda item: item.severity != "error")
-    errors = len(errors_among(found))
-    if context.options["json"]:
-        context.view.document({
-            "format_version": "1.0", "valid": not errors, "error_count": errors,
-            "warning_count": len(found) - errors,
-            "diagnostics": [diagnostic_document(item) for item in found], **asked.facts})
-    else:
-        context.view.diagnostics(found)
-        told = [] if errors else ["Success! The configuration is valid.", *notes]
-        if total > 1 and (faulty or not errors):
-            told = [f"{faulty} of {total} configurations have errors." if errors
-                    else f"Success! All {total} configurations are valid."]
-        if asked.absent:
-            told.append(f"Not checked: {counted(asked.absent, 'stack')} whose module is not here.")
-        context.view.write(text_of(told))
-    return 1 if errors else 0
+        found += [item if directory == here else from_outside(item, directory) for item in problems]
+    if asked.absent:
+        notes.append(f"Not checked: {counted(asked.absent, 'stack')} whose module is not here.")
+    return Validated(sorted(dict.fromkeys(found), key=lambda item: item.severity != "error"),
+                     len(asked.stacks), faulty, notes)
+
+
+def cmd_validate(context: Setting) -> int:
+    """Check syntax, names, blocks and loops, but not argument types or values."""
+    asked = asked_directories(context)
+    verdict = validation_of(asked, "" if context.arguments else os.path.normpath(context.directory))
+    if not context.options["json"]:
+        context.view.diagnostics(verdict.diagnostics)
+    context.answer({**verdict.document(), **asked.facts}, verdict.text())
+    return 1 if errors_among(verdict.diagnostics) else 0
 
 
 # --- the command line -----------------------------------------------------------------
@@ -17999,7 +18262,7 @@ INSTEAD = {  # advice for each terraform command that minigraph does not have
     **dict.fromkeys(("console", "fmt", "force-unlock", "get", "import", "providers", "workspace"),
                     "Run this command with terraform or tofu instead.")}
 HELP = {"-h", "-help", "--help"}
-JSON = re.compile(r"(?m)^--?(json(=(?i:true|t|1))?|format[=\n]json)$")  # -json or -format=json
+JSON = lazy_pattern(r"(?m)^--?(json(=(?i:true|t|1))?|format[=\n]json)$")  # -json or -format=json
 GENERAL_HELP = f"""\
 Usage: minigraph [-chdir=DIR] COMMAND [options]
 Any Terraform or OpenTofu stack, from its files alone:
@@ -18116,6 +18379,8 @@ def read_options(name: str, words: Sequence[str]) -> tuple[Document, list[str]]:
 
 def words_in_environment(name: str) -> list[str]:
     """Read extra arguments from the TF_CLI_ARGS_<name> and TF_CLI_ARGS environment variables."""
+    if not any(variable.startswith("TF_CLI_ARGS") for variable in os.environ):
+        return []
     import shlex
     found: list[str] = []
     for variable in ("TF_CLI_ARGS_" + name.replace(" ", "_"), "TF_CLI_ARGS"):

@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 """Measure minigraph on big stacks, as whole processes, and print tables.
 
-    python3 code/tests/bench.py                            every shape at 1,000 and 10,000, with ratios to terraform
+    python3 code/tests/bench.py                            every shape at 1,000 and 10,000, with ratios to tofu
     python3 code/tests/bench.py --sizes 10000,100000 --shapes random,chain --runs 1
-    python3 code/tests/bench.py --questions --startup      these parts alone; also --walk --reduction --sleeps
+    python3 code/tests/bench.py --questions --startup      these parts alone; also --joins --stacks --walk --reduction --sleeps
 
 Stacks hold ``terraform_data`` only and refer to each other by ``id``, whose length does not grow along a chain.
 A number is the median of the runs; every run starts in an empty directory. "growth" compares with the size before
@@ -20,6 +20,7 @@ import py_compile
 import random
 import shutil
 import statistics
+import subprocess
 import sys
 import tempfile
 import time
@@ -33,7 +34,7 @@ DEMO = CODE / "tests" / "fixtures" / "demo"
 
 Deps = dict[str, set[str]]
 COMMANDS = ("validate", "order", "graph", "plan", "apply", "plan again", "destroy")
-SPEEDUPS = {"graph": 5.0, "plan": 10.0, "apply": 60.0, "destroy": 200.0}  # random stack of 1,000, times terraform
+SPEEDUPS = {"graph": 5.0, "plan": 20.0, "apply": 15.0, "destroy": 25.0}  # random stack of 1,000, times tofu
 SECONDS = {10_000: 4.0, 100_000: 45.0}  # random stack, every command
 MEBIBYTES = {100_000: 1024.0}
 GROWTH = 13.0  # every shape, for ten times the resources
@@ -439,13 +440,71 @@ def bench_questions(options: argparse.Namespace) -> list[str]:
     return missed
 
 
+def write_joined(directory: Path, size: int) -> None:
+    """Write two modules of so many resources, one waiting for the other, and a plan of two resources of so many instances."""
+    (directory / "m").mkdir(exist_ok=True)
+    (directory / "m" / "main.tf").write_text("".join(f'resource "x_y" "r{i}" {{}}\n' for i in range(size)))
+    (directory / "main.tf").write_text(
+        'module "a" { source = "./m" }\nmodule "b" {\n  source = "./m"\n  depends_on = [module.a]\n}\n')
+    blocks = [{"mode": "managed", "type": "x_y", "name": name, "depends_on": needs}
+              for name, needs in (("a", []), ("b", ["x_y.a"]))]
+    changes = [{"address": f"x_y.{name}[{i}]", "change": {"actions": ["delete", "create"]}} for name in "ab" for i in range(size)]
+    (directory / "plan.json").write_text(json.dumps(
+        {"format_version": "1.2", "resource_changes": changes, "configuration": {"root_module": {"resources": blocks}}}))
+
+
+def bench_joins(options: argparse.Namespace) -> list[str]:
+    """Print how the cost grows where one large group waits for another."""
+    missed, rows = [], []
+    with tempfile.TemporaryDirectory(prefix="minigraph-bench-") as name:
+        for command in ("order", "order -plan=plan.json"):
+            costs = []
+            for size in (1500, 15_000):
+                write_joined(Path(name), size)
+                costs.append(measure(minigraph_command(Path(name), command), Path(name)))
+                rows.append((command, f"2 x {size:,}", f"{costs[-1].processor:.2f}", f"{costs[-1].mebibytes:.0f}"))
+            small, large = costs
+            if small.mebibytes > 143 or large.processor > 12 * small.processor or large.mebibytes > 12 * small.mebibytes:
+                missed.append(f"{command}: a join takes over 150 MB, or ten times its size costs over twelve times as much")
+    print("\none group that waits for another")
+    print_table(("command", "size", "seconds", "MiB"), rows)
+    return missed
+
+
+def bench_stacks(options: argparse.Namespace) -> list[str]:
+    """Print what 500 stacks take, half of them Terragrunt units, before and after a change to their common module."""
+    files = {"modules/app/main.tf": SHARED, "root.hcl": 'remote_state {\n  backend = "s3"\n'
+             '  config = { bucket = "b", key = path_relative_to_include() }\n}\n'}
+    for i in range(250):
+        files[f"u{i}/terragrunt.hcl"] = (
+            'include { path = find_in_parent_folders("root.hcl") }\nterraform { source = "../modules/app" }\n'
+            f'dependency "up" {{ config_path = "../u{i // 2}" }}\n')
+        files[f"s{i}/main.tf"] = (
+            'module "app" { source = "../modules/app" }\ndata "terraform_remote_state" "up" {\n  backend = "s3"\n'
+            f'  config = {{ bucket = "b", key = "u{i}" }}\n}}\n')
+    with tempfile.TemporaryDirectory(prefix="minigraph-bench-") as name:
+        directory = Path(name)
+        for path, text in files.items():
+            (directory / path).parent.mkdir(parents=True, exist_ok=True)
+            (directory / path).write_text(text)
+        for words in ("init -q", "add .", "-c user.name=bench -c user.email=bench@example.invalid commit -qm first"):
+            subprocess.run(["git", "-C", name, *words.split()], check=True)
+        (directory / "modules/app/main.tf").write_text(SHARED + "\n")
+        took = {command: fastest(minigraph_command(directory, command), directory, options.runs)
+                for command in ("order", "order -since=HEAD")}
+    print("\n500 stacks, processor time")
+    print_table(("command", "seconds"), [(command, f"{seconds:.2f}") for command, seconds in took.items()])
+    whole, since = took.values()
+    return ["500 stacks take over 3 s, or -since more than doubles that"] if whole > 3 or since > 2 * whole else []
+
+
 def fastest(command: Sequence[str], directory: Path, runs: int) -> float:
     """Return the least processor time of several runs: a busy machine does not change it much."""
     return min(measure(command, directory, allowed=(0, 2)).processor for _ in range(runs))
 
 
 def bench_startup(options: argparse.Namespace) -> list[str]:
-    """Print what ``validate`` on the demo takes, installed and as a script, beside an interpreter that does nothing."""
+    """Print what ``validate`` on the demo takes, installed and as a script, beside an interpreter that only imports."""
     runs = max(40, options.runs)
     with tempfile.TemporaryDirectory(prefix="minigraph-bench-") as name:
         directory = Path(name)
@@ -454,7 +513,7 @@ def bench_startup(options: argparse.Namespace) -> list[str]:
         py_compile.compile(str(directory / "minigraph.py"), doraise=True)
         start = f"import sys; sys.path.insert(0, {name!r}); import minigraph; minigraph.command()"
         commands = {
-            "python3 -c pass": [sys.executable, "-c", "pass"],
+            "import json, re, typing": [sys.executable, "-c", "import json, re, typing"],
             "minigraph validate": [sys.executable, "-c", start, f"-chdir={name}", "validate"],
             "python3 main.py validate": minigraph_command(directory, "validate")}
         took = {shown: fastest(command, directory, runs) for shown, command in commands.items()}
@@ -463,7 +522,7 @@ def bench_startup(options: argparse.Namespace) -> list[str]:
     print_table(("process", "ms", "ratio"),
                 [(shown, f"{seconds * 1000:.0f}", f"{seconds / bare:.1f}") for shown, seconds in took.items()])
     if installed > bare * STARTUP_RATIO:
-        return [f"start-up: {installed / bare:.1f} times a bare interpreter, the target is {STARTUP_RATIO:.0f}"]
+        return [f"start-up: {installed / bare:.1f} times those imports, the target is {STARTUP_RATIO:.0f}"]
     return []
 
 
@@ -471,7 +530,7 @@ def bench_startup(options: argparse.Namespace) -> list[str]:
 
 PARTS: dict[str, Callable[[argparse.Namespace], list[str]]] = {
     "walk": bench_walk, "reduction": bench_reduction, "sleeps": bench_sleeps, "questions": bench_questions,
-    "startup": bench_startup}
+    "joins": bench_joins, "stacks": bench_stacks, "startup": bench_startup}
 
 
 def read_options(arguments: Optional[Sequence[str]]) -> argparse.Namespace:

@@ -259,7 +259,8 @@ resource "x_app" "b" {
         gone = [change(f"x_y.{name}", "delete", {"id": name}, {}) for name in "ab"]
         self.assertEqual(causes(text, *new), "the stack has no objects yet\n  adds 2: x_y.a, x_y.b")
         self.assertEqual(causes(text, *gone, is_destroy=True), "the plan was made with -destroy\n  removes 2: x_y.a, x_y.b")
-        self.assertEqual(chain(text, "x_y.a", *gone, is_destroy=True), ["x_y.a is destroyed because the plan was made with -destroy."])
+        self.assertEqual(chain(text, "x_y.a", *gone, is_destroy=True),
+                         ["x_y.a is destroyed because the plan was made with -destroy."])
 
     def test_of_a_long_list_what_came_and_went_is_shown(self) -> None:
         names = [f"service-{number}" for number in range(20)]
@@ -435,7 +436,8 @@ class LookalikesDoNotMislead(unittest.TestCase):
         text = 'locals {\n m = { b = "mid", z = "two" }\n k = "z"\n}\nresource "x_y" "a" { v = %s }'
         for value, key, old, new in (('"${local.m[each.key]}-${local.m[local.k]}"', "b", "mid-one", "mid-two"),
                                      ('lookup(local.m, each.key, "small")', "a", "big", "small")):
-            self.assertRegex(causes(text % value, change(f'x_y.a["{key}"]', "update", {"v": old}, {"v": new})), r"(\A|from )local.m")
+            self.assertRegex(causes(text % value, change(f'x_y.a["{key}"]', "update", {"v": old}, {"v": new})),
+                             r"(\A|from )local.m")
 
     def test_lookup_leads_to_the_own_key_although_another_has_the_same_value(self) -> None:
         text = 'locals { m = { a = "large", b = "large" } }\nresource "x_y" "z" { v = lookup(local.m, each.key, "") }'

@@ -79,7 +79,7 @@ cluster needs network: data.terraform_remote_state.network.key = network.tfstate
 
     def test_validate_and_review_go_through_all(self) -> None:
         self.assertEqual("Success! All 6 configurations are valid.\n", self.done("validate"))
-        self.assertEqual("No findings in 7 resources of 6 stacks.\n", self.done("review"))
+        self.assertEqual("No findings in 5 resources and 2 data sources of 6 stacks.\n", self.done("review"))
         self.files({"dns/more.tf": 'output "a" {\n  value = local.b\n}\n'})
         ran = self.run_main("validate")
         self.assertEqual((1, "1 of 6 configurations have errors.\n"), (ran.status, ran.out))
@@ -310,6 +310,30 @@ class Units(Many):
     def test_a_unit_whose_module_is_elsewhere_says_so(self) -> None:
         self.files({"terragrunt.hcl": 'terraform {\n  source = "git::https://example.com/m.git"\n}\n'})
         self.assertIn("This is a Terragrunt unit without .tf files.", self.refused("order"))
+
+
+class WhatIsNotKnownTravelsAlong(Many):
+
+    def test_why_never_says_no_to_a_read_that_is_open(self) -> None:
+        self.files({"vpc/a.tf": keeps("v"), "dns/a.tf": keeps("d"), "app/a.tf": reads("var.key")})
+        self.assertEqual([2, 1], [self.run_main("why", name, "vpc").status for name in ("app", "dns")])
+        for command in ("order", "graph", "review", "validate"):
+            self.assertEqual("app", json.loads(self.run_main(command, "-json").out)["not_known"][0]["address"])
+
+    def test_a_likely_edge_makes_no_loop(self) -> None:
+        self.assertEqual("vpc>app", self.drawn({"vpc/a.tf": keeps("vpc-prod", reads('"a"')),
+                                                "app/a.tf": keeps("a", reads('"vpc-${var.env}"'))}))
+
+    def test_a_backend_may_be_in_a_file_of_settings_or_generated(self) -> None:
+        self.assertEqual("app>db vpc", self.drawn({
+            "vpc/a.tf": 'terraform {\n  backend "s3" {}\n}', "vpc/prod.tfbackend": 'key = "v"',
+            "db/terragrunt.hcl": f'generate "b" {{\n  path = "b.tf"\n  contents = <<E\n{keeps("d")}E\n}}',
+            "app/a.tf": reads('"v"') + reads('"d"', name="db")}))
+
+    def test_validate_reports_loops_and_paths_that_lead_nowhere(self) -> None:
+        self.files({"a/a.tf": keeps("a", reads('"b"')), "b/a.tf": keeps("b", reads('"a"')),
+                    "c/terragrunt.hcl": 'dependency "x" { config_path = "../nett" }'})
+        self.assertRegex(self.refused("validate"), r"(?s)Cycle: a -> b -> a.*c depends on \.\./nett")
 
 
 class Stability(Many):

@@ -1,6 +1,7 @@
 """What users of earlier releases had keeps working: what those stored, typed and wrote. Named after what they had."""
 from __future__ import annotations
 
+import inspect
 import json
 import os
 import re
@@ -163,6 +164,19 @@ class Read(InStack):
                          ["terraform", 0, {"constant_value": "${local.x}", "references": ["local.x", "local.x"]}])
         self.assertEqual(configured["root_module"]["outputs"]["o"],
                          {"expression": {"constant_value": "x"}, "sensitive": True, "description": "why"})
+
+
+class Called(unittest.TestCase):
+    """The names in __all__ keep their calls. A new parameter comes last and has a default."""
+
+    def test_each_takes_what_it_took_in_release_e6f0502(self) -> None:
+        pinned = dict(line.partition(":")[::2] for line in (FIXTURES / "calls.txt").read_text().splitlines())
+        self.assertEqual(sorted(pinned), sorted(main.__all__))
+        for name, words in pinned.items():
+            found, old = getattr(main, name), words.split()
+            parameters = inspect.signature(found).parameters.values() if old else ()
+            now = [each.name + ("" if each.default is each.empty else "?") for each in parameters]
+            self.assertEqual((old, []), (now[:len(old)], [word for word in now[len(old):] if "?" not in word]), name)
 
 
 class Written(InStack):

@@ -129,7 +129,7 @@ class After2(unittest.TestCase):
 
     def test_the_line_that_review_proposes_adds_the_edge_and_makes_it_silent(self) -> None:
         why, review = asked(self.with_line(f"depends_on = [{self.ATTACHMENT}]"), self.WHY, "review")
-        self.assertEqual((why.status, review.status, review.out), (0, 0, "No findings in 11 resources.\n"))
+        self.assertEqual((why.status, review.status, review.out), (0, 0, "No findings in 10 resources and 1 data source.\n"))
 
     def test_a_real_reference_does_so_too_and_carries_the_value(self) -> None:
         why, review = asked(self.with_line(f"tags = {{ Policy = {self.ATTACHMENT}.id }}"), self.WHY, "review")

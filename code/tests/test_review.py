@@ -40,7 +40,7 @@ class TheLessonsFirstTicket(InStack):
         with open(self.path("main.tf"), encoding="utf-8") as file:
             text = file.read()
         write(self.directory, "main.tf", text.replace("  instance_type", f"  {found[0]['fix']}\n  instance_type"))
-        self.assertEqual(self.done("review"), "No findings in 7 resources.\n")
+        self.assertEqual(self.done("review"), "No findings in 6 resources and 1 data source.\n")
         self.done("why", "instance.app", "role_policy_attachment.read_releases")
 
     def test_people_read_place_danger_and_remedy(self) -> None:
@@ -50,7 +50,7 @@ class TheLessonsFirstTicket(InStack):
             "    aws_instance.app can run before aws_iam_role_policy_attachment.read_releases\n"
             "    The instance would start without the permissions that its user_data may need\n"
             "    -> depends_on = [aws_iam_role_policy_attachment.read_releases]\n\n"
-            "1 finding in 7 resources.\n"))
+            "1 finding in 6 resources and 1 data source.\n"))
 
 
 class WhatCannotBeRead(InStack):
@@ -371,6 +371,23 @@ resource "null_resource" "apply" {
   }
 }
 """), [("null_resource.apply", "local_file.access")])
+
+
+class FewerAndBetter(Reviewed):
+    ROLE = 'resource "aws_iam_role" "r" { name = "app" }\n'
+    USER = 'resource "aws_iam_role_policy" "%s" {\n  role = "app"\n  depends_on = [%s]\n}\n'
+
+    def test_advice_that_other_advice_implies_is_left_out(self) -> None:
+        self.assertEqual([("aws_iam_role_policy.a", "aws_iam_role.r")],
+                         self.pairs(self.ROLE + self.USER % ("a", "") + self.USER % ("b", "aws_iam_role_policy.a")))
+
+    def test_a_head_start_of_minutes_is_no_warning(self) -> None:
+        text = self.ROLE + self.USER % ("a", "time_sleep.t") + 'resource "time_sleep" "t" { create_duration = "%s" }'
+        self.assertEqual([1, 0], [len(self.pairs(text % duration)) for duration in ("5s", "5m")])
+
+    def test_names_are_compared_as_values(self) -> None:
+        self.assertEqual([("aws_iam_policy_attachment.a", "aws_iam_role.r")], self.pairs(
+            self.ROLE + 'resource "aws_iam_policy_attachment" "a" { roles = split(",", lower("WEB,APP")) }'))
 
 
 class ApisOfGoogle(Reviewed):

@@ -65,7 +65,7 @@ class UnknownValues(Valued):
             try([local.u], [])  ->  late""")
 
     def test_our_own_ignorance_never_makes_try_fall_back(self):
-        for code in ("var.x.a", "uuid()", 'yamldecode("a: &b 1")', 'file("absent")', "length([var.x.a])", "tostring(1 / 3)"):
+        for code in ("var.x.a", "uuid()", 'yamldecode("a: &b 1")', 'file("/elsewhere")', "length([var.x.a])", "tostring(1 / 3)"):
             self.assertEqual(["open", "open"], [self.value(f"try({code}, 1)"), self.value(f"can({code})")], code)
 
     def test_what_comes_from_a_secret_is_one(self):
@@ -88,6 +88,7 @@ class UnknownValues(Valued):
 class ReadingFiles(Valued):
 
     def test_files_of_the_stack_are_read(self):
+        self.check('try(file("absent"), 1)  ->  1')
         self.files({"d/a.txt": "${n + 1}!", "d/e/b.txt": ""})
         self.check('[fileset("d", "**/*.txt"), templatefile("d/a.txt", { n = 1 })]  ->  [["a.txt","e/b.txt"],"2!"]')
 
