@@ -14080,15 +14080,21 @@ def new_findings(now: list[Finding], then: list[Finding], config: Config) -> lis
     return found
 
 
-def review_change(old: Config, new: Config, others: Iterable[tuple[str, Config, Config]] = ()
-                  ) -> Reviewed:
-    """Return what a change to a stack destroys, and the findings that it adds.
+def with_file(config: Config, name: str) -> Config:
+    """Load a stack again, with one of the files of variables that were not chosen."""
+    inputs = root_instance(config).inputs
+    return load_stack(inputs.files.directory, [("var-file", name), *inputs.options],
+                      unit_in(inputs.directory))
 
-    ``others`` has the name of each file of variables that may be chosen, and both versions with it.
-    """
+
+def review_change(old: Config, new: Config) -> Reviewed:
+    """Return what a change destroys, with any of its files of variables, and its new findings."""
     destroyed, losses = losses_between(old, new)
-    for name, before, after in others:
-        gone, found = losses_between(before, after)
+    for name in root_instance(new).inputs.unchosen:
+        try:
+            gone, found = losses_between(with_file(old, name), with_file(new, name))
+        except ConfigError:  # the file is new, or it cannot be read
+            continue
         known = {(each.rule, each.address, each.fix) for _, each in losses}
         destroyed += gone
         losses += [(spot, each._replace(message=f"{each.message} This is with -var-file={name}."))
@@ -14099,21 +14105,14 @@ def review_change(old: Config, new: Config, others: Iterable[tuple[str, Config, 
                            destroyed=tuple(dict.fromkeys(destroyed)))
 
 
-def review_since(revision: Revision, stack: str, new: Config,
-                 options: Sequence[tuple[str, str]]) -> Reviewed:
-    """Review the stack or unit in a directory against a revision."""
+def review_since(revision: Revision, new: Config) -> Reviewed:
+    """Review a stack or a unit against a revision."""
     inputs = root_instance(new).inputs
-    if not holds_configuration(revision.place(stack)):  # it is new, but its module may not be
-        then = review_config(revision.load(inputs.files.directory)).findings
-        result = review_config(new)
-        return result._replace(findings=new_findings(result.findings, then, new))
-    choices = {name: [("var-file", name), *options] for name in inputs.unchosen
-               if not any(read_settings(os.path.join(place, name)).problem
-                          for place in (stack, revision.place(stack)))}
-    return review_change(revision.load(stack, options), new, (
-        (name, revision.load(stack, chosen),
-         load_stack(inputs.files.directory, chosen, unit_in(stack)))
-        for name, chosen in choices.items()))
+    if holds_configuration(revision.place(inputs.directory)):
+        return review_change(revision.load(inputs.directory, inputs.options), new)
+    then = review_config(revision.load(inputs.files.directory))  # a new unit may run an old module
+    result = review_config(new)
+    return result._replace(findings=new_findings(result.findings, then.findings, new))
 
 
 # --- the stacks that a change touches -------------------------------------------------
@@ -17610,11 +17609,7 @@ def cmd_review(context: Setting) -> int:
     for directory in directories:
         if not configuration_files(directory):
             raise ConfigError(f"No configuration files in {directory}", what_is_here(directory))
-
-    def reviewed(config: Config) -> Reviewed:
-        inputs = root_instance(config).inputs
-        return review_since(revision, inputs.directory, config, inputs.options) if revision else (
-            review_config(config))
+    reviewed = partial(review_since, revision) if revision else review_config
     result = review_plan(context, options["plan"]) if options["plan"] else merged_reviews(
         (directory, reviewed(load())) for directory, load in asked.stacks)
     result.problems.extend(asked.problems)
