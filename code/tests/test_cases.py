@@ -1,4 +1,4 @@
-"""The recorded cases of the real engine, each as one sub-test (see cases.py for the rules of comparison)."""
+"""The recorded cases of the real engine, each as one sub-test (see case_*.py for the rules of comparison)."""
 
 from __future__ import annotations
 
@@ -35,6 +35,12 @@ class RecordedCases(unittest.TestCase):
 
     def test_plans_steps_logs_and_states_are_alike(self) -> None:
         self.agree("graph")
+
+    def test_providers_refuse_for_the_same_cause(self) -> None:
+        for case in cases.load("providers"):
+            if case["outcome"] == "error":
+                with self.subTest(case["name"]):
+                    self.assertEqual(cases.check("providers", case, cases.Minigraph()), [])
 
     def test_scenarios_from_public_reports_have_the_right_answer(self) -> None:
         """Some of them wait for a lock or a sleep, so several go at once."""
