@@ -731,7 +731,10 @@ class Parser:
         if kind == "number" or token in CONSTANTS:
             return self.node(start, "literal", constant(self.advance(), start))
         if kind == "traversal":
-            return self.node(start, "reference", parse_reference(self.advance()))
+            self.advance()
+            if self.token == "(" and is_name(token) and self.goes_on() and self.accept("("):
+                return self.node(start, "call", token, *self.elements(")"))  # after a line break
+            return self.node(start, "reference", parse_reference(token))
         if kind == "call":
             name = self.advance()[:-1].rstrip().removeprefix("core::")
             return self.node(start, "call", name, *self.elements(")"))
@@ -945,7 +948,8 @@ def parse_template(text: str) -> tuple[Part, ...]:
 def plain_part(node: Expression) -> Part:
     """Return the text between interpolations, or a reference with nothing around it, or None."""
     if node.kind == "reference":
-        is_trimmed = "${~" in node.source or "~}" in node.source
+        before, after = node.source[:node.start].rstrip(), node.source[node.end:].lstrip()
+        is_trimmed = before.endswith("~") or after.startswith("~")
         return node.value if node.text == node.value.text and not is_trimmed else None
     return node.value if node.kind == "literal" and not node.source else None
 
@@ -3576,7 +3580,16 @@ class Evaluator:
 
     def template(self, text: str, bound: Bound = UNBOUND) -> Value:
         """Evaluate a template to a string. A lone expression such as "${a.b}" keeps its type."""
+        parts = parse_template(text)
+        if type(self) is Evaluator and len(parts) > 1 and None not in parts and not bound:
+            return self.plain_text(parts)
         return self.compute(tree_of(text), bound)
+
+    def plain_text(self, parts: Sequence[Part]) -> Value:
+        """Join text and references. This skips the origins of unknowns, which "plan" never asks."""
+        pieces = [part if isinstance(part, str) else stringify(self.resolve(part), part.text)
+                  for part in parts if part]
+        return joined_text(pieces) if Unknown not in map(type, pieces) else Unknown(STRING)
 
     def object(self, value: Document, path: Path = (), bound: Bound = UNBOUND) -> Value:
         """Evaluate the keys and values of an object. An unknown key makes the object unknown."""
@@ -7074,11 +7087,11 @@ class PlainEvaluator(Evaluator):
         """Evaluate a template in which everything but text and plain references is unknown."""
         parts = parse_template(text)
         with suppress(LimitReached):
+            if len(parts) > 1:
+                found = self.plain_text(parts)
+                return Unknown(STRING) if None in parts else found
             if None not in parts:
                 return super().template(text)
-        for part in parts:
-            if isinstance(part, Reference) and len(parts) > 1:
-                stringify(self.resolve(part), part.text)
         return Unknown(STRING) if len(parts) > 1 else UNKNOWN
 
 
@@ -13826,6 +13839,12 @@ def module_of_unit(directory: str, unit: Optional[Unit]) -> str:
     return os.path.normpath(os.path.join(directory, os.path.relpath(unit.module, unit.directory)))
 
 
+def load_stack_or_unit(directory: str, options: Sequence[tuple[str, str]]) -> Config:
+    """Return the configuration in a directory, or the one that the unit in it runs."""
+    unit = unit_in(directory)
+    return load_stack(module_of_unit(directory, unit) or directory, options, unit)
+
+
 # --- two revisions --------------------------------------------------------------------
 # aws_instance.app has lost its depends_on since HEAD
 #   ->  OrderChange(gone=[Told("aws_instance.app", "aws_iam_policy.p", "depends_on = ...")], ...)
@@ -13976,8 +13995,7 @@ class Revision:
         options = [(option, text if option == "var" or os.path.exists(os.path.join(place, text))
                     else os.path.abspath(os.path.join(directory, text)))
                    for option, text in options]
-        unit = unit_in(place)
-        return load_stack(module_of_unit(place, unit) or place, options, unit)
+        return load_stack_or_unit(place, options)
 
     def keep(self, name: str, content: bytes, is_link: bool) -> None:
         """Write a file into the copy. If ``is_link``, create a symlink to ``content`` instead."""
@@ -14083,8 +14101,7 @@ def new_findings(now: list[Finding], then: list[Finding], config: Config) -> lis
 def with_file(config: Config, name: str) -> Config:
     """Load a stack again, with one of the files of variables that were not chosen."""
     inputs = root_instance(config).inputs
-    return load_stack(inputs.files.directory, [("var-file", name), *inputs.options],
-                      unit_in(inputs.directory))
+    return load_stack_or_unit(inputs.directory, [("var-file", name), *inputs.options])
 
 
 def review_change(old: Config, new: Config) -> Reviewed:
@@ -14378,11 +14395,6 @@ def decoded_log(data: bytes, name: str) -> str:
     if "\ufffd" in text and data.decode("utf-8", "ignore").isascii():
         return data.decode("cp1252", "replace")  # the non-ASCII bytes are not UTF-8
     return text
-
-
-def read_log(text: str) -> list[list[Timed]]:
-    """Return the steps of each apply in a text log or a -json log, oldest first."""
-    return [apply.steps for apply in logged_applies(text)]
 
 
 def logged_applies(text: str) -> list[LoggedApply]:
@@ -17466,6 +17478,7 @@ RULES_TOLD = {
     "unknown-until-apply": "A plan from an empty state fails, because it needs an unknown value.",
     "data-loss": "An object that holds data is destroyed or replaced.",
     "index-shift": "A list under count got shorter, so the wrong object is destroyed.",
+    "between-stacks": "Stacks form a loop, a dependency is not there, or a unit cannot be read.",
     "failed-plan": "Planning stopped with an error, so the plan is incomplete.",
     "loop": "Resources need each other in a circle, so no order exists.",
     "redundant-depends-on": "An entry of depends_on adds nothing to the order.",
@@ -17537,6 +17550,16 @@ def plan_failures(plan: RealPlan, loops: list[Diagnostic],
                           "The file does not hold the error. Plan again to see it.")
 
 
+def before_plan(context: Setting, config: Config) -> tuple[Optional[Revision], Optional[Config]]:
+    """Return the copy that -since names, and its configuration with the plan's .tfvars files."""
+    if not context.options["since"]:
+        return None, None
+    revision = Revision(context.directory, context.options["since"])
+    files = {each.source for each in root_instance(config).inputs.variables.values() if each.file}
+    chosen = [("var-file", name) for name in sorted(files) if not READ_ALWAYS.fullmatch(name)]
+    return revision, revision.load(context.directory, chosen)
+
+
 def review_plan(context: Setting, name: str) -> Reviewed:
     """Check a terraform plan for risky changes, and its configuration for missing dependencies."""
     plan, config = read_planned(context, name)
@@ -17545,8 +17568,8 @@ def review_plan(context: Setting, name: str) -> Reviewed:
     way = WayBack(plan, planned)
     late, losses = one_a_block(late_reads(way)), planned_losses(way)
     graph, result = real_graph(plan, planned), review_config(config, losses)
-    if context.options["since"]:
-        old = Revision(context.directory, context.options["since"]).load(context.directory)
+    _copy, old = before_plan(context, config)
+    if old:
         result.findings[:] = new_findings(result.findings, review_config(old).findings, config)
     context.view.note(text_of(wrapped(f"Note: {note}") for note in plan.notes
                               if note not in (CUT_SHORT, FLAG_UNKNOWN)))
@@ -17572,13 +17595,13 @@ def changed_places(context: Setting, revision: Revision, is_hook: bool) -> list[
     top = os.path.realpath(context.directory or ".")
     paths, found = [os.path.join(top, name) for name in context.arguments], []
     if is_hook:
-        paths += [path for path in revision.changed
-                  if KEPT_FILES.search(path) and not os.path.lexists(path)]
+        paths += [path for path in revision.changed if KEPT_FILES.search(path)
+                  and is_inside(path, top) and not (context.arguments and os.path.lexists(path))]
     for path in paths:
         place = path
         while not holds_configuration(place) and is_inside(os.path.dirname(place), top):
             place = os.path.dirname(place)
-        if not is_hook and not (os.path.isfile(path) or path in revision.changed):
+        if not (os.path.isfile(path) or path in revision.changed):
             found.append(path)
         elif configuration_files(module_of_unit(place, unit_in(place)) or place):
             found.append(place)
@@ -17612,7 +17635,11 @@ def cmd_review(context: Setting) -> int:
     reviewed = partial(review_since, revision) if revision else review_config
     result = review_plan(context, options["plan"]) if options["plan"] else merged_reviews(
         (directory, reviewed(load())) for directory, load in asked.stacks)
-    result.problems.extend(asked.problems)
+    result.problems.extend(errors_among(asked.problems))
+    for each in asked.problems:  # JSON and SARIF have to show these too
+        place = each.place or Place(context.directory or ".", 0)
+        result.findings.append(Finding("between-stacks", each.severity, "", "", f"{each.summary}.",
+                                       each.detail.rpartition("\n")[2], place.file, place.line))
     context.view.diagnostics(result.problems)
     shown = [item for item in result.findings if options["all"] or item.level != "note"]
     if options["format"] == "sarif":
@@ -17678,8 +17705,7 @@ def cmd_diff(context: Setting) -> int:
     below = stacks_below(new, context.variables)
     if below:
         return show_stacks_diff(context, old, below, copies)
-    configs = [load_stack(module_of_unit(place, unit_in(place)) or place, context.variables,
-                          unit_in(place)) for place in (old, new)]
+    configs = [load_stack_or_unit(place, context.variables) for place in (old, new)]
     if not any(config.sources or config.problems for config in configs):
         raise ConfigError("No configuration files", what_is_here(new))
     document, text, status = stack_diff(context, context.directory if copies else new, *configs)
@@ -17772,6 +17798,7 @@ def show_stacks_diff(context: Setting, old: str, below: StackOrder, copies: list
     is_same = not (any(change) or document["removed"]) and all(each["same"]
                                                                for each in inside.values())
     context.answer({**change_document(change), "same": is_same, **document, "stacks": inside,
+                    "errors_before": sum(each["errors_before"] for each in inside.values()),
                     "findings": [each for found in inside.values() for each in found["findings"]],
                     **drawn.facts}, text_of(lines))
     return status
@@ -17954,10 +17981,9 @@ def why_changed(context: Setting) -> Document:
         notes = [note for note in plan.notes if note != FLAG_UNKNOWN]
         context.view.note("".join(wrapped(f"Note: {note}") + "\n\n" for note in notes))
     planned = planned_configuration(config, plan.tool)
-    since = context.options["since"]
-    revision = Revision(context.directory, since) if since else None
-    if revision and not configuration_files(revision.place(context.directory)):
-        raise ConfigError(f"{since} has no configuration in this directory",
+    _copy, old = before_plan(context, config)
+    if old and not old.sources:
+        raise ConfigError(f"{context.options['since']} has no configuration in this directory",
                           "Run this command in the directory where the plan was made.")
     files = {given.source
              for given in root_instance(config).inputs.variables.values() if given.file}

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measure minigraph on big stacks, as whole processes, and print tables.
+"""Measure the installed minigraph on big stacks, as whole processes, and print tables.
 
     python3 code/tests/bench.py                            every shape at 1,000 and 10,000, with ratios to tofu
     python3 code/tests/bench.py --sizes 10000,100000 --shapes random,chain --runs 1
@@ -14,6 +14,7 @@ The targets are those of the project; each one missed is named at the end, and t
 from __future__ import annotations
 
 import argparse
+import functools
 import json
 import os
 import py_compile
@@ -140,9 +141,18 @@ def measure(command: Sequence[str], directory: Path, allowed: tuple[int, ...] = 
     return Cost(seconds, usage.ru_utime + usage.ru_stime, usage.ru_maxrss / unit)
 
 
+@functools.lru_cache(maxsize=None)
+def installed() -> tempfile.TemporaryDirectory[str]:
+    """Return a directory that holds the program as pip leaves it: as a module, with its bytecode."""
+    holder = tempfile.TemporaryDirectory(prefix="minigraph-bench-")
+    py_compile.compile(shutil.copy(MAIN, f"{holder.name}/minigraph.py"), doraise=True)
+    return holder
+
+
 def minigraph_command(directory: Path, name: str) -> list[str]:
-    """Return the command line for one row of the table."""
-    return [sys.executable, str(MAIN), f"-chdir={directory}", *name.replace("again", "").split()]
+    """Return the command line of the installed program for one row of the table."""
+    start = f"import sys; sys.path.insert(0, {installed().name!r}); import minigraph; minigraph.command()"
+    return [sys.executable, "-c", start, f"-chdir={directory}", *name.replace("again", "").split()]
 
 
 def terraform_command(tool: str, directory: Path, name: str) -> list[str]:
@@ -509,13 +519,10 @@ def bench_startup(options: argparse.Namespace) -> list[str]:
     with tempfile.TemporaryDirectory(prefix="minigraph-bench-") as name:
         directory = Path(name)
         shutil.copy(DEMO / "main.tf.json", directory)
-        shutil.copy(MAIN, directory / "minigraph.py")  # the wheel installs it so, and pip compiles it
-        py_compile.compile(str(directory / "minigraph.py"), doraise=True)
-        start = f"import sys; sys.path.insert(0, {name!r}); import minigraph; minigraph.command()"
         commands = {
             "import json, re, typing": [sys.executable, "-c", "import json, re, typing"],
-            "minigraph validate": [sys.executable, "-c", start, f"-chdir={name}", "validate"],
-            "python3 main.py validate": minigraph_command(directory, "validate")}
+            "minigraph validate": minigraph_command(directory, "validate"),
+            "python3 main.py validate": [sys.executable, str(MAIN), f"-chdir={name}", "validate"]}
         took = {shown: fastest(command, directory, runs) for shown, command in commands.items()}
     bare, installed, _ = took.values()
     print(f"\nstart-up, processor time (fastest of {runs})")

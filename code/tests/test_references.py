@@ -32,6 +32,7 @@ class Templates(unittest.TestCase):
     def test_white_space_is_trimmed_by_the_real_tools_alone(self) -> None:
         self.assertEqual([("lit", "a "), ("trimming", "local.x")], main.template_parts("a ${~ local.x ~}"))
         self.assertEqual(("a ", None), main.parse_template("a ${local.x ~}"))
+        self.assertNotIn(None, main.parse_template("${local.x} {~}"))
 
 
 class Traversals(unittest.TestCase):

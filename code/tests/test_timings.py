@@ -89,6 +89,11 @@ SIDE_BY_SIDE = {  # how tools name the unit that a line belongs to
 }
 
 
+def read_log(text):
+    """Return the steps of each apply in a log."""
+    return [apply.steps for apply in main.logged_applies(text)]
+
+
 def lines_of(steps: list[Logged]) -> list[tuple[int, str, Logged]]:
     """Return the moment and the kind of each line of a log; at one moment ends come first."""
     found = [(step[2], "start", step) for step in steps] + [(step[3], "end", step) for step in steps]
@@ -124,7 +129,7 @@ def events(steps: list[Logged]) -> list[dict[str, Any]]:
 
 def read(text: str) -> list[tuple[str, str, float, Optional[float]]]:
     """Return address, action, start and end of the steps of the last apply in a log."""
-    return [step[:4] for step in main.read_log(text)[-1]]
+    return [step[:4] for step in read_log(text)[-1]]
 
 
 class EveryFormOfALogTellsTheSame(unittest.TestCase):
@@ -157,7 +162,7 @@ class EveryFormOfALogTellsTheSame(unittest.TestCase):
 
     def test_a_log_that_lost_its_first_lines_is_ordered_by_the_graph(self) -> None:
         text = re.sub(".*: Creating...\n", "", human(SHOP))
-        steps = main.timings_of(main.read_log(text)[-1], NEEDS).steps.values()
+        steps = main.timings_of(read_log(text)[-1], NEEDS).steps.values()
         self.assertEqual(sorted(SHOP), sorted(step[:4] for step in steps))
 
 
@@ -179,7 +184,7 @@ class EveryFormOfALogTellsTheSame(unittest.TestCase):
                 "ephemeral.a_b.key: Closing complete after 2s\n")
         self.assertEqual([("ephemeral.a_b.key", "open", 0, 1), ("a_b.c", "create", 1, 6),
                           ("ephemeral.a_b.key", "close", 6, 8)], read(text))
-        chain = main.timings_of(main.read_log(text)[0], deps("a_b.c>local.l, local.l>ephemeral.a_b.key")).chain
+        chain = main.timings_of(read_log(text)[0], deps("a_b.c>local.l, local.l>ephemeral.a_b.key")).chain
         self.assertEqual(["ephemeral.a_b.key", "a_b.c", "ephemeral.a_b.key (close)"], chain)
 
 
@@ -214,7 +219,7 @@ class OnlyStepsOfAnApplyCount(unittest.TestCase):
     def test_a_step_without_an_end_failed_if_errors_follow_and_else_still_runs(self) -> None:
         text = "a_b.c: Creating...\na_b.c: Still creating... [20s elapsed]\n"
         self.assertEqual([(False, True), (True, False)], [
-            (step.failed, step.running) for step in (main.read_log(text)[0][0], main.read_log(text + "Error: no\n")[0][0])])
+            (step.failed, step.running) for step in (read_log(text)[0][0], main.read_log(text + "Error: no\n")[0][0])])
 
     def test_a_failed_step_lasts_until_its_error(self) -> None:
         text = ("2026-05-01T10:00:00Z a_b.c: Creating...\n2026-05-01T10:00:24Z │ Error: no such size\n"
@@ -258,7 +263,7 @@ class AppliesSideBySide(unittest.TestCase):
     def test_each_has_its_own_steps(self) -> None:
         for name, form in SIDE_BY_SIDE.items():
             with self.subTest(name):
-                found = [[(step.address, step.seconds) for step in steps] for steps in main.read_log(self.log(form))]
+                found = [[(step.address, step.seconds) for step in steps] for steps in read_log(self.log(form))]
                 self.assertEqual([[(name, end - start) for name, start, end in steps] for steps in self.UNITS.values()], found)
 
     def test_the_report_says_which_one_decided_the_time(self) -> None:
@@ -272,14 +277,14 @@ class AppliesSideBySide(unittest.TestCase):
         for form in ("{time} {line}", "{number}: {line}", "id={number}x {line}", "[{seconds}s] {line}"):
             lines = [form.format(line=line, time=f"10:{number:02}", number=number, seconds=number // 2)
                      for number, line in enumerate(human(SHOP).splitlines())]
-            self.assertEqual(1, len(main.read_log("\n".join(lines))))
+            self.assertEqual(1, len(read_log("\n".join(lines))))
 
 
 class TheChainThatDecided(unittest.TestCase):
 
     def chain(self, steps: list[Logged], graph: str) -> list[str]:
         """Return the chain of a log."""
-        return main.timings_of(main.read_log(human(steps))[-1], deps(graph)).chain
+        return main.timings_of(read_log(human(steps))[-1], deps(graph)).chain
 
     def test_a_step_waits_for_all_instances(self) -> None:
         steps: list[Logged] = [("a_b.n[0]", "create", 0, 9), ("a_b.n[1]", "create", 0, 30), ("a_b.u[0]", "create", 30, 40)]

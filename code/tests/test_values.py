@@ -47,6 +47,9 @@ class KnownValues(Valued):
     def test_a_type_converts_and_fills_in_optional_attributes(self):
         self.check('var.rules  ->  {"a":{"port":80,"tags":null},"b":{"port":443,"tags":["x","y"]}}')
 
+    def test_a_line_break_makes_a_call_only_where_it_ends_no_member(self):
+        self.assertEqual('[2,{"a":1,"b":3}]', self.value('[for x in [1] : [max\n(1, 2), {\na = x\n("b") = 3\n}]][0]'))
+
     def test_functions(self):
         self.check(r"""
             format("%s-%02d", "web", 7)  ->  "web-07"
