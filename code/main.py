@@ -6376,7 +6376,7 @@ SCHEMAS: dict[str, Schema] = {
         computed={"id"}, stable={"id"}, source="hashicorp/random",
         kinds={"length": "number", "separator": "string", "prefix": "string", "keepers": "map",
                "id": "string"},
-        forms={"length": (r"-?[0-9]{1,18}", "a whole number")}),
+        forms={"length": (r"-?[0-9]{1,18}", "a whole number of at most 18 digits")}),
     "terraform_data": Schema(
         arguments={"input": None, "triggers_replace": None}, required=set(),
         force_new={"triggers_replace"}, computed={"id", "output"}, stable={"id"},
@@ -6416,7 +6416,12 @@ def to_map(value: Value) -> Value:
         return value
     if not isinstance(found, dict):
         raise ValueError("map of string required.")
-    result = Map((key, to_string(found[key])) for key in sorted(found))
+    result = Map()
+    for key in sorted(found):
+        try:
+            result[key] = to_string(found[key])
+        except ValueError as error:
+            raise ValueError(f'element "{key}": {error}') from None
     return value if isinstance(value, Unknown) else result
 
 
@@ -6458,7 +6463,8 @@ def check_arguments(type_name: str, args: Attributes) -> list[Problem]:
     for name, (pattern, words) in schema.forms.items():
         value = args[name]
         if value is not None and is_known(value) and not re.fullmatch(pattern, str(value)):
-            detail = f"{name} has to be {words}, not {value}."
+            shown = json.dumps(value, ensure_ascii=False) if isinstance(value, str) else value
+            detail = f"{name} has to be {words}, not {shown}."
             problems.append(Problem(name, "Unsuitable value", detail))
     return problems
 
@@ -8087,6 +8093,8 @@ class LocalFile(Provider):
         path = os.path.join(runtime.directory, planned["filename"])
         flags = os.O_WRONLY | os.O_CREAT | os.O_TRUNC
         try:
+            if not planned["filename"]:
+                raise FileNotFoundError(errno.ENOENT, "No such file or directory")
             make_directories(os.path.dirname(path), int(planned["directory_permission"], 8))
             if runtime.shared and os.path.isfile(path):
                 os.unlink(path)  # recreate the file so that it gets this resource's permissions
@@ -17985,10 +17993,7 @@ def why_changed(context: Setting) -> Document:
     if old and not old.sources:
         raise ConfigError(f"{context.options['since']} has no configuration in this directory",
                           "Run this command in the directory where the plan was made.")
-    files = {given.source
-             for given in root_instance(config).inputs.variables.values() if given.file}
-    chosen = [("var-file", name) for name in sorted(files) if not READ_ALWAYS.fullmatch(name)]
-    way = WayBack(plan, planned, revision.load(context.directory, chosen) if revision else None)
+    way = WayBack(plan, planned, old)
     if not context.arguments:
         return {"causes": explanation(way, config)}
     try:

@@ -8,6 +8,7 @@ from case_tools import (
 
 # Where minigraph differs on purpose: (kind, name, step) -> facts that replace the recorded ones.
 ON_PURPOSE: dict[tuple[str, str, int], Facts] = {
+    # With -target, Terraform leaves the old half of a replacement for the next run. We finish what the plan shows.
     ("graph", "target-leaves-deposed", 1): {
         "apply_summary": "Apply complete! Resources: 1 added, 1 changed, 1 destroyed.",
         "steps": ["terraform_data.a", "terraform_data.a (destroy)", "terraform_data.b"],

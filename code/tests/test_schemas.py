@@ -116,7 +116,7 @@ class Numbers(unittest.TestCase):
     def test_a_fraction_and_more_than_64_bits_are_no_length(self) -> None:
         for value in (Decimal("1.5"), "1.5", 2**63, -2**63 - 1, Decimal("1e40")):
             [(name, _, detail)] = refused("random_pet", length=value)
-            self.assertEqual((name, detail), ("length", f"length has to be a whole number, not {value}."))
+            self.assertEqual((name, detail), ("length", f"length has to be a whole number of at most 18 digits, not {value}."))
 
     def test_zero_and_negative_lengths_are_fine(self) -> None:
         for value in (0, -1, -100):
@@ -141,7 +141,7 @@ class Maps(unittest.TestCase):
 
     def test_a_wrong_element_is_refused(self) -> None:
         self.assertEqual(refused("random_pet", keepers={"z": {}, "b": [1], "a": "fine"}),
-                         wrong_type("keepers", "string required."))
+                         wrong_type("keepers", 'element "b": string required.'))
 
     def test_a_wholly_unknown_map_passes(self) -> None:
         self.assertIs(converted("random_pet", keepers=UNKNOWN)["keepers"], UNKNOWN)
@@ -220,7 +220,7 @@ class Permissions(unittest.TestCase):
                      " 644", "777\n", "true"):
             self.assertEqual(refused("local_file", filename="f", content="x", directory_permission=mode), [
                 ("directory_permission", "Unsuitable value",
-                 f'directory_permission has to be three or four octal digits, such as "0644", not {mode}.')])
+                 f'directory_permission has to be three or four octal digits, such as "0644", not {main.json_text(mode)}.')])
 
     def test_an_unknown_one_is_checked_later(self) -> None:
         self.assertEqual(refused("local_file", filename="f", content="x", file_permission=UNKNOWN), [])
@@ -238,11 +238,11 @@ class Durations(unittest.TestCase):
                      "1s\n", " 1s", "1e3ms", "\u0663s", "1.5.2s", "1S"):
             self.assertEqual(refused("time_sleep", destroy_duration=text), [(
                 "destroy_duration", "Unsuitable value",
-                f'destroy_duration has to be a number followed by ms, s, m or h, such as "30s", not {text}.')])
+                f'destroy_duration has to be a number followed by ms, s, m or h, such as "30s", not {main.json_text(text)}.')])
 
     def test_a_number_or_a_boolean_is_judged_as_the_text_it_becomes(self) -> None:
-        self.assertTrue(refused("time_sleep", create_duration=1)[0][2].endswith("not 1."))
-        self.assertTrue(refused("time_sleep", create_duration=True)[0][2].endswith("not true."))
+        self.assertTrue(refused("time_sleep", create_duration=1)[0][2].endswith('not "1".'))
+        self.assertTrue(refused("time_sleep", create_duration=True)[0][2].endswith('not "true".'))
 
     def test_one_of_them_is_needed(self) -> None:
         self.assertEqual([detail for _, _, detail in refused("time_sleep", triggers={"a": "b"})], [

@@ -219,7 +219,7 @@ class OnlyStepsOfAnApplyCount(unittest.TestCase):
     def test_a_step_without_an_end_failed_if_errors_follow_and_else_still_runs(self) -> None:
         text = "a_b.c: Creating...\na_b.c: Still creating... [20s elapsed]\n"
         self.assertEqual([(False, True), (True, False)], [
-            (step.failed, step.running) for step in (read_log(text)[0][0], main.read_log(text + "Error: no\n")[0][0])])
+            (step.failed, step.running) for step in (read_log(text)[0][0], read_log(text + "Error: no\n")[0][0])])
 
     def test_a_failed_step_lasts_until_its_error(self) -> None:
         text = ("2026-05-01T10:00:00Z a_b.c: Creating...\n2026-05-01T10:00:24Z │ Error: no such size\n"
