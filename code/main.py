@@ -399,7 +399,8 @@ def quoted(text: str, start: int) -> tuple[str, int]:
         pieces.append(text[position:match.start()])
         mark, position = match[0], match.end()
         if mark == '"':
-            return "".join(pieces), position
+            content = "".join(pieces)
+            return trimmed_template(content) if "\n" in content else content, position
         if len(mark) > 2 and mark[0] == "\\":
             pieces.append(chr(min(int(mark[2:], 16), sys.maxunicode)))
         elif mark[0] == "\\":
@@ -441,8 +442,14 @@ def heredoc(text: str, start: int) -> tuple[str, int]:
     content = text[opening.end():closing.start()]
     if opening[1]:
         lines = content.split("\n")
-        margin = min((len(line) - len(line.lstrip()) for line in lines if line.strip()), default=0)
-        content = "\n".join(line[margin:] if line.strip() else line for line in lines)
+        # HCL trims at ~ first. So a line after ~} does not begin, and one with {~ has no margin.
+        begins = [at for at, line in enumerate(lines)
+                  if line.strip() and not (at and lines[at - 1].rstrip().endswith("~}"))]
+        margin = min((0 if lines[at].lstrip().startswith(("${~", "%{~"))
+                      else len(lines[at]) - len(lines[at].lstrip()) for at in begins), default=0)
+        for at in begins:
+            lines[at] = lines[at][margin:]
+        content = "\n".join(lines)
     return content, closing.end()
 
 
@@ -472,6 +479,17 @@ def template_pieces(text: str) -> Iterator[tuple[str, str, int, int]]:
             yield literal, match[0], match.end(), position - 1
             literal = ""
     yield literal + text[position:], "", len(text), len(text)
+
+
+def trimmed_template(text: str) -> str:
+    """Drop all white space beside each ~ of a quoted string, where it trims across line breaks."""
+    found, position = "", 0
+    for _, mark, start, end in template_pieces(text):
+        literal = text[position:start - len(mark)]
+        literal = literal.lstrip() if found.endswith("~}") else literal
+        found += literal.rstrip() if text.startswith("~", start) else literal
+        found, position = found + text[start - len(mark):end + 1], end + 1
+    return found
 
 
 def template_parts(text: str) -> list[tuple[str, str]]:
@@ -1981,9 +1999,10 @@ class LazyObject(Unknown):
 
     not_null = True
 
-    def __init__(self, address: str, attribute: Callable[[str], Value]) -> None:
+    def __init__(self, address: str, attribute: Callable[[str], Value],
+                 is_resource: bool = False) -> None:
         super().__init__(None, Origin(address, "minigraph knows only one attribute at a time"))
-        self.attribute = attribute
+        self.attribute, self.is_resource = attribute, is_resource
 
 
 class Sensitive(NamedTuple):
@@ -2193,7 +2212,7 @@ MOST_SHOWN = 60  # values with more characters than this are truncated
 def without_credentials(text: str) -> str:
     """Return a text without the user and password of any URL in it, and without ?token=..."""
     text = re.sub(r"(?<=://)[^/\s\"]*@", "(hidden)@", text)
-    return re.sub(r"(?i)((?:password|secret|token|sig|sshkey)=)[^&\s\"]+", r"\1(hidden)", text)
+    return re.sub(r"(?i)((?:password|secret|token|sig|key)=)[^&\s\"]+", r"\1(hidden)", text)
 
 
 def shown_text(value: Value, name: str = "", most: int = MOST_SHOWN) -> str:
@@ -2690,7 +2709,8 @@ def pattern_matches(pattern: str, text: str) -> "list[re.Match[str]]":
     if re.search(r"\(.*[*+?{|].*\)[*+{]", outline):
         ways = (2 + repeats + outline.count("|")) ** min(len(text), 64)
     if (ways > MAX_BACKTRACKING or "(?" in pieces or re.search(r"[*+?}]\+|\{,", outline)
-            or re.search(r"\\[0-9ZuUN]", pattern) or "i" in flags and not text.isascii()
+            or "\v" in text or re.search(r"\\[0-9ZuUN]", pattern) or "i" in flags
+        and not text.isascii()
             or any(piece.startswith("(?") and piece.endswith(")") for piece in pieces[1:])):
         raise NotComputed
     for number, piece in enumerate(pieces):
@@ -2808,6 +2828,8 @@ def yaml_value(text: str, lines: list[str], outer: int) -> Value:
 def yaml_flow(tokens: list[str]) -> Value:
     """Take a value such as [a, {b: 1}] from the end of ``tokens``."""
     opening, keys, items = tokens.pop(), [], []
+    if "?" in opening and opening[0] not in "\"'":
+        raise NotComputed
     if opening not in ("[", "{"):
         return yaml_scalar(opening)
     while tokens[-1] != CLOSING[opening]:
@@ -2850,6 +2872,8 @@ def decode_json(text: str) -> Value:
 def decode_csv(text: str) -> Value:
     """Return the result of csvdecode()."""
     import csv
+    if '"' in re.sub(r'(?m)(?:^|(?<=,))"(?:[^"]|"")*"', "", text):  # Go refuses a bare quote
+        raise NotComputed
     try:
         names, *rows = filter(None, csv.reader(
             re.findall(".*\n|.+", text.replace("\r\n", "\n")), strict=True))
@@ -3254,7 +3278,8 @@ FUNCTIONS: dict[str, Function] = {
     "concat": Function("sequence sequence*", ANY, concatenated, "outline"),
     "contains": Function("value nullable", BOOL, has_element, "outline"),
     "csvdecode": Function("string", ANY_LIST, decode_csv),
-    "dirname": Function("string", STRING, lambda path: os.path.normpath(os.path.dirname(path))),
+    "dirname": Function("string", STRING,
+                        lambda path: os.path.normpath(os.path.dirname(path)).replace("//", "/")),
     "distinct": Function("list", ANY_LIST, lambda items: collection_like(
         items, {identity_of(item): item for item in items}.values())),
     "element": Function("sequence whole", ANY, element_at, "outline"),
@@ -3343,20 +3368,36 @@ class Files:
     def __init__(self, directory: str, top: str = "") -> None:
         self.directory = os.path.abspath(directory)  # where relative paths begin
         self.top = os.path.dirname(found_above(self.directory, ".git")) or top or self.directory
-        self.roots = {self.top}
+        self.work_tree = REVISIONS[self.top].top if self.top in REVISIONS else self.top
+        self.roots = {self.top, self.work_tree}
+        self.overlay = ""  # the directory of a unit, whose files Terragrunt copies over these
+        self.made: list[str] = []  # the files that Terragrunt generates here
         self.asked: set[str] = set()  # the files and directories that expressions have named
 
     def path(self, name: str) -> str:
         """Return where a file really is, if it may be read."""
         written = os.path.join(self.directory, name)
-        if self.top in REVISIONS:
-            REVISIONS[self.top].fetch(os.path.normpath(written))
+        if is_inside(written, self.work_tree) and not is_inside(written, self.top):
+            written = self.top + written[len(self.work_tree):]
+        inside = os.path.relpath(written, self.directory)
+        above = os.path.join(self.overlay, inside) if self.overlay and inside[:2] != ".." else ""
+        for each in filter(None, (written, above)) if self.top in REVISIONS else ():
+            REVISIONS[self.top].fetch(os.path.normpath(each))
+        if os.path.isdir(above) and os.path.isdir(written) or any(
+                inside == "." or is_inside(os.path.normpath(each), inside) for each in self.made):
+            raise NotComputed
+        written = above if os.path.exists(above) else written
         path = os.path.realpath(written)
         self.asked.update((os.path.normpath(written), path))
         if name.startswith("~") or ".git" in path.split(os.sep) or is_waiting(path) or not any(
                 is_inside(path, os.path.realpath(root)) for root in self.roots):
             raise NotComputed
         return path
+
+    def absolute(self, name: str) -> str:
+        """Return the result of abspath(). In the copy of a revision, it names the work tree."""
+        path = os.path.normpath(os.path.join(self.directory, name))
+        return self.work_tree + path[len(self.top):] if is_inside(path, self.top) else path
 
     def content(self, name: str) -> bytes:
         """Return a file's content."""
@@ -3391,7 +3432,8 @@ class Files:
                 below.clear()
             if any(os.path.islink(os.path.join(place, name)) for name in below):
                 raise NotComputed
-            found += [os.path.normpath(f"./{fixed}{inside}/{name}") for name in names
+            base = os.path.join(self.directory, directory)
+            found += [os.path.relpath(f"{base}/{fixed}{inside}/{name}", base) for name in names
                       if re.fullmatch(form, f"{inside}/{name}"[1:])
                       and os.path.isfile(os.path.join(place, name))]
         return SetValue(sorted(found))
@@ -3401,8 +3443,7 @@ class Files:
         return {
             **{f"file{form}": Function("string", STRING, partial(self.encoded, form))
                for form in (*CHECKSUMS, "base64")},
-            "abspath": Function("string", STRING, lambda name: os.path.normpath(
-                os.path.join(self.directory, name))),
+            "abspath": Function("string", STRING, self.absolute),
             "file": Function("string", STRING, lambda name: self.content(name).decode()),
             "fileexists": Function("string", BOOL, self.exists),
             "fileset": Function("string string", SetValue(), self.matching)}
@@ -3867,7 +3908,9 @@ class Evaluator:
             except InvalidValue:
                 continue
             unknowns = unknowns_in(value) if self.work.contents(value).unknown else []
-            late = [each for each in unknowns if each.origin.resource]
+            ids = [each.attribute("id") for each in unknowns  # a new object holds an unknown id
+                   if isinstance(each, LazyObject) and each.is_resource]
+            late = [each for each in unknowns + unknowns_in(ids) if each.origin.resource]
             if self.work.doubts > doubts or late:
                 result = unknown_from(node.value, [self.opened(value, True), node.text],
                                       BOOL if node.value == "can" else ANY, late or unknowns)
@@ -3951,7 +3994,7 @@ def either_of(holds: Unknown, one: Value, other: Value) -> Value:
 # --- inputs ---------------------------------------------------------------------------
 # TF_VAR_zones=2 minigraph order -var=zones=3  ->  Inputs.variables {"zones": Given("3", "-var")}
 
-VARIABLE_FILE = lazy_pattern(r"(?!.*(example|sample|template)).*\.tfvars(\.json)?")
+VARIABLE_FILE = lazy_pattern(r"(?!.*(example|sample|template)\.).*\.tfvars(\.json)?")
 READ_ALWAYS = lazy_pattern(r"terraform\.tfvars(\.json)?|.*\.auto\.tfvars(\.json)?")
 NOT_GIVEN = "has no value: pass it with -var or -var-file"
 
@@ -4032,8 +4075,17 @@ class Inputs:
                 self.variables[name[len("TF_VAR_"):]] = Given(text, name, True)
         names = variable_files(self.directory)
         always = [name for name in names if READ_ALWAYS.fullmatch(name) and os.sep not in name]
-        for name in sorted(always, key=lambda name: ".auto." in name):
-            self.add_file(name)
+        paths = {name: name for name in always}
+        for name in os.listdir(self.files.directory) if self.files.overlay else ():
+            if READ_ALWAYS.fullmatch(name):  # it is in the module of a unit
+                path = os.path.join(self.files.directory, name)
+                paths.setdefault(name, os.path.relpath(path, self.directory))
+        for name in sorted(paths, key=lambda name: (".auto." in name, name)):
+            self.add_file(paths[name])
+        above = os.path.dirname(os.path.abspath(self.directory))
+        shared = [os.path.join("..", name) for name in os.listdir(above) if ".tfvars" in name] if (
+            is_inside(above, self.files.top) and os.path.isdir(above)) else []
+        names += sorted(shared) if shared and not configuration_files(above) else []
         for name in () if "var-file" in dict(options) else names:
             if name not in always and VARIABLE_FILE.fullmatch(name):
                 self.leave_open(name)
@@ -4162,6 +4214,8 @@ def given_value(given: Given, variable: Block) -> Value:
         type_tree(variable).text in ("string", "number", "bool"))
     if not given.is_text or not is_known(given.value) or holds_secret(given.value):
         return given.value
+    if is_plain and unmarked(given.value) is None:
+        raise NotComputed  # a plain variable may get the text "null" from Terragrunt
     if not isinstance(given.value, str):  # Terragrunt passes it as JSON
         return encode_json(wholly_unmarked(given.value)) if is_plain else given.value
     if is_plain:
@@ -4219,7 +4273,7 @@ class ModuleInstance(Evaluator):
         self.children: dict[tuple[str, Value], ModuleInstance] = {}
         unselected = Unknown(STRING, Origin(
             "terraform.workspace", "is known only if you select a workspace or set TF_WORKSPACE"))
-        self.known_before.update(module=config.directory or ".", cwd=inputs.files.directory,
+        self.known_before.update(module=config.directory or ".", cwd=inputs.files.absolute("."),
                                  workspace=inputs.workspace or unselected)
 
     def address_of(self, block: Block, key: Value = None) -> str:
@@ -4259,8 +4313,8 @@ class ModuleInstance(Evaluator):
         if isinstance(keys, Unknown):
             return in_doubt(unknown_from("instances", [keys, self.address_of(block)]))
         read = self.output if block.kind == "module" else self.attribute
-        objects = {key: LazyObject(self.address_of(block, key), partial(read, block, key))
-                   for key in keys}
+        objects = {key: LazyObject(self.address_of(block, key), partial(read, block, key),
+                                   block.kind == "resource") for key in keys}
         if "count" in block.body:
             return list(objects.values())
         return objects if "for_each" in block.body else objects.get(None)
@@ -4325,7 +4379,8 @@ class ModuleInstance(Evaluator):
         self.work.spend(count)
         if path[-1] == "count":
             return dict.fromkeys(range(count))
-        require(marked is value, "a value that is not sensitive")
+        if marked is not value:
+            return Unknown(origin=Origin(f"a key of {self.address_of(block)}", "may be a secret"))
         if isinstance(value, dict):
             return dict(pairs_of(value))
         require(isinstance(value, (SetValue, LooseList)) or value == [], "a map or a set")
@@ -4758,9 +4813,26 @@ def call_sources(term: Term, arguments: list[Term]) -> Sources:
 
 def collection_sources(term: Term) -> Sources:
     """Return the element of a collection that matters, or else everything that it is made of."""
-    node = term.node
-    if node.kind == "written" and term.steps and not written_part(node.value, term.steps[:1])[1]:
+    node, wanted = term.node, term.steps[0] if term.steps else SOME_KEY
+    if node.kind == "written" and term.steps and not written_part(node.value, (wanted,))[1]:
         return Sources([term.member(*term.steps)], True)
+    whole, known = term._replace(steps=()), term.module.work.values
+    if whole.identity not in known:  # each instance of a for_each asks for another element
+        members, choosers = collection_members(whole)
+        known[whole.identity] = members, choosers, dict(members)
+    members, choosers, by_key = known[whole.identity]
+    if wanted in by_key and SOME_KEY not in by_key:
+        return Sources([by_key[wanted]._replace(steps=term.steps[1:])], True,
+                       choosers if node.kind == "object" else [])
+    found = (member._replace(steps=term.steps[1:]) for key, member in members
+             if key == wanted or SOME_KEY in (key, wanted))
+    return Sources([*itertools.islice(found, MOST_ROUNDS if node.kind == "for" else None)], False,
+                   choosers)
+
+
+def collection_members(term: Term) -> tuple[list[tuple[Value, Term]], list[Term]]:
+    """Return the (key, term) of each element of a collection, and what chose the keys."""
+    node = term.node
     members: list[tuple[Value, Term]] = []
     choosers: list[Term] = []
     if node.kind == "for":
@@ -4780,12 +4852,7 @@ def collection_sources(term: Term) -> Sources:
             within = (*term.within, label.value) if label.kind == "literal" else term.within
             members.append((key_from(term.part(label)), term.part(part)._replace(within=within)))
             choosers += [] if label.kind == "literal" else [term.part(label)]
-    wanted = term.steps[0] if term.steps else SOME_KEY
-    found = [member._replace(steps=term.steps[1:]) for key, member in members
-             if key == wanted or SOME_KEY in (key, wanted)]
-    if len(found) == 1 and wanted is not SOME_KEY and SOME_KEY not in dict(members):
-        return Sources(found, True)
-    return Sources(found[:MOST_ROUNDS] if node.kind == "for" else found, False, choosers)
+    return members, choosers
 
 
 def loop_members(term: Term) -> tuple[list[tuple[Value, Term]], list[Term]]:
@@ -9073,6 +9140,16 @@ class Tool(NamedTuple):
         """Whether a resource waits for what the actions need that run after it."""
         return self.version >= (1, 16)
 
+    @property
+    def moves_by_itself(self) -> tuple[str, ...]:
+        """The kinds of block that keep their object when they get or lose a count."""
+        return ("resource", "module") if self.name == "OpenTofu" else ("resource",)
+
+    @property
+    def destroys_removed(self) -> bool:
+        """Whether a removed block without a lifecycle destroys its objects."""
+        return self.name != "OpenTofu"
+
     def action_of(self, code: int) -> str:
         """Return the action that a number in a plan file stands for (planfile.proto)."""
         own = {9: "open",
@@ -9810,6 +9887,8 @@ def action_steps(plan: RealPlan, config: PlannedConfig, configured: Deps) -> lis
                     configured[node] = configured.get(node, set()) | {name}
         elif trigger:
             configured[name].add(trigger)
+            for module in itertools.accumulate(modules_around(trigger), "{}.{}".format):
+                configured[module] = configured.get(module, set()) | {name}
         steps.append(Step(name, name, change=Planned(each.address, "invoke")))
     return steps
 
@@ -10307,17 +10386,21 @@ class Lead(NamedTuple):
     becomes: Value
     rank: int = TRACED
     start: Any = None  # the Lead of the argument in which the plan shows the change
-    site: Optional[Term] = None  # the last reference on the way
+    is_indirect: bool = False  # whether a reference lies on the way
     is_secret: bool = False
     is_keys: bool = False  # whether ``was`` and ``becomes`` are only the keys of the value
-    is_shadowed: bool = False  # whether another argument of merge() may have given the old value
 
     def to(self, term: Term, *values: Value) -> "Lead":
         """Return the lead one step further back, with its old and new value if they differ."""
         was, becomes = values or (self.was, self.becomes)
         return Lead(term, was, becomes, self.rank, self.start or self,
-                    self.term if self.term.node.kind == "reference" else self.site,
-                    self.is_secret, self.is_keys and not values, self.is_shadowed)
+                    self.is_indirect or self.term.node.kind == "reference",
+                    self.is_secret, self.is_keys and not values)
+
+    @property
+    def sounds_secret(self) -> bool:
+        """Whether the argument that changes has a name like "token", so its values are hidden."""
+        return SECRET_NAME.search(str((self.start or self).term.steps)) is not None
 
     def suspect(self, term: Term) -> "Lead":
         """Return the lead to an input of which the plan shows neither the old nor the new value."""
@@ -10396,7 +10479,7 @@ class PlanFacts:
     """A plan, with an evaluator that has its variables and objects. ``old`` has earlier files."""
 
     def __init__(self, plan: RealPlan, config: PlannedConfig, old: Optional[Config] = None) -> None:
-        self.plan, self.graph = plan, config.deps
+        self.plan = plan
         self.drift = {change.address: change for change in plan.drift}
         self.objects = {change.address: change for change in plan.drift if is_data(change.address)}
         self.objects.update((each.address, each) for each in plan.changes if not each.deposed)
@@ -10424,8 +10507,9 @@ class PlanFacts:
         """The sensitive texts. Providers copy some of them into attributes without a mark."""
         values = [written_part(side, path) for change in self.objects.values()
                   for path in change.secret_paths for side in (change.before, change.after)]
-        values += [(root.value_of(block), ()) for root in filter(None, (self.root, self.old))
-                   for block in root.config.of_kind("variable") if is_set(block, "sensitive")]
+        values += [(module.value_of(block), ()) for root in filter(None, (self.root, self.old))
+                   for module in root.inwards() for block in module.config.of_kind("variable")
+                   if is_set(block, "sensitive")]
         return {text for value, rest in values if not rest for text in leaves_of(value)
                 if isinstance(text, str) and len(text) > 4}
 
@@ -10738,8 +10822,6 @@ def copied_from(lead: Lead, sources: Sources) -> list[Behind]:
     """Follow a value that was passed on. If the old one is still there, the choice has changed."""
     term, (source,), choosers = lead.term, sources.inputs, sources.choosers
     onward = lead.to(source)
-    if term.calls("merge"):
-        onward = onward._replace(is_shadowed=source.node is not term.node.parts[-1])
     suspects: list[Behind] = [lead.suspect(each)
                               for each in choosers if each.node.kind != "literal"]
     if lead.was is UNSEEN:
@@ -11032,7 +11114,7 @@ class WayBack:
         if isinstance(cause, Lead):
             values = id(cause.was) if isinstance(cause.was, (dict, list)) else cause.was
             key = (cause.term.identity, values, cause.becomes is LATER, cause.rank, cause.is_secret,
-                   cause.site and (cause.site.block.spot, cause.site.path))
+                   cause.sounds_secret)
         elif isinstance(cause, Edit):
             key = (edit_place(cause), cause.rank)
         else:
@@ -11181,8 +11263,8 @@ def place_of_edit(edit: Edit) -> str:
 def edit_sentence(way: WayBack, edit: Edit, changed: str = ":") -> str:
     """Return what was edited and where, and as much of its values as there is evidence for.
 
-    A plan shows the old value of an argument, but not its old expression. So that a variable had
-    this value needs git, or two references that agree. Otherwise we speak of the argument.
+    A plan shows the old value of an argument, but not its old expression. So only git can tell
+    that a variable had this value. Without git, we speak of the argument.
     """
     def placed_text(each: Edit, text: str) -> str:
         return f"{text} ({place_of_edit(each)})".removesuffix(" ()")
@@ -11195,13 +11277,11 @@ def edit_sentence(way: WayBack, edit: Edit, changed: str = ":") -> str:
         more = f", or one of {len(texts) - 4} more" if texts[4:] else ""
         return ", or ".join(texts[:4]) + more
     leads = [each.lead for each in way.edits[way.names[edit_place(edit), edit.rank]] if each.lead]
-    lead = min(leads, key=lambda each: (each.is_secret, each.was is UNSEEN, each.is_shadowed))
+    lead = min(leads, key=lambda each: (each.is_secret, each.sounds_secret, each.was is UNSEEN))
     is_secret = lead.is_secret or any(
-        each.is_secret and (each.start or each).was == each.was for each in leads)
-    sites = {(each.site.block.spot, each.site.path) for each in leads
-             if each.site and essence_of(each.was) == essence_of(lead.was)}
-    is_proved = len(sites) > 1 and not lead.is_shadowed and lead.was is not UNSEEN
-    if edit.rank == SETTLED or lead.site is None or is_proved:
+        each.is_secret and (edit.rank == SETTLED or (each.start or each).was == each.was)
+        for each in leads)
+    if edit.rank == SETTLED or not lead.is_indirect:
         return placed_text(edit, f"{edit.name}{changed} {old_and_new(way, lead, is_secret)}")
     is_secret = is_secret or old_and_new(way, lead, False).endswith("sensitive value")
     start = lead.start._replace(start=lead.start, is_secret=True) if lead.is_secret and (
@@ -12551,27 +12631,55 @@ def levels_text(address: Levels, unknown: str = "") -> str:
     return ".".join(name + (unknown if key is SOME_KEY else key_text(key)) for name, key in address)
 
 
+def written_levels(written: str) -> Levels:
+    """Return an address in any of its spellings, such as a.b.0 or a.b[ "x" ], as levels."""
+    tree, text = tree_of(written if written.startswith("${") else f"${{{written}}}"), ""
+    while tree.kind == "index":
+        tree, key = tree.parts
+        is_attribute = key.text.startswith(".") and isinstance(key.value, str)
+        text = (f".{key.value}" if is_attribute else key_text(key.value)) + text
+    steps = [f".{name}" if name else key_text(int(number[:18]) if number else key)
+             for name, number, key, _ in STEPS.findall(f".{tree.text}")]
+    return levels_in("".join(steps)[1:] + text)
+
+
 def moves_in(config: Config, kind: str = "moved") -> list[Move]:
     """Return the moved blocks of all modules. A "removed" block counts as a move to itself."""
     found = []
     for prefix, scope in config_graph(config)[1].scopes.items():
         for block in scope.config.of_kind(kind):
-            old, new = (levels_in(str(block.body.get(name, block.body.get("from"))).strip("${} \n"))
+            old, new = (written_levels(str(block.body.get(name, block.body.get("from"))))
                         for name in ("from", "to"))
             found.append(Move(tuple(modules_around(f"{prefix}x")), old, new))
     return found
 
 
-def moved_address(address: Levels, moves: Sequence[Move]) -> Levels:
-    """Return where a chain of moved blocks takes an object."""
-    left = sorted(moves, key=lambda move: -len(move.home) - len(move.old))
-    while move := next((each for each in left if each.of(address)), None):
+# Moves by the names in their old address, and by its last key. SOME_KEY stands for all keys.
+MoveIndex = dict[tuple[tuple[str, ...], Value], list[Move]]
+
+
+def indexed_moves(config: Config) -> MoveIndex:
+    """Return the moved blocks of all modules in a form in which one is found quickly."""
+    found: MoveIndex = {}
+    for move in moves_in(config):
+        for key in (move.old[-1][1], SOME_KEY):
+            found.setdefault(((*move.home, *(name for name, _ in move.old)), key), []).append(move)
+    return found
+
+
+def moved_address(address: Levels, moves: MoveIndex) -> Levels:
+    """Return where a chain of moved blocks takes an object. The most specific one goes first."""
+    done: set[Move] = set()
+    while move := next((
+            each for size in range(len(address), 0, -1) for key in (address[size - 1][1], None)
+            for each in moves.get((tuple(name for name, _ in address[:size]), key), ())
+            if each not in done and each.of(address)), None):
         address = move.of(address) or address
-        left.remove(move)
+        done.add(move)
     return address
 
 
-def moved_block(node: str, moves: Sequence[Move]) -> str:
+def moved_block(node: str, moves: MoveIndex) -> str:
     """Return the name that a node of the graph has after the moves."""
     name, space, rest = node.partition(" ")
     address = moved_address(tuple((level, SOME_KEY) for level, _ in levels_in(name)), moves)
@@ -12590,6 +12698,11 @@ class Described(NamedTuple):
         """The name that the object has in the cloud, or None."""
         names = [*NAMES, *named_after(self.kind, self.traits), ONLY_ONE.get(self.kind, "")]
         return next(filter(None, map(self.traits.get, names)), None)
+
+    @property
+    def look(self) -> Value:
+        """Something hashable that is equal for objects which we cannot tell apart."""
+        return self.kind, frozenset(self.traits.items())
 
 
 Objects = dict[Levels, Described]
@@ -12614,12 +12727,13 @@ def with_first_indexes(address: Levels, body: Term) -> Levels:
                  for (name, key), block in zip(address, reversed(blocks)))
 
 
-def described(body: Term, is_sure: bool) -> Described:
-    """Return an object as the files describe it."""
+def described(body: Term, is_sure: bool, stable: Collection[str]) -> Described:
+    """Return an object as the files describe it. References count only to ``stable`` objects."""
     block, traits = body.block, {}
     for name in block.body.keys() - {*META_ARGUMENTS, "providers", "version"}:
         value = body.member(name).value
-        is_open = any(not each.origin.name.startswith("var.") for each in unknowns_in(value))
+        is_open = any(each.origin.name.rpartition(".")[0] not in stable
+                      for each in unknowns_in(value))
         if unmarked(value) is not None:
             traits[name] = None if is_open else value_symbol(value)
     kind = type_and_name(block.address)[0] if block.kind == "resource" else (
@@ -12627,10 +12741,13 @@ def described(body: Term, is_sure: bool) -> Described:
     return Described(kind, traits, is_sure and body.key is not SOME_KEY and not body.module.doubt())
 
 
-def kept_as(root: ModuleInstance, address: Levels) -> Optional[Levels]:
-    """Return the address at which a configuration may still have an object, or None."""
+def kept_as(root: ModuleInstance, address: Levels, implied: Sequence[str] = ()) -> Optional[Levels]:
+    """Return the address at which a configuration may still have an object, or None.
+
+    Blocks of the ``implied`` kinds move between index 0 and no index without a moved block.
+    """
     module: Optional[ModuleInstance] = root
-    for name, key in address:
+    for at, (name, key) in enumerate(address):
         if module is None or module.config.incomplete:
             break
         block = module.config.blocks.get(name)
@@ -12638,13 +12755,14 @@ def kept_as(root: ModuleInstance, address: Levels) -> Optional[Levels]:
             return None
         form = next((form for word, form in (("count", int), ("for_each", str))
                      if word in block.body), type(None))
-        if block.kind == "resource" and key in (None, 0) and form is not str:
-            key = 0 if form is int else None  # the real tools make this move by themselves
-            address = with_last_key(address, key)
+        moves = block.kind in implied or implied and "enabled" in repetition_of(block)
+        if moves and key in (None, 0) and form is not str:
+            key = 0 if form is int else None
+            address = (*address[:at], (name, key), *address[at + 1:])
         keys = module.instances(block)
         is_open = isinstance(keys, Unknown)
         if key is SOME_KEY:
-            if form is not str:
+            if form is not str or not keys:
                 return None
         elif not isinstance(key, form) or not is_open and key not in keys:
             return None
@@ -12654,7 +12772,7 @@ def kept_as(root: ModuleInstance, address: Levels) -> Optional[Levels]:
 
 def losses_between(old: Config, new: Config) -> tuple[list[str], list[Located]]:
     """Return the objects that an apply of ``new`` destroys after one of ``old``, and findings."""
-    root, moves = root_instance(new), moves_in(new)
+    root, moves = root_instance(new), indexed_moves(new)
     sure, now = objects_of(root_instance(old)), objects_of(root)
     then, inputs = dict(sure), root.inputs
     is_module = not (backend_block(old) or any(each.source for each in inputs.variables.values())
@@ -12665,29 +12783,36 @@ def losses_between(old: Config, new: Config) -> tuple[list[str], list[Located]]:
         found.update((address, body)
                      for address, body in objects_of(reviewed_root(config, True)).items()
                      if without_keys(levels_text(address)) not in blocks)
-    forgotten = forgotten_blocks(new)
+    tool = tool_of(read_settings(os.path.join(inputs.directory, ".terraform.lock.hcl")).text)
+    forgotten = forgotten_blocks(new, tool)
+    stable = {"var", *map(levels_text, then.keys() & now.keys()),
+              *filter(is_data, old.blocks.keys() & new.blocks.keys())}
     before: Objects = {}
     gone = []
     for first, body in then.items():
-        address = moved_address(with_first_indexes(first, body), moves)
-        kept = kept_as(root, address)
-        if first not in sure or body.key is SOME_KEY or body.module.doubt():
-            kept = kept or kept_as(reviewed_root(new, True), address)  # it may have been off too
-        before[kept or address] = described(body, first in sure)
+        start = with_first_indexes(first, body)
+        address = moved_address(start, moves)
+        if address in then and moved_address(address, moves) == address:
+            address = start  # the real tools do not move an object onto another one
+        implied = tool.moves_by_itself if address[-1] == start[-1] else ()
+        kept = kept_as(root, address, implied)
+        if first not in sure or body.key is SOME_KEY or body.module.doubt():  # it may have been off
+            kept = kept or kept_as(reviewed_root(new, True), address, implied)
+        before[kept or address] = described(body, first in sure, stable)
         if kept is None and not is_part(without_keys(levels_text(address)), forgotten):
             gone.append(address)
-    after = {with_first_indexes(address, body): described(body, True)
+    after = {with_first_indexes(address, body): described(body, True, stable)
              for address, body in now.items()}
     return ([levels_text(address) for address in gone if before[address].is_sure],
             loss_findings(root, before, after, gone, {}))
 
 
-def forgotten_blocks(config: Config) -> list[str]:
+def forgotten_blocks(config: Config, tool: Tool) -> list[str]:
     """Return what removed blocks take out of the state without destroying it."""
     return [prefix + block_named(str(block.body.get("from")))
             for prefix, scope in config_graph(config)[1].scopes.items()
             for block in scope.config.of_kind("removed")
-            if settings_of(block.body, "lifecycle").get("destroy") is not True]
+            if settings_of(block.body, "lifecycle").get("destroy", tool.destroys_removed) is False]
 
 
 def planned_losses(way: WayBack) -> list[Located]:
@@ -12775,17 +12900,17 @@ def fewest_moves(root: ModuleInstance, pairs: dict[Levels, Levels],
                  before: Objects) -> dict[Move, list[Levels]]:
     """Return the moved blocks that keep the objects, each as general as it can be."""
     found: dict[Move, list[Levels]] = {}
-    under: dict[str, list[Levels]] = {}
+    under: dict[tuple[str, Value], list[Levels]] = {}
     for address in before:
-        for name, _ in address:
-            under.setdefault(name, []).append(address)
+        for level in {*address, *((name, None) for name, _ in address)}:
+            under.setdefault(level, []).append(address)
 
     @functools.lru_cache(maxsize=None)
     def is_right(move: Move) -> bool:
         taken = move._replace(old=move.new, new=move.old)
-        return not any(taken.of(each) for each in under.get(move.new[-1][0], ())) and all(
+        return not any(taken.of(each) for each in under.get(move.new[-1], ())) and all(
             pairs[each] == target if each in pairs else not kept_as(root, each)
-            for each in under[move.old[-1][0]] if (target := move.of(each)))
+            for each in under[move.old[-1]] if (target := move.of(each)))
     for old, new in pairs.items():
         *general, single = possible_moves(root, old, new)
         found.setdefault(next(filter(is_right, general), single), []).append(old)
@@ -12811,27 +12936,29 @@ def possible_moves(root: ModuleInstance, old: Levels, new: Levels) -> Iterator[M
             yield Move(names, source[start:], target[start:])
 
 
-def shifted_objects(before: Objects, after: Objects, gone: Sequence[Levels]
+def shifted_objects(before: Objects, after: Objects
                     ) -> Iterator[tuple[list[Levels], list[tuple[Levels, Levels]]]]:
-    """Yield what a shorter count destroys, with the (old, new) places of elements that move up."""
-    lists: dict[tuple[Levels, Levels], list[Levels]] = {}
-    for address in gone:
+    """Yield the objects under a count whose elements shift, and the (old, new) place of each."""
+    rows: dict[tuple[Levels, Levels], list[Levels]] = {}
+    for address in {**before, **after}:
         for at, (_, key) in enumerate(address):
             if isinstance(key, int):
-                lists.setdefault((with_last_key(address[:at + 1], None), address[at + 1:]),
-                                 []).append(address)
-    for (head, tail), last in lists.items():
-        row = [each for index in range(max(address[len(head) - 1][1] for address in last) + 1)
-               if (each := with_last_key(head, index) + tail) in before]
-        shifts = []
-        for name in sorted(before[last[0]].traits):  # look for an argument that tells them apart
-            places = {before[each].traits.get(name): each for each in row}
-            if len(places) == len(row) and None not in places:
-                sources = [(places.get(after[each].traits.get(name)), each)
-                           for each in row if each in after]
-                shifts += [(old, new) for old, new in sources if old and old != new]
+                rows.setdefault((with_last_key(address[:at + 1], None), address[at + 1:]),
+                                []).append(address)
+    for row in rows.values():
+        old, shifts = [each for each in row if each in before], []
+        is_resized = old and len(old) != len([each for each in row if each in after])
+        for name in sorted(before[old[0]].traits) if is_resized else ():
+            places = {before[each].traits.get(name): each for each in old}
+            if len(places) == len(old) and None not in places:  # this argument tells them apart
+                for each in filter(after.__contains__, row):
+                    trait = after[each].traits.get(name)
+                    source = places.get(trait)
+                    if source and (source not in after
+                                   or after[source].traits.get(name) not in (trait, None)):
+                        shifts.append((source, each))
         if shifts:
-            yield last, [*dict.fromkeys(shifts)]
+            yield old, [*dict.fromkeys(shifts)]
 
 
 def loss_findings(root: ModuleInstance, before: Objects, after: Objects, gone: list[Levels],
@@ -12855,22 +12982,31 @@ def loss_findings(root: ModuleInstance, before: Objects, after: Objects, gone: l
                             {address: each
                              for address, each in after.items() if address not in before})
     found, told = [], set(pairs)
+    looks = Counter((each[:-1], before[each].look) for each in pairs)
     for move, lost in fewest_moves(root, pairs, before).items():
         old, new = (levels_text(side, "[KEY]") for side in (move.old, move.new))
         what = "it" if len(lost) == 1 else f"its {len(lost)} objects"
+        if "module." in move.old[-1][0] and old.removesuffix("[0]") == new.removesuffix("[0]"):
+            what += ". OpenTofu 1.11 makes this move by itself, but Terraform does not"
+        elif len(lost) == 1 and looks[lost[0][:-1], before[lost[0]].look] > 1:
+            what += ". Other objects look the same from here, so check that this is the right pair"
         found.append(finding(
             "renamed", lost, pairs[lost[0]], f"{old} is destroyed and created again as {new}."
             f" A moved block in this file keeps {what}.",
             f"moved {{\n  from = {old}\n  to   = {new}\n}}", pairs[lost[0]][:len(move.home) + 1]))
-    for lost, shifts in shifted_objects(before, after, [each for each in gone if each not in told]):
+    unpaired = set(gone) - told
+    for row, shifts in shifted_objects({each: before[each] for each in before if each not in told},
+                                       after):
+        lost = [each for each in row if each in unpaired]
+        what = (f"{some([*map(levels_text, lost)], 3)} is destroyed, but the element that left the"
+                f" list is {levels_text(shifts[0][1])}") if lost else (
+            f"The elements of {without_keys(levels_text(row[0]))} shift, which can replace objects")
         told.update(lost)
         steps = [f"{levels_text(new)} gets the values of {levels_text(old)}" for old, new in shifts]
         found.append(finding(
-            "index-shift", lost, shifts[0][1], f"{some([*map(levels_text, lost)], 3)} is destroyed,"
-            f" but the element that left the list is {levels_text(shifts[0][1])}."
-            f" {some(steps, 3)}.",
-            "First change count to for_each, with a moved block for each index. Then take the"
-            " element out.", lost[0]))
+            "index-shift", lost or [shifts[0][0]], shifts[0][1], f"{what}. {some(steps, 3)}.",
+            "First change count to for_each, with a moved block for each index. Then edit the"
+            " list.", row[0]))
     groups: dict[tuple[str, str], list[Levels]] = {}
     for each in [*gone, *replaced]:
         if each not in told and re.fullmatch(HOLDING_DATA, before[each].kind):
@@ -13083,7 +13219,7 @@ class UnitFile(Evaluator):
             self.functions[name] = row._replace(run=partial(row.run, self))
         elif name not in FUNCTIONS and "file" not in self.functions:
             files = Files(os.path.dirname(self.path), self.unit.top)
-            files.asked = self.unit.asked
+            files.asked, files.work_tree = self.unit.asked, files.top
             self.functions.update(files.functions())
         return super().apply(name, values)
 
@@ -13171,6 +13307,7 @@ class Unit:
             values = constant_value(read_settings(beside).body)
         self.names: Document = {} if values is None else {"values": values}
         self.included: dict[str, UnitFile] = {}  # by label
+        self.deep: set[UnitFile] = set()  # the includes with merge_strategy = "deep"
         self.read: dict[str, UnitFile] = {}  # by path
         self.unread: list[Cause] = []  # the places that name a file which we cannot read
         self.own = UnitFile(path or os.path.join(directory, UNIT), self, directory)
@@ -13184,6 +13321,8 @@ class Unit:
                 self.unread.append(self.cause(self.own, "include.path", (*place, "path")))
                 continue
             file = self.included["".join(labels)] = UnitFile(name, self, directory)
+            if settings.get("merge_strategy") == "deep":
+                self.deep.add(file)
             if settings.get("merge_strategy") != "no_merge":
                 self.files.insert(1, file)  # a later include overrides an earlier one
 
@@ -13201,11 +13340,12 @@ class Unit:
         return None
 
     def labelled(self, kind: str) -> dict[str, list[tuple[UnitFile, Nested]]]:
-        """Return the blocks of a type by their label, with those that take precedence first."""
+        """Return the blocks of a type by their label, with more than one only in a deep merge."""
         found: dict[str, list[tuple[UnitFile, Nested]]] = {}
         for file in self.files:
             for block in nested_blocks(file.body, kind, 1):
-                found.setdefault(block.labels[0], []).append((file, block))
+                if block.labels[0] not in found or file in self.deep:
+                    found.setdefault(block.labels[0], []).append((file, block))
         return found
 
     def needs(self) -> Iterator[Need]:
@@ -13279,14 +13419,14 @@ class Unit:
         inputs.generated = {name: text for name, text in self.generated.items() if text}
         if self.module not in ("", self.directory) and os.path.isdir(self.directory):
             inputs.generated.update(read_directory(self.directory, Config({}), ""))
+            inputs.files.overlay = self.directory
+        inputs.files.made = [str(file.value(block.body.get("path")))
+                             for (file, block), *_ in self.labelled("generate").values()]
         if self.unread:
             inputs.give_up("a file may set that the unit includes")
         for file in reversed(self.files):
             self.add_inputs(inputs, file)
         extra = self.variable_options()
-        if self.module not in ("", self.directory):
-            for name in filter(READ_ALWAYS.fullmatch, sorted(os.listdir(self.module))):
-                inputs.add_file(os.path.relpath(os.path.join(self.module, name), self.directory))
         inputs.add_usual([*(extra or ()), *options])
         if extra is None or any(".tfvars" in name for name in self.generated):
             kept = {name: given for name, given in inputs.variables.items()
@@ -13301,38 +13441,36 @@ class Unit:
         inputs.sources[name] = file.settings.text
         spot = spot_inside(Block("", "", file.body, Spot(name)), ("inputs",))
         value = UNKNOWN if file.settings.problem else file.value(written)
-        is_deep = any(each.body.get("merge_strategy") == "deep" for count in (0, 1)
-                      for each in nested_blocks(self.own.body, "include", count))
         for table in value.recipe[1:] if operation_of(value) == "merge" else [value]:
             if not isinstance(table, dict):
                 inputs.give_up(f"may be among the inputs in {name} that only Terragrunt knows")
             for key, item in as_map(table).items():
-                if is_deep and key in inputs.variables and isinstance(item, (list, dict)):
+                if self.deep and key in inputs.variables and isinstance(item, (list, dict)):
                     item = Unknown(origin=Origin(f"var.{key}", "Terragrunt merges from two files"))
-                if unmarked(item) is not None:
-                    inputs.variables[key] = Given(item, name, True, Block(
-                        name, "file", as_map(written), spot))
+                block = Block(name, "file", as_map(written), spot)
+                inputs.variables[key] = Given(item, name, True, block)
 
     def variable_options(self) -> Optional[list[tuple[str, str]]]:
         """Return the files of variables in ``extra_arguments``, or None if it sets more."""
         found = []
-        for file in reversed(self.files):
-            for block in nested_blocks(settings_of(file.body, "terraform"), "extra_arguments", 1):
-                settings = as_map(file.value(block.body))
-                if isinstance(settings.get("commands"), list) and not any(
-                        name in settings["commands"] for name in ("plan", "apply")):
-                    continue
-                words = leaves_of(settings.get("arguments", []))
-                names = leaves_of([settings.get(f"{how}_var_files", [])
-                                   for how in ("required", "optional")])
-                if not all(isinstance(each, str) for each in names) or any(
-                        "-var" in comparable_text(word) for word in words) or any(
-                        name.startswith("TF_VAR_") for name in as_map(settings.get("env_vars"))):
-                    return None
-                paths = [os.path.normpath(os.path.join(self.directory, name)) for name in names]
-                self.asked.update(paths)
-                found += [("var-file", os.path.relpath(path, self.directory)) for path in paths
-                          if not read_settings(path).problem]
+        blocks = {block.labels: as_map(file.value(block.body)) for file in reversed(self.files)
+                  for block in nested_blocks(settings_of(file.body, "terraform"),
+                                             "extra_arguments", 1)}
+        for settings in blocks.values():
+            if isinstance(settings.get("commands"), list) and not any(
+                    name in settings["commands"] for name in ("plan", "apply")):
+                continue
+            words = leaves_of(settings.get("arguments", []))
+            names = leaves_of([settings.get(f"{how}_var_files", [])
+                               for how in ("required", "optional")])
+            if not all(isinstance(each, str) for each in names) or any(
+                    "-var" in comparable_text(word) for word in words) or any(
+                    name.startswith("TF_VAR_") for name in as_map(settings.get("env_vars"))):
+                return None
+            paths = [os.path.normpath(os.path.join(self.directory, name)) for name in names]
+            self.asked.update(paths)
+            found += [("var-file", os.path.relpath(path, self.directory)) for path in paths
+                      if not read_settings(path).problem]
         return found
 
 
@@ -13367,8 +13505,10 @@ def generated_text(name: str, contents: Value) -> Optional[str]:
 def unit_in(directory: str) -> Optional[Unit]:
     """Return the unit whose directory this is, or None."""
     place = os.path.abspath(directory)
-    is_unit = os.path.isfile(os.path.join(place, UNIT)) and ".terragrunt-cache" not in place
-    return Unit(place) if is_unit else None
+    for path in (os.path.join(place, name) for name in (f"{UNIT}.json", UNIT)):
+        if os.path.isfile(path) and ".terragrunt-cache" not in place:
+            return Unit(place, path=path)
+    return None
 
 
 def units_made(stack: Unit, above: tuple[str, ...] = ()) -> Iterator[Unit]:
@@ -13510,6 +13650,8 @@ def states_read(module: ModuleInstance, block: Block, directory: str) -> Iterato
         if not isinstance(text, str):
             written, rest = written_part(block.body, path)
             path, text = path[:1] if rest else path, as_map(written).get("name", written)
+            if rest and tree_of(written).kind != "reference":  # it may hold credentials too
+                text = "(computed)"
         cause = Cause(f"{block.address}.{path[-1]}", written_text(text), spot_inside(block, path))
         yield Need(state, cause, not isinstance(instances, Unknown) and not module.doubt())
 
@@ -13523,6 +13665,7 @@ class Directories:
         self.configs: dict[str, Config] = {}
         self.working: set[str] = set()  # directories with resources, data, modules or outputs
         self.settings: dict[str, list[str]] = {}  # .tfvars files of a directory and its subfolders
+        self.samples: list[str] = []  # examples and tests that are left out despite their backend
         self.reading: set[str] = set()  # directories whose expressions may name other files
         self.units: dict[str, Unit] = {}
         self.roots: dict[str, ModuleInstance] = {}
@@ -13533,11 +13676,14 @@ class Directories:
             is_module = any(re.search(rf"{CONFIG_FILE}$", name) for name in names)
             if is_module and not SAMPLES.search(self.name(place)):
                 self.config_in(place)
+            elif is_module and UNIT not in names and any(
+                    'backend "' in text for text in read_directory(place, Config({}), "").values()):
+                self.samples.append(self.name(place))
             around = place if is_module or UNIT in names else os.path.dirname(place)
             self.settings.setdefault(around, []).extend(
                 os.path.join(place, name) for name in sorted(names)
                 if VARIABLE_FILE.fullmatch(name))
-            for name in {UNIT, f"{UNIT}.json"}.intersection(names):
+            for name in sorted({UNIT, f"{UNIT}.json"}.intersection(names)):
                 self.units[place] = Unit(place, repository, os.path.join(place, name))
             if UNITS in names:
                 makers.append(Unit(place, repository, os.path.join(place, UNITS)))
@@ -13575,11 +13721,12 @@ class Directories:
             texts = read_directory(directory, config, shown) if os.path.isdir(directory) else {}
             if any(map(WORKING.search, texts.values())):
                 self.working.add(directory)
-            if any("file" in text or "path." in text or text.count('"../') > text.count("module ")
-                   for text in texts.values()):
-                self.reading.add(directory)
             declare_files(config, {name: text for name, text in texts.items()
                                    if DECIDING.search(text)}, shown)
+            sources = "".join(str(call.body.get("source")) for call in config.of_kind("module"))
+            text = "".join(texts.values())
+            if "file" in text or "path." in text or text.count("../") > sources.count("../"):
+                self.reading.add(directory)
             self.files.problems += config.problems
         return self.configs[directory]
 
@@ -13658,6 +13805,9 @@ class Directories:
                 if not (block and "default" in block.body) and values[1:] == values[:-1]:
                     inputs.variables[name] = Given(constant_value(values[0]), "a file nearby")
                     inputs.files.asked.update(self.settings[directory])
+                elif block and any(value != block.body.get("default") for value in values):
+                    inputs.variables[name] = Given(
+                        Unknown(origin=Origin(block.address, NOT_GIVEN)), "")
                 taken.add(name)
             directory = os.path.dirname(directory)
         return inputs
@@ -13824,6 +13974,7 @@ def stacks_below(directory: str, options: Sequence[tuple[str, str]] = ()) -> Opt
             name for name, value in excluded.items() if not is_known(value)],
         "These are no stacks, because other units include them or are generated from them": [
             *map(below.name, sorted(below.units.keys() - {*below.stacks, below.top}))],
+        "These have a backend, but are left out as examples or tests": below.samples,
         "These stacks appear once, not once per workspace or variable file": below.repeated()},
         below)
 
@@ -13930,6 +14081,7 @@ class Revision:
         self.commit = commit_of(directory, revision)
         self.top = os.fsdecode(git(directory, "rev-parse", "--show-toplevel")).rstrip("\n")
         self.modes: dict[str, str] = {}  # the files of the commit that are not yet in the copy
+        self.ignored: list[str] = []  # the directories that git ignores
 
     @functools.cached_property
     def root(self) -> str:
@@ -13950,8 +14102,10 @@ class Revision:
                    if mode == LINK or KEPT_FILES.search(name)])
         for name in git_names(self.top, "ls-files", "-oi", "--exclude-standard", "--directory"):
             path = os.path.join(self.top, name)  # what git ignores was probably there before too
-            if KEPT_FILES.search(name) and not os.path.lexists(os.path.join(root, name)):
+            if not name.endswith("/") and not os.path.lexists(os.path.join(root, name)):
                 self.keep(name, os.fsencode(path), True)
+            elif name.endswith("/"):
+                self.ignored.append(name)
         return root
 
     @functools.cached_property
@@ -13962,7 +14116,8 @@ class Revision:
         if self.commit:
             names += git_names(self.top, "diff", "--name-only", "--no-renames", self.commit, "--")
         return [os.path.join(self.top, name) for name in sorted(names)
-                if set(name.split("/")).isdisjoint(TOOL_FOLDERS) and ".tfstate" not in name]
+                if set(name.split("/")).isdisjoint(TOOL_FOLDERS)
+                and not name.endswith((".tfstate", ".backup"))]
 
     @functools.cached_property
     def renamed(self) -> dict[str, str]:
@@ -13990,6 +14145,8 @@ class Revision:
     def fetch(self, path: str) -> None:
         """Write a file or a directory into the copy, because an expression reads it."""
         name = os.path.relpath(os.path.realpath(path), self.root)
+        if f"{name}/".startswith(tuple(self.ignored)):
+            raise NotComputed
         if not os.path.isfile(path):
             self.copy([name] if name in self.modes else [
                 each for each in self.modes if each.startswith(f"{name}/") or name == "."])
@@ -14057,7 +14214,7 @@ class OrderChange(NamedTuple):
 def order_change(old: Config, new: Config) -> OrderChange:
     """Compare two versions of a configuration and return how their dependencies differ."""
     after, before = config_graph(new), config_graph(old)
-    moves = moves_in(new)
+    moves = indexed_moves(new)
     renamed = {node: moved_block(node, moves) for node in before[0] if moves}
     graphs: list[Deps] = []
     edges: list[dict[Edge, Told]] = []
@@ -14144,7 +14301,7 @@ def review_since(revision: Revision, new: Config) -> Reviewed:
 # modules/net/main.tf has changed  ->  {"live/net": Touch("modules/net/main.tf", "in a module ...")}
 
 DOCUMENTS = lazy_pattern(
-    r"(?i)\.(md|rst|adoc|tftest\.hcl)\Z|/(readme|license|codeowners|\.git)[^/]*\Z")
+    r"(?i)(\.(md|rst|adoc|tftest\.hcl)|/(readme|license|codeowners|\.git\w+))\Z")
 
 
 class Touch(NamedTuple):
@@ -14215,15 +14372,17 @@ def module_touches(place: str, owned: dict[str, list[str]], changed: set[str],
 def read_touches(tree: Directories, stack: str, changed: set[str],
                  others: list[str]) -> Iterator[Touch]:
     """Yield the changed files that a stack includes or reads. ``others`` are not configuration."""
-    unit, patterns = tree.units.get(stack), set()
+    unit, home = tree.units.get(stack), tree.stacks[stack] or stack
+    patterns: set[str] = set()
     if unit:
         unit.variable_options()
         for file in {*unit.files, *unit.included.values()}:
-            file.value(
-                {"locals": file.locals, "inputs": file.body.get("inputs") if others else None})
-            for node in path_nodes(file.body) if others else ():
-                patterns.add(path_pattern(os.path.dirname(file.path), partial(file.compute, node)))
-                patterns.add(path_pattern(stack, partial(file.compute, node)))
+            file.value(file.locals)
+        for file in {*unit.files, *unit.included.values(), *unit.read.values()}:
+            hooks = {**settings_of(file.body, "terraform"), "source": None}
+            body = [file.locals, hooks, *map(file.body.get, ("inputs", "generate"))]
+            for place in {os.path.dirname(file.path), stack} if others else ():
+                patterns.update(paths_named(file, body, UNBOUND, place))
         for path in sorted(unit.asked & changed):
             yield Touch(path, "it includes or reads this file")
         if (unit.unread or not is_known(unit.setting("terraform", "source")) and (
@@ -14233,15 +14392,21 @@ def read_touches(tree: Directories, stack: str, changed: set[str],
                         for path in sorted(changed) if KEPT_FILES.search(path)
                         and os.path.dirname(path) not in tree.stacks)
     modules = tree.modules_in(tree.config_of(stack)) if others and tree.stacks[stack] else []
-    if any(each.directory in tree.reading for each in modules):
-        for module in root_instance(tree.load(stack)).inwards():
+    if modules and (tree.settings.get(stack)
+                    or any(each.directory in tree.reading for each in modules)):
+        root = root_instance(tree.load(stack))
+        for name in root.inputs.unchosen + [*root.inputs.sources]:
+            patterns.update(paths_named(
+                root, read_settings(os.path.join(stack, name)).body if ".tfvars" in name else {},
+                UNBOUND, home))
+        for module in root.inwards():
             for block in module.config.blocks.values():
-                nodes = path_nodes({**block.body, "source": None} if block.kind == "module"
-                                   else block.body)
-                keys = module.keys_of(block) if nodes and block.kind != "local" else [None]
-                patterns.update(path_pattern(tree.stacks[stack], partial(
-                    module.compute, node, module.bound_in(block, key))) for key in keys
-                                for node in nodes)
+                body = [item for name, item in block.body.items()
+                        if (block.kind, name) not in (("module", "source"), ("variable", "type"))]
+                for key in [None] if block.kind == "local" else module.keys_of(block):
+                    patterns.update(paths_named(module, body, module.bound_in(block, key), home))
+        patterns |= root.inputs.files.asked & changed
+    patterns = {each for each in patterns if not is_inside(stack, each)}  # only the start of a path
     for path, pattern in itertools.product(others, sorted(patterns)):
         if path == pattern:
             yield Touch(path, "an expression reads this file")
@@ -14250,30 +14415,37 @@ def read_touches(tree: Directories, stack: str, changed: set[str],
                 yield Touch(path, "an expression may read this file", False)
 
 
-def path_nodes(body: Body) -> list[Expression]:
-    """Return the expressions that name a file: for a function, or from path.module or from ../."""
-    found = []
-    settings = {name: value for name, value in body.items()
-                if name not in ("dependency", "dependencies", "include", "terraform")}
-    for node in nodes_in(tree_of(settings)):
-        first = node.parts[0] if node.parts else node
-        if node.kind == "call" and node.value == "fileset" and node.parts[1:]:
-            found.append(Expression("template", None, (first, tree_of("/"), node.parts[1])))
-        elif node.kind == "call" and node.parts and re.search("file|^read_|_read$", node.value):
-            found.append(first)
-        elif node.kind == "template" and first.kind == "reference" and first.value.root == "path":
-            found.append(node)
-        elif first.kind == "literal" and node.kind in ("literal", "template") and (
-                node.parts
-                or not str(first.value).endswith("/")) and str(first.value).startswith("../"):
-            found.append(node)
-    return found
+@functools.lru_cache(maxsize=None)
+def path_nodes(written: str) -> list[tuple[Expression, bool]]:
+    """Return the parts of an argument that may hold a path, each with whether it surely is one."""
+    found, may_hold = [], False
+    for node in nodes_in(tree_of(written)):
+        name = node.value if node.kind == "call" else ""
+        if name == "fileset" and node.parts[1:]:
+            pieces = node.parts[0], tree_of("/"), node.parts[1]
+            found.append((Expression("template", None, pieces), True))
+        elif node.parts and re.search("file|^read_|_read$", name):
+            found.append((node.parts[0], True))
+        may_hold |= (name in UNIT_FUNCTIONS or node.kind == "literal" and "../" in str(node.value)
+                     or node.kind == "reference" and node.value.root in ("path", "local"))
+    return [*found, (tree_of(written), False)] if found or may_hold else []
 
 
-def path_pattern(directory: str, compute: Callable[[], Value]) -> str:
-    """Return the full path that an expression names, with a WILDCARD for each unknown piece."""
-    name = re.sub(r"\*\*/?|[*?]|\{.*\}|\[.*\]", WILDCARD,
-                  name_pattern(value_or_unknown("", compute)))
+def paths_named(evaluator: Evaluator, body: Value, bound: Bound, directory: str) -> Iterator[str]:
+    """Yield the paths that functions in some arguments read, or that their values mention."""
+    for _, written in texts_in(body):
+        for node, is_path in path_nodes(written):
+            value = value_or_unknown("a path", partial(evaluator.compute, node, bound))
+            for text in map(name_pattern, leaves_of(value)):
+                for word in [text] if is_path else re.split(r"[\s\"'=;]", text):
+                    if is_path or word.startswith((".", "/")) and "/" in word and (
+                            "../" in word or re.match(r"/[\w.]", word)):
+                        yield path_pattern(directory, word)
+
+
+def path_pattern(directory: str, name: str) -> str:
+    """Return the full form of a path, with a WILDCARD for each piece that is unknown or a glob."""
+    name = re.sub(r"\*\*/?|[*?]|\{[^{}]*\}|\[[^\[\]]*\]", WILDCARD, name)
     if name.startswith(WILDCARD):
         return WILDCARD + name.rpartition("..")[2].lstrip(WILDCARD)
     path = os.path.normpath(os.path.join(directory, name))
@@ -14861,7 +15033,11 @@ def logged_needs(steps: dict[str, Timed], graph: Deps, tool: Tool = ANY_TOOL) ->
         needs[name] = {address, *reachable(users, address)} & set(needs)
     for name, step in steps.items():  # a repeated step ("X #2") has the same dependencies as X
         needs.setdefault(name, needs.get(step.address, set()))
-    return needs
+    # One action can run many times, before and after. Each run follows what ended just before it.
+    runs = {name: set(sorted((other for other in steps if steps[other].ended < step.began),
+                             key=lambda other: steps[other].ended)[-1:])
+            for name, step in steps.items() if step.action == "invoke" and name != step.address}
+    return {**needs, **runs}
 
 
 def last_needs(needs: Deps, steps: dict[str, Timed]) -> dict[str, str]:
@@ -17485,7 +17661,7 @@ RULES_TOLD = {
     "hidden-dependency": "A resource needs another, but no reference or depends_on makes it wait.",
     "unknown-until-apply": "A plan from an empty state fails, because it needs an unknown value.",
     "data-loss": "An object that holds data is destroyed or replaced.",
-    "index-shift": "A list under count got shorter, so the wrong object is destroyed.",
+    "index-shift": "The elements of a list under count shift, so the wrong objects change.",
     "between-stacks": "Stacks form a loop, a dependency is not there, or a unit cannot be read.",
     "failed-plan": "Planning stopped with an error, so the plan is incomplete.",
     "loop": "Resources need each other in a circle, so no order exists.",
@@ -17603,8 +17779,9 @@ def changed_places(context: Setting, revision: Revision, is_hook: bool) -> list[
     top = os.path.realpath(context.directory or ".")
     paths, found = [os.path.join(top, name) for name in context.arguments], []
     if is_hook:
-        paths += [path for path in revision.changed if KEPT_FILES.search(path)
-                  and is_inside(path, top) and not (context.arguments and os.path.lexists(path))]
+        paths += [path for path in revision.changed if is_inside(path, top) and not (
+            DOCUMENTS.search(path)
+            or context.arguments and KEPT_FILES.search(path) and os.path.lexists(path))]
     for path in paths:
         place = path
         while not holds_configuration(place) and is_inside(os.path.dirname(place), top):

@@ -83,7 +83,8 @@ class TheFewestEditsExplainAPlan(unittest.TestCase):
         self.assertEqual(causes(
             STACK, change("cloud_net.a", "update", {"tags": old}, {"tags": new}),
             change("cloud_host.b", "update", {"tags": {**old, "Name": "shop"}}, {"tags": {**new, "Name": "shop"}})), (
-            'local.tags.Owner: "bob" is now "ann" (main.tf:4)\n  updates 2: cloud_host.b, cloud_net.a'))
+            'cloud_net.a.tags.Owner: "bob" is now "ann", from local.tags.Owner (main.tf:4)\n'
+            '  updates 2: cloud_host.b, cloud_net.a'))
 
     def test_what_stands_alone_in_an_argument_that_stays_is_innocent(self) -> None:
         text = 'variable "a" {}\nvariable "b" {}\nresource "x_y" "z" {\n  one = var.a\n  two = f(var.a, var.b)\n}'
@@ -116,7 +117,7 @@ class TheFewestEditsExplainAPlan(unittest.TestCase):
         secret = change("x_y.z", "update", {"login": "abc", "note": "abc", "code": "abc"},
                         dict.fromkeys(("login", "note", "code"), "hunter2"), secret=frozenset({"login", "code"}))
         found = causes(text, secret)
-        self.assertIn("var.word: another sensitive value (main.tf:1)", found)
+        self.assertIn("another sensitive value, from var.word (main.tf:1)", found)
         self.assertNotIn("hunter2", found)
         self.assertNotIn("abc", found)
 
@@ -125,7 +126,8 @@ class TheFewestEditsExplainAPlan(unittest.TestCase):
                 '  url = "x://${var.env}"\n  token_ttl = var.env\n}')
         moved = change("x_y.secrets", "update", {"user": "db-dev", "url": "x://dev", "token_ttl": "dev"},
                        {"user": "db-prod", "url": "x://prod", "token_ttl": "prod"}, secret=frozenset({"url"}))
-        self.assertEqual(causes(text, moved), 'var.env: "dev" is now "prod" (main.tf:1)\n  updates 1: x_y.secrets')
+        self.assertEqual(causes(text, moved),
+                         'x_y.secrets.user: "db-dev" is now "db-prod", from var.env (main.tf:1)\n  updates 1: x_y.secrets')
 
     def test_an_edit_that_one_argument_proves_counts_for_those_that_only_suggest_it(self) -> None:
         text = ('variable "env" { default = "prod" }\nresource "x_y" "a" {\n  size = var.env == "prod" ? 2 : 1\n'

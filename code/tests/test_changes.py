@@ -50,7 +50,30 @@ class WhatItDestroys(Committed):
         self.commit({"main.tf": 'variable "l" {}\nresource "x_y" "z" {\n count = length(var.l)\n v = var.l[count.index]\n}',
                      "env/prod.tfvars": "l = [1, 2, 3]"})
         self.assertEqual("index-shift", self.found({"env/prod.tfvars": "l = [1, 3]"}, "env/prod.tfvars")[0][0])
+        self.assertEqual("index-shift", self.found({"env/prod.tfvars": "l = [0, 1, 2, 3]"})[0][0])
         self.assertEqual([], self.found({"env/prod.tfvars": "l = [1, 2]"}))
+
+    def test_objects_are_told_apart_by_what_they_refer_to(self):
+        self.commit({"ends.tf": 'resource "x_z" "p" {}\nresource "x_z" "q" {}',
+                     "main.tf": 'resource "x_y" "a" { v = x_z.q.id }\nresource "x_y" "b" { v = x_z.p.id }'})
+        found = self.found({"main.tf": 'resource "x_y" "c" {\n for_each = { p = x_z.p.id, q = x_z.q.id }\n v = each.value\n}'})
+        self.assertIn(("renamed", 'moved { from = x_y.a to = x_y.c["q"] }'), found)
+
+    def test_after_a_moved_block_no_index_is_added_by_itself(self):
+        self.commit({"main.tf": 'resource "x_y" "a" {}'})
+        self.files({"main.tf": 'resource "x_y" "b" { count = 1 }\nmoved {\n from = x_y.a\n to = x_y.b\n}'})
+        self.assertEqual(["x_y.b"], json.loads(self.done("diff", "-json"))["destroyed"])
+
+    def test_a_move_is_read_in_any_spelling_and_needs_a_free_target(self):
+        self.commit({"main.tf": 'resource "x_y" "a" { count = 2 }\nresource "x_y" "b" {}'})
+        self.files({"main.tf": 'resource "x_y" "b" {}\nresource "x_y" "c" { for_each = { k = 1 } }\n'
+                               'moved {\n from = x_y.a.0\n to = x_y.c[ "k" ]\n}\nmoved {\n from = x_y.a[1]\n to = x_y.b\n}'})
+        self.assertEqual(["x_y.a[1]"], json.loads(self.done("diff", "-json"))["destroyed"])
+
+    def test_ignored_files_and_absolute_paths_are_the_same_in_both_revisions(self):
+        self.commit({".gitignore": "x", "x": "", "main.tf":
+                     'resource "aws_s3_bucket" "a" { for_each = toset(["${abspath(".")}${fileexists("x")}"]) }'})
+        self.assertEqual([], self.found({"more.tf": ""}))
 
     def test_lost_data_is_an_error_until_a_removed_block_says_so(self):
         self.commit({"main.tf": BUCKET})
@@ -98,6 +121,11 @@ class WhichStacksItTouches(Committed):
         for name in ("data/x.txt", "modules/b/more.tf", "net/env/prod.tfvars"):
             self.files({name: "# changed"})
             self.assertEqual(([("net", name)], ["app"], []), self.touched())
+
+    def test_a_path_inside_a_command_counts(self):
+        self.commit({"old/run.tf": 'resource "x_y" "z" { command = format("sh %s/../data/y.sh", path.module) }'})
+        self.files({"data/y.sh": "true"})
+        self.assertEqual([("old", "data/y.sh")], self.touched()[0])
 
     def test_an_include_counts_and_a_document_does_not(self):
         self.files({"root.hcl": "# changed", "net/README.md": "new"})

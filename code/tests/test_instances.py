@@ -73,6 +73,12 @@ class InputsDecide(Counted):
             counts.append(len(self.instances(*words)["x_y.b"]))
         self.assertEqual([1, 2, 3, 4, 5, 6], counts)
 
+    def test_the_files_of_a_unit_lie_over_those_of_its_module(self):
+        self.files({"u/terragrunt.hcl": 'terraform { source = "../m" }', "u/terraform.tfvars": "n = 0", "u/x": "",
+                    "m/z.auto.tfvars": "n = 1", "m/main.tf": CHAIN.replace("var.n", 'fileexists("x") ? var.n : 0')})
+        self.directory = self.path("u")
+        self.assertEqual(["x_y.b[0]"], self.instances()["x_y.b"])
+
     def test_a_file_that_was_not_chosen_leaves_its_variables_open(self):
         self.files({"env/prod.tfvars": "n = 1"})
         self.assertIsNone(self.instances()["x_y.b"])

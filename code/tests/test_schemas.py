@@ -220,7 +220,7 @@ class Permissions(unittest.TestCase):
                      " 644", "777\n", "true"):
             self.assertEqual(refused("local_file", filename="f", content="x", directory_permission=mode), [
                 ("directory_permission", "Unsuitable value",
-                 f'directory_permission has to be three or four octal digits, such as "0644", not {main.json_text(mode)}.')])
+                 f'directory_permission has to be three or four octal digits, such as "0644", not {main.json_text(str(mode))}.')])
 
     def test_an_unknown_one_is_checked_later(self) -> None:
         self.assertEqual(refused("local_file", filename="f", content="x", file_permission=UNKNOWN), [])

@@ -50,6 +50,10 @@ class KnownValues(Valued):
     def test_a_line_break_makes_a_call_only_where_it_ends_no_member(self):
         self.assertEqual('[2,{"a":1,"b":3}]', self.value('[for x in [1] : [max\n(1, 2), {\na = x\n("b") = 3\n}]][0]'))
 
+    def test_white_space_is_trimmed_before_a_margin_is_taken_off(self):
+        self.assertEqual(r'"  b\n"', self.value("<<-T\n  %{ if true ~}\n  b\n  %{ endif ~}\n  T"))
+        self.assertEqual('"abc"', self.value(r'"a \n ${~ "b" ~} \n c"'))
+
     def test_functions(self):
         self.check(r"""
             format("%s-%02d", "web", 7)  ->  "web-07"
