@@ -11979,6 +11979,9 @@ def names_used(found: Found, ends: set[str]) -> Iterator[tuple[str, str, tuple[s
         if ends.isdisjoint(named_in(each, "")[0] for each in (argument, single)) and (
                 not single.endswith(("_arn", "member", "resource_id"))):
             continue
+        if any(each.root == "resource" for each in references_in(tree_of(written))) and (
+                tree_of(written).kind != "template"):
+            continue  # it refers to the object that it means
         value = unmarked(found.value(written))
         for text in map(comparable_text, value if isinstance(value, list) else [value]):
             yield "" if isinstance(value, list) else argument, text, named_in(argument, text)
@@ -12310,7 +12313,9 @@ def with_head_starts(survey: Survey, found: list[Gap]) -> list[Gap]:
     def is_safe(pair: Missing) -> bool:
         ours = order.behind[pair.waiter]
         theirs = order.behind[pair.needed] | order.bits.get(pair.needed, 0)
+        is_repeated = "api_gateway" in pair.waiter  # a new deployment does not wait again
         return (ours != theirs and ours & theirs == theirs and pair.needed in survey.uses
+                and not is_repeated
                 and "destroy" not in pair.row.wrong.lower())  # no head start helps on the way back
     return [gap._replace(level="note") if is_safe(gap.pair) else gap for gap in found]
 
@@ -12640,7 +12645,9 @@ def written_levels(written: str) -> Levels:
         text = (f".{key.value}" if is_attribute else key_text(key.value)) + text
     steps = [f".{name}" if name else key_text(int(number[:18]) if number else key)
              for name, number, key, _ in STEPS.findall(f".{tree.text}")]
-    return levels_in("".join(steps)[1:] + text)
+    with suppress(ValueError):
+        return levels_in("".join(steps)[1:] + text)
+    return ((written, None),)  # it is no address, so it matches nothing
 
 
 def moves_in(config: Config, kind: str = "moved") -> list[Move]:
@@ -12732,7 +12739,7 @@ def described(body: Term, is_sure: bool, stable: Collection[str]) -> Described:
     block, traits = body.block, {}
     for name in block.body.keys() - {*META_ARGUMENTS, "providers", "version"}:
         value = body.member(name).value
-        is_open = any(each.origin.name.rpartition(".")[0] not in stable
+        is_open = any(body.key is SOME_KEY or each.origin.name.rpartition(".")[0] not in stable
                       for each in unknowns_in(value))
         if unmarked(value) is not None:
             traits[name] = None if is_open else value_symbol(value)
@@ -12986,13 +12993,15 @@ def loss_findings(root: ModuleInstance, before: Objects, after: Objects, gone: l
     for move, lost in fewest_moves(root, pairs, before).items():
         old, new = (levels_text(side, "[KEY]") for side in (move.old, move.new))
         what = "it" if len(lost) == 1 else f"its {len(lost)} objects"
-        if "module." in move.old[-1][0] and old.removesuffix("[0]") == new.removesuffix("[0]"):
+        if "[KEY]" in old + new:
+            what += ". Put in the key, which the files do not tell"
+        elif "module." in move.old[-1][0] and old.removesuffix("[0]") == new.removesuffix("[0]"):
             what += ". OpenTofu 1.11 makes this move by itself, but Terraform does not"
         elif len(lost) == 1 and looks[lost[0][:-1], before[lost[0]].look] > 1:
             what += ". Other objects look the same from here, so check that this is the right pair"
         found.append(finding(
-            "renamed", lost, pairs[lost[0]], f"{old} is destroyed and created again as {new}."
-            f" A moved block in this file keeps {what}.",
+            "renamed", lost, pairs[lost[0]], f"{old} is destroyed, and {new} is created."
+            f" If that is a rename, a moved block in this file keeps {what}.",
             f"moved {{\n  from = {old}\n  to   = {new}\n}}", pairs[lost[0]][:len(move.home) + 1]))
     unpaired = set(gone) - told
     for row, shifts in shifted_objects({each: before[each] for each in before if each not in told},
@@ -14385,9 +14394,8 @@ def read_touches(tree: Directories, stack: str, changed: set[str],
                 patterns.update(paths_named(file, body, UNBOUND, place))
         for path in sorted(unit.asked & changed):
             yield Touch(path, "it includes or reads this file")
-        if (unit.unread or not is_known(unit.setting("terraform", "source")) and (
-                name_pattern(unit.setting("terraform", "source")).startswith((WILDCARD, ".",
-                                                                              "/")))):
+        source = name_pattern(unit.setting("terraform", "source"))
+        if unit.unread or not unit.module and source.startswith((WILDCARD, ".", "/")):
             yield from (Touch(path, "not all of its files are known, so it may use this one", False)
                         for path in sorted(changed) if KEPT_FILES.search(path)
                         and os.path.dirname(path) not in tree.stacks)

@@ -385,6 +385,10 @@ class FewerAndBetter(Reviewed):
         text = self.ROLE + self.USER % ("a", "time_sleep.t") + 'resource "time_sleep" "t" { create_duration = "%s" }'
         self.assertEqual([1, 0], [len(self.pairs(text % duration)) for duration in ("5s", "5m")])
 
+    def test_a_reference_is_no_hard_coded_name(self) -> None:
+        self.assertEqual([], self.pairs(self.ROLE + 'resource "aws_x_y" "z" { name = "app" }\n'
+                                        'resource "aws_iam_role_policy" "a" { role = aws_x_y.z.name }'))
+
     def test_names_are_compared_as_values(self) -> None:
         self.assertEqual([("aws_iam_policy_attachment.a", "aws_iam_role.r")], self.pairs(
             self.ROLE + 'resource "aws_iam_policy_attachment" "a" { roles = split(",", lower("WEB,APP")) }'))
