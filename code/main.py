@@ -2347,7 +2347,10 @@ def convert_collection(value: Value, kind: Value) -> Value:
                  for item in (value if form is list else value.values())]
         if any(leaf is ANY for leaf in leaves_of(type_outline(kind))):
             element = common_type(items or [kind.element, getattr(value, "element", ANY)])
+            typed = null_collections(items)
             items = [convert(item, element) for item in items]
+            if null_collections(items) > typed:
+                raise NotComputed  # the real tools may refuse a bare null beside a collection
             kind = collection_type(type(kind), element)
         if isinstance(kind, SetValue):
             return set_of(items, kind)
@@ -2360,6 +2363,12 @@ def convert_collection(value: Value, kind: Value) -> Value:
         require(name in value or name in defaults, f'the attribute "{name}"')
         found[name] = convert(or_default(value.get(name), defaults.get(name)), kind[name])
     return loose(found)
+
+
+def null_collections(value: Value) -> int:
+    """Return how many nulls in a value have the type of a collection."""
+    return len([leaf for leaf in leaves_of(value)
+                if isinstance(leaf, Null) and isinstance(leaf.sample, (list, dict))])
 
 
 def or_default(value: Value, default: Value) -> Value:
@@ -9842,7 +9851,7 @@ def real_graph(plan: RealPlan, config: PlannedConfig) -> StepGraph:
     graph = apply_graph(steps, configured, between_providers(steps, configured, [needs]))
     graph.steps.update(loose)
     graph.deps.update((name, set()) for name in loose)
-    if not has_real_loop(graph, plan):
+    if find_cycle(graph.deps) and not has_real_loop(graph, plan):
         graph = break_loops(graph)
     graph.notes.extend(plan.notes)
     return targeted(graph, plan.targets, configured) if plan.targets else graph

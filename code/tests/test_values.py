@@ -69,6 +69,7 @@ class UnknownValues(Valued):
         self.check("""
             [length([local.u, var.x]), keys({ a = local.u }), "a-${local.u}" == "", var.x && false]  ->  [2,["a"],false,false]
             length(toset([local.u, "a"]))  ->  late
+            tomap({ a = { t = null }, b = { t = [1] } })  ->  open
             try([local.u], [])  ->  late""")
 
     def test_our_own_ignorance_never_makes_try_fall_back(self):
