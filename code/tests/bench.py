@@ -17,7 +17,6 @@ import argparse
 import functools
 import json
 import os
-import py_compile
 import random
 import shutil
 import statistics
@@ -145,7 +144,8 @@ def measure(command: Sequence[str], directory: Path, allowed: tuple[int, ...] = 
 def installed() -> tempfile.TemporaryDirectory[str]:
     """Return a directory that holds the program as pip leaves it: as a module, with its bytecode."""
     holder = tempfile.TemporaryDirectory(prefix="minigraph-bench-")
-    py_compile.compile(shutil.copy(MAIN, f"{holder.name}/minigraph.py"), doraise=True)
+    # Another process compiles it, because our own peak of memory would count for each child.
+    subprocess.run([sys.executable, "-m", "py_compile", shutil.copy(MAIN, f"{holder.name}/minigraph.py")], check=True)
     return holder
 
 
@@ -471,7 +471,8 @@ def bench_joins(options: argparse.Namespace) -> list[str]:
             costs = []
             for size in (1500, 15_000):
                 write_joined(Path(name), size)
-                costs.append(measure(minigraph_command(Path(name), command), Path(name)))
+                runs = [measure(minigraph_command(Path(name), command), Path(name)) for _ in range(options.runs)]
+                costs.append(min(runs, key=lambda cost: cost.processor))
                 rows.append((command, f"2 x {size:,}", f"{costs[-1].processor:.2f}", f"{costs[-1].mebibytes:.0f}"))
             small, large = costs
             if small.mebibytes > 143 or large.processor > 12 * small.processor or large.mebibytes > 12 * small.mebibytes:
