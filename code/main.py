@@ -11299,7 +11299,7 @@ def edit_sentence(way: WayBack, edit: Edit, changed: str = ":") -> str:
                        f" from {edit.name}")
 
 
-def explanation(way: WayBack, config: Config) -> list[Document]:
+def explanation(way: WayBack) -> list[Document]:
     """Return the causes of a plan. Those that replace or update many objects come first."""
     found = []
     for edit, objects in explain(way):
@@ -18189,7 +18189,7 @@ def why_changed(context: Setting) -> Document:
                           "Run this command in the directory where the plan was made.")
     way = WayBack(plan, planned, old)
     if not context.arguments:
-        return {"causes": explanation(way, config)}
+        return {"causes": explanation(way)}
     try:
         named = named_nodes(context.arguments[0], {address: set() for address in way.objects})
     except ConfigError:  # the argument is not a resource; it may name a variable or a step
@@ -18197,7 +18197,7 @@ def why_changed(context: Setting) -> Document:
     asked = [way.objects[address] for address in sorted(named)
              if way.objects[address].action != "no-op"]
     if not asked:
-        return present(causes=[cause for cause in explanation(way, config)
+        return present(causes=[cause for cause in explanation(way)
                                if cause["cause"].startswith(context.arguments[0])])
     chain, sentence = chain_of(way, asked[0].address, config)
     return {"because": chain, "sentence": sentence, "order": order_asked(asked[0], planned, config)}

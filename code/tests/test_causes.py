@@ -46,7 +46,7 @@ def way_of(text: str, changes: list[Planned], modules: Optional[dict[str, str]] 
 
 def causes(text: str, *changes: Planned, **more: Any) -> str:
     """Return what why says of a plan, without its first line."""
-    found = main.causes_text(main.explanation(*way_of(text, list(changes), **more)))
+    found = main.causes_text(main.explanation(way_of(text, list(changes), **more)[0]))
     return found.partition("\n")[2].rstrip()
 
 
@@ -64,7 +64,7 @@ MOVED = (
 
 class TheFewestEditsExplainAPlan(unittest.TestCase):
     def test_a_variable_with_what_it_was_and_becomes_its_place_and_all_that_follows(self) -> None:
-        found = main.causes_text(main.explanation(*way_of(STACK, list(MOVED))))
+        found = main.causes_text(main.explanation(way_of(STACK, list(MOVED))[0]))
         self.assertEqual(found, (
             "2 changes, 1 cause:\n"
             'cloud_net.a.place: "west" is now "east", from var.place (main.tf:1)\n'
