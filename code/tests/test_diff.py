@@ -33,15 +33,25 @@ class InRepository(InStack):
 
     def git(self, *words: str) -> None:
         """Run a git command at the top."""
-        subprocess.run(["git", "-C", self.top, "-c", "user.name=a", "-c", "user.email=a@b",
-                        "-c", "advice.addEmbeddedRepo=false", *words], check=True,
-                       stdout=subprocess.DEVNULL)
+        subprocess.run(["git", "-C", self.top, "-c", "user.name=a", "-c", "user.email=a@b", *words],
+                       check=True, stdout=subprocess.DEVNULL)
 
     def commit(self, text: str) -> None:
         """Commit a configuration."""
         write(self.directory, "main.tf", text)
-        self.git("add", "-A")
+        self.git("add", "-A", "--no-warn-embedded-repo")
         self.git("commit", "-qm", "x")
+
+
+class TheCauseOfAPlan(InRepository):
+    def test_an_edited_default_is_named_as_the_cause(self) -> None:
+        told = self.done("why", f"-plan={FIXTURES / 'release' / 'new-domain.tfplan'}", "-since=HEAD")
+        self.assertIn('var.domain: "shop.example" is now "store.example" (main.tf:9)', told)
+
+    def test_a_revision_without_a_plan_is_refused(self) -> None:
+        outcome = self.run_main("why", "aws_lb.site", "-since=HEAD")
+        self.assertEqual(2, outcome.status)
+        self.assertIn("-since needs -plan=FILE", outcome.err)
 
 
 class TheOrder(InRepository):

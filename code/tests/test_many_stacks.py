@@ -261,6 +261,14 @@ class Units(Many):
             "live/env.hcl": 'dependencies {\n  paths = ["../../dns"]\n}\n',
             "live/app/terragrunt.hcl": include.format("root", "deep") + include.format("env", "no_merge")}))
 
+    def test_a_path_can_come_from_the_locals_of_a_file_that_is_read_or_exposed(self) -> None:
+        self.assertEqual("app>vpc, db>vpc", self.drawn({
+            "vpc/terragrunt.hcl": "", "env.hcl": 'locals {\n  net = get_env("NOBODY_SETS_THIS", "vpc")\n}\n',
+            "app/terragrunt.hcl": 'locals {\n  env = read_terragrunt_config("../env.hcl")\n}\n'
+                                  'dependencies {\n  paths = ["../${local.env.locals.net}"]\n}\n',
+            "db/terragrunt.hcl": 'include "env" {\n  path = "../env.hcl"\n  expose = true\n}\n'
+                                 'dependencies {\n  paths = ["../${include.env.locals.net}"]\n}\n'}))
+
     def test_a_file_that_others_include_is_no_unit(self) -> None:
         self.files({"terragrunt.hcl": "", "a/terragrunt.hcl": "include {\n  path = find_in_parent_folders()\n}\n"})
         self.assertEqual("a", self.stacks())

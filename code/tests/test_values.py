@@ -60,6 +60,9 @@ class KnownValues(Valued):
             replace("ab-12", "/([[:alpha:]]+)-(\\d+)$/", "$2$1")  ->  "12ab"
             cidrsubnets("10.0.0.0/8", 8, 4)  ->  ["10.0.0.0/16","10.16.0.0/12"]
             yamldecode("a:\n- b: on # c\n  d: [1, 'x']\ne: |\n  t\n")  ->  {"a":[{"b":true,"d":[1,"x"]}],"e":"t\n"}
+            csvdecode("a,b\n1,\"x,y\"\n")  ->  [{"a":"1","b":"x,y"}]
+            matchkeys(["i", "j", "k"], ["a", "b", "a"], ["a"])  ->  ["i","k"]
+            zipmap(["a", "b", "a"], [1, 2, 3])  ->  {"a":3,"b":2}
             try(var.rules.c.port, tonumber("x"), 5)  ->  5""")
 
 
