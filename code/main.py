@@ -4943,6 +4943,18 @@ def awaited_objects(value: Unknown) -> list[str]:
 ModuleTexts = dict[str, dict[str, str]]
 
 
+def missing_module_text(directory: str, place: str) -> str:
+    """Say why no module is at a place. A git submodule that was not fetched is left empty."""
+    nearest = place
+    while nearest and not os.path.isdir(os.path.join(directory, nearest)):
+        nearest = os.path.dirname(nearest)
+    with suppress(OSError):
+        if nearest and not os.listdir(os.path.join(directory, nearest)):
+            return (f"The directory {nearest} is empty. If it is a git submodule, run"
+                    ' "git submodule update --init".')
+    return f"There is no directory {place}."
+
+
 def load_config(directory: str, texts: Optional[ModuleTexts] = None,
                 inputs: Optional[Inputs] = None) -> Config:
     """Return the configuration of a directory and of the modules that it calls.
@@ -4979,9 +4991,7 @@ def load_config(directory: str, texts: Optional[ModuleTexts] = None,
             if relative and not is_there and not texts and (
                     "/.terraform/" not in f"/{call.body['source']}"):
                 config.report(spot_inside(call, ("source",)), "Module not found",
-                              f"There is no directory {place}." if not os.path.isdir(real) else
-                              f"The directory {place} is empty. If it is a git submodule, run"
-                              ' "git submodule update --init".')
+                              missing_module_text(directory, place))
             child_config = config.modules[call.address] = known.get(real) if place else None
             if child_config:
                 child_config.handed |= handed_over(call).keys()
@@ -13990,7 +14000,7 @@ def stacks_below(directory: str, options: Sequence[tuple[str, str]] = ()) -> Opt
         EXCLUDED: [name for name, value in excluded.items() if value is True],
         "Terragrunt may exclude these stacks, but the files do not tell": [
             name for name, value in excluded.items() if not is_known(value)],
-        "These are no stacks, because other units include them or are generated from them": [
+        "These are not stacks, because other units include them or are generated from them": [
             *map(below.name, sorted(below.units.keys() - {*below.stacks, below.top}))],
         "These have a backend, but are left out as examples or tests": below.samples,
         "These stacks appear once, not once per workspace or variable file": below.repeated()},

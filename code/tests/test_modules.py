@@ -289,6 +289,11 @@ class WrongCalls(Stacks):
         self.assertIn("on main.tf line 2:", errors)
         self.assertIn("There is no directory netwrok", errors)
 
+    def test_a_module_deep_in_a_submodule_that_was_not_fetched(self) -> None:
+        os.mkdir(self.path("shared"))
+        self.root('module "m" {\n  source = "./shared/modules/net"\n}\n')
+        self.assertIn("The directory shared is empty. If it is a git submodule", self.refused("validate"))
+
     def test_a_missing_directory_with_terraform_in_its_name(self) -> None:
         self.root('module "x" {\n  source = "./infra.terraform/typo"\n}\n')
         self.assertIn("Module not found", self.refused("validate"))
