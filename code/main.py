@@ -12717,6 +12717,7 @@ class Described(NamedTuple):
 
     kind: str  # its type, or the source of a module that is not here
     traits: Document  # something hashable for each argument, or None if that is unknown
+    arguments: Document  # the values that the traits stand for
     is_sure: bool = True  # whether the files show that it exists
 
     @property
@@ -12729,6 +12730,20 @@ class Described(NamedTuple):
     def look(self) -> Value:
         """Something hashable that is equal for objects which we cannot tell apart."""
         return self.kind, frozenset(self.traits.items())
+
+    def details(self) -> Document:
+        """Return the traits, and by their paths the known strings and numbers inside them."""
+        found, pending = dict(self.traits), list(self.arguments.items())
+        for path, marked in pending:  # the list grows in the loop
+            value = unmarked(marked)
+            if operation_of(value) == "template":
+                value = list(value.recipe[1:])
+            if isinstance(value, (dict, list)):
+                pairs = pairs_of(value) if isinstance(value, dict) else enumerate(value)
+                pending += [(f"{path}[{key!r}]", item) for key, item in pairs]
+            elif type(value) in (str, int):
+                found.setdefault(path, value)
+        return found
 
 
 Objects = dict[Levels, Described]
@@ -12756,15 +12771,17 @@ def with_first_indexes(address: Levels, body: Term) -> Levels:
 def described(body: Term, is_sure: bool, stable: Collection[str]) -> Described:
     """Return an object as the files describe it. References count only to ``stable`` objects."""
     block, traits = body.block, {}
-    for name in block.body.keys() - {*META_ARGUMENTS, "providers", "version"}:
-        value = body.member(name).value
+    arguments = {name: body.member(name).value
+                 for name in block.body.keys() - {*META_ARGUMENTS, "providers", "version"}}
+    for name, value in arguments.items():
         is_open = any(body.key is SOME_KEY or each.origin.name.rpartition(".")[0] not in stable
                       for each in unknowns_in(value))
         if unmarked(value) is not None:
             traits[name] = None if is_open else value_symbol(value)
     kind = type_and_name(block.address)[0] if block.kind == "resource" else (
         str(block.body.get("source")).partition("?")[0])
-    return Described(kind, traits, is_sure and body.key is not SOME_KEY and not body.module.doubt())
+    return Described(kind, traits, arguments,
+                     is_sure and body.key is not SOME_KEY and not body.module.doubt())
 
 
 def kept_as(root: ModuleInstance, address: Levels, implied: Sequence[str] = ()) -> Optional[Levels]:
@@ -12856,10 +12873,11 @@ def planned_losses(way: WayBack) -> list[Located]:
         kind = type_and_name(location_of(change.address).resource)[0]
         for found, side in ((before, change.before), (after, change.after)):
             if side:
+                arguments = {name: value for name, value in side.items() if value and (
+                    name in written.get(kind, ()) or name == ONLY_ONE.get(kind))}
                 found[levels_in(change.address)] = Described(kind, {
                     name: essence_of(value) if is_known(value) else None
-                    for name, value in side.items()
-                    if value and (name in written.get(kind, ()) or name == ONLY_ONE.get(kind))})
+                    for name, value in arguments.items()}, arguments)
     replaced = {levels_in(each.address): (
         f"a change of {some(sorted(set(each.forced)))} forces that" if each.forced
         else "it " + HAPPENED.get(each.reason, "has replace_triggered_by"))
@@ -12973,15 +12991,17 @@ def shifted_objects(before: Objects, after: Objects
                                 []).append(address)
     for row in rows.values():
         old, shifts = [each for each in row if each in before], []
-        is_resized = old and len(old) != len([each for each in row if each in after])
-        for name in sorted(before[old[0]].traits) if is_resized else ():
-            places = {before[each].traits.get(name): each for each in old}
-            if len(places) == len(old) and None not in places:  # this argument tells them apart
-                for each in filter(after.__contains__, row):
-                    trait = after[each].traits.get(name)
+        if not old or len(old) == len([each for each in row if each in after]):
+            continue
+        then, now = ({each: side[each].details() for each in row if each in side}
+                     for side in (before, after))
+        for name in sorted(then[old[0]]):
+            places = {then[each].get(name): each for each in old}
+            if len(places) == len(old) and None not in places:  # this detail tells them apart
+                for each, details in now.items():
+                    trait = details.get(name)
                     source = places.get(trait)
-                    if source and (source not in after
-                                   or after[source].traits.get(name) not in (trait, None)):
+                    if source and (source not in now or now[source].get(name) not in (trait, None)):
                         shifts.append((source, each))
         if shifts:
             yield old, [*dict.fromkeys(shifts)]

@@ -53,6 +53,13 @@ class WhatItDestroys(Committed):
         self.assertEqual("index-shift", self.found({"env/prod.tfvars": "l = [0, 1, 2, 3]"})[0][0])
         self.assertEqual([], self.found({"env/prod.tfvars": "l = [1, 2]"}))
 
+    def test_a_shift_shows_in_a_part_of_an_argument(self):
+        text = 'locals { l = %s }\nresource "x_z" "p" { count = 3 }\nresource "x_y" "z" {\n count = length(local.l)\n v = %s\n}'
+        for value in ("{ name = local.l[count.index], at = count.index }", '"${local.l[count.index]}-${x_z.p[count.index].id}"'):
+            self.commit({"main.tf": text % ("[1, 2, 3]", value)})
+            self.assertEqual(["index-shift"], [rule for rule, _ in self.found({"main.tf": text % ("[1, 3]", value)})])
+            self.assertEqual([], self.found({"main.tf": text % ("[1, 2]", value)}))
+
     def test_objects_are_told_apart_by_what_they_refer_to(self):
         self.commit({"ends.tf": 'resource "x_z" "p" {}\nresource "x_z" "q" {}',
                      "main.tf": 'resource "x_y" "a" { v = x_z.q.id }\nresource "x_y" "b" { v = x_z.p.id }'})
