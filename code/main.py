@@ -972,6 +972,11 @@ def plain_part(node: Expression) -> Part:
     return node.value if node.kind == "literal" and not node.source else None
 
 
+def address_tree(written: str) -> Expression:
+    """Return the tree of an address, which a JSON file writes without ${ }."""
+    return tree_of(written if written.startswith("${") else f"${{{written}}}")
+
+
 def address_in(written: Value) -> Optional[Reference]:
     """Return what an argument such as ``from`` names. It may be written with or without ${ }."""
     tree = tree_of(written)
@@ -1662,7 +1667,7 @@ def declare(config: Config, labels: tuple[str, ...], block: Block, override: boo
 
 def block_named(written: str) -> str:
     """Return an address without keys, even computed ones: module.m.a.b for module.m[k].a.b[0]."""
-    tree, names = tree_of(written if written.startswith("${") else f"${{{written}}}"), ""
+    tree, names = address_tree(written), ""
     while tree.kind == "index":
         tree, key = tree.parts
         names = key.text + names if key.text.startswith(".") else names
@@ -1790,7 +1795,7 @@ def referring_arguments(block: Block) -> Iterator[tuple[Path, Value]]:
 def provider_keys(name: str, value: Value) -> Iterator[tuple[Path, Value]]:
     """Yield the index expressions of provider references: each.key for aws.west[each.key]."""
     if isinstance(value, str):
-        tree = tree_of(value if value.startswith("${") else f"${{{value}}}")
+        tree = address_tree(value)
         if tree.kind == "index":
             yield (name,), f"${{{tree.parts[1].text}}}"
     elif name == "providers" and isinstance(value, dict):
@@ -4249,6 +4254,11 @@ SURELY_COMPUTED = (
 KNOWN_EARLY = ("time_static.", "time_offset.", "time_rotating.")  # their id can be in the plan
 
 
+def argument_names(body: Body) -> set[str]:
+    """Return the names of a block's arguments and inner blocks, dynamic ones too."""
+    return {*body, *(found.labels[0] for found in nested_blocks(body, "dynamic", 1))}
+
+
 def ignored_arguments(body: Body) -> set[str]:
     """Return the arguments in ignore_changes: they change only if the object is replaced."""
     listed = settings_of(body, "lifecycle").get("ignore_changes", [])
@@ -4434,6 +4444,10 @@ class ModuleInstance(Evaluator):
         while module:
             yield module
             module = module.parent
+
+    def calls_around(self) -> list[Block]:
+        """Return the module blocks that lead to this module, the innermost first."""
+        return [module.call for module in self.outwards() if module.call]
 
     def inwards(self) -> list["ModuleInstance"]:
         """Return this module and the instances of all modules in it, as far as the budget goes."""
@@ -10635,7 +10649,7 @@ def edit_in(body: Term, name: str, what: str, rank: int = RECORDED) -> Edit:
 def changed_arguments(facts: PlanFacts, change: Planned, body: Term) -> list[Behind]:
     """Return a lead for each changed part of an argument, or else what the provider changes."""
     written, marks = body.block.body, change.secret_paths
-    names = {*written, *(each.labels[0] for each in nested_blocks(written, "dynamic", 1))}
+    names = argument_names(written)
     skipped = ignored_arguments(written).union(META_ARGUMENTS)
     drift = None if is_data(change.address) else facts.drift.get(change.address)
     found: list[Behind] = []
@@ -11647,9 +11661,8 @@ class Found(NamedTuple):
 
     @property
     def arguments(self) -> set[str]:
-        """The names of the block's arguments and inner blocks, dynamic ones too."""
-        body = self.block.body
-        return {*body, *(found.labels[0] for found in nested_blocks(body, "dynamic", 1))}
+        """The names of the block's arguments and inner blocks."""
+        return argument_names(self.block.body)
 
     def value(self, written: Value) -> Value:
         """Return the value that something written in the block has in any of its instances."""
@@ -12532,7 +12545,7 @@ def blocked_finding(node: str, switch: Term, value: Unknown) -> Located:
     """Return the finding for one such block, at the line where the user can change something."""
     origin, argument, delay = value.origin, switch.path[-1], value.origin.delay
     way = way_to_origin(switch, origin)
-    calls = [module.call for module in switch.module.outwards() if module.call]
+    calls = switch.module.calls_around()
     spots = [term.spot for term in reversed(way) if any(term.block is call for call in calls)]
     first = way[0].node.value.text if way else origin.name
     verb = "takes its keys from" if argument == "for_each" else "depends on"
@@ -12588,7 +12601,7 @@ def early_manifests(survey: Survey) -> Iterator[Located]:
     clusters = made.intersection(survey.of_type(CLUSTER_TYPES)) - survey.root.imported
     for node in sorted(made.intersection(manifests)):
         scope, block, _ = survey.found[node]
-        spots = [each.call.spot for each in typical_instance(scope).outwards() if each.call]
+        spots = [call.spot for call in typical_instance(scope).calls_around()]
         for cluster in sorted(reachable(survey.deps, provider_node(scope, block)) & clusters)[:1]:
             yield own_spot([block.spot, *spots]), Finding(
                 "unknown-until-apply", "warning", node, cluster,
@@ -12657,7 +12670,7 @@ def levels_text(address: Levels, unknown: str = "") -> str:
 
 def written_levels(written: str) -> Levels:
     """Return an address in any of its spellings, such as a.b.0 or a.b[ "x" ], as levels."""
-    tree, text = tree_of(written if written.startswith("${") else f"${{{written}}}"), ""
+    tree, text = address_tree(written), ""
     while tree.kind == "index":
         tree, key = tree.parts
         is_attribute = key.text.startswith(".") and isinstance(key.value, str)
@@ -12762,7 +12775,7 @@ def objects_of(root: ModuleInstance) -> dict[Levels, Term]:
 
 def with_first_indexes(address: Levels, body: Term) -> Levels:
     """Put 0 for the index of each unknown count: if the block has any object, it has that one."""
-    blocks = [body.block, *(module.call for module in body.module.outwards() if module.call)]
+    blocks = [body.block, *body.module.calls_around()]
     return tuple((name, key if key is not SOME_KEY or "for_each" in block.body
                   else {"count": 0}.get(repetition_of(block)[-1]))
                  for (name, key), block in zip(address, reversed(blocks)))
@@ -13459,6 +13472,12 @@ class Unit:
                 found[name.removeprefix("./")] = generated_text(name, settings.get("contents"))
         return found
 
+    @property
+    def uncomputed(self) -> list[str]:
+        """The generated configuration files whose content we cannot compute."""
+        return [name for name, text in self.generated.items()
+                if text is None and ".tfvars" not in name]
+
     def inputs(self, options: Sequence[tuple[str, str]] = ()) -> Inputs:
         """Return what the unit gives its module. Terragrunt passes ``inputs`` as TF_VAR_NAME."""
         inputs = Inputs(self.directory, self.top)
@@ -14033,8 +14052,7 @@ def load_stack(directory: str, options: Sequence[tuple[str, str]] = (),
     inputs = unit.inputs(options) if unit else Inputs(directory).add_usual(options)
     inputs.options = options
     config = load_config(directory or ".", inputs=inputs)
-    if unit and (unit.unread or not unit.module or any(
-            text is None and ".tfvars" not in name for name, text in unit.generated.items())):
+    if unit and (unit.unread or not unit.module or unit.uncomputed):
         config.incomplete = True
     return config
 
@@ -16420,8 +16438,7 @@ def configuration(context: Setting, needed: bool = False, advice: str = "") -> C
 
 def warn_of_generated(view: View, units: Iterable[Optional[Unit]]) -> None:
     """Warn if Terragrunt generates files whose content we cannot compute."""
-    names = {name for unit in units if unit for name, text in unit.generated.items()
-             if text is None and ".tfvars" not in name}
+    names = {name for unit in units if unit for name in unit.uncomputed}
     if names:
         view.note(wrapped(
             f"Warning: Terragrunt generates {some(sorted(names))} from values that are not in the"
