@@ -5430,6 +5430,16 @@ class Causes:
         return Cause("", text, block.spot if block else None)
 
 
+def scopes_in(config: Config) -> Iterator[Scope]:
+    """Yield the root module and every called module, without the cost of finding their edges."""
+    pending = [Scope("", config)]
+    while pending:
+        scope = pending.pop()
+        yield scope
+        calls = scope.config.of_kind("module")
+        pending += filter(None, (called_scope(scope, call) for call in calls))
+
+
 def config_graph(config: Config) -> tuple[Deps, Causes]:
     """Return the dependency graph of a configuration and its modules, and the cause of each edge.
 
@@ -12685,11 +12695,11 @@ def written_levels(written: str) -> Levels:
 def moves_in(config: Config, kind: str = "moved") -> list[Move]:
     """Return the moved blocks of all modules. A "removed" block counts as a move to itself."""
     found = []
-    for prefix, scope in config_graph(config)[1].scopes.items():
+    for scope in scopes_in(config):
         for block in scope.config.of_kind(kind):
             old, new = (written_levels(str(block.body.get(name, block.body.get("from"))))
                         for name in ("from", "to"))
-            found.append(Move(tuple(modules_around(f"{prefix}x")), old, new))
+            found.append(Move(tuple(modules_around(f"{scope.prefix}x")), old, new))
     return found
 
 
@@ -12865,8 +12875,8 @@ def losses_between(old: Config, new: Config) -> tuple[list[str], list[Located]]:
 
 def forgotten_blocks(config: Config, tool: Tool) -> list[str]:
     """Return what removed blocks take out of the state without destroying it."""
-    return [prefix + block_named(str(block.body.get("from")))
-            for prefix, scope in config_graph(config)[1].scopes.items()
+    return [scope.prefix + block_named(str(block.body.get("from")))
+            for scope in scopes_in(config)
             for block in scope.config.of_kind("removed")
             if settings_of(block.body, "lifecycle").get("destroy", tool.destroys_removed) is False]
 
@@ -12877,7 +12887,7 @@ def planned_losses(way: WayBack) -> list[Located]:
     if whole_cause(way) or not any(each.action in DESTROYING for each in changes):
         return []
     written: Deps = {}  # the arguments that any block of a type sets; the others are the provider's
-    for scope in config_graph(way.facts.root.config)[1].scopes.values():
+    for scope in scopes_in(way.facts.root.config):
         for block in scope.config.of_kind("resource"):
             written.setdefault(type_and_name(block.address)[0], set(NAMES)).update(block.body)
     before: Objects = {}
@@ -13129,6 +13139,12 @@ def ignored_lines(causes: Causes, config: Config) -> dict[tuple[str, int], tuple
     return found
 
 
+def reading_errors(config: Config) -> list[Diagnostic]:
+    """Return the errors that were found while reading a configuration and its modules."""
+    problems = [item for scope in scopes_in(config) for item in scope.config.problems]
+    return placed(errors_among(problems), config.sources)
+
+
 def review_config(config: Config, losses: Sequence[Located] = ()) -> Reviewed:
     """Run the checks in LOOKS, and return the findings that no minigraph:ignore silences.
 
@@ -13158,8 +13174,7 @@ def review_config(config: Config, losses: Sequence[Located] = ()) -> Reviewed:
             found.append(Finding(
                 "unused-ignore", "warning", "", "", "minigraph:ignore has no finding to silence.",
                 "Remove this comment.", file, line))
-    problems = [item for scope in causes.scopes.values() for item in scope.config.problems]
-    return Reviewed(found, len(survey.uses), placed(errors_among(problems), config.sources),
+    return Reviewed(found, len(survey.uses), reading_errors(config),
                     len(causes.missing), (), sum(map(is_data, survey.uses)))
 
 
@@ -17884,8 +17899,9 @@ def cmd_review(context: Setting) -> int:
     reviewed = partial(review_since, revision) if revision else review_config
     result = review_plan(context, options["plan"]) if options["plan"] else merged_reviews(
         (directory, reviewed(load())) for directory, load in asked.stacks)
-    result.problems.extend(errors_among(asked.problems))
-    for each in asked.problems:  # JSON and SARIF have to show these too
+    between_stacks = asked.problems
+    result.problems.extend(errors_among(between_stacks))
+    for each in between_stacks:  # JSON and SARIF have to show these too
         place = each.place or Place(context.directory or ".", 0)
         result.findings.append(Finding("between-stacks", each.severity, "", "", f"{each.summary}.",
                                        each.detail.rpartition("\n")[2], place.file, place.line))
@@ -17965,7 +17981,7 @@ def cmd_diff(context: Setting) -> int:
 def stack_diff(context: Setting, directory: str, old: Config, new: Config) -> tuple[Document, str,
                                                                                     int]:
     """Return the difference between two versions of a stack as JSON and as text, and the status."""
-    earlier = review_config(old).problems
+    earlier = reading_errors(old)
     after = merged_reviews([(directory, review_change(old, new))])
     causes = config_graph(new)[1]
     if after.problems and any(scope.config.incomplete for scope in causes.scopes.values()):
