@@ -2723,8 +2723,8 @@ def pattern_matches(pattern: str, text: str) -> "list[re.Match[str]]":
     if re.search(r"\(.*[*+?{|].*\)[*+{]", outline):
         ways = (2 + repeats + outline.count("|")) ** min(len(text), 64)
     if (ways > MAX_BACKTRACKING or "(?" in pieces or re.search(r"[*+?}]\+|\{,", outline)
-            or "\v" in text or re.search(r"\\[0-9ZuUN]", pattern) or "i" in flags
-        and not text.isascii()
+            or "\v" in text or re.search(r"\\[0-9ZuUN]", pattern)
+            or "i" in flags and not text.isascii()
             or any(piece.startswith("(?") and piece.endswith(")") for piece in pieces[1:])):
         raise NotComputed
     for number, piece in enumerate(pieces):
@@ -3500,7 +3500,7 @@ class Work:
 
     def __init__(self, steps: float = math.inf) -> None:
         self.steps = steps
-        self.measured: dict[int, tuple[Value, Contents]] = {}  # by id; the value keeps its id taken
+        self.measured: dict[int, tuple[Value, Contents]] = {}  # keeps values, so no id is reused
         self.values: dict[Any, Value] = {}
         self.waiting: dict[Any, Callable[[], Value]] = {}  # the values being computed, in order
         self.depth = 0
@@ -3937,7 +3937,7 @@ class Evaluator:
         return False
 
     def apply(self, name: str, values: list[Value]) -> Value:
-        """Call a function. If it needs more than is known of its arguments, so is its result."""
+        """Call a function. The result is unknown if too little is known of its arguments."""
         function = self.functions.get(name) or FUNCTIONS.get(name)
         if name in ("templatefile", "templatestring"):
             function = Function("string map", ANY, partial(self.rendered, name), "outline")
@@ -4115,7 +4115,7 @@ class Inputs:
         return self
 
     def leave_open(self, name: str) -> None:
-        """Make the variables unknown that a file sets which may or may not be chosen."""
+        """Treat a file's variables as unknown, because the user may or may not choose it."""
         self.unchosen.append(name)
         settings = read_settings(os.path.join(self.directory, name))
         reason = f"depends on the file that you choose, as with -var-file={self.unchosen[0]}"
@@ -9180,7 +9180,7 @@ class Tool(NamedTuple):
 
     @property
     def waits_for_actions(self) -> bool:
-        """Whether a resource waits for what the actions need that run after it."""
+        """Whether a resource also waits for the dependencies of the actions that follow it."""
         return self.version >= (1, 16)
 
     @property
@@ -9588,8 +9588,7 @@ def read_plan_members(members: Mapping[str, bytes]) -> RealPlan:
     variables = {item[1].decode(): unpack_value(dict(fields(item[2]))[1], 0)[0] for item in given}
     invocations = [read_invocation(content) for number, content in plan if number == INVOCATIONS]
     return understood(RealPlan(changes, recorded_objects(state), files, targets, notes, False,
-                               drift,
-                               variables, tool, (PLAN_MODE, 1) in plan, invocations))
+                               drift, variables, tool, (PLAN_MODE, 1) in plan, invocations))
 
 
 def read_invocation(content: bytes) -> Invocation:
@@ -9817,7 +9816,7 @@ class PlannedConfig(NamedTuple):
 
 
 def planned_inputs(plan: RealPlan, directory: str) -> Inputs:
-    """Return the variables of a plan. One that a file here sets alike gets its place from there."""
+    """Return a plan's variables. If a .tfvars file here has the same value, point at that file."""
     inputs = Inputs(directory)
     candidates = []
     for name in sorted(variable_files(inputs.directory), key=lambda name: (
@@ -10558,7 +10557,7 @@ class PlanFacts:
 
     @functools.cached_property
     def unchanged(self) -> set[Path]:
-        """The named values that stand in an argument which stays, so that they stay too."""
+        """The named values that cannot have changed, because an unchanged argument uses them."""
         pending = []
         for changes in self.blocks.values():
             change = changes[0]
@@ -12342,7 +12341,7 @@ SLOW_TYPES = (r"aws_(eks_(cluster|node_group)|db_instance|rds_cluster_instance|m
 
 
 def with_head_starts(survey: Survey, found: list[Gap]) -> list[Gap]:
-    """Make a note of each race in which only the waiter has to sit through minutes first."""
+    """Lower a warning to a note if something slow holds the waiter back for minutes anyway."""
     if not found:
         return found
     slow = survey.of_type(SLOW_TYPES)
@@ -12689,7 +12688,7 @@ def written_levels(written: str) -> Levels:
              for name, number, key, _ in STEPS.findall(f".{tree.text}")]
     with suppress(ValueError):
         return levels_in("".join(steps)[1:] + text)
-    return ((written, None),)  # it is no address, so it matches nothing
+    return ((written, None),)  # it is not an address, so it matches nothing
 
 
 def moves_in(config: Config, kind: str = "moved") -> list[Move]:
@@ -12843,8 +12842,8 @@ def losses_between(old: Config, new: Config) -> tuple[list[str], list[Located]]:
     then, inputs = dict(sure), root.inputs
     is_module = not (backend_block(old) or any(each.source for each in inputs.variables.values())
                      or os.path.exists(os.path.join(inputs.directory, "terraform.tfstate")))
-    for found, config in ((then, old),
-                          (now, new)) if is_module else ():  # callers choose the values
+    # A module's callers choose its values, so the blocks that are off by default count too.
+    for found, config in ((then, old), (now, new)) if is_module else ():
         blocks = {without_keys(levels_text(address)) for address in found}
         found.update((address, body)
                      for address, body in objects_of(reviewed_root(config, True)).items()
@@ -13505,7 +13504,7 @@ class Unit:
         inputs.files.made = [str(file.value(block.body.get("path")))
                              for (file, block), *_ in self.labelled("generate").values()]
         if self.unread:
-            inputs.give_up("a file may set that the unit includes")
+            inputs.give_up("may be set in an included file that minigraph cannot read")
         for file in reversed(self.files):
             self.add_inputs(inputs, file)
         extra = self.variable_options()
@@ -14119,7 +14118,7 @@ def git(directory: str, *words: str, given: bytes = b"") -> bytes:
 def commit_of(directory: str, revision: str) -> str:
     """Return the commit that a revision names, or "" in a repository without commits.
 
-    A...B, or A... for A...HEAD, is the commit at which B left A.
+    A...B is the commit at which B branched off from A. Without B, it means A...HEAD.
     """
     name, dots, other = revision.partition("...")
     name, commit = name.partition("..")[0] or "HEAD", ""
@@ -14438,7 +14437,7 @@ def module_touches(place: str, owned: dict[str, list[str]], changed: set[str],
         if KEPT_FILES.search(path) and (is_beside or ".tfvars" in path):
             yield Touch(path, reason)
         elif not re.search(rf"{CONFIG_FILE}\Z|/{UNIT}\Z", path):
-            yield Touch(path, "it lies with the stack's files, so it may be used", False)
+            yield Touch(path, "it is among the stack's files, so it may be used", False)
     real = os.path.realpath(place)
     for entry in sorted(os.scandir(real),
                         key=lambda each: each.name) if os.path.isdir(real) else ():
@@ -17145,7 +17144,7 @@ def touched_document(deps: Deps, touched: dict[str, Touch], removed: list[str]) 
         {"stack": name, "wave": number, "file": touched[name].file, "reason": touched[name].reason,
          "sure": touched[name].is_sure} for number, wave in enumerate(found, 1) for name in wave],
         "dependents": sorted(reachable(invert(deps), *touched) - touched.keys()),
-            "removed": removed}
+        "removed": removed}
 
 
 def touched_lines(document: Document) -> list[str]:
@@ -17978,8 +17977,8 @@ def cmd_diff(context: Setting) -> int:
     return status
 
 
-def stack_diff(context: Setting, directory: str, old: Config, new: Config) -> tuple[Document, str,
-                                                                                    int]:
+def stack_diff(context: Setting, directory: str, old: Config, new: Config
+               ) -> tuple[Document, str, int]:
     """Return the difference between two versions of a stack as JSON and as text, and the status."""
     earlier = reading_errors(old)
     after = merged_reviews([(directory, review_change(old, new))])
@@ -18060,8 +18059,8 @@ def show_stacks_diff(context: Setting, old: str, below: StackOrder, copies: list
             context.view.diagnostics(error.diagnostics)
             text, status = "Its files have errors, so it was not compared.", 1
         lines += ["", f"Inside {name}:", *(f"  {line}".rstrip() for line in text.splitlines())]
-    is_same = not (any(change) or document["removed"]) and all(each["same"]
-                                                               for each in inside.values())
+    is_same = not (any(change) or document["removed"]) and all(
+        each["same"] for each in inside.values())
     context.answer({**change_document(change), "same": is_same, **document, "stacks": inside,
                     "errors_before": sum(each["errors_before"] for each in inside.values()),
                     "findings": [each for found in inside.values() for each in found["findings"]],
