@@ -5430,14 +5430,15 @@ class Causes:
         return Cause("", text, block.spot if block else None)
 
 
-def scopes_in(config: Config) -> Iterator[Scope]:
-    """Yield the root module and every called module, without the cost of finding their edges."""
-    pending = [Scope("", config)]
+def scopes_in(config: Config) -> list[Scope]:
+    """Return the root module and every called module, without the cost of finding their edges."""
+    found, pending = [], [Scope("", config)]
     while pending:
         scope = pending.pop()
-        yield scope
+        found.append(scope)
         calls = scope.config.of_kind("module")
         pending += filter(None, (called_scope(scope, call) for call in calls))
+    return found
 
 
 def config_graph(config: Config) -> tuple[Deps, Causes]:

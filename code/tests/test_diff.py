@@ -102,6 +102,11 @@ moved {
         self.commit('module "m" { source = "./m" }\n')
         self.assertEqual("The order is the same.\n", self.done("diff"))
 
+    def test_a_module_that_called_itself_counts_as_an_earlier_error(self) -> None:
+        self.commit('module "m" { source = "./" }\n')
+        write(self.directory, "main.tf", STACK)
+        self.assertEqual(1, json.loads(self.run_main("diff", "-json").out)["errors_before"])
+
     def test_files_with_errors_are_no_change(self) -> None:
         write(self.directory, "main.tf", STACK + 'resource "x_y" "a" { b = \n')
         self.assertIn("Missing value", self.refused("diff"))
