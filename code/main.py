@@ -40,14 +40,15 @@ Contents (search for the name of a section; each uses only what stands above it)
         checking values · the change of one object · planning · the apply graph
   RUN   the walk · providers · the state file and its lock · the journal · what the first release
         wrote · recovery · applying
-  ASK   plans of real stacks · plan files · the steps of a real plan · what is dangerous in a plan
-        · what a plan changes · where a changed value comes from · which edits explain a plan ·
-        hidden dependencies · what exists together · findings · what a change destroys · reviewing
-        directories · Terragrunt units · the order of many stacks · two revisions · the stacks that
-        a change touches · the log of an apply · what decided how long an apply took · what a
-        failed apply left
+  ASK   plans of real stacks · plan files · the steps of a real plan · the table of types · what is
+        dangerous in a plan · moved blocks · what a change destroys · what a plan changes · where a
+        changed value comes from · which edits explain a plan · how two values differ · the
+        forecast · hidden dependencies · what exists together · findings · reviewing directories ·
+        Terragrunt units · files in git · the order of many stacks · two revisions · the stacks
+        that a change touches · comparing two snapshots · the log of an apply · what decided how
+        long an apply took · what a failed apply left
   SHOW  states and plans as JSON · values as text · plans and states as text · errors and warnings
-        · progress · showing timings
+        · reviews and changes as text · progress · showing timings
   CALL  what a command works with · making and saving plans · commands that show something ·
         commands that change something · commands that answer questions · the command line
 """
@@ -69,14 +70,13 @@ import operator
 import re
 import time
 from collections import Counter
-from contextlib import suppress
+from contextlib import ExitStack, suppress
 from decimal import Context, Decimal
 from functools import partial
 from heapq import heapify, heappop, heappush
 from json.encoder import encode_basestring  # writes a string as JSON and keeps non-ASCII characters
 from typing import (AbstractSet, Any, BinaryIO, Callable, Collection, Iterable, Iterator, Mapping,
-                    NamedTuple, Optional, Sequence, Union, cast)
-from weakref import WeakValueDictionary
+                    NamedTuple, Optional, Sequence, TypeVar, Union, cast)
 
 # What other programs may rely on: the names of the lesson, and those that the manual has offered.
 __all__ = [
@@ -110,6 +110,7 @@ MAX_ESCAPING = 4  # levels of escaping in a log, as when JSON is nested in a JSO
 MAX_STACK_FILES = 20  # levels of terragrunt.stack.hcl files inside each other
 MAX_MADE_UNITS = 10_000  # units that one terragrunt.stack.hcl generates
 MAX_STEPS = 1_000_000  # steps of evaluation in one stack; each character of its files adds one
+STEPS_FOR_AN_OBJECT = 1000  # further steps for each object that a plan or a forecast changes
 MAX_BACKTRACKING = 200_000_000  # the ways in which a regular expression could split up a text
 
 
@@ -182,8 +183,18 @@ class CycleError(MinigraphError):
         super().__init__(list(diagnostics) or [Diagnostic("Cycle: " + " -> ".join(self.path))])
 
 
-KEY = r'\[(?:\d+|"(?:[^"\\]|\\.)*")\]'  # the key of an instance: [0] or ["a"]
+KEY = r'\[(?:\d+|\*|"(?:[^"\\]|\\.)*")\]'  # the key of an instance: [0], ["a"], or [*] for any
 KEY_ESCAPES = str.maketrans({"\n": r"\n", "\r": r"\r", "\t": r"\t", '"': r"\"", "\\": r"\\"})
+
+
+CACHES: list[Any] = []  # ``main`` empties these, so that no command depends on an earlier one
+Result = TypeVar("Result")
+
+
+def cached_for_one_command(function: Callable[..., Result]) -> Callable[..., Result]:
+    """Return a function that remembers its results until the command ends."""
+    CACHES.append(cached := functools.cache(function))
+    return cached
 
 
 class LazyPattern:
@@ -209,16 +220,17 @@ def module_of(address: str) -> tuple[str, str]:
     return address[:end].rstrip("."), address[end:]
 
 
-# Suggestions are slow: comparing two names takes 10 to 100 microseconds. So a run has a budget of
-# comparisons, and ``did_you_mean`` stops suggesting names when it is used up.
-comparisons_left = [20_000]
+@cached_for_one_command
+def suggestion_budget() -> list[int]:
+    """Return how many names ``did_you_mean`` may still compare. Each takes up to 0.1 ms."""
+    return [20_000]
 
 
 def did_you_mean(name: str, candidates: Collection[str]) -> str:
     """Return ' Did you mean "x"?' for the most similar candidate, or "" if none is similar."""
     import difflib  # imported here because it is only needed for error messages
-    comparisons_left[0] -= len(candidates)
-    if comparisons_left[0] < 0:
+    suggestion_budget()[0] -= len(candidates)
+    if suggestion_budget()[0] < 0:
         return ""
     near = difflib.get_close_matches(name, sorted(candidates), 1, 0.7)
     return f' Did you mean "{near[0]}"?' if near else ""
@@ -248,6 +260,8 @@ def type_and_name(address: str) -> tuple[str, str]:
 
 def key_text(key: Any) -> str:
     """Format an instance key as a plan does: [0] or ["a"]. If the key is None, return ""."""
+    if key is SOME_KEY:
+        return "[*]"
     if not isinstance(key, str):
         return "" if key is None else f"[{key}]"
     text = key.translate(KEY_ESCAPES).replace("${", "$${").replace("%{", "%%{")
@@ -263,7 +277,7 @@ def without_keys(address: str) -> str:
     return re.sub(KEY, "", address)
 
 
-@functools.lru_cache(maxsize=None)
+@cached_for_one_command
 def steps_text(path: Path) -> str:
     """Format a path of keys and indexes in HCL syntax, such as .tags["a b"][0]."""
     return "".join(f".{step}" if is_name(str(step)) else key_text(step) for step in path)
@@ -288,6 +302,48 @@ def written_part(value: Value, path: Path) -> tuple[Value, Path]:
 def as_map(value: Value) -> Document:
     """Return a value if it is a map, otherwise an empty map."""
     return value if isinstance(value, dict) else {}
+
+
+class Origin(NamedTuple):
+    """Why a value is unknown: it is unknown until apply, or it is not in the files."""
+
+    name: str  # what is unknown, such as aws_vpc.main.id or var.region
+    reason: str = "minigraph cannot compute"  # completes the sentence "It needs NAME, which ..."
+    resource: str = ""  # the object to wait for; this is empty if the value is not in the files
+    delay: Optional["Use"] = None  # the reference that keeps a data source from being read early
+
+
+NO_ORIGIN = Origin("an expression")
+
+
+class Unknown:
+    """A value that is not known yet. If its type is known, ``sample`` is a value of that type."""
+
+    # How the value is made of others, such as ("template", "a-", another unknown). A part that
+    # is costly and seldom needed is a ``partial``, which ``value_symbol`` calls.
+    recipe: tuple[Any, ...] = ()
+    depth = 0  # how many recipes are nested in this one
+    not_null = False
+    exists = False  # whether it is an attribute in the state, so that reading it cannot fail
+    prefix = ""  # how an unknown string is known to begin
+    refined = False  # whether the real tools may know bounds of the value, which we do not track
+
+    def __init__(self, sample: Value = None, origin: Origin = NO_ORIGIN) -> None:
+        self.sample = sample  # lets type errors be caught before the value is known
+        self.origin = origin
+
+    def __repr__(self) -> str:
+        return "UNKNOWN"
+
+    def but(self, **changes: Value) -> "Unknown":
+        """Return a copy in which some fields differ."""
+        other = Unknown()
+        vars(other).update(vars(self), **changes)
+        return other
+
+
+UNKNOWN = Unknown()
+SOME_KEY = Unknown()  # stands for any instance of a block
 
 
 class Unreadable(ValueError):
@@ -531,7 +587,7 @@ def traversal_steps(text: str) -> Path:
     return tuple(steps)
 
 
-@functools.lru_cache(maxsize=None)
+@cached_for_one_command
 def parse_reference(text: str) -> Reference:
     """Return a traversal as a reference; ``resource.TYPE.NAME`` means the same as ``TYPE.NAME``."""
     if DOTTED.fullmatch(text):
@@ -880,7 +936,7 @@ def template_until(items: Iterator[Expression], *ends: str) -> tuple[Expression,
     return Expression("template", None, tuple(parts)), ""
 
 
-@functools.lru_cache(maxsize=None)
+@cached_for_one_command
 def template_tree(text: str) -> Expression:
     """Return the tree of a template, or raise SyntaxProblem. "${x}" alone is the tree of x."""
     pieces = PLAIN_INTERPOLATION.split(text)
@@ -955,7 +1011,7 @@ def references_in(tree: Expression, hidden: frozenset[str] = frozenset()) -> lis
 Part = Union[str, Reference, None]
 
 
-@functools.lru_cache(maxsize=None)
+@cached_for_one_command
 def parse_template(text: str) -> tuple[Part, ...]:
     """Return the parts of a template as "plan" sees them. Invalid syntax gives (None,)."""
     tree = tree_of(text)
@@ -983,6 +1039,89 @@ def address_in(written: Value) -> Optional[Reference]:
     if tree.kind == "literal" and isinstance(tree.value, str):
         tree = tree_of(f"${{{tree.value}}}")
     return tree.value if tree.kind == "reference" else None
+
+
+def bare_text(written: Value) -> str:
+    """Return an address or a keyword as people write it, without ${ }."""
+    return address_tree(str(written)).text or str(written)
+
+
+class Address(NamedTuple):
+    """The address of an object, a block or a module. The examples are for module.m["a"].x.y[0]."""
+
+    names: tuple[str, ...] = ()  # ("module.m", "x.y")
+    keys: Path = ()  # ("a", 0); None stands for no key, and SOME_KEY for one that is not known
+
+    def __str__(self) -> str:
+        return ".".join(map(operator.add, self.names, map(key_text, self.keys)))
+
+    @property
+    def block(self) -> str:
+        """The address without keys, as graphs and states name a dependency: module.m.x.y."""
+        return ".".join(self.names)
+
+    @property
+    def module(self) -> str:
+        """What all addresses in the same instance of the module begin with: module.m["a"]."""
+        return f"{self.part(0, -1)}." if self.names[1:] else ""
+
+    @property
+    def resource(self) -> str:
+        """The name of the block inside its module: x.y."""
+        return self.names[-1]
+
+    @property
+    def kind(self) -> str:
+        """The type of the resource: x."""
+        return self.resource.rpartition(".")[0]
+
+    @property
+    def key(self) -> Value:
+        """The last key: 0."""
+        return self.keys[-1]
+
+    def part(self, start: int, end: Optional[int] = None) -> "Address":
+        """Return a slice of the names, with their keys."""
+        return Address(self.names[start:end], self.keys[start:end])
+
+    def joined(self, inner: "Address") -> "Address":
+        """Return the address of something inside this module."""
+        return Address(self.names + inner.names, self.keys + inner.keys)
+
+    def with_key(self, key: Value) -> "Address":
+        """Return the address with another key at its end."""
+        return Address(self.names, (*self.keys[:-1], key))
+
+    def inwards(self) -> list["Address"]:
+        """Return the address of each module around this one, and then this one."""
+        return [self.part(0, size + 1) for size in range(len(self.names))]
+
+
+ADDRESS_STEP = lazy_pattern(r"\[|[^.\[]+")
+
+
+@cached_for_one_command
+def read_address(written: str) -> Address:
+    """Read an address in any of its spellings, such as a.b.0, a.b[ "x" ] or ${a.b[each.key]}."""
+    text = bare_text(written) if written.startswith("${") else written
+    levels: list[list[str]] = [[]]
+    keys: list[Value] = [None]
+    position = 0
+    with suppress(SyntaxProblem):
+        while step := ADDRESS_STEP.search(text, position):
+            word, position = step[0].strip(), step.end()
+            if word == "[":
+                position = code_end(text, position, "")[1] + 1
+                key = address_tree(text[step.end():position - 1])
+                keys[-1] = key.value if key.kind == "literal" else SOME_KEY
+            elif word.isdecimal():
+                keys[-1] = int(word[:18])
+            elif levels[-1][:-1] == ["module"]:
+                levels.append([word])
+                keys.append(None)
+            else:
+                levels[-1].append(word)
+    return Address(tuple(map(".".join, levels)), tuple(keys))
 
 
 # --- the native syntax ----------------------------------------------------------------
@@ -1281,7 +1420,7 @@ def read_json(text: str) -> Value:
 Places = dict[Any, list[tuple[int, Any]]]
 
 
-@functools.lru_cache(maxsize=None)
+@cached_for_one_command
 def json_places(text: str) -> Places:
     """Return where each key and element of a JSON text begins."""
     return places_inside(text, skip_blanks(text, 0, JSON_BLANKS))[0]
@@ -1314,7 +1453,7 @@ def places_inside(text: str, position: int) -> tuple[Places, int]:
 #   ->  Place("a.tf.json", 3, 5, '    "aws_vpc": {', 18)
 
 
-@functools.lru_cache(maxsize=None)
+@cached_for_one_command
 def line_starts(text: str) -> list[int]:
     """Return where the lines of a text begin."""
     return [0, *(match.end() for match in re.finditer("\n", text))]
@@ -1443,9 +1582,9 @@ class Config:
         self.problems: list[Diagnostic] = []
         self.incomplete = False  # whether blocks may be missing because a file is unreadable
         self.handed: set[str] = set()  # provider configurations that callers pass to this module
-        self.is_excerpt = False  # whether only the files that order stacks have been parsed
+        self.unfetched: set[Optional[Spot]] = set()  # the sources that lie in an empty submodule
         self.directory = ""  # where the files are, seen from the root module
-        self.inputs: Optional["Inputs"] = None  # what a root module gets from outside its files
+        self.inputs: "Inputs"  # what a root module gets from outside; ``load_config`` sets it
 
     def of_kind(self, *kinds: str) -> Iterator[Block]:
         """Yield the blocks of the given kinds."""
@@ -1464,11 +1603,63 @@ class Config:
 CONFIG_FILE = r"\.(tf|tofu)(\.json)?"
 
 
-def configuration_files(directory: str) -> list[str]:
+class Disk:
+    """The files as they are now. ``GitDisk`` shows a commit or the index under the same paths."""
+
+    def real(self, path: str) -> str:
+        """Return a full path without links."""
+        return os.path.realpath(path)
+
+    def is_file(self, path: str) -> bool:
+        """Return whether a path leads to a regular file."""
+        return os.path.isfile(path)
+
+    def is_directory(self, path: str) -> bool:
+        """Return whether a path leads to a directory."""
+        return os.path.isdir(path)
+
+    def exists(self, path: str) -> bool:
+        """Return whether a path leads to a file or a directory."""
+        return self.is_file(path) or self.is_directory(path)
+
+    def read(self, path: str) -> bytes:
+        """Return a file's content, or raise OSError."""
+        return read_bytes(path)
+
+    def close(self) -> None:
+        """Give back what was needed for reading."""
+
+    def listing(self, directory: str) -> dict[str, bool]:
+        """Map each name in a directory to whether it leads to a directory."""
+        with suppress(FileNotFoundError, NotADirectoryError), os.scandir(directory) as entries:
+            return {each.name: os.path.isdir(each) if each.is_symlink() else each.is_dir()
+                    for each in entries}
+        return {}
+
+    def is_link(self, path: str) -> bool:
+        """Return whether the last part of a path is a symbolic link."""
+        return os.path.islink(path)
+
+    def walk(self, top: str) -> Iterator[tuple[str, list[str], list[str]]]:
+        """Yield what os.walk() would, in the order of the names."""
+        pending = [top]
+        while pending:
+            place = pending.pop()
+            with suppress(OSError):
+                names = self.listing(place)
+                below = sorted(filter(names.get, names))
+                yield place, below, sorted(names.keys() - below)
+                pending += itertools.filterfalse(
+                    self.is_link, (os.path.join(place, name) for name in reversed(below)))
+
+
+DISK = Disk()
+
+
+def configuration_files(directory: str, disk: Disk = DISK) -> list[str]:
     """Return the names of the configuration files in reading order: override files come last."""
     try:
-        found = {name for name in os.listdir(directory)
-                 if not os.path.isdir(os.path.join(directory, name))}
+        found = {name for name, is_directory in disk.listing(directory).items() if not is_directory}
     except OSError as error:
         raise ConfigError("Directory cannot be read", f"{directory}: {reason_of(error)}.") from None
     # As in OpenTofu, x.tofu replaces x.tf. It sorts later, so it overwrites the entry here.
@@ -1509,13 +1700,13 @@ def encoding_of(data: bytes) -> str:
     return ("utf-16-le" if data[1:2] == b"\0" else "utf-16-be") if zeros else "utf-8"
 
 
-def read_directory(directory: str, config: Config, shown: str) -> dict[str, str]:
+def read_directory(disk: Disk, directory: str, config: Config, shown: str) -> dict[str, str]:
     """Map each configuration file's name to its text, and report unreadable files."""
     texts = {}
-    for name in configuration_files(directory):
+    for name in configuration_files(directory, disk):
         file = os.path.join(shown, name)
         try:
-            data = read_bytes(os.path.join(directory, name))
+            data = disk.read(os.path.join(directory, name))
             texts[name] = data.decode(encoding_of(data), "replace")
             problem = encoding_problem(data)
             if problem and (encoding_of(data) != "utf-8" or not name.endswith(".json")):
@@ -1566,6 +1757,15 @@ def check_characters(text: str) -> None:
                                 "Lines end in CR only. Save the file with LF or CRLF line endings.")
 
 
+@cached_for_one_command  # two revisions share most of their files
+def parsed_file(text: str, file: str) -> Value:
+    """Return the blocks in a configuration file of either syntax, or raise SyntaxProblem."""
+    if file.endswith(".json"):
+        return read_json(text)
+    check_characters(text)
+    return read_native(text, file)
+
+
 def declare_files(config: Config, texts: dict[str, str], shown: str) -> None:
     """Parse the files and add their blocks. ``shown`` is the directory's name in messages."""
     for name, text in texts.items():
@@ -1576,9 +1776,7 @@ def declare_files(config: Config, texts: dict[str, str], shown: str) -> None:
             config.incomplete = True  # the wrong encoding is already reported
             continue
         try:
-            if native:
-                check_characters(source)
-            blocks = read_native(source, file) if native else read_json(source)
+            blocks = parsed_file(source, file)
             declare_all(config, Block("", "file", blocks, Spot(file)), is_override(name))
         except (SyntaxProblem, RecursionError) as error:
             if isinstance(error, RecursionError):
@@ -1654,7 +1852,7 @@ def declare(config: Config, labels: tuple[str, ...], block: Block, override: boo
                 add_block(config, local, (name,), override)
     elif kind not in ADDRESSES:
         # Give an import block its target's address, so the target gets the import's dependencies.
-        config.others.append(block._replace(address=block_named(str(body.get("to", "")))))
+        config.others.append(block._replace(address=read_address(str(body.get("to", ""))).block))
     else:
         address = ADDRESSES[kind].format(*labels)
         if kind == "provider" and body.get("alias"):
@@ -1663,15 +1861,6 @@ def declare(config: Config, labels: tuple[str, ...], block: Block, override: boo
         for inner in nested_blocks(body, "data", 2) if kind == "check" else ():
             data = Block("", "data", inner.body, spot_inside(block, inner.path))
             declare(config, inner.labels, data, override)
-
-
-def block_named(written: str) -> str:
-    """Return an address without keys, even computed ones: module.m.a.b for module.m[k].a.b[0]."""
-    tree, names = address_tree(written), ""
-    while tree.kind == "index":
-        tree, key = tree.parts
-        names = key.text + names if key.text.startswith(".") else names
-    return without_keys(tree.text) + names
 
 
 def add_block(config: Config, block: Block, names: tuple[str, ...], override: bool) -> None:
@@ -1863,7 +2052,7 @@ def templates_in(value: Value, path: Path, hidden: frozenset[str], found: list[T
                 found.append(((*path, key), key, hidden))
             if key == "dynamic" and not isinstance(item, str):
                 for labels, body, place in nested_blocks(value, key, 1):
-                    names = hidden | {labels[0], str(body.get("iterator", "")).strip("${}")}
+                    names = hidden | {labels[0], bare_text(body.get("iterator", ""))}
                     templates_in(body.get("for_each"), (*path, *place, "for_each"), hidden, found)
                     templates_in({**body, "for_each": None, "iterator": None}, (*path, *place),
                                  names, found)
@@ -1929,7 +2118,7 @@ def handed_over(call: Block) -> dict[str, str]:
 
 def provider_name(written: Value) -> str:
     """Strip the ${ } and any index from a provider reference: aws.west["a"] gives aws.west."""
-    return str(written).strip("${}").partition("[")[0]
+    return read_address(str(written)).block
 
 
 def installed_modules(directory: str) -> dict[str, str]:
@@ -1958,45 +2147,6 @@ def backend_block(config: Config) -> Optional[Nested]:
 # --- known and unknown values ---------------------------------------------------------
 # is_known({"a": UNKNOWN, "b": 1})  ->  False;  same(1, True)  ->  False
 # type_of([1, "x"])  ->  ["tuple", ["number", "string"]]
-
-
-class Origin(NamedTuple):
-    """Why a value is unknown: it is unknown until apply, or it is not in the files."""
-
-    name: str  # what is unknown, such as aws_vpc.main.id or var.region
-    reason: str = "minigraph cannot compute"  # completes the sentence "It needs NAME, which ..."
-    resource: str = ""  # the object to wait for; this is empty if the value is not in the files
-    delay: Optional[Use] = None  # the reference that keeps a data source from being read early
-
-
-NO_ORIGIN = Origin("an expression")
-
-
-class Unknown:
-    """A value that is not known yet. If its type is known, ``sample`` is a value of that type."""
-
-    # How the value is made of others, such as ("template", "a-", another unknown).
-    recipe: tuple[Any, ...] = ()
-    depth = 0  # how many recipes are nested in this one
-    not_null = False
-    prefix = ""  # how an unknown string is known to begin
-    refined = False  # whether the real tools may know bounds of the value, which we do not track
-
-    def __init__(self, sample: Value = None, origin: Origin = NO_ORIGIN) -> None:
-        self.sample = sample  # lets type errors be caught before the value is known
-        self.origin = origin
-
-    def __repr__(self) -> str:
-        return "UNKNOWN"
-
-    def but(self, **changes: Value) -> "Unknown":
-        """Return a copy in which some fields differ."""
-        other = Unknown()
-        vars(other).update(vars(self), **changes)
-        return other
-
-
-UNKNOWN = Unknown()
 
 
 class LazyObject(Unknown):
@@ -2140,7 +2290,8 @@ def holds_secret(value: Value) -> bool:
 
 
 # The result of these is unknown until apply if one input is, whatever the other inputs are.
-ALWAYS_LATE = ("template", "toset", "compact", "distinct", "join", "concat", "flatten")
+ALWAYS_LATE = ("template", "toset", "compact", "distinct", "join", "concat", "flatten", "format",
+               "jsonencode")
 RECIPE_DEPTH = 30
 
 
@@ -2158,7 +2309,7 @@ def unknown_from(operation: str, inputs: Sequence[Value], sample: Value = None,
     result.depth = 1 + max(getattr(each, "depth", 0) for each in [*causes, *inputs])
     result.recipe = (operation, *inputs)
     if result.depth > RECIPE_DEPTH:  # start anew, so that nobody has to recurse without end
-        result.recipe, result.depth = ("opaque", id(result)), 0
+        result.recipe, result.depth = ("opaque", unknown_symbol(result)), 0
     return result
 
 
@@ -2170,6 +2321,82 @@ def operation_of(value: Value) -> str:
 def in_doubt(value: Unknown) -> Unknown:
     """Return an unknown value that the real tools might know already during the plan."""
     return value.but(origin=value.origin._replace(resource=""))
+
+
+SYMBOL = r"\$\{[0-9a-f]{16}\}"  # stands for an unknown value in a text
+
+
+def value_symbol(value: Value) -> str:
+    """Return a text that is equal for values that are sure to be equal, even unknown ones."""
+    value = unmarked(value() if isinstance(value, partial) else value)
+    if isinstance(value, Unknown):
+        return unknown_symbol(value)
+    if isinstance(value, dict):
+        return "map" + value_symbol([[key, value[key]] for key in sorted(value)])
+    return f"[{','.join(map(value_symbol, value))}]" if isinstance(value, list) else repr(value)
+
+
+@cached_for_one_command
+def unknown_symbol(value: Unknown) -> str:
+    """Return a short name for an unknown value, which depends only on how the value is made."""
+    recipe = value_symbol(list(value.recipe)) if value.recipe else value.origin.name
+    return "${" + digest(recipe.encode("utf-8", "replace"))[:16] + "}"
+
+
+def comparable_text(value: Value) -> str:
+    """Return a string with a symbol in place of each unknown piece, and "" for other values."""
+    value = unmarked(value)
+    if operation_of(value) == "template":
+        return template_symbol(value)
+    if isinstance(value, Unknown):
+        return value_symbol(value)
+    return str(value) if type(value) in (str, int) else ""
+
+
+@cached_for_one_command
+def template_symbol(value: Unknown) -> str:
+    """Return a partly known string for ``comparable_text``. A very long one becomes one symbol."""
+    text = "".join(map(comparable_text, value.recipe[1:]))
+    return text if len(text) < 100_000 else value_symbol(value)
+
+
+WILDCARD = "\0"  # stands for an unknown piece of a name
+
+
+def name_pattern(value: Value) -> str:
+    """Return a partly known name with a WILDCARD for each piece that is unknown."""
+    return re.sub(f"(?:{SYMBOL})+", WILDCARD, comparable_text(value)) or WILDCARD
+
+
+def may_be_same(one: str, other: str) -> bool:
+    """Return whether two partly known names can turn out to be equal."""
+    if WILDCARD not in one:
+        one, other = other, one
+    if WILDCARD not in one:
+        return one == other
+    first, *middle, last = one.split(WILDCARD)
+    if WILDCARD in other:
+        start, *_, end = other.split(WILDCARD)
+        return (first.startswith(start) or start.startswith(first)) and (
+            last.endswith(end) or end.endswith(last))
+    position = len(first)
+    for piece in middle:
+        position = other.find(piece, position)
+        if position < 0:
+            return False
+        position += len(piece)
+    return other.startswith(first) and other[position:].endswith(last)
+
+
+def differ(one: str, other: str) -> bool:
+    """Return whether two comparable texts are sure to be different values."""
+    return bool(one and other) and not may_be_same(name_pattern(one), name_pattern(other))
+
+
+def digest(data: bytes) -> str:
+    """Return the checksum of some bytes."""
+    import hashlib
+    return hashlib.sha256(data).hexdigest()
 
 
 def is_known(value: Value) -> bool:
@@ -2236,7 +2463,7 @@ def shown_text(value: Value, name: str = "", most: int = MOST_SHOWN) -> str:
     elif isinstance(value, list):
         text = "[" + ",".join(shown_text(item, "", most) for item in value) + "]"
     elif isinstance(value, str):
-        text = encode_basestring(without_credentials(value))
+        text = encode_basestring(re.sub(SYMBOL, "${...}", without_credentials(value)))
     else:
         text = number_text(value) if isinstance(value, Decimal) else json.dumps(unmarked(value))
     return text if len(text) <= most else f"{text[:most]}..."
@@ -3372,18 +3599,14 @@ def found_above(directory: str, name: str) -> str:
     return os.path.join(directory, name)
 
 
-# The copies of git revisions, by their directory. They write a file only when it is asked for.
-REVISIONS: "WeakValueDictionary[str, Revision]" = WeakValueDictionary()
-
-
 class Files:
     """The files that expressions may read: regular ones, in the repository or in its modules."""
 
-    def __init__(self, directory: str, top: str = "") -> None:
+    def __init__(self, directory: str, top: str = "", disk: Disk = DISK) -> None:
+        self.disk = disk
         self.directory = os.path.abspath(directory)  # where relative paths begin
         self.top = os.path.dirname(found_above(self.directory, ".git")) or top or self.directory
-        self.work_tree = REVISIONS[self.top].top if self.top in REVISIONS else self.top
-        self.roots = {self.top, self.work_tree}
+        self.roots = {self.top}
         self.overlay = ""  # the directory of a unit, whose files Terragrunt copies over these
         self.made: list[str] = []  # the files that Terragrunt generates here
         self.asked: set[str] = set()  # the files and directories that expressions have named
@@ -3391,34 +3614,29 @@ class Files:
     def path(self, name: str) -> str:
         """Return where a file really is, if it may be read."""
         written = os.path.join(self.directory, name)
-        if is_inside(written, self.work_tree) and not is_inside(written, self.top):
-            written = self.top + written[len(self.work_tree):]
         inside = os.path.relpath(written, self.directory)
         above = os.path.join(self.overlay, inside) if self.overlay and inside[:2] != ".." else ""
-        for each in filter(None, (written, above)) if self.top in REVISIONS else ():
-            REVISIONS[self.top].fetch(os.path.normpath(each))
-        if os.path.isdir(above) and os.path.isdir(written) or any(
+        if above and self.disk.is_directory(above) and self.disk.is_directory(written) or any(
                 inside == "." or is_inside(os.path.normpath(each), inside) for each in self.made):
             raise NotComputed
-        written = above if os.path.exists(above) else written
-        path = os.path.realpath(written)
+        written = above if above and self.disk.exists(above) else written
+        path = self.disk.real(written)
         self.asked.update((os.path.normpath(written), path))
         if name.startswith("~") or ".git" in path.split(os.sep) or is_waiting(path) or not any(
-                is_inside(path, os.path.realpath(root)) for root in self.roots):
+                is_inside(path, self.disk.real(root)) for root in self.roots):
             raise NotComputed
         return path
 
     def absolute(self, name: str) -> str:
-        """Return the result of abspath(). In the copy of a revision, it names the work tree."""
-        path = os.path.normpath(os.path.join(self.directory, name))
-        return self.work_tree + path[len(self.top):] if is_inside(path, self.top) else path
+        """Return the result of abspath()."""
+        return os.path.normpath(os.path.join(self.directory, name))
 
     def content(self, name: str) -> bytes:
         """Return a file's content."""
         path = self.path(name)
-        require(os.path.isfile(path), "a file that exists")
-        check_size(os.path.getsize(path))
-        return read_bytes(path)
+        require(self.disk.is_file(path), "a file that exists")
+        check_size(os.path.getsize(path) if os.path.exists(path) else 0)
+        return self.disk.read(path)
 
     def encoded(self, form: str, name: str) -> str:
         """Return the result of a function such as filemd5()."""
@@ -3426,8 +3644,8 @@ class Files:
 
     def exists(self, name: str) -> bool:
         """Return the result of fileexists()."""
-        require(not os.path.isdir(self.path(name)), "a file")
-        return os.path.exists(self.path(name))
+        require(not self.disk.is_directory(self.path(name)), "a file")
+        return self.disk.exists(self.path(name))
 
     def matching(self, directory: str, pattern: str) -> Value:
         """Return the result of fileset()."""
@@ -3440,16 +3658,16 @@ class Files:
             raise NotComputed
         form = re.sub(r"(\[[\w^-]+\])|\*\*/?|.", lambda piece: (
             piece[1] or signs.get(piece[0]) or re.escape(piece[0])), rest)
-        for place, below, names in os.walk(start):
+        for place, below, names in self.disk.walk(start):
             inside = place[len(start):].replace(os.sep, "/")
             if "**" not in rest and inside.count("/") >= rest.count("/"):
                 below.clear()
-            if any(os.path.islink(os.path.join(place, name)) for name in below):
+            if any(self.disk.is_link(os.path.join(place, name)) for name in below):
                 raise NotComputed
             base = os.path.join(self.directory, directory)
             found += [os.path.relpath(f"{base}/{fixed}{inside}/{name}", base) for name in names
                       if re.fullmatch(form, f"{inside}/{name}"[1:])
-                      and os.path.isfile(os.path.join(place, name))]
+                      and self.disk.is_file(os.path.join(place, name))]
         return SetValue(sorted(found))
 
     def functions(self) -> dict[str, Function]:
@@ -3508,6 +3726,7 @@ class Work:
         self.doubts = 0  # counts operations that might fail if we had what is not in the files
         self.short_circuits = True  # before Terraform 1.12, false && unknown was unknown
         self.has_short_circuited = False
+        self.has_missed_file = False  # whether a function could not tell which file to read
 
     def spend(self, steps: int) -> None:
         """Take steps from the budget, or raise LimitReached."""
@@ -3579,7 +3798,7 @@ def value_or_unknown(name: str, compute: Callable[[], Value]) -> Value:
         return compute()
     except LimitReached as error:
         limit = error.diagnostics[0].detail.rstrip(".")
-        return Unknown(origin=Origin(name, f"is too large. {limit}"))
+        return Unknown(origin=Origin(name, f"is too large. {limit}")).but(recipe=("limit", name))
     except MinigraphError:  # the message is left out, because it could quote a secret
         return Unknown(origin=Origin(name, "has an error that a real plan will explain"))
     except (RecursionError, *CORNERS):
@@ -3679,17 +3898,37 @@ class Evaluator:
             if node.kind == "call":
                 value = Unknown(getattr(FUNCTIONS.get(node.value), "gives", ANY),
                                 Origin(f"{node.value}()"))
-            value.recipe = ("opaque", id(value))
+            value.recipe = ("opaque", partial(self.ingredients, node, bound))
         except InvalidValue:
             work.saw_secret |= outside  # that a secret causes an error tells something about it
             raise
         inner = value.value if isinstance(value, Sensitive) else value
         if isinstance(inner, (dict, list)):
             work.contents(inner)
-        elif type(inner) is Unknown and not inner.origin.resource:
+        elif type(inner) is Unknown and not (inner.origin.resource or inner.exists):
             work.doubts += 1
         is_secret, work.saw_secret = work.saw_secret, outside
         return Sensitive(inner) if is_secret else value
+
+    def ingredients(self, tree: Expression, bound: Bound) -> list[Value]:
+        """Return all that decides a value which we cannot compute: its form, inputs and files."""
+        def checksum(path: Expression) -> Value:
+            return self.apply("filesha1", [self.operand(path, bound)])
+        found: list[Value] = []
+        variables: list[str] = []  # those of a "for" count by their position, not by their name
+        for node in nodes_in(tree):
+            value = node.value if node.kind in ("literal", "call", "operator") else None
+            if node.kind == "for":
+                *names, value = node.value
+                variables += names
+            elif node.kind == "reference":
+                name, *steps = node.value.whole
+                value = [variables.index(name), *steps] if name in variables else (
+                    value_or_unknown(node.text, partial(self.compute_reference, node, bound)))
+            elif node.kind == "call" and "file" in node.value and node.parts:
+                found.append(value_or_unknown("a file", partial(checksum, node.parts[0])))
+            found += [node.kind, len(node.parts), value]
+        return found
 
     def opened(self, value: Value, deeply: bool = False) -> Value:
         """Take the sensitive mark off a value, and put it on the result of the operation."""
@@ -3750,7 +3989,7 @@ class Evaluator:
         collection, each = node.parts
         items = self.opened(self.compute(collection, bound))
         if type(items) is Unknown:
-            result = unknown_from("splat", [items, each.text])
+            result = unknown_from("splat", [items, partial(self.ingredients, each, bound)])
             return in_doubt(result) if items.not_null and items.sample != [] else result
         if unmarked(items) is None:
             require(not isinstance(sample_of(items), list), "a list that is not null")
@@ -3849,7 +4088,7 @@ class Evaluator:
                 self.condition(test, {**bound, loop.key: ANY_ELEMENT, loop.value: ANY_ELEMENT})
             is_keyed = loop.makes == "object"
             return self.looped(node, collection if is_keyed else in_order(collection), bound)
-        result = unknown_from("for", [collection, node.text, id(self)])
+        result = unknown_from("for", [collection, partial(self.ingredients, node, bound)])
         if not collection.origin.resource:  # a condition that is always false leaves nothing
             inner = {**bound, loop.key: UNKNOWN, loop.value: UNKNOWN}
             if self.opened(self.possible_result(test, inner)) is False:
@@ -3879,7 +4118,8 @@ class Evaluator:
                 keys.append(is_kept)
         if not is_known(keys):
             blamed = max(unknowns_in(keys), key=lambda each: bool(each.origin.resource))
-            return unknown_from("for", [keys, node.text, id(self)], blamed=blamed)
+            return unknown_from("for", [keys, partial(self.ingredients, node, bound)],
+                                blamed=blamed)
         if makes == "template":
             return joined_text([self.opened(item) for item in items])
         if makes == "object":
@@ -3926,7 +4166,9 @@ class Evaluator:
                    if isinstance(each, LazyObject) and each.is_resource]
             late = [each for each in unknowns + unknowns_in(ids) if each.origin.resource]
             if self.work.doubts > doubts or late:
-                result = unknown_from(node.value, [self.opened(value, True), node.text],
+                rest = node._replace(parts=node.parts[node.parts.index(part) + 1:])
+                result = unknown_from(node.value, [self.opened(value, True),
+                                                   partial(self.ingredients, rest, bound)],
                                       BOOL if node.value == "can" else ANY, late or unknowns)
                 return in_doubt(result) if self.work.doubts > doubts else result
             if node.value == "try":
@@ -3950,6 +4192,7 @@ class Evaluator:
         blamed = [value for value in values if isinstance(value, Unknown)
                   or function.needs == "all" and self.work.contents(value).unknown]
         if blamed and function.needs != "nothing":
+            self.work.has_missed_file |= "file" in name
             result = unknown_from(name, values, function.gives, blamed)
             result.refined |= function.gives is ANY or name == "jsonencode"
             is_bare = all(isinstance(each, Unknown) and not each.recipe for each in values)
@@ -4021,15 +4264,15 @@ class Settings(NamedTuple):
     problem: Optional[SyntaxProblem] = None
 
 
-def read_settings(path: str) -> Settings:
+def read_settings(disk: Disk, path: str) -> Settings:
     """Return the settings in a file, or no settings and the reason why it cannot be read."""
     try:
-        return parsed_settings(read_bytes(path), path)
+        return parsed_settings(disk.read(path), path)
     except (OSError, ValueError) as error:  # a ValueError means that the name holds a NUL
         return Settings({}, "", SyntaxProblem(0, f"File cannot be read: {reason_of(error)}"))
 
 
-@functools.lru_cache(maxsize=None)  # many stacks read the same file
+@cached_for_one_command  # many stacks read the same file
 def parsed_settings(data: bytes, path: str) -> Settings:
     """Parse the content of a file of settings."""
     text = data.decode(encoding_of(data), "replace").removeprefix("\ufeff")
@@ -4065,14 +4308,15 @@ class Given(NamedTuple):
 class Inputs:
     """What a root module gets from outside. What is added later takes precedence."""
 
-    def __init__(self, directory: str, top: str = "") -> None:
-        self.directory, self.files = directory or ".", Files(directory, top)
+    def __init__(self, directory: str, top: str = "", disk: Disk = DISK) -> None:
+        self.directory, self.disk, self.files = directory or ".", disk, Files(directory, top, disk)
         self.variables: dict[str, Given] = {}
         self.others: Optional[Origin] = None  # set if any other variable may have a value too
         self.workspace = selected_workspace(directory)
         self.sources: dict[str, str] = {}  # the text of each file of variables
         self.unchosen: list[str] = []  # the files that only a -var-file would bring in
-        self.options: Sequence[tuple[str, str]] = ()  # the -var and -var-file that were given
+        self.releases: Document = {}  # the source and version of each remote module, by its key
+        self.installed: Document = {}  # those that init has fetched, if it ran on another revision
         self.chosen = {"-var"}  # the sources that the command line names
         self.problems: list[Diagnostic] = []
         self.objects: Mapping[str, Document] = {}  # the attributes of objects, if a plan has them
@@ -4087,19 +4331,19 @@ class Inputs:
         for name, text in os.environ.items():
             if name.startswith("TF_VAR_"):
                 self.variables[name[len("TF_VAR_"):]] = Given(text, name, True)
-        names = variable_files(self.directory)
+        names = variable_files(self.disk, self.directory)
         always = [name for name in names if READ_ALWAYS.fullmatch(name) and os.sep not in name]
         paths = {name: name for name in always}
-        for name in os.listdir(self.files.directory) if self.files.overlay else ():
+        for name in self.disk.listing(self.files.directory) if self.files.overlay else ():
             if READ_ALWAYS.fullmatch(name):  # it is in the module of a unit
                 path = os.path.join(self.files.directory, name)
                 paths.setdefault(name, os.path.relpath(path, self.directory))
         for name in sorted(paths, key=lambda name: (".auto." in name, name)):
             self.add_file(paths[name])
         above = os.path.dirname(os.path.abspath(self.directory))
-        shared = [os.path.join("..", name) for name in os.listdir(above) if ".tfvars" in name] if (
-            is_inside(above, self.files.top) and os.path.isdir(above)) else []
-        names += sorted(shared) if shared and not configuration_files(above) else []
+        shared = [os.path.join("..", name) for name in self.disk.listing(above)
+                  if ".tfvars" in name] if is_inside(above, self.files.top) else []
+        names += sorted(shared) if shared and not configuration_files(above, self.disk) else []
         for name in () if "var-file" in dict(options) else names:
             if name not in always and VARIABLE_FILE.fullmatch(name):
                 self.leave_open(name)
@@ -4107,7 +4351,8 @@ class Inputs:
             name, equals, value = text.partition("=")
             if option == "var-file":
                 self.chosen.add(text)
-                self.add_file(text)
+                if text != os.devnull:  # this name chooses none of the files
+                    self.add_file(text)
             elif not equals or not is_name(name):
                 raise ConfigError("Invalid -var option", "Write it as -var=NAME=VALUE.")
             else:
@@ -4117,7 +4362,7 @@ class Inputs:
     def leave_open(self, name: str) -> None:
         """Treat a file's variables as unknown, because the user may or may not choose it."""
         self.unchosen.append(name)
-        settings = read_settings(os.path.join(self.directory, name))
+        settings = read_settings(self.disk, os.path.join(self.directory, name))
         reason = f"depends on the file that you choose, as with -var-file={self.unchosen[0]}"
         if settings.problem:
             self.give_up(reason)
@@ -4127,7 +4372,9 @@ class Inputs:
     def add_file(self, name: str) -> None:
         """Add a file of variables. An error never quotes it, because it may hold secrets."""
         path = os.path.join(self.directory, name)
-        body, text, problem = read_settings(path)
+        self.files.asked.add(os.path.abspath(path))
+        is_only_here = name in self.chosen and not self.disk.exists(path)
+        body, text, problem = read_settings(DISK if is_only_here else self.disk, path)
         self.sources[name] = text
         file = Block(name, "file", body, Spot(name))
         for key, written in body.items():
@@ -4138,7 +4385,7 @@ class Inputs:
                                         " value, without references or function calls")
         if problem:
             line = f":{place_of(Spot(name, problem.position), text).line}" if text else ""
-            if os.path.exists(path) or name in self.chosen:  # a link may wait for a private file
+            if self.disk.exists(path) or name in self.chosen:  # a link may wait for a private file
                 self.problems.append(Diagnostic(
                     "Invalid file of variables", f"{name}{line}: {problem.summary}."))
             self.give_up(f"may be set in {name}, and that file cannot be read")
@@ -4163,17 +4410,17 @@ def selected_workspace(directory: str) -> str:
     return read_bytes(file).decode("utf-8", "replace").strip()
 
 
-def variable_files(directory: str, endings: tuple[str, ...] = (".tfvars", ".tfvars.json")
-                   ) -> list[str]:
+def variable_files(disk: Disk, directory: str,
+                   endings: tuple[str, ...] = (".tfvars", ".tfvars.json")) -> list[str]:
     """Return the .tfvars files of a stack, also in folders like env/ that are not stacks."""
     found = []
-    for place, below, names in os.walk(directory):
+    for place, below, names in disk.walk(directory):
         inside = place[len(directory):].strip(os.sep)
         if inside and any(re.search(rf"{CONFIG_FILE}\Z|^terragrunt", name) for name in names):
             below.clear()
             continue
-        below[:] = [name for name in below if not name.startswith(".") and name != "node_modules"
-                    and inside.count(os.sep) < 2]
+        below[:] = [name for name in below if not name.startswith(".") and inside.count(os.sep) < 2
+                    and name not in ("node_modules", "example", "examples", "tests")]
         found += [os.path.join(inside, name) for name in names if name.endswith(endings)]
     return sorted(found)
 
@@ -4222,6 +4469,11 @@ def is_set(block: Block, flag: str, default: bool = False) -> bool:
     return block.body.get(flag, default) in (True, "true")
 
 
+def has_lifecycle_flag(block: Optional[Block], flag: str) -> bool:
+    """Return whether a block is there and sets a flag such as ``prevent_destroy``."""
+    return block is not None and settings_of(block.body, "lifecycle").get(flag) in (True, "true")
+
+
 def given_value(given: Given, variable: Block) -> Value:
     """Return what a variable is given. A text is an expression, unless the type is a plain one."""
     is_plain = "type" not in variable.body or (
@@ -4243,7 +4495,6 @@ def given_value(given: Given, variable: Block) -> Value:
 # count = var.zones, with zones = 2  ->  {"aws_subnet.a": ["aws_subnet.a[0]", "aws_subnet.a[1]"]}
 
 SINGLE = {None: None}  # the instances of a block without count or for_each
-SOME_KEY = Unknown()  # stands for any instance of a block
 # Without schemas, only these attributes are sure to be unknown until their object exists.
 SURELY_COMPUTED = (
     r".*\.(id|arn|self_link|unique_id|(invoke|qualified|execution)_arn|arn_suffix)"
@@ -4259,12 +4510,22 @@ def argument_names(body: Body) -> set[str]:
     return {*body, *(found.labels[0] for found in nested_blocks(body, "dynamic", 1))}
 
 
-def ignored_arguments(body: Body) -> set[str]:
-    """Return the arguments in ignore_changes: they change only if the object is replaced."""
+def ignored_paths(body: Body) -> set[Path]:
+    """Return the paths in ignore_changes. The empty path stands for "all"."""
     listed = settings_of(body, "lifecycle").get("ignore_changes", [])
     if not isinstance(listed, list):
-        return set(body)
-    return {reference.whole[0] for reference in map(address_in, listed) if reference}
+        return {()}
+    return {reference.whole for reference in map(address_in, listed) if reference}
+
+
+def is_under(path: Path, others: Collection[Path]) -> bool:
+    """Return whether a path is one of the others, or leads into one of them."""
+    return any(path[:size] in others for size in range(len(path) + 1))
+
+
+def ignored_arguments(body: Body) -> set[str]:
+    """Return the arguments of which ignore_changes names the whole or a part."""
+    return {name for path in ignored_paths(body) for name in path[:1] or body}
 
 
 def repetition_of(block: Block) -> Path:
@@ -4380,7 +4641,7 @@ class ModuleInstance(Evaluator):
         path = repetition_of(block)
         if not path:
             return SINGLE
-        return self.remembered(f"{block.address}.{path[-1]}", self.expanded, block, path)
+        return self.remembered(f"{block.address}'s {path[-1]}", self.expanded, block, path)
 
     def expanded(self, block: Block, path: Path) -> Value:
         """Compute what ``instances`` returns. ``path`` leads to count, for_each or enabled."""
@@ -4435,7 +4696,7 @@ class ModuleInstance(Evaluator):
         if (call.address, key) not in self.children:
             if config is None or any(config is module.config for module in self.outwards()):
                 return None
-            self.children[call.address, key] = ModuleInstance(config, self.inputs, self, call, key)
+            self.children[call.address, key] = type(self)(config, self.inputs, self, call, key)
         return self.children[call.address, key]
 
     def outwards(self) -> Iterator["ModuleInstance"]:
@@ -4484,8 +4745,6 @@ class ModuleInstance(Evaluator):
             return Unknown(origin=Origin(f"{self.address_of(call, key)}.{name}",
                                          'comes from a module that "terraform init" has to fetch'))
         if f"output.{name}" not in child.config.blocks:
-            if child.config.is_excerpt:
-                raise NotComputed
             raise MissingElement({}, name, call.address)
         return child.value_of(child.config.blocks[f"output.{name}"])
 
@@ -4573,7 +4832,7 @@ class ModuleInstance(Evaluator):
 
 def root_instance(config: Config) -> ModuleInstance:
     """Return an evaluator for a root module, with the inputs that it was loaded with."""
-    return ModuleInstance(config, config.inputs or Inputs(""))
+    return ModuleInstance(config, config.inputs)
 
 
 def input_problems(root: ModuleInstance) -> list[Diagnostic]:
@@ -4757,6 +5016,24 @@ def variable_term(module: ModuleInstance, block: Block, steps: Path) -> Term:
     if "default" not in block.body:
         return Term(module, block, None, (), Expression("invalid"))
     return term_at(module, block, ("default", *steps))
+
+
+def term_of(root: ModuleInstance, address: Union[str, Address]) -> Optional[Term]:
+    """Return the body of an object or module instance, or None if the configuration lacks it."""
+    module: Optional[ModuleInstance] = root
+    found = None
+    for name, key in zip(*(read_address(address) if isinstance(address, str) else address)):
+        block = module.config.blocks.get(name) if module else None
+        if module is None or block is None:
+            return None
+        found = term_at(module, block, (), key)
+        module = module.child(block, found.key)
+    return found
+
+
+def outermost_gone(root: ModuleInstance, address: Address) -> Optional[Address]:
+    """Return the module call or block of an address that a configuration lacks, or None."""
+    return next((level for level in address.inwards() if not term_of(root, level)), None)
 
 
 class Sources(NamedTuple):
@@ -4957,16 +5234,19 @@ def awaited_objects(value: Unknown) -> list[str]:
 ModuleTexts = dict[str, dict[str, str]]
 
 
-def missing_module_text(directory: str, place: str) -> str:
-    """Say why no module is at a place. A git submodule that was not fetched is left empty."""
-    nearest = place
-    while nearest and not os.path.isdir(os.path.join(directory, nearest)):
-        nearest = os.path.dirname(nearest)
-    with suppress(OSError):
-        if nearest and not os.listdir(os.path.join(directory, nearest)):
-            return (f"The directory {nearest} is empty. If it is a git submodule, run"
-                    ' "git submodule update --init".')
-    return f"There is no directory {place}."
+def empty_directory_around(disk: Disk, directory: str, place: str) -> str:
+    """Return the empty directory that a missing module would be in, as a git submodule leaves."""
+    while place and not disk.is_directory(os.path.join(directory, place)):
+        place = os.path.dirname(place)
+    return place if place and not disk.listing(os.path.join(directory, place)) else ""
+
+
+def installed_key(inputs: Inputs, key: str, release: Value) -> str:
+    """Return under which key init has fetched a remote module, or "" if it has another version."""
+    inputs.releases[key] = release
+    if key in inputs.installed:
+        return key if inputs.installed[key] == release else ""
+    return next((other for other, each in inputs.installed.items() if each == release), key)
 
 
 def load_config(directory: str, texts: Optional[ModuleTexts] = None,
@@ -4978,34 +5258,41 @@ def load_config(directory: str, texts: Optional[ModuleTexts] = None,
     """
     root = Config({})
     inputs = root.inputs = inputs or (Inputs(directory) if texts else Inputs(directory).add_usual())
-    files = texts[""] if texts else read_directory(directory or ".", root, "")
+    disk = inputs.disk
+    files = texts[""] if texts else read_directory(disk, directory or ".", root, "")
     read_files(root, {**files, **inputs.generated}, "")
     installed = {key: f".terraform/modules/{key}" for key in texts} if texts else (
         installed_modules(directory))
-    known = {os.path.realpath(directory or "."): root}
+    known = {disk.real(directory or "."): root}
     pending = [(root_instance(root), "")]  # the modules to search for calls, each with its path
     for module, path in pending:  # the list grows in the loop
         config = module.config
         for call in config.of_kind("module"):
             key = path + call.address[len("module."):]
             relative = local_source(module, call)
-            place = relative or installed.get(key, "")
-            real = os.path.realpath(os.path.join(directory, place))
-            is_there = key in texts if texts else os.path.isdir(real) and bool(os.listdir(real))
+            place = relative or installed.get(installed_key(inputs, key, value_symbol(
+                [module.known_argument(call, (name,)) for name in ("source", "version")])), "")
+            real = disk.real(os.path.join(directory, place))
+            is_there = key in texts if texts else bool(disk.listing(real))
             is_new = place and is_there and (real not in known or (
                 varies_by_call(known[real]) and len(pending) < MAX_VARYING_MODULES
                 and all(each.config.directory != place for each in module.outwards())))
             if is_new:
                 child = known[real] = Config(root.sources)
                 child.directory = place
-                inputs.files.roots.add(real)
-                files = texts[key] if texts else read_directory(real, child, place)
+                files = texts[key] if texts else read_directory(disk, real, child, place)
+                if files:  # else any source would open its directory to file()
+                    inputs.files.roots.add(real)
                 read_files(child, files, place)
                 pending.append((ModuleInstance(child, inputs, module, call), f"{key}."))
             if relative and not is_there and not texts and (
                     "/.terraform/" not in f"/{call.body['source']}"):
-                config.report(spot_inside(call, ("source",)), "Module not found",
-                              missing_module_text(directory, place))
+                empty = empty_directory_around(disk, directory, place)
+                config.report(spot_inside(call, ("source",)), "Module not found", (
+                    f'The directory {empty} is empty. If it is a git submodule, run "git submodule'
+                    ' update --init".' if empty else f"There is no directory {place}."))
+                if empty and disk.is_file(os.path.join(inputs.files.top, ".gitmodules")):
+                    root.unfetched.add(config.problems[-1].spot)
             child_config = config.modules[call.address] = known.get(real) if place else None
             if child_config:
                 child_config.handed |= handed_over(call).keys()
@@ -5111,6 +5398,17 @@ def reachable(deps: Deps, *nodes: str) -> set[str]:
         found |= new
         pending.extend(new)
     return found
+
+
+def nearest_node(deps: Deps, start: str, is_wanted: Callable[[str], bool]) -> str:
+    """Return the wanted node that the fewest edges lead to, or "". This searches breadth first."""
+    found, seen = [start], {start}
+    for node in found:  # the list grows in the loop
+        if is_wanted(node):
+            return node
+        found += sorted(deps.get(node, set()) - seen)
+        seen.update(deps.get(node, ()))
+    return ""
 
 
 def closure(deps: Deps, limit: int) -> Optional[dict[str, tuple[str, ...]]]:
@@ -5343,7 +5641,7 @@ class Scope(NamedTuple):
     gates: frozenset[str] = frozenset()
 
 
-@functools.lru_cache(maxsize=None)
+@cached_for_one_command
 def edges_of(config: Config, address: str) -> list[tuple[str, Use]]:
     """Return a block's dependencies as pairs of (target address, reference to that target)."""
     uses = config.uses[address] + config.triggered.get(address, [])
@@ -5592,7 +5890,7 @@ def provider_block(scope: Scope, name: str) -> tuple[Scope, str]:
     return scope, f"provider.{name}"
 
 
-@functools.lru_cache(maxsize=None)  # cached because it is called for each resource
+@cached_for_one_command  # cached because it is called for each resource
 def provider_sources(config: Config) -> dict[str, str]:
     """Return the source of each provider: {"github": "integrations/github"}."""
     found = {}
@@ -6586,7 +6884,7 @@ def check_arguments(type_name: str, args: Attributes) -> list[Problem]:
 
 DIRECT = "minigraph_dependencies"  # a state file with this key records only direct dependencies
 TERRAFORM_VERSION = "1.11.4"  # state files and JSON output have the format of this release
-VERSION = "1.1.0"  # minigraph's own version, also used in the package metadata
+VERSION = "1.2.0"  # minigraph's own version, also used in the package metadata
 
 
 class Instance(NamedTuple):
@@ -7190,7 +7488,7 @@ def evaluate_value(evaluator: Evaluator, block: Block) -> Value:
     return value
 
 
-@functools.lru_cache(maxsize=None)
+@cached_for_one_command
 def unknown_object(kind: str) -> Attributes:
     """Return an unknown value for each attribute of a resource type."""
     samples = {"string": "", "number": 0}
@@ -8441,12 +8739,6 @@ def open_private(path: str) -> BinaryIO:
     return open(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb")
 
 
-def digest(data: bytes) -> str:
-    """Return the checksum of some bytes."""
-    import hashlib
-    return hashlib.sha256(data).hexdigest()
-
-
 def remove_quietly(path: str) -> None:
     """Remove a file, ignoring errors."""
     with suppress(OSError):
@@ -9134,24 +9426,6 @@ class Apply:
 # Reads a plan made by Terraform or OpenTofu (a plan file or ``show -json`` output) into a RealPlan.
 
 
-class Location(NamedTuple):
-    """The parts of an object's address. The examples are for module.m["a"].aws_x.y[0]."""
-
-    module: str  # module.m["a"].
-    resource: str  # aws_x.y
-    key: str  # [0]
-    block: str  # module.m.aws_x.y (a state lists dependencies in this form, without keys)
-
-
-@functools.lru_cache(maxsize=None)
-def location_of(address: str) -> Location:
-    """Return the parts of an object's address."""
-    rest = module_of(address)[1]
-    resource = without_keys(rest)
-    return Location(
-        address.removesuffix(rest), resource, rest[len(resource):], without_keys(address))
-
-
 def provider_source(recorded: str) -> str:
     """Extract SOURCE from a provider address of the form provider["SOURCE"].alias."""
     return recorded.partition('["')[2].partition('"]')[0]
@@ -9240,6 +9514,9 @@ class Invocation(NamedTuple):
     is_before: bool
 
 
+MAY_HAPPEN, MAY_EXIST = "only a real plan can tell", "the files do not tell whether it exists"
+
+
 class Planned(NamedTuple):
     """One planned change of one object."""
 
@@ -9254,11 +9531,13 @@ class Planned(NamedTuple):
     forced: tuple[str, ...] = ()  # the arguments that force a replacement
     secret: frozenset[str] = frozenset()  # the attributes that contain something sensitive
     marks: tuple[Path, ...] = ()  # the paths of the sensitive values, if the plan has them
+    doubt: str = ""  # why a forecast is not sure of this change: MAY_HAPPEN or MAY_EXIST
+    differences: Sequence["Difference"] = ()  # what a forecast has found, the weightiest first
 
     @property
     def block(self) -> str:
         """The address without keys."""
-        return location_of(self.address).block
+        return read_address(self.address).block
 
     @property
     def secret_paths(self) -> tuple[Path, ...]:
@@ -9288,6 +9567,8 @@ class RealPlan(NamedTuple):
     tool: Tool = ANY_TOOL
     is_destroy: bool = False  # whether the plan says that it was made with -destroy
     invocations: Sequence[Invocation] = ()
+    is_stateless: bool = False  # whether ``objects`` come from files, with direct dependencies only
+    dormant: Sequence[Planned] = ()  # what comes and goes in blocks that a caller may switch on
 
 
 CUT_SHORT = "Planning stopped early with an error, so some changes may be missing."
@@ -9820,7 +10101,7 @@ def planned_inputs(plan: RealPlan, directory: str) -> Inputs:
     """Return a plan's variables. If a .tfvars file here has the same value, point at that file."""
     inputs = Inputs(directory)
     candidates = []
-    for name in sorted(variable_files(inputs.directory), key=lambda name: (
+    for name in sorted(variable_files(DISK, inputs.directory), key=lambda name: (
             bool(READ_ALWAYS.fullmatch(name)), ".auto." in name)):
         inputs.variables = {}
         inputs.add_file(name)
@@ -10005,12 +10286,13 @@ def with_instances(steps: Sequence[Step], configured: Deps, tool: Tool = ANY_TOO
     for step in steps:
         if step.destroys:
             continue
-        where = location_of(step.name)
+        where = read_address(step.name)
         graph[step.name] = configured.get(where.block, set())
         if where.block != step.name:
             every.setdefault(where.block, set(graph[step.name])).add(step.name)
-        if where.key and where.block + where.key != step.name:
-            same_key.setdefault(where.block + where.key, set()).add(step.name)
+        keyed = where.block + key_text(where.key)
+        if keyed not in (where.block, step.name):
+            same_key.setdefault(keyed, set()).add(step.name)
     graph.update({**every, **same_key})
     if tool.runs_modules_apart:
         part_module_instances(graph, [step.name for step in steps if not step.destroys], configured)
@@ -10022,18 +10304,19 @@ def part_module_instances(graph: Deps, names: Sequence[str], configured: Deps) -
 
     It still waits for all that such a resource needs, in every instance of the module.
     """
-    inside = {name: location_of(name) for name in names if "[" in location_of(name).module}
-    keyed = {where.block + where.key for where in inside.values() if where.key}
+    inside = {name: read_address(name) for name in names if "[" in read_address(name).module}
+    keyed = {where.block + key_text(where.key)
+             for where in inside.values() if where.key is not None}
     for name, where in inside.items():
         graph.setdefault(f"{where.module}{where.resource} (all)", set()).add(name)
     for name, where in inside.items():
         needs, graph[name] = graph[name], set()
         for need in needs:
-            other = location_of(need)
+            other = read_address(need)
             if other.module != without_keys(where.module) or not is_resource(need):
                 graph[name].add(need)
             elif need in keyed:
-                graph[name] |= inside.keys() & {where.module + other.resource + other.key}
+                graph[name] |= inside.keys() & {where.module + other.resource + key_text(other.key)}
             else:
                 graph[name] |= graph.keys() & {f"{where.module}{other.resource} (all)"}
                 graph[name] |= configured.get(other.block, set())
@@ -10045,11 +10328,11 @@ def needs_of_objects(plan: RealPlan, steps: Sequence[Step], configured: Deps) ->
     They come from the state for existing objects, and from the configuration for new ones. Within
     a module, an object depends only on objects in the same module instance, such as module.m["a"].
     """
-    where = {step.address: location_of(step.address) for step in steps}
+    where = {step.address: read_address(step.address) for step in steps}
     homes = {location.block: without_keys(location.module) for location in where.values()}
     onward: Deps = {}
     for address, location in where.items():
-        here = f"{location.module}{location.resource}[*]"
+        here = f"{location.module}{location.resource} (all)"
         onward.setdefault(here, set()).add(address)
         onward.setdefault(f"every {location.block}", set()).add(here)
     first: Deps = {}
@@ -10063,9 +10346,10 @@ def needs_of_objects(plan: RealPlan, steps: Sequence[Step], configured: Deps) ->
                 behind[block] = reachable(configured, block)
             listed = behind[block]
         first[address] = {
-            f"{location.module}{need[len(home):]}[*]" if homes[need] == home else f"every {need}"
+            f"{location.module}{need[len(home):]} (all)"
+            if homes[need] == home else f"every {need}"
             for need in homes.keys() & listed}
-    return Needs("recorded", first, onward)
+    return Needs("recorded", first, {**onward, **first} if plan.is_stateless else onward)
 
 
 def targeted(graph: StepGraph, targets: Sequence[str], configured: Deps) -> StepGraph:
@@ -10098,6 +10382,1915 @@ def rule_between(graph: StepGraph, name: str, other: str) -> str:
             seen |= helpers
             groups += [graph.deps.get(node, set()) for node in helpers]
     return ""
+
+
+# --- the table of types ---------------------------------------------------------------
+# type_row("aws_s3_bucket")  ->  {"data": [], "always": ["region", "bucket", ...], ...}
+
+# What providers do when an argument changes. A row goes on over indented lines, and the row of a
+# provider holds for all its types. A path such as disk.size covers all that is below it.
+#
+#   version    the release of the provider that the rows describe
+#   data       the objects hold data
+#   unique     two objects cannot have the same name
+#   tagged     the objects get the provider's default tags or labels
+#   always     a change forces a replacement; an argument that no field names is updated in place
+#   sometimes  whether it does depends on the values, or is not known
+#   shrinks    it does only if the number gets smaller
+#   when       PATH=FLAG: it does only if that flag is true
+#   kept       the cloud chooses a value, so it changes nothing to leave the argument out
+#   defaults   PATH=VALUE, unless the default is "", 0 or false
+#   sets       the order of the elements does not count
+#   renews     an update makes these attributes unknown
+#   id         the argument that is also the id
+TYPE_TABLE = """
+aws | version 6.46.0 | always region | kept region
+aws_accessanalyzer_analyzer | always analyzer_name configuration type | defaults type=ACCOUNT
+aws_acm_certificate | always certificate_authority_arn domain_name key_algorithm
+    subject_alternative_names validation_method validation_option | kept domain_name key_algorithm
+    options subject_alternative_names validation_method | sets subject_alternative_names
+    validation_option
+aws_acm_certificate_validation | always certificate_arn validation_record_fqdns
+    | sets validation_record_fqdns
+aws_acmpca_certificate_authority | always certificate_authority_configuration
+    key_storage_security_standard type | kept key_storage_security_standard usage_mode
+    | defaults enabled=true permanent_deletion_time_in_days=30 type=SUBORDINATE
+aws_alb | unique | always customer_owned_ipv4_pool internal load_balancer_type name name_prefix
+    | sometimes secondary_ips_auto_assigned_per_subnet security_groups subnet_mapping subnets
+    | kept enforce_security_group_inbound_rules_on_private_link_traffic internal ip_address_type
+    name name_prefix secondary_ips_auto_assigned_per_subnet security_groups subnet_mapping subnets
+    | defaults client_keep_alive=3600 desync_mitigation_mode=defensive
+    dns_record_client_routing_policy=any_availability_zone enable_http2=true idle_timeout=60
+    load_balancer_type=application xff_header_processing_mode=append | sets security_groups
+    subnet_mapping subnets
+aws_alb_listener | always load_balancer_arn | kept mutual_authentication protocol
+    routing_http_request_x_amzn_mtls_clientcert_header_name
+    routing_http_request_x_amzn_mtls_clientcert_issuer_header_name
+    routing_http_request_x_amzn_mtls_clientcert_leaf_header_name
+    routing_http_request_x_amzn_mtls_clientcert_serial_number_header_name
+    routing_http_request_x_amzn_mtls_clientcert_subject_header_name
+    routing_http_request_x_amzn_mtls_clientcert_validity_header_name
+    routing_http_request_x_amzn_tls_cipher_suite_header_name
+    routing_http_request_x_amzn_tls_version_header_name
+    routing_http_response_access_control_allow_credentials_header_value
+    routing_http_response_access_control_allow_headers_header_value
+    routing_http_response_access_control_allow_methods_header_value
+    routing_http_response_access_control_allow_origin_header_value
+    routing_http_response_access_control_expose_headers_header_value
+    routing_http_response_access_control_max_age_header_value
+    routing_http_response_content_security_policy_header_value routing_http_response_server_enabled
+    routing_http_response_strict_transport_security_header_value
+    routing_http_response_x_content_type_options_header_value
+    routing_http_response_x_frame_options_header_value ssl_policy tcp_idle_timeout_seconds
+aws_alb_listener_rule | always listener_arn | kept priority
+aws_alb_target_group | unique | always ip_address_type name name_prefix port protocol
+    target_control_port target_type vpc_id | sometimes protocol_version
+    | kept connection_termination health_check ip_address_type load_balancing_algorithm_type
+    load_balancing_anomaly_mitigation load_balancing_cross_zone_enabled name name_prefix
+    preserve_client_ip protocol_version stickiness target_failover target_group_health
+    target_health_state | defaults deregistration_delay=300 target_type=instance
+aws_api_gateway_base_path_mapping | always domain_name
+aws_api_gateway_deployment | always rest_api_id triggers variables
+aws_api_gateway_domain_name | always certificate_body certificate_chain certificate_private_key
+    domain_name | kept endpoint_configuration ownership_verification_certificate_arn routing_mode
+    security_policy
+aws_api_gateway_integration | always credentials http_method integration_http_method
+    passthrough_behavior resource_id rest_api_id type | kept cache_namespace passthrough_behavior
+    response_transfer_mode | defaults connection_type=INTERNET timeout_milliseconds=29000
+aws_api_gateway_method | always http_method resource_id rest_api_id
+aws_api_gateway_resource | always rest_api_id
+aws_api_gateway_rest_api | kept api_key_source binary_media_types description
+    disable_execute_api_endpoint endpoint_configuration minimum_compression_size policy
+    | defaults put_rest_api_mode=overwrite
+aws_api_gateway_stage | always rest_api_id stage_name
+aws_apigatewayv2_api | always credentials_arn protocol_type route_key target | kept ip_address_type
+    route_selection_expression | defaults api_key_selection_expression=$request.header.x-api-key
+aws_apigatewayv2_integration | always api_id integration_subtype integration_type
+    | kept timeout_milliseconds | defaults connection_type=INTERNET
+    passthrough_behavior=WHEN_NO_MATCH payload_format_version=1.0
+aws_apigatewayv2_route | always api_id | defaults authorization_type=NONE
+aws_apigatewayv2_stage | always api_id name | kept deployment_id
+aws_appautoscaling_policy | always name resource_id scalable_dimension service_namespace
+    | defaults policy_type=StepScaling
+aws_appautoscaling_target | always resource_id scalable_dimension service_namespace | kept role_arn
+    suspended_state
+aws_athena_workgroup | unique | always name | defaults state=ENABLED | id name
+aws_autoscaling_group | unique | always initial_lifecycle_hook name name_prefix
+    | kept availability_zone_distribution availability_zones capacity_reservation_specification
+    default_cooldown desired_capacity health_check_type initial_lifecycle_hook.default_result
+    launch_template load_balancers mixed_instances_policy name name_prefix service_linked_role_arn
+    target_group_arns traffic_source vpc_zone_identifier | defaults health_check_grace_period=300
+    metrics_granularity=1Minute wait_for_capacity_timeout=10m | sets initial_lifecycle_hook
+    | id name
+aws_autoscaling_policy | always autoscaling_group_name name | kept metric_aggregation_type
+    | defaults enabled=true policy_type=SimpleScaling
+aws_backup_vault | data | unique | always kms_key_arn name | kept kms_key_arn | id name
+aws_budgets_budget | always account_id name name_prefix | kept account_id cost_filter cost_types
+    limit_amount limit_unit name name_prefix time_period_start
+    | defaults time_period_end=2087-06-15_00:00
+aws_cloudfront_cache_policy | unique | defaults default_ttl=86400 max_ttl=31536000
+aws_cloudfront_distribution | always staging | kept continuous_deployment_policy_id
+    | defaults http_version=http2 price_class=PriceClass_All wait_for_deployment=true
+aws_cloudfront_origin_access_control | unique | kept description
+aws_cloudfront_origin_access_identity
+aws_cloudfront_origin_request_policy | unique
+aws_cloudtrail | unique | always name | defaults enable_logging=true
+    include_global_service_events=true
+aws_cloudwatch_dashboard | always dashboard_name
+aws_cloudwatch_event_rule | unique | always event_bus_name name name_prefix | kept name name_prefix
+    | defaults event_bus_name=default
+aws_cloudwatch_event_target | always event_bus_name rule target_id | kept target_id
+    | defaults event_bus_name=default
+aws_cloudwatch_log_destination | always name
+aws_cloudwatch_log_destination_policy | always destination_name
+aws_cloudwatch_log_group | data | unique | always log_group_class name name_prefix
+    | kept deletion_protection_enabled log_group_class name name_prefix | id name
+aws_cloudwatch_log_metric_filter | always log_group_name name | kept apply_on_transformed_logs
+aws_cloudwatch_log_resource_policy | always policy_name resource_arn
+aws_cloudwatch_log_subscription_filter | always destination_arn log_group_name name
+    | kept apply_on_transformed_logs role_arn | defaults distribution=ByLogStream
+aws_cloudwatch_metric_alarm | unique | always alarm_name
+    | kept evaluate_low_sample_count_percentiles | defaults actions_enabled=true
+    treat_missing_data=missing
+aws_cloudwatch_query_definition
+aws_codebuild_project | unique | always name | kept auto_retry_limit description encryption_key
+    | defaults build_timeout=60 project_visibility=PRIVATE queued_timeout=480
+aws_codecommit_repository | data | unique | kept kms_key_id
+aws_codepipeline | unique | always name | defaults execution_mode=SUPERSEDED pipeline_type=V1
+aws_cognito_user_pool | data | always alias_attributes username_attributes username_configuration
+    | kept admin_create_user_config email_verification_message email_verification_subject
+    password_policy sign_in_policy sms_configuration sms_verification_message user_pool_tier
+    username_configuration username_configuration.case_sensitive verification_message_template
+    | defaults deletion_protection=INACTIVE mfa_configuration=OFF | sets alias_attributes
+    username_attributes
+aws_customer_gateway | always bgp_asn bgp_asn_extended certificate_arn device_name ip_address type
+aws_db_instance | data | unique | always availability_zone backup_target character_set_name
+    custom_iam_instance_profile db_name engine kms_key_id nchar_character_set_name s3_import
+    snapshot_identifier storage_encrypted timezone username | sometimes restore_to_point_in_time
+    | kept allocated_storage availability_zone backup_retention_period backup_target backup_window
+    ca_cert_identifier character_set_name database_insights_mode db_name db_subnet_group_name
+    domain_fqdn engine engine_lifecycle_support engine_version identifier identifier_prefix iops
+    kms_key_id license_model maintenance_window master_user_secret_kms_key_id monitoring_role_arn
+    multi_az nchar_character_set_name network_type option_group_name parameter_group_name
+    performance_insights_kms_key_id performance_insights_retention_period port replica_mode
+    snapshot_identifier storage_throughput storage_type timezone username vpc_security_group_ids
+    | defaults auto_minor_version_upgrade=true delete_automated_backups=true
+aws_db_option_group | unique | always engine_name major_engine_version name name_prefix
+    option_group_description | kept name name_prefix option_group_description
+aws_db_parameter_group | unique | always description family name name_prefix | kept description name
+    name_prefix | id name
+aws_db_subnet_group | unique | always name name_prefix | kept description name name_prefix | id name
+aws_default_network_acl | always default_network_acl_id
+aws_default_security_group | always vpc_id | kept egress ingress vpc_id
+aws_docdb_cluster | data | unique | always availability_zones cluster_identifier
+    cluster_identifier_prefix db_subnet_group_name engine kms_key_id master_username port
+    restore_to_point_in_time storage_encrypted | sometimes serverless_v2_scaling_configuration
+    snapshot_identifier | kept availability_zones cluster_identifier cluster_identifier_prefix
+    cluster_members db_cluster_parameter_group_name db_subnet_group_name engine_version kms_key_id
+    master_username network_type preferred_backup_window preferred_maintenance_window
+    vpc_security_group_ids | defaults backup_retention_period=1 engine=docdb port=27017
+    | sets availability_zones | id cluster_identifier
+aws_dynamodb_table | data | unique | always hash_key local_secondary_index.name name range_key
+    restore_date_time restore_to_latest_time | sometimes local_secondary_index.non_key_attributes
+    local_secondary_index.projection_type local_secondary_index.range_key restore_backup_arn
+    restore_source_name restore_source_table_arn | shrinks warm_throughput.read_units_per_second
+    warm_throughput.write_units_per_second | kept attribute global_secondary_index
+    global_table_witness hash_key point_in_time_recovery read_capacity server_side_encryption
+    stream_view_type ttl warm_throughput warm_throughput.read_units_per_second
+    warm_throughput.write_units_per_second write_capacity | defaults billing_mode=PROVISIONED
+    table_class=STANDARD | sets local_secondary_index | id name
+aws_ebs_volume | data | always availability_zone encrypted kms_key_id multi_attach_enabled
+    outpost_arn snapshot_id | kept encrypted iops kms_key_id size snapshot_id throughput type
+aws_ec2_tag | always key resource_id
+aws_ec2_transit_gateway_peering_attachment_accepter | always transit_gateway_attachment_id
+aws_ec2_transit_gateway_route | always blackhole destination_cidr_block
+    transit_gateway_attachment_id transit_gateway_route_table_id
+aws_ec2_transit_gateway_route_table_association | always transit_gateway_attachment_id
+    transit_gateway_route_table_id
+aws_ecr_lifecycle_policy | always policy repository
+aws_ecr_repository | data | unique | always encryption_configuration name
+    | kept encryption_configuration encryption_configuration.kms_key
+    | defaults encryption_configuration.encryption_type=AES256 image_tag_mutability=MUTABLE
+    | id name
+aws_ecr_repository_policy | always repository
+aws_ecrpublic_repository | data | unique | always repository_name
+aws_ecs_cluster | unique | always name | kept setting
+aws_ecs_service | unique | always cluster iam_role launch_type name scheduling_strategy
+    | kept availability_zone_rebalancing cluster deployment_configuration iam_role launch_type
+    platform_version triggers | defaults deployment_maximum_percent=200
+    deployment_minimum_healthy_percent=100 scheduling_strategy=REPLICA
+aws_ecs_task_definition | always container_definitions cpu enable_fault_injection ephemeral_storage
+    execution_role_arn family ipc_mode memory network_mode pid_mode placement_constraints
+    proxy_configuration requires_compatibilities runtime_platform task_role_arn volume
+    | kept enable_fault_injection network_mode volume.configure_at_launch
+    volume.docker_volume_configuration.driver volume.docker_volume_configuration.scope
+    | defaults proxy_configuration.type=APPMESH volume.efs_volume_configuration.root_directory=/
+    volume.s3files_volume_configuration.root_directory=/ | sets placement_constraints
+    requires_compatibilities volume
+aws_efs_access_point | always file_system_id posix_user root_directory | kept root_directory
+    root_directory.creation_info root_directory.path | sets posix_user.secondary_gids
+aws_efs_file_system | data | always availability_zone_name creation_token encrypted kms_key_id
+    performance_mode | kept availability_zone_name creation_token encrypted kms_key_id
+    performance_mode protection | defaults throughput_mode=bursting
+aws_efs_mount_target | always file_system_id ip_address ip_address_type ipv6_address subnet_id
+    | kept ip_address ip_address_type ipv6_address security_groups
+aws_eip | always address domain ipam_pool_id network_border_group public_ipv4_pool | kept domain
+    instance ipam_pool_id network_border_group network_interface public_ipv4_pool
+aws_eip_association | always allocation_id allow_reassociation instance_id network_interface_id
+    private_ip_address public_ip | kept allocation_id instance_id network_interface_id
+    private_ip_address public_ip
+aws_eks_access_entry | always cluster_name principal_arn type | kept kubernetes_groups user_name
+    | defaults type=STANDARD
+aws_eks_access_policy_association | always access_scope cluster_name policy_arn principal_arn
+    | sets access_scope.namespaces
+aws_eks_addon | always addon_name cluster_name namespace_config | kept addon_version
+    configuration_values namespace_config namespace_config.namespace
+aws_eks_cluster | unique | always access_config.bootstrap_cluster_creator_admin_permissions
+    bootstrap_self_managed_addons kubernetes_network_config.ip_family
+    kubernetes_network_config.service_ipv4_cidr name outpost_config.control_plane_instance_type
+    outpost_config.control_plane_placement role_arn | sometimes compute_config.node_role_arn
+    encryption_config | kept access_config compute_config control_plane_scaling_config
+    deletion_protection kubernetes_network_config kubernetes_network_config.ip_family
+    kubernetes_network_config.service_ipv4_cidr storage_config upgrade_policy version
+    | defaults bootstrap_self_managed_addons=true | sets encryption_config.resources | id name
+aws_eks_node_group | unique | always ami_type capacity_type cluster_name disk_size instance_types
+    launch_template.id launch_template.name node_group_name node_group_name_prefix node_role_arn
+    remote_access subnet_ids | kept ami_type capacity_type disk_size instance_types
+    launch_template.id launch_template.name node_group_name node_group_name_prefix
+    node_repair_config release_version update_config version
+    | sets remote_access.source_security_group_ids subnet_ids
+aws_elasticache_cluster | data | unique | always availability_zone cluster_id engine network_type
+    outpost_mode preferred_outpost_arn replication_group_id snapshot_arns snapshot_name
+    subnet_group_name transit_encryption_enabled | sometimes engine_version node_type port
+    | kept apply_immediately availability_zone az_mode engine engine_version ip_discovery
+    maintenance_window network_type node_type num_cache_nodes parameter_group_name port
+    preferred_outpost_arn replication_group_id security_group_ids snapshot_window subnet_group_name
+    transit_encryption_enabled | defaults auto_minor_version_upgrade=true
+aws_elasticache_parameter_group | unique | always description family name | kept description
+aws_elasticache_replication_group | data | unique | always at_rest_encryption_enabled
+    data_tiering_enabled global_replication_group_id kms_key_id network_type replication_group_id
+    security_group_names snapshot_arns snapshot_name subnet_group_name | sometimes engine
+    engine_version node_group_configuration port transit_encryption_enabled | kept apply_immediately
+    at_rest_encryption_enabled auto_minor_version_upgrade cluster_mode data_tiering_enabled engine
+    engine_version global_replication_group_id ip_discovery maintenance_window network_type
+    node_group_configuration node_group_configuration.primary_availability_zone
+    node_group_configuration.primary_outpost_arn node_group_configuration.replica_availability_zones
+    node_group_configuration.replica_outpost_arns node_type num_cache_clusters num_node_groups
+    parameter_group_name replicas_per_node_group security_group_ids security_group_names
+    snapshot_window subnet_group_name transit_encryption_enabled transit_encryption_mode
+    | sets node_group_configuration security_group_names snapshot_arns
+aws_elasticache_subnet_group | unique | always name | kept description
+aws_elasticsearch_domain | data | unique | always advanced_security_options.enabled domain_name
+    | sometimes elasticsearch_version encrypt_at_rest node_to_node_encryption vpc_options
+    | kept access_policies advanced_options advanced_security_options auto_tune_options
+    cluster_config domain_endpoint_options ebs_options encrypt_at_rest encrypt_at_rest.kms_key_id
+    node_to_node_encryption | defaults elasticsearch_version=1.5
+    | sets vpc_options.security_group_ids vpc_options.subnet_ids
+aws_elb | unique | always internal name name_prefix | sometimes subnets | kept availability_zones
+    health_check instances internal name name_prefix security_groups source_security_group subnets
+    | defaults connection_draining_timeout=300 cross_zone_load_balancing=true
+    desync_mitigation_mode=defensive idle_timeout=60 | sets subnets
+aws_flow_log | always deliver_cross_account_role destination_options eni_id iam_role_arn
+    log_destination log_destination_type log_format max_aggregation_interval regional_nat_gateway_id
+    subnet_id traffic_type transit_gateway_attachment_id transit_gateway_id vpc_id
+    | kept log_destination log_format | defaults destination_options.file_format=plain-text
+    log_destination_type=cloud-watch-logs max_aggregation_interval=600
+aws_fsx_lustre_file_system | data | always backup_id copy_tags_to_backups deployment_type
+    drive_cache_type efa_enabled export_path import_path imported_file_chunk_size kms_key_id
+    security_group_ids storage_type subnet_ids | sometimes file_system_type_version
+    metadata_configuration.iops storage_capacity | kept auto_import_policy
+    automatic_backup_retention_days daily_automatic_backup_start_time efa_enabled export_path
+    file_system_type_version imported_file_chunk_size kms_key_id log_configuration
+    metadata_configuration metadata_configuration.iops weekly_maintenance_start_time
+    | defaults data_compression_type=NONE deployment_type=SCRATCH_1 skip_final_backup=true
+    storage_type=SSD | sets security_group_ids
+aws_fsx_ontap_file_system | data | always deployment_type endpoint_ip_address_range kms_key_id
+    preferred_subnet_id security_group_ids storage_type subnet_ids | sometimes ha_pairs
+    throughput_capacity_per_ha_pair | kept daily_automatic_backup_start_time disk_iops_configuration
+    endpoint_ip_address_range ha_pairs kms_key_id route_table_ids throughput_capacity
+    throughput_capacity_per_ha_pair weekly_maintenance_start_time | defaults storage_type=SSD
+    | sets security_group_ids
+aws_fsx_openzfs_file_system | data | always backup_id deployment_type endpoint_ip_address_range
+    kms_key_id preferred_subnet_id root_volume_configuration.copy_tags_to_snapshots
+    security_group_ids storage_type subnet_ids | kept daily_automatic_backup_start_time
+    disk_iops_configuration endpoint_ip_address_range kms_key_id root_volume_configuration
+    route_table_ids weekly_maintenance_start_time | defaults storage_type=SSD
+    | sets security_group_ids
+aws_fsx_windows_file_system | data | always active_directory_id backup_id copy_tags_to_backups
+    deployment_type kms_key_id preferred_subnet_id security_group_ids storage_type subnet_ids
+    | kept audit_log_configuration daily_automatic_backup_start_time disk_iops_configuration
+    kms_key_id preferred_subnet_id storage_capacity weekly_maintenance_start_time
+    | defaults automatic_backup_retention_days=7 deployment_type=SINGLE_AZ_1 storage_type=SSD
+    | sets security_group_ids
+aws_glacier_vault | data | unique | always name
+aws_glue_catalog_database | unique | always catalog_id name | sometimes target_database
+    | kept catalog_id create_table_default_permission location_uri
+aws_glue_catalog_table | unique | always catalog_id database_name name
+    open_table_format_input.iceberg_input.metadata_operation
+    open_table_format_input.iceberg_input.version | sometimes partition_index target_table
+    | kept catalog_id parameters partition_index storage_descriptor table_type
+aws_glue_crawler | unique | always database_name name
+aws_iam_access_key | always pgp_key user | defaults status=Active
+aws_iam_group | unique | defaults path=/
+aws_iam_group_policy_attachment | always group policy_arn
+aws_iam_instance_profile | unique | always name name_prefix path | kept name name_prefix
+    | defaults path=/ | id name
+aws_iam_openid_connect_provider | sometimes url | kept thumbprint_list
+aws_iam_policy | unique | always description name name_prefix path | kept name name_prefix
+    | defaults path=/
+aws_iam_policy_attachment | always name policy_arn
+aws_iam_role | unique | always name name_prefix path | kept inline_policy managed_policy_arns name
+    name_prefix | defaults max_session_duration=3600 path=/ | id name
+aws_iam_role_policy | always name name_prefix role | kept name name_prefix
+aws_iam_role_policy_attachment | always policy_arn role
+aws_iam_service_linked_role | always aws_service_name | sometimes custom_suffix
+aws_iam_user | unique | defaults path=/
+aws_iam_user_policy | always name name_prefix user | kept name name_prefix
+aws_iam_user_policy_attachment | always policy_arn user
+aws_identitystore_group | always identity_store_id
+aws_identitystore_group_membership | always group_id identity_store_id member_id
+aws_identitystore_user | always identity_store_id user_name
+aws_instance | always ami associate_public_ip_address availability_zone ebs_optimized
+    enclave_options hibernation host_id instance_market_options.market_type
+    instance_market_options.spot_options.instance_interruption_behavior
+    instance_market_options.spot_options.spot_instance_type
+    instance_market_options.spot_options.valid_until key_name launch_template.id
+    launch_template.name network_interface placement_group placement_group_id
+    placement_partition_number primary_network_interface private_ip root_block_device.encrypted
+    root_block_device.kms_key_id secondary_network_interface security_groups subnet_id tenancy
+    | sometimes cpu_options.amd_sev_snp ebs_block_device enable_primary_ipv6 ephemeral_block_device
+    instance_market_options.spot_options.max_price ipv6_addresses launch_template.version
+    | when user_data=user_data_replace_on_change user_data_base64=user_data_replace_on_change
+    | kept ami associate_public_ip_address availability_zone capacity_reservation_specification
+    cpu_options cpu_options.amd_sev_snp disable_api_stop disable_api_termination ebs_block_device
+    ebs_block_device.encrypted ebs_block_device.iops ebs_block_device.kms_key_id
+    ebs_block_device.snapshot_id ebs_block_device.tags_all ebs_block_device.throughput
+    ebs_block_device.volume_size ebs_block_device.volume_type ebs_optimized enable_primary_ipv6
+    enclave_options enclave_options.enabled ephemeral_block_device host_id host_resource_group_arn
+    iam_instance_profile instance_initiated_shutdown_behavior instance_market_options
+    instance_market_options.market_type instance_market_options.spot_options
+    instance_market_options.spot_options.instance_interruption_behavior
+    instance_market_options.spot_options.max_price
+    instance_market_options.spot_options.spot_instance_type
+    instance_market_options.spot_options.valid_until instance_type ipv6_address_count ipv6_addresses
+    key_name launch_template.id launch_template.name maintenance_options metadata_options monitoring
+    network_interface placement_group placement_group_id placement_partition_number
+    primary_network_interface private_dns_name_options private_ip root_block_device
+    root_block_device.encrypted root_block_device.kms_key_id secondary_network_interface
+    secondary_private_ips security_groups subnet_id tenancy user_data_base64 vpc_security_group_ids
+    | defaults ebs_block_device.delete_on_termination=true launch_template.version=$Default
+    secondary_network_interface.delete_on_termination=true
+    secondary_network_interface.interface_type=secondary
+    secondary_network_interface.private_ip_address_count=1 source_dest_check=true
+    | sets ebs_block_device ephemeral_block_device network_interface secondary_network_interface
+    security_groups
+aws_internet_gateway | kept vpc_id
+aws_key_pair | unique | always key_name key_name_prefix public_key | kept key_name key_name_prefix
+    | id key_name
+aws_kinesis_firehose_delivery_stream | unique | always destination
+    elasticsearch_configuration.s3_backup_mode elasticsearch_configuration.vpc_config
+    extended_s3_configuration.dynamic_partitioning_configuration.enabled
+    http_endpoint_configuration.secrets_manager_configuration.enabled
+    iceberg_configuration.append_only iceberg_configuration.catalog_arn kinesis_source_configuration
+    msk_source_configuration name opensearch_configuration.s3_backup_mode
+    opensearch_configuration.vpc_config opensearchserverless_configuration.s3_backup_mode
+    opensearchserverless_configuration.vpc_config
+    redshift_configuration.secrets_manager_configuration.enabled
+    snowflake_configuration.secrets_manager_configuration.enabled
+    splunk_configuration.secrets_manager_configuration.enabled
+    | sometimes extended_s3_configuration.dynamic_partitioning_configuration.retry_duration
+    iceberg_configuration.destination_table_configuration | kept arn destination_id
+    http_endpoint_configuration.secrets_manager_configuration
+    http_endpoint_configuration.secrets_manager_configuration.enabled
+    iceberg_configuration.append_only redshift_configuration.secrets_manager_configuration
+    redshift_configuration.secrets_manager_configuration.enabled
+    snowflake_configuration.secrets_manager_configuration
+    snowflake_configuration.secrets_manager_configuration.enabled
+    splunk_configuration.secrets_manager_configuration
+    splunk_configuration.secrets_manager_configuration.enabled version_id
+    | defaults elasticsearch_configuration.s3_backup_mode=FailedDocumentsOnly
+    extended_s3_configuration.dynamic_partitioning_configuration.retry_duration=300
+    opensearch_configuration.s3_backup_mode=FailedDocumentsOnly
+    opensearchserverless_configuration.s3_backup_mode=FailedDocumentsOnly
+    | sets elasticsearch_configuration.vpc_config.security_group_ids
+    elasticsearch_configuration.vpc_config.subnet_ids
+    opensearch_configuration.vpc_config.security_group_ids
+    opensearch_configuration.vpc_config.subnet_ids
+    opensearchserverless_configuration.vpc_config.security_group_ids
+    opensearchserverless_configuration.vpc_config.subnet_ids
+aws_kinesis_stream | data | unique | always name | kept arn max_record_size_in_kib
+    stream_mode_details | defaults encryption_type=NONE retention_period=24
+aws_kms_alias | unique | always name name_prefix | kept name name_prefix | id name
+aws_kms_key | data | always custom_key_store_id customer_master_key_spec key_usage multi_region
+    xks_key_id | kept description multi_region policy rotation_period_in_days
+    | defaults customer_master_key_spec=SYMMETRIC_DEFAULT is_enabled=true key_usage=ENCRYPT_DECRYPT
+aws_lambda_alias | unique | always name | sometimes function_name
+aws_lambda_event_source_mapping | always amazon_managed_kafka_event_source_config event_source_arn
+    queues self_managed_kafka_event_source_config starting_position starting_position_timestamp
+    topics | sometimes self_managed_event_source | kept amazon_managed_kafka_event_source_config
+    amazon_managed_kafka_event_source_config.consumer_group_id maximum_record_age_in_seconds
+    maximum_retry_attempts parallelization_factor self_managed_kafka_event_source_config
+    self_managed_kafka_event_source_config.consumer_group_id | defaults enabled=true
+    | sets amazon_managed_kafka_event_source_config.schema_registry_config.access_config
+    amazon_managed_kafka_event_source_config.schema_registry_config.schema_validation_config
+    self_managed_kafka_event_source_config.schema_registry_config.access_config
+    self_managed_kafka_event_source_config.schema_registry_config.schema_validation_config topics
+aws_lambda_function | unique | always function_name package_type | sometimes durable_config
+    tenancy_config | kept architectures code_sha256 ephemeral_storage logging_config
+    source_code_hash tracing_config | defaults durable_config.retention_period=14 memory_size=128
+    package_type=Zip reserved_concurrent_executions=-1 timeout=3 | id function_name
+aws_lambda_layer_version | always compatible_architectures compatible_runtimes description filename
+    layer_name license_info s3_bucket s3_key s3_object_version skip_destroy source_code_hash
+    | kept source_code_hash | sets compatible_architectures compatible_runtimes
+aws_lambda_permission | always action event_source_token function_name function_url_auth_type
+    invoked_via_function_url principal principal_org_id qualifier source_account source_arn
+    statement_id statement_id_prefix | kept statement_id statement_id_prefix
+aws_launch_configuration | unique | always associate_public_ip_address ebs_block_device
+    ebs_optimized enable_monitoring ephemeral_block_device iam_instance_profile image_id
+    instance_type key_name metadata_options name name_prefix placement_tenancy root_block_device
+    security_groups spot_price user_data user_data_base64 | kept associate_public_ip_address
+    ebs_block_device ebs_block_device.encrypted ebs_block_device.iops ebs_block_device.snapshot_id
+    ebs_block_device.throughput ebs_block_device.volume_size ebs_block_device.volume_type
+    ebs_optimized key_name metadata_options metadata_options.http_endpoint
+    metadata_options.http_put_response_hop_limit metadata_options.http_tokens name name_prefix
+    root_block_device root_block_device.encrypted root_block_device.iops
+    root_block_device.throughput root_block_device.volume_size root_block_device.volume_type
+    | defaults ebs_block_device.delete_on_termination=true enable_monitoring=true
+    root_block_device.delete_on_termination=true | sets ebs_block_device ephemeral_block_device
+    security_groups | id name
+aws_launch_template | unique | always name name_prefix | kept default_version metadata_options name
+    name_prefix | renews latest_version
+aws_lb | unique | always customer_owned_ipv4_pool internal load_balancer_type name name_prefix
+    | sometimes secondary_ips_auto_assigned_per_subnet security_groups subnet_mapping subnets
+    | kept enforce_security_group_inbound_rules_on_private_link_traffic internal ip_address_type
+    name name_prefix secondary_ips_auto_assigned_per_subnet security_groups subnet_mapping subnets
+    | defaults client_keep_alive=3600 desync_mitigation_mode=defensive
+    dns_record_client_routing_policy=any_availability_zone enable_http2=true idle_timeout=60
+    load_balancer_type=application xff_header_processing_mode=append | sets security_groups
+    subnet_mapping subnets
+aws_lb_listener | always load_balancer_arn | kept mutual_authentication protocol
+    routing_http_request_x_amzn_mtls_clientcert_header_name
+    routing_http_request_x_amzn_mtls_clientcert_issuer_header_name
+    routing_http_request_x_amzn_mtls_clientcert_leaf_header_name
+    routing_http_request_x_amzn_mtls_clientcert_serial_number_header_name
+    routing_http_request_x_amzn_mtls_clientcert_subject_header_name
+    routing_http_request_x_amzn_mtls_clientcert_validity_header_name
+    routing_http_request_x_amzn_tls_cipher_suite_header_name
+    routing_http_request_x_amzn_tls_version_header_name
+    routing_http_response_access_control_allow_credentials_header_value
+    routing_http_response_access_control_allow_headers_header_value
+    routing_http_response_access_control_allow_methods_header_value
+    routing_http_response_access_control_allow_origin_header_value
+    routing_http_response_access_control_expose_headers_header_value
+    routing_http_response_access_control_max_age_header_value
+    routing_http_response_content_security_policy_header_value routing_http_response_server_enabled
+    routing_http_response_strict_transport_security_header_value
+    routing_http_response_x_content_type_options_header_value
+    routing_http_response_x_frame_options_header_value ssl_policy tcp_idle_timeout_seconds
+aws_lb_listener_certificate | always certificate_arn listener_arn
+aws_lb_listener_rule | always listener_arn | kept priority
+aws_lb_target_group | unique | always ip_address_type name name_prefix port protocol
+    target_control_port target_type vpc_id | sometimes protocol_version
+    | kept connection_termination health_check ip_address_type load_balancing_algorithm_type
+    load_balancing_anomaly_mitigation load_balancing_cross_zone_enabled name name_prefix
+    preserve_client_ip protocol_version stickiness target_failover target_group_health
+    target_health_state | defaults deregistration_delay=300 target_type=instance
+aws_lb_target_group_attachment | always availability_zone port quic_server_id target_group_arn
+    target_id
+aws_memorydb_cluster | data | unique | always auto_minor_version_upgrade data_tiering kms_key_arn
+    multi_region_cluster_name name name_prefix network_type port snapshot_arns snapshot_name
+    subnet_group_name tls_enabled | kept description engine engine_version ip_discovery
+    maintenance_window name name_prefix network_type parameter_group_name port
+    snapshot_retention_limit snapshot_window subnet_group_name
+    | defaults auto_minor_version_upgrade=true num_replicas_per_shard=1 num_shards=1
+    tls_enabled=true
+aws_mq_broker | data | unique | always broker_name data_replication_primary_broker_arn
+    deployment_mode encryption_options engine_type publicly_accessible subnet_ids
+    | sometimes ldap_server_metadata | kept authentication_strategy configuration
+    data_replication_mode encryption_options.kms_key_id maintenance_window_start_time storage_type
+    subnet_ids | defaults deployment_mode=SINGLE_INSTANCE encryption_options.use_aws_owned_key=true
+    | sets subnet_ids
+aws_msk_cluster | data | unique | always broker_node_group_info.az_distribution
+    broker_node_group_info.client_subnets broker_node_group_info.security_groups cluster_name
+    encryption_info.encryption_at_rest_kms_key_arn encryption_info.encryption_in_transit.in_cluster
+    | sometimes encryption_info.encryption_in_transit.client_broker kafka_version storage_mode
+    | kept encryption_info.encryption_at_rest_kms_key_arn rebalancing storage_mode
+    | defaults broker_node_group_info.az_distribution=DEFAULT
+    encryption_info.encryption_in_transit.client_broker=TLS
+    encryption_info.encryption_in_transit.in_cluster=true enhanced_monitoring=DEFAULT
+    | sets broker_node_group_info.client_subnets broker_node_group_info.security_groups
+aws_nat_gateway | always allocation_id availability_mode connectivity_type private_ip subnet_id
+    vpc_id | sometimes availability_zone_address secondary_private_ip_address_count
+    | kept availability_mode availability_zone_address.availability_zone_id private_ip
+    secondary_allocation_ids secondary_private_ip_address_count secondary_private_ip_addresses
+    vpc_id | defaults connectivity_type=public | sets availability_zone_address
+    availability_zone_address.allocation_ids
+aws_neptune_cluster | data | unique | always availability_zones cluster_identifier
+    cluster_identifier_prefix engine kms_key_arn neptune_subnet_group_name port storage_encrypted
+    | sometimes snapshot_identifier | kept allow_major_version_upgrade apply_immediately
+    availability_zones cluster_identifier cluster_identifier_prefix engine_version kms_key_arn
+    neptune_cluster_parameter_group_name neptune_subnet_group_name preferred_backup_window
+    preferred_maintenance_window storage_type vpc_security_group_ids
+    | defaults backup_retention_period=1 engine=neptune port=8182 | sets availability_zones
+    | id cluster_identifier
+aws_network_acl | always vpc_id | kept egress ingress subnet_ids
+aws_network_acl_rule | always cidr_block egress from_port icmp_code icmp_type ipv6_cidr_block
+    network_acl_id rule_action rule_number to_port | sometimes protocol
+aws_network_interface | always interface_type subnet_id | sometimes enable_primary_ipv6
+    private_ip_list private_ips | kept attachment enable_primary_ipv6 interface_type
+    ipv4_prefix_count ipv4_prefixes ipv6_address_count ipv6_address_list ipv6_addresses
+    ipv6_prefix_count ipv6_prefixes private_ip private_ip_list private_ips private_ips_count
+    security_groups | defaults source_dest_check=true | sets private_ips
+aws_networkfirewall_firewall | always name transit_gateway_id vpc_id
+    | kept availability_zone_mapping
+aws_networkfirewall_firewall_policy | always firewall_policy.stateless_custom_action.action_name
+    name | sometimes firewall_policy.stateless_custom_action.action_definition
+    | sets firewall_policy.stateless_custom_action
+    firewall_policy.stateless_custom_action.action_definition.publish_metric_action.dimension
+aws_networkfirewall_rule_group | always capacity name
+    rule_group.rules_source.stateless_rules_and_custom_actions.custom_action.action_name
+    | sometimes
+    rule_group.rules_source.stateless_rules_and_custom_actions.custom_action.action_definition
+    | kept rule_group
+    | sets rule_group.rules_source.stateless_rules_and_custom_actions.custom_action
+rule_group.rules_source.stateless_rules_and_custom_actions.custom_action.action_definition.publish_metric_action.dimension
+aws_opensearch_domain | data | unique | always domain_name
+    | sometimes advanced_security_options.enabled encrypt_at_rest engine_version ip_address_type
+    node_to_node_encryption vpc_options | kept access_policies advanced_options
+    advanced_security_options aiml_options auto_tune_options cluster_config
+    deployment_strategy_options domain_endpoint_options ebs_options encrypt_at_rest
+    encrypt_at_rest.kms_key_id engine_version ip_address_type node_to_node_encryption
+    off_peak_window_options software_update_options | sets vpc_options.security_group_ids
+    vpc_options.subnet_ids
+aws_organizations_account | always email iam_user_access_to_billing role_name | kept parent_id
+aws_organizations_organization | sometimes feature_set | defaults feature_set=ALL
+aws_organizations_organizational_unit | always parent_id
+aws_rds_cluster | data | unique | always availability_zones cluster_identifier
+    cluster_identifier_prefix cluster_scalability_type database_name db_subnet_group_name
+    db_system_id engine kms_key_id master_username restore_to_point_in_time s3_import source_region
+    storage_encrypted | sometimes engine_mode snapshot_identifier storage_type
+    | kept allocated_storage apply_immediately availability_zones backup_retention_period
+    ca_certificate_identifier cluster_identifier cluster_identifier_prefix cluster_members
+    cluster_scalability_type database_insights_mode database_name db_cluster_parameter_group_name
+    db_subnet_group_name db_system_id engine_lifecycle_support engine_version iam_roles kms_key_id
+    master_user_secret_kms_key_id master_username monitoring_interval monitoring_role_arn
+    network_type performance_insights_kms_key_id performance_insights_retention_period port
+    preferred_backup_window preferred_maintenance_window storage_encrypted storage_type
+    vpc_security_group_ids | defaults delete_automated_backups=true engine_mode=provisioned
+    | sets availability_zones | id cluster_identifier
+aws_rds_cluster_instance | unique | always availability_zone cluster_identifier
+    custom_iam_instance_profile db_subnet_group_name engine identifier identifier_prefix
+    | kept apply_immediately availability_zone ca_cert_identifier db_parameter_group_name
+    db_subnet_group_name engine_version identifier identifier_prefix monitoring_role_arn
+    performance_insights_enabled performance_insights_kms_key_id
+    performance_insights_retention_period preferred_backup_window preferred_maintenance_window
+    publicly_accessible | defaults auto_minor_version_upgrade=true
+aws_rds_cluster_parameter_group | unique | always description family name name_prefix
+    | kept description name name_prefix | id name
+aws_redshift_cluster | data | unique | always cluster_identifier cluster_subnet_group_name
+    master_username snapshot_arn snapshot_cluster_identifier snapshot_identifier
+    | kept aqua_configuration_status availability_zone cluster_parameter_group_name
+    cluster_subnet_group_name cluster_type database_name default_iam_role_arn enhanced_vpc_routing
+    iam_roles kms_key_id master_password_secret_kms_key_id preferred_maintenance_window
+    vpc_security_group_ids | defaults allow_version_upgrade=true
+    automated_snapshot_retention_period=1 cluster_version=1.0 encrypted=true
+    maintenance_track_name=current manual_snapshot_retention_period=-1 number_of_nodes=1 port=5439
+    | id cluster_identifier
+aws_redshiftserverless_namespace | data | unique | always db_name namespace_name
+    | kept admin_password_secret_kms_key_id admin_username db_name iam_roles kms_key_id
+aws_route | always destination_cidr_block destination_ipv6_cidr_block destination_prefix_list_id
+    route_table_id | kept network_interface_id
+aws_route53_health_check | always measure_latency reference_name request_interval
+    routing_control_arn type | kept enable_sni failure_threshold regions triggers
+aws_route53_record | always name type zone_id | kept allow_overwrite
+aws_route53_zone | always delegation_set_id name | kept comment enable_accelerated_recovery
+aws_route53_zone_association | always vpc_id vpc_region zone_id | kept vpc_region
+aws_route_table | always vpc_id | kept propagating_vgws route
+aws_route_table_association | always gateway_id subnet_id
+aws_s3_bucket | data | unique | always bucket bucket_namespace bucket_prefix
+    object_lock_configuration.object_lock_enabled object_lock_enabled | kept acceleration_status acl
+    bucket bucket_namespace bucket_prefix cors_rule grant lifecycle_rule logging
+    object_lock_configuration object_lock_enabled policy replication_configuration request_payer
+    server_side_encryption_configuration versioning website | id bucket
+aws_s3_bucket_acl | always bucket | sometimes expected_bucket_owner | kept access_control_policy
+aws_s3_bucket_cors_configuration | always bucket | sometimes expected_bucket_owner
+aws_s3_bucket_inventory | always bucket name | defaults enabled=true
+aws_s3_bucket_lifecycle_configuration | always bucket | sometimes expected_bucket_owner
+    | kept expected_bucket_owner
+    | defaults transition_default_minimum_object_size=all_storage_classes_128K
+aws_s3_bucket_logging | always bucket | sometimes expected_bucket_owner
+aws_s3_bucket_notification | always bucket
+aws_s3_bucket_object | always bucket key | kept bucket_key_enabled content_type etag kms_key_id
+    server_side_encryption storage_class | defaults acl=private
+aws_s3_bucket_ownership_controls | always bucket | id bucket
+aws_s3_bucket_policy | always bucket | id bucket
+aws_s3_bucket_public_access_block | always bucket | id bucket
+aws_s3_bucket_replication_configuration | always bucket
+aws_s3_bucket_server_side_encryption_configuration | always bucket | sometimes expected_bucket_owner
+aws_s3_bucket_versioning | always bucket | sometimes expected_bucket_owner
+aws_s3_bucket_website_configuration | always bucket | sometimes expected_bucket_owner
+    | kept routing_rule routing_rules
+aws_s3_object | always bucket key | kept acl bucket_key_enabled content_type etag kms_key_id
+    server_side_encryption storage_class
+aws_scheduler_schedule | unique | always group_name name name_prefix | kept action_after_completion
+    group_name name name_prefix | defaults schedule_expression_timezone=UTC state=ENABLED
+aws_secretsmanager_secret | data | unique | always name name_prefix | kept name name_prefix policy
+    replica | defaults recovery_window_in_days=30
+aws_secretsmanager_secret_version | always secret_binary secret_id secret_string
+    | sometimes secret_string_wo secret_string_wo_version | kept version_stages
+aws_security_group | unique | always description name name_prefix vpc_id | kept description egress
+    ingress name name_prefix vpc_id
+aws_security_group_rule | always cidr_blocks from_port ipv6_cidr_blocks prefix_list_ids
+    security_group_id self source_security_group_id to_port type | sometimes protocol
+    | kept source_security_group_id
+aws_ses_domain_dkim | always domain
+aws_ses_domain_identity | always domain
+aws_sfn_state_machine | unique | always name name_prefix type | kept encryption_configuration
+    logging_configuration name name_prefix tracing_configuration | defaults type=STANDARD
+aws_shield_protection | always name resource_arn
+aws_sns_topic | unique | always fifo_topic name name_prefix | kept fifo_throughput_scope name
+    name_prefix policy signature_version tracing_config
+aws_sns_topic_policy | always arn
+aws_sns_topic_subscription | always endpoint protocol topic_arn | kept filter_policy_scope
+    | defaults confirmation_timeout_in_minutes=1
+aws_sqs_queue | data | unique | always fifo_queue name name_prefix | kept deduplication_scope
+    fifo_throughput_limit kms_data_key_reuse_period_seconds name name_prefix policy
+    redrive_allow_policy redrive_policy sqs_managed_sse_enabled | defaults max_message_size=262144
+    message_retention_seconds=345600 visibility_timeout_seconds=30
+aws_sqs_queue_policy | always queue_url
+aws_ssm_parameter | unique | always data_type name | sometimes tier | kept arn data_type
+    insecure_value key_id tier value | id name
+aws_ssoadmin_account_assignment | always instance_arn permission_set_arn principal_id principal_type
+    target_id target_type
+aws_ssoadmin_customer_managed_policy_attachment | always customer_managed_policy_reference
+    instance_arn permission_set_arn | defaults customer_managed_policy_reference.path=/
+aws_ssoadmin_managed_policy_attachment | always instance_arn managed_policy_arn permission_set_arn
+aws_ssoadmin_permission_set | always instance_arn name | defaults session_duration=PT1H
+aws_ssoadmin_permission_set_inline_policy | always instance_arn permission_set_arn
+aws_subnet | always availability_zone availability_zone_id cidr_block ipv4_ipam_pool_id
+    ipv4_netmask_length ipv6_ipam_pool_id ipv6_native ipv6_netmask_length outpost_arn vpc_id
+    | sometimes ipv6_cidr_block | kept availability_zone availability_zone_id cidr_block
+    ipv6_cidr_block private_dns_hostname_type_on_launch
+aws_timestreamwrite_table | data | always database_name schema.composite_partition_key.name
+    schema.composite_partition_key.type table_name | kept magnetic_store_write_properties
+    retention_properties schema schema.composite_partition_key
+aws_volume_attachment | always device_name instance_id volume_id
+aws_vpc | always cidr_block ipv4_ipam_pool_id ipv4_netmask_length | sometimes instance_tenancy
+    | kept cidr_block enable_dns_hostnames enable_network_address_usage_metrics ipv6_cidr_block
+    ipv6_cidr_block_network_border_group | defaults enable_dns_support=true instance_tenancy=default
+aws_vpc_endpoint | always dns_options.private_dns_preference
+    dns_options.private_dns_specified_domains resource_configuration_arn service_name
+    service_network_arn service_region vpc_endpoint_type vpc_id | sometimes private_dns_enabled
+    | kept dns_options dns_options.private_dns_preference dns_options.private_dns_specified_domains
+    ip_address_type policy private_dns_enabled route_table_ids security_group_ids service_region
+    subnet_configuration subnet_ids | defaults vpc_endpoint_type=Gateway
+    | sets dns_options.private_dns_specified_domains
+aws_vpc_endpoint_route_table_association | always route_table_id vpc_endpoint_id
+aws_vpc_peering_connection | always peer_owner_id peer_region peer_vpc_id vpc_id | kept accepter
+    peer_owner_id peer_region requester
+aws_vpc_security_group_egress_rule | always security_group_id | sometimes cidr_ipv4 cidr_ipv6
+    prefix_list_id referenced_security_group_id
+aws_vpc_security_group_ingress_rule | always security_group_id | sometimes cidr_ipv4 cidr_ipv6
+    prefix_list_id referenced_security_group_id
+aws_vpn_connection | always enable_acceleration static_routes_only tunnel_bandwidth
+    tunnel_inside_ip_version type vpn_concentrator_id | kept enable_acceleration
+    local_ipv4_network_cidr local_ipv6_network_cidr outside_ip_address_type preshared_key_storage
+    remote_ipv4_network_cidr remote_ipv6_network_cidr static_routes_only tunnel1_inside_cidr
+    tunnel1_inside_ipv6_cidr tunnel1_log_options tunnel1_preshared_key tunnel2_inside_cidr
+    tunnel2_inside_ipv6_cidr tunnel2_log_options tunnel2_preshared_key tunnel_bandwidth
+    tunnel_inside_ip_version
+aws_vpn_gateway | always amazon_side_asn availability_zone | kept amazon_side_asn vpc_id
+aws_vpn_gateway_attachment | always vpc_id vpn_gateway_id
+aws_vpn_gateway_route_propagation | always route_table_id vpn_gateway_id
+aws_wafv2_ip_set | unique | always ip_address_version name name_prefix scope | kept name name_prefix
+aws_wafv2_regex_pattern_set | unique | always name name_prefix scope | kept name name_prefix
+aws_wafv2_rule_group | unique | always capacity name name_prefix scope | kept name name_prefix
+aws_wafv2_web_acl | unique | always name name_prefix scope | kept name name_prefix
+aws_wafv2_web_acl_association | always resource_arn web_acl_arn
+aws_wafv2_web_acl_logging_configuration | always log_destination_configs resource_arn
+    | sets log_destination_configs
+azurerm | version 4.74.0
+azurerm_api_management_api | unique | always api_management_name name resource_group_name revision
+    | kept api_type display_name path protocols service_url subscription_key_parameter_names version
+    version_set_id | defaults subscription_required=true
+azurerm_api_management_api_diagnostic | always api_management_name api_name identifier
+    resource_group_name | kept always_log_errors backend_request backend_response frontend_request
+    frontend_response http_correlation_protocol log_client_ip sampling_percentage verbosity
+    | defaults operation_name_format=Name
+azurerm_api_management_api_operation | always api_management_name api_name operation_id
+    resource_group_name | kept request
+azurerm_api_management_api_operation_policy | always api_management_name api_name operation_id
+    resource_group_name | kept xml_content
+azurerm_api_management_api_policy | always api_management_name api_name resource_group_name
+    | kept xml_content
+azurerm_api_management_certificate | unique | always api_management_name name resource_group_name
+azurerm_api_management_named_value | unique | always api_management_name name resource_group_name
+azurerm_api_management_product | always api_management_name product_id resource_group_name
+    | defaults subscription_required=true
+azurerm_api_management_product_api | always api_management_name api_name product_id
+    resource_group_name
+azurerm_api_management_product_policy | always api_management_name product_id resource_group_name
+    | kept xml_content
+azurerm_application_gateway | unique | always location name resource_group_name zones
+    | kept enable_http2 http2_enabled ssl_policy | sets zones
+azurerm_application_insights | unique | always application_type location name resource_group_name
+    | kept workspace_id | defaults daily_data_cap_in_gb=100 internet_ingestion_enabled=true
+    internet_query_enabled=true retention_in_days=90 sampling_percentage=100
+azurerm_automation_schedule | unique | always automation_account_name name resource_group_name
+    | kept expiry_time interval start_time | defaults timezone=Etc/UTC
+azurerm_cdn_frontdoor_custom_domain | unique | always cdn_frontdoor_profile_id host_name name
+azurerm_cdn_frontdoor_endpoint | unique | always cdn_frontdoor_profile_id name
+    | defaults enabled=true
+azurerm_cdn_frontdoor_origin | unique | always cdn_frontdoor_origin_group_id name
+    private_link.location | defaults enabled=true http_port=80 https_port=443 priority=1 weight=500
+azurerm_cdn_frontdoor_origin_group | unique | always cdn_frontdoor_profile_id name
+    | defaults restore_traffic_time_to_healed_or_new_endpoint_in_minutes=10
+    session_affinity_enabled=true
+azurerm_cdn_frontdoor_route | unique | always cdn_frontdoor_endpoint_id name | defaults enabled=true
+    forwarding_protocol=MatchRequest https_redirect_enabled=true link_to_default_domain=true
+azurerm_cdn_frontdoor_rule | unique | always cdn_frontdoor_rule_set_id name
+    | defaults behavior_on_match=Continue
+azurerm_container_app | unique | always container_app_environment_id name resource_group_name
+azurerm_container_app_environment | unique | always dapr_application_insights_connection_string
+    infrastructure_subnet_id internal_load_balancer_enabled location name resource_group_name
+    zone_redundancy_enabled | sometimes infrastructure_resource_group_name workload_profile
+    | kept logs_destination public_network_access | sets workload_profile
+azurerm_container_registry | data | unique | always location name resource_group_name
+    zone_redundancy_enabled | kept encryption network_rule_set | defaults export_policy_enabled=true
+    network_rule_bypass_option=AzureServices public_network_access_enabled=true
+azurerm_cosmosdb_account | data | unique | always create_mode free_tier_enabled kind location name
+    resource_group_name restore | sometimes analytical_storage_enabled backup.type capabilities
+    key_vault_key_id managed_hsm_key_id | kept analytical_storage backup capabilities capacity
+    create_mode mongo_server_version | defaults access_key_metadata_writes_enabled=true
+    default_identity_type=FirstPartyIdentity kind=GlobalDocumentDB minimal_tls_version=Tls12
+    public_network_access_enabled=true | sets capabilities restore.database
+    restore.database.collection_names
+azurerm_cosmosdb_gremlin_database | data | unique | always account_name name resource_group_name
+    | kept throughput
+azurerm_cosmosdb_mongo_collection | data | unique | always account_name database_name name
+    resource_group_name shard_key | kept throughput
+azurerm_cosmosdb_mongo_database | data | unique | always account_name name resource_group_name
+    | kept throughput
+azurerm_cosmosdb_sql_container | data | unique | always account_name database_name name
+    partition_key_kind partition_key_paths resource_group_name unique_key
+    | sometimes analytical_storage_ttl partition_key_version | kept conflict_resolution_policy
+    indexing_policy throughput | defaults partition_key_kind=Hash | sets unique_key unique_key.paths
+azurerm_cosmosdb_sql_database | data | unique | always account_name name resource_group_name
+    | kept throughput
+azurerm_data_factory | unique | always location name resource_group_name
+    | sometimes managed_virtual_network_enabled | kept customer_managed_key_id
+    customer_managed_key_identity_id | defaults public_network_enabled=true
+azurerm_data_factory_custom_dataset | unique | always data_factory_id name type
+azurerm_data_factory_linked_service_azure_blob_storage | unique | always data_factory_id name
+    | kept key_vault_sas_token sas_token_linked_key_vault_key
+azurerm_data_factory_linked_service_kusto | unique | always data_factory_id name
+azurerm_data_factory_pipeline | unique | always data_factory_id name
+azurerm_databricks_access_connector | unique | always location name resource_group_name
+azurerm_databricks_workspace | unique | always custom_parameters.machine_learning_workspace_id
+    custom_parameters.nat_gateway_name custom_parameters.private_subnet_name
+    custom_parameters.public_ip_name custom_parameters.public_subnet_name
+    custom_parameters.storage_account_name custom_parameters.virtual_network_id
+    custom_parameters.vnet_address_prefix infrastructure_encryption_enabled
+    load_balancer_backend_address_pool_id location managed_resource_group_name name
+    resource_group_name | sometimes enhanced_security_compliance.compliance_security_profile_enabled
+    enhanced_security_compliance.compliance_security_profile_standards sku | kept custom_parameters
+    custom_parameters.nat_gateway_name custom_parameters.public_ip_name
+    custom_parameters.storage_account_name custom_parameters.vnet_address_prefix
+    managed_resource_group_name | defaults public_network_access_enabled=true
+    | sets enhanced_security_compliance.compliance_security_profile_standards
+azurerm_disk_encryption_set | unique | always encryption_type location name resource_group_name
+    | sometimes identity.type | kept key_vault_key_id managed_hsm_key_id
+    | defaults encryption_type=EncryptionAtRestWithCustomerKey
+azurerm_dns_a_record | unique | always name resource_group_name zone_name
+azurerm_dns_cname_record | unique | always name resource_group_name zone_name
+azurerm_dns_ns_record | unique | always name resource_group_name zone_name
+azurerm_dns_txt_record | unique | always name resource_group_name zone_name
+azurerm_dns_zone | unique | always name resource_group_name | kept soa_record
+azurerm_eventgrid_event_subscription | unique | always event_delivery_schema name scope
+    | kept eventhub_endpoint_id hybrid_connection_endpoint_id included_event_types retry_policy
+    | defaults event_delivery_schema=EventGridSchema
+azurerm_eventgrid_system_topic | unique | always location name resource_group_name
+    source_arm_resource_id source_resource_id topic_type | kept source_arm_resource_id
+    source_resource_id
+azurerm_eventgrid_system_topic_event_subscription | unique | always event_delivery_schema name
+    resource_group_name system_topic | kept eventhub_endpoint_id hybrid_connection_endpoint_id
+    included_event_types retry_policy | defaults event_delivery_schema=EventGridSchema
+azurerm_eventgrid_topic | unique | always input_mapping_default_values input_mapping_fields
+    input_schema location name resource_group_name | defaults input_schema=EventGridSchema
+    local_auth_enabled=true public_network_access_enabled=true
+azurerm_eventhub | data | unique | always name retention_description.cleanup_policy
+    | kept message_retention namespace_id namespace_name resource_group_name retention_description
+    | defaults status=Active
+azurerm_eventhub_authorization_rule | unique | always eventhub_name name namespace_name
+    resource_group_name
+azurerm_eventhub_namespace | unique | always dedicated_cluster_id location name resource_group_name
+    | sometimes sku | kept network_rulesets | defaults capacity=1 local_authentication_enabled=true
+    minimum_tls_version=1.2 public_network_access_enabled=true
+azurerm_federated_identity_credential | unique | always name parent_id user_assigned_identity_id
+    | kept parent_id resource_group_name user_assigned_identity_id
+azurerm_firewall | unique | always ip_configuration.subnet_id location
+    management_ip_configuration.subnet_id name resource_group_name sku_name zones
+    | kept dns_proxy_enabled threat_intel_mode | sets zones
+azurerm_firewall_application_rule_collection | unique | always azure_firewall_name name
+    resource_group_name
+azurerm_firewall_network_rule_collection | unique | always azure_firewall_name name
+    resource_group_name
+azurerm_ip_group | unique | always location name resource_group_name
+azurerm_key_vault | data | unique | always location name resource_group_name | kept access_policy
+    contact enable_rbac_authorization network_acls rbac_authorization_enabled
+    | defaults public_network_access_enabled=true soft_delete_retention_days=90
+azurerm_key_vault_access_policy | always application_id key_vault_id object_id tenant_id
+azurerm_key_vault_certificate | unique | always key_vault_id name | kept certificate_policy
+azurerm_key_vault_key | data | unique | always key_size key_type key_vault_id name | sometimes curve
+    expiration_date | kept curve
+azurerm_key_vault_secret | unique | always key_vault_id name
+azurerm_kubernetes_cluster | unique | always default_node_pool.capacity_reservation_group_id
+    default_node_pool.gpu_driver default_node_pool.gpu_instance default_node_pool.host_group_id
+    default_node_pool.node_network_profile.node_public_ip_tags
+    default_node_pool.node_public_ip_prefix_id default_node_pool.proximity_placement_group_id
+    default_node_pool.type disk_encryption_set_id dns_prefix dns_prefix_private_cluster edge_zone
+    kubelet_identity linux_profile location name network_profile.dns_service_ip
+    network_profile.ip_versions network_profile.load_balancer_sku network_profile.network_mode
+    network_profile.service_cidr network_profile.service_cidrs node_resource_group
+    private_cluster_enabled private_dns_zone_id resource_group_name
+    role_based_access_control_enabled windows_profile.admin_username
+    | sometimes api_server_access_profile.subnet_id default_node_pool.name
+    default_node_pool.upgrade_settings.drain_timeout_in_minutes
+    default_node_pool.upgrade_settings.undrainable_node_behavior network_profile.network_data_plane
+    network_profile.network_plugin network_profile.network_plugin_mode
+    network_profile.network_policy network_profile.pod_cidr network_profile.pod_cidrs
+    oidc_issuer_enabled service_principal.client_id windows_profile.gmsa | kept auto_scaler_profile
+    bootstrap_profile kubelet_identity kubelet_identity.client_id kubelet_identity.object_id
+    kubelet_identity.user_assigned_identity_id kubernetes_version network_profile
+    network_profile.dns_service_ip network_profile.ip_versions network_profile.network_mode
+    network_profile.network_policy network_profile.pod_cidr network_profile.pod_cidrs
+    network_profile.service_cidr network_profile.service_cidrs node_provisioning_profile
+    node_resource_group oidc_issuer_enabled private_dns_zone_id windows_profile
+    | defaults default_node_pool.type=VirtualMachineScaleSets
+    network_profile.load_balancer_sku=standard network_profile.network_data_plane=azure
+    node_os_upgrade_channel=NodeImage role_based_access_control_enabled=true
+    run_command_enabled=true sku_tier=Free support_plan=KubernetesOfficial
+azurerm_kubernetes_cluster_node_pool | unique | always capacity_reservation_group_id eviction_policy
+    gpu_driver gpu_instance host_group_id kubernetes_cluster_id name
+    node_network_profile.node_public_ip_tags node_public_ip_prefix_id os_type priority
+    proximity_placement_group_id spot_max_price windows_profile | sometimes os_sku
+    upgrade_settings.drain_timeout_in_minutes upgrade_settings.undrainable_node_behavior
+    | kept kubelet_disk_type max_pods node_count node_labels orchestrator_version os_disk_size_gb
+    os_sku vm_size | defaults mode=User os_disk_type=Managed os_type=Linux priority=Regular
+    scale_down_mode=Delete spot_max_price=-1 windows_profile.outbound_nat_enabled=true
+azurerm_lb | unique | always edge_zone location name resource_group_name sku sku_tier
+    | sometimes frontend_ip_configuration
+    | kept frontend_ip_configuration.gateway_load_balancer_frontend_ip_configuration_id
+    frontend_ip_configuration.private_ip_address
+    frontend_ip_configuration.private_ip_address_allocation
+    frontend_ip_configuration.private_ip_address_version
+    frontend_ip_configuration.public_ip_prefix_id public_ip_address_id subnet_id
+    | defaults sku=Standard sku_tier=Regional | sets frontend_ip_configuration.zones
+azurerm_lb_backend_address_pool | unique | always loadbalancer_id name synchronous_mode
+azurerm_lb_probe | unique | always loadbalancer_id name | defaults interval_in_seconds=15
+    number_of_probes=2 probe_threshold=1 protocol=Tcp
+azurerm_lb_rule | unique | always loadbalancer_id name | kept enable_floating_ip enable_tcp_reset
+    floating_ip_enabled tcp_reset_enabled | defaults idle_timeout_in_minutes=4
+    load_distribution=Default
+azurerm_linux_function_app | unique | always location name resource_group_name
+    | sometimes service_plan_id | kept key_vault_reference_identity_id zip_deploy_file
+    | defaults builtin_logging_enabled=true client_certificate_mode=Optional enabled=true
+    ftp_publish_basic_authentication_enabled=true functions_extension_version=~4
+    public_network_access_enabled=true webdeploy_publish_basic_authentication_enabled=true
+azurerm_linux_virtual_machine | unique | always admin_password admin_ssh_key admin_username
+    availability_set_id computer_name custom_data disable_password_authentication edge_zone
+    eviction_policy location name os_disk.diff_disk_settings os_disk.name
+    os_disk.secure_vm_disk_encryption_set_id os_disk.security_encryption_type
+    os_disk.storage_account_type os_managed_disk_id plan platform_fault_domain priority
+    provision_vm_agent resource_group_name secure_boot_enabled source_image_id
+    source_image_reference vtpm_enabled zone | kept allow_extension_operations computer_name
+    disable_password_authentication disk_controller_type os_disk.name os_disk.storage_account_type
+    os_managed_disk_id patch_assessment_mode patch_mode provision_vm_agent termination_notification
+    vm_agent_platform_updates_enabled | defaults extensions_time_budget=PT1H30M max_bid_price=-1
+    os_disk.diff_disk_settings.placement=CacheDisk platform_fault_domain=-1 priority=Regular
+    | sets admin_ssh_key
+azurerm_linux_web_app | unique | always location name resource_group_name
+    | kept key_vault_reference_identity_id zip_deploy_file
+    | defaults client_certificate_mode=Required enabled=true
+    ftp_publish_basic_authentication_enabled=true public_network_access_enabled=true
+    webdeploy_publish_basic_authentication_enabled=true
+azurerm_log_analytics_linked_storage_account | always data_source_type resource_group_name
+    workspace_id workspace_resource_id | kept workspace_id workspace_resource_id
+azurerm_log_analytics_workspace | data | unique | always location name resource_group_name
+    | sometimes sku | kept local_authentication_disabled local_authentication_enabled
+    retention_in_days sku | defaults allow_resource_only_permissions=true daily_quota_gb=-1
+    internet_ingestion_enabled=true internet_query_enabled=true
+azurerm_managed_disk | data | unique | always create_option edge_zone gallery_image_reference_id
+    hyper_v_generation image_reference_id location logical_sector_size name performance_plus_enabled
+    resource_group_name secure_vm_disk_encryption_set_id security_type source_resource_id source_uri
+    storage_account_id trusted_launch_enabled upload_size_bytes zone | sometimes encryption_settings
+    | kept disk_iops_read_only disk_iops_read_write disk_mbps_read_only disk_mbps_read_write
+    disk_size_gb logical_sector_size max_shares source_uri tier
+    | defaults network_access_policy=AllowAll public_network_access_enabled=true
+azurerm_management_lock | unique | always lock_level name notes scope
+azurerm_monitor_action_group | unique | always location name resource_group_name
+    | defaults enabled=true location=global
+azurerm_monitor_data_collection_rule_association | always name target_resource_id
+    | defaults name=configurationAccessEndpoint
+azurerm_monitor_diagnostic_setting | unique | always name target_resource_id | kept enabled_metric
+    log_analytics_destination_type metric
+azurerm_monitor_metric_alert | unique | always name resource_group_name
+    | kept target_resource_location target_resource_type | defaults auto_mitigate=true enabled=true
+    frequency=PT1M severity=3 window_size=PT5M
+azurerm_monitor_private_link_scoped_service | unique | always linked_resource_id name
+    resource_group_name scope_name
+azurerm_monitor_scheduled_query_rules_alert_v2 | unique | always location name resource_group_name
+    scopes | defaults enabled=true
+azurerm_mssql_database | data | unique | always collation create_mode creation_source_database_id
+    ledger_enabled name secondary_type server_id | sometimes enclave_type sku_name
+    | kept auto_pause_delay_in_minutes collation creation_source_database_id enclave_type
+    ledger_enabled license_type long_term_retention_policy maintenance_configuration_name
+    max_size_gb min_capacity read_replica_count read_scale restore_point_in_time sample_name
+    secondary_type short_term_retention_policy sku_name threat_detection_policy zone_redundant
+    | defaults create_mode=Default geo_backup_enabled=true storage_account_type=Geo
+    transparent_data_encryption_enabled=true
+azurerm_mssql_firewall_rule | unique | always name server_id
+azurerm_mssql_managed_instance | data | unique | always administrator_login collation location name
+    resource_group_name timezone_id | sometimes database_format dns_zone_partner_id identity
+    | kept administrator_login proxy_override | defaults collation=SQL_Latin1_General_CP1_CI_AS
+    database_format=SQLServer2022 hybrid_secondary_usage=Active
+    maintenance_configuration_name=SQL_Default minimum_tls_version=1.2 storage_account_type=GRS
+    timezone_id=UTC | sets identity.identity_ids
+azurerm_mssql_server | data | unique | always administrator_login location name resource_group_name
+    version | kept administrator_login primary_user_assigned_identity_id
+    | defaults connection_policy=Default minimum_tls_version=1.2 public_network_access_enabled=true
+azurerm_mysql_flexible_database | data | unique | always charset collation name resource_group_name
+    server_name
+azurerm_mysql_flexible_server | data | unique | always administrator_login create_mode
+    delegated_subnet_id geo_redundant_backup_enabled location name point_in_time_restore_time_in_utc
+    private_dns_zone_id resource_group_name source_server_id | shrinks storage.size_gb
+    | kept administrator_login public_network_access replication_role sku_name storage
+    storage.size_gb version zone | defaults backup_retention_days=7
+azurerm_nat_gateway | unique | always location name resource_group_name sku_name | sometimes zones
+    | defaults idle_timeout_in_minutes=4 sku_name=Standard | sets zones
+azurerm_nat_gateway_public_ip_association | always nat_gateway_id public_ip_address_id
+azurerm_network_interface | unique | always edge_zone location name resource_group_name
+azurerm_network_interface_security_group_association | always network_interface_id
+    network_security_group_id
+azurerm_network_security_group | unique | always location name resource_group_name
+    | kept security_rule
+azurerm_network_security_rule | unique | always name network_security_group_name resource_group_name
+azurerm_postgresql_database | data | unique | always charset collation name resource_group_name
+    server_name
+azurerm_postgresql_flexible_server | data | unique | always cluster.default_database_name
+    delegated_subnet_id geo_redundant_backup_enabled location name point_in_time_restore_time_in_utc
+    resource_group_name source_server_id | sometimes administrator_login customer_managed_key
+    identity.type version | shrinks cluster.size storage_mb | kept administrator_login
+    authentication backup_retention_days private_dns_zone_id sku_name storage_mb storage_tier
+    version | defaults cluster.default_database_name=postgres public_network_access_enabled=true
+azurerm_postgresql_flexible_server_configuration | always name server_id
+azurerm_postgresql_flexible_server_database | data | unique | always charset collation name
+    server_id | defaults charset=UTF8 collation=en_US.utf8
+azurerm_postgresql_flexible_server_firewall_rule | unique | always name server_id
+azurerm_postgresql_server | data | unique | always administrator_login geo_redundant_backup_enabled
+    infrastructure_encryption_enabled location name resource_group_name version
+    | sometimes create_mode sku_name | kept administrator_login backup_retention_days storage_mb
+    | defaults auto_grow_enabled=true create_mode=Default public_network_access_enabled=true
+    ssl_minimal_tls_version_enforced=TLS1_2
+azurerm_private_dns_a_record | unique | always name resource_group_name zone_name
+azurerm_private_dns_zone | unique | always name resource_group_name | kept soa_record
+azurerm_private_dns_zone_virtual_network_link | unique | always name private_dns_zone_name
+    resource_group_name virtual_network_id | kept resolution_policy
+azurerm_private_endpoint | unique | always custom_network_interface_name ip_configuration location
+    name private_service_connection.is_manual_connection private_service_connection.name
+    private_service_connection.private_connection_resource_alias
+    private_service_connection.private_connection_resource_id
+    private_service_connection.subresource_names resource_group_name subnet_id
+    | kept ip_configuration.member_name
+azurerm_public_ip | unique | always edge_zone ip_tags ip_version location name public_ip_prefix_id
+    resource_group_name sku sku_tier zones | sometimes domain_name_label_scope
+    | defaults ddos_protection_mode=VirtualNetworkInherited idle_timeout_in_minutes=4
+    ip_version=IPv4 sku=Standard sku_tier=Regional | sets zones
+azurerm_public_ip_prefix | unique | always custom_ip_prefix_id ip_version location name
+    prefix_length resource_group_name sku sku_tier zones | defaults ip_version=IPv4 prefix_length=28
+    sku=Standard sku_tier=Regional | sets zones
+azurerm_recovery_services_vault | data | unique | always classic_vmware_replication_enabled location
+    name resource_group_name | sometimes cross_region_restore_enabled immutability
+    | kept immutability | defaults public_network_access_enabled=true soft_delete_enabled=true
+    storage_mode_type=GeoRedundant
+azurerm_redis_cache | data | unique | always location name private_static_ip_address
+    resource_group_name subnet_id zones | sometimes sku_name | kept private_static_ip_address
+    redis_configuration replicas_per_master replicas_per_primary
+    | defaults access_keys_authentication_enabled=true minimum_tls_version=1.2
+    public_network_access_enabled=true redis_version=6 | sets zones
+azurerm_resource_group | unique | always location name
+azurerm_role_assignment | always condition condition_version delegated_managed_identity_resource_id
+    description name principal_id principal_type role_definition_id role_definition_name scope
+    | kept condition_version name principal_type role_definition_id role_definition_name
+    skip_service_principal_aad_check
+azurerm_role_definition | always role_definition_id scope | kept assignable_scopes
+    role_definition_id
+azurerm_route | unique | always name resource_group_name route_table_name
+azurerm_route_table | unique | always location name resource_group_name | kept route
+    | defaults bgp_route_propagation_enabled=true
+azurerm_service_plan | unique | always location name os_type resource_group_name
+    | sometimes zone_balancing_enabled | kept maximum_elastic_worker_count worker_count
+azurerm_servicebus_namespace | unique
+    | always customer_managed_key.infrastructure_encryption_enabled location name
+    premium_messaging_partitions resource_group_name | sometimes customer_managed_key.identity_id
+    customer_managed_key.key_vault_key_id sku | kept network_rule_set
+    | defaults local_auth_enabled=true minimum_tls_version=1.2 public_network_access_enabled=true
+azurerm_servicebus_queue | data | unique | always name namespace_id partitioning_enabled
+    requires_duplicate_detection requires_session | kept auto_delete_on_idle default_message_ttl
+    max_message_size_in_kilobytes max_size_in_megabytes | defaults batched_operations_enabled=true
+    duplicate_detection_history_time_window=PT10M lock_duration=PT1M max_delivery_count=10
+    status=Active
+azurerm_servicebus_queue_authorization_rule | unique | always name queue_id
+azurerm_servicebus_subscription | unique | always client_scoped_subscription name requires_session
+    topic_id | defaults auto_delete_on_idle=P10675199DT2H48M5.4775807S
+    client_scoped_subscription.is_client_scoped_subscription_shareable=true
+    dead_lettering_on_filter_evaluation_error=true default_message_ttl=P10675199DT2H48M5.4775807S
+    lock_duration=PT1M status=Active
+azurerm_servicebus_topic | unique | always name namespace_id partitioning_enabled
+    requires_duplicate_detection | kept max_message_size_in_kilobytes max_size_in_megabytes
+    | defaults auto_delete_on_idle=P10675199DT2H48M5.4775807S
+    default_message_ttl=P10675199DT2H48M5.4775807S duplicate_detection_history_time_window=PT10M
+    status=Active
+azurerm_shared_image | unique | always accelerated_network_support_enabled architecture
+    confidential_vm_enabled confidential_vm_supported disk_controller_type_nvme_enabled eula
+    gallery_name hibernation_enabled hyper_v_generation identifier location name os_type
+    privacy_statement_uri purchase_plan resource_group_name specialized trusted_launch_enabled
+    trusted_launch_supported | sometimes end_of_life_date | defaults architecture=x64
+    hyper_v_generation=V1
+azurerm_shared_image_gallery | unique | always location name resource_group_name sharing
+azurerm_storage_account | data | unique | always account_tier dns_endpoint_type edge_zone
+    infrastructure_encryption_enabled is_hns_enabled location name nfsv3_enabled
+    provisioned_billing_model_version queue_encryption_key_type resource_group_name
+    table_encryption_key_type | sometimes account_kind account_replication_type immutability_policy
+    large_file_share_enabled | kept access_tier blob_properties large_file_share_enabled
+    network_rules queue_properties routing share_properties static_website
+    | defaults account_kind=StorageV2 allow_nested_items_to_be_public=true
+    dns_endpoint_type=Standard https_traffic_only_enabled=true local_user_enabled=true
+    min_tls_version=TLS1_2 public_network_access_enabled=true queue_encryption_key_type=Service
+    shared_access_key_enabled=true table_encryption_key_type=Service
+azurerm_storage_account_network_rules | always storage_account_id | kept bypass
+azurerm_storage_blob | unique | always content_md5 encryption_scope name parallelism size source
+    source_content source_uri storage_account_name storage_container_name type | kept access_tier
+    metadata | defaults content_type=application/octet-stream parallelism=8
+azurerm_storage_container | data | unique | always default_encryption_scope
+    encryption_scope_override_enabled name | sometimes storage_account_id storage_account_name
+    | kept default_encryption_scope metadata | defaults container_access_type=private
+    encryption_scope_override_enabled=true
+azurerm_storage_data_lake_gen2_filesystem | data | unique | always default_encryption_scope name
+    storage_account_id | kept ace default_encryption_scope group owner
+azurerm_storage_management_policy | always storage_account_id
+azurerm_storage_queue | data | unique | always name | sometimes storage_account_id
+    storage_account_name
+azurerm_storage_share | data | unique | always enabled_protocol name | sometimes storage_account_id
+    storage_account_name | kept access_tier metadata | defaults enabled_protocol=SMB
+azurerm_storage_table | data | unique | always name storage_account_name
+azurerm_subnet | unique | always name resource_group_name virtual_network_name
+    | defaults default_outbound_access_enabled=true private_endpoint_network_policies=Disabled
+    private_link_service_network_policies_enabled=true
+azurerm_subnet_nat_gateway_association | always nat_gateway_id subnet_id
+azurerm_subnet_network_security_group_association | always network_security_group_id subnet_id
+azurerm_subnet_route_table_association | always route_table_id subnet_id
+azurerm_user_assigned_identity | unique | always location name resource_group_name
+azurerm_virtual_machine | unique | always additional_capabilities availability_set_id location name
+    os_profile.computer_name os_profile.custom_data os_profile_windows_config.timezone
+    proximity_placement_group_id resource_group_name storage_image_reference
+    storage_os_disk.managed_disk_id storage_os_disk.vhd_uri zones
+    | sometimes os_profile.admin_password os_profile.admin_username
+    os_profile_windows_config.additional_unattend_config
+    os_profile_windows_config.enable_automatic_upgrades os_profile_windows_config.provision_vm_agent
+    os_profile_windows_config.winrm | kept availability_set_id license_type os_profile.custom_data
+    storage_data_disk storage_image_reference storage_image_reference.version
+    storage_os_disk.managed_disk_id | sets os_profile os_profile_windows_config
+    storage_image_reference
+azurerm_virtual_machine_data_disk_attachment | always create_option lun managed_disk_id
+    virtual_machine_id | defaults create_option=Attach
+azurerm_virtual_machine_extension | unique | always name publisher virtual_machine_id
+azurerm_virtual_network | unique | always edge_zone location name resource_group_name
+    | kept dns_servers subnet | defaults private_endpoint_vnet_policies=Disabled
+azurerm_virtual_network_peering | unique | always name only_ipv6_peering_enabled
+    peer_complete_virtual_networks_enabled remote_virtual_network_id resource_group_name
+    virtual_network_name | defaults allow_virtual_network_access=true
+    peer_complete_virtual_networks_enabled=true
+azurerm_web_application_firewall_policy | unique | always location name resource_group_name
+azurerm_windows_virtual_machine | unique | always additional_unattend_content admin_password
+    admin_username automatic_updates_enabled availability_set_id computer_name custom_data edge_zone
+    eviction_policy location name os_disk.diff_disk_settings os_disk.name
+    os_disk.secure_vm_disk_encryption_set_id os_disk.security_encryption_type
+    os_disk.storage_account_type os_managed_disk_id plan platform_fault_domain priority
+    provision_vm_agent resource_group_name secure_boot_enabled source_image_id
+    source_image_reference timezone vtpm_enabled winrm_listener zone
+    | sometimes enable_automatic_updates | kept allow_extension_operations automatic_updates_enabled
+    computer_name disk_controller_type enable_automatic_updates hotpatching_enabled os_disk.name
+    os_disk.storage_account_type os_managed_disk_id patch_assessment_mode patch_mode
+    provision_vm_agent termination_notification vm_agent_platform_updates_enabled
+    | defaults extensions_time_budget=PT1H30M max_bid_price=-1
+    os_disk.diff_disk_settings.placement=CacheDisk platform_fault_domain=-1 priority=Regular
+    | sets winrm_listener
+azurerm_windows_web_app | unique | always location name resource_group_name
+    | kept key_vault_reference_identity_id virtual_network_image_pull_enabled zip_deploy_file
+    | defaults client_certificate_mode=Required enabled=true
+    ftp_publish_basic_authentication_enabled=true public_network_access_enabled=true
+    webdeploy_publish_basic_authentication_enabled=true
+google | version 7.33.0
+google_access_context_manager_access_level | unique | always name parent | kept deletion_policy
+google_access_context_manager_access_policy | always parent scopes | kept deletion_policy
+google_access_context_manager_access_policy_iam_binding | unique | always condition name role
+google_access_context_manager_access_policy_iam_member | unique | always condition member name role
+google_access_context_manager_gcp_user_access_binding | always group_key organization_id
+    | kept deletion_policy
+google_access_context_manager_service_perimeter | unique | always name parent perimeter_type
+    | kept deletion_policy | defaults perimeter_type=PERIMETER_TYPE_REGULAR
+google_access_context_manager_service_perimeter_dry_run_resource | always perimeter_name resource
+    | kept deletion_policy
+google_access_context_manager_service_perimeter_resource | always perimeter_name resource
+    | kept deletion_policy
+google_alloydb_cluster | data | unique | always cluster_id encryption_config location project
+    restore_backup_source restore_backupdr_backup_source restore_backupdr_pitr_source
+    restore_continuous_backup_source | kept automated_backup_policy continuous_backup_config
+    database_version dataplex_config deletion_policy network_config project subscription_type
+    | defaults cluster_type=PRIMARY deletion_protection=true skip_await_major_version_upgrade=true
+google_apigee_addons_config | always org | kept deletion_policy
+google_apigee_dns_zone | always description dns_zone_id domain org_id peering_config
+    | kept deletion_policy
+google_apigee_endpoint_attachment | always endpoint_attachment_id location org_id service_attachment
+    | kept deletion_policy
+google_apigee_envgroup | unique | always name org_id | kept deletion_policy
+google_apigee_envgroup_attachment | always envgroup_id environment | kept deletion_policy
+google_apigee_environment | unique | always api_proxy_type deployment_type name org_id
+    | kept api_proxy_type deletion_policy deployment_type node_config type
+google_apigee_environment_iam_binding | always condition env_id org_id role
+google_apigee_environment_iam_member | always condition env_id member org_id role
+google_apigee_instance | unique | always access_logging_config description disk_encryption_key_name
+    display_name ip_range location name org_id peering_cidr_range | kept consumer_accept_list
+    deletion_policy peering_cidr_range
+google_apigee_instance_attachment | always environment instance_id | kept deletion_policy
+google_apigee_nat_address | unique | always instance_id name | kept deletion_policy
+google_apigee_organization | always analytics_region api_consumer_data_encryption_key_name
+    api_consumer_data_location billing_type control_plane_encryption_key_name project_id
+    runtime_database_encryption_key_name runtime_type | kept billing_type deletion_policy properties
+    | defaults retention=DELETION_RETENTION_UNSPECIFIED runtime_type=CLOUD
+google_apikeys_key | unique | always name project service_account_email | kept deletion_policy
+    project
+google_artifact_registry_repository | data | unique | always format kms_key_name location
+    maven_config mode project remote_repository_config.apt_repository
+    remote_repository_config.common_repository remote_repository_config.description
+    remote_repository_config.docker_repository remote_repository_config.maven_repository
+    remote_repository_config.npm_repository remote_repository_config.python_repository
+    remote_repository_config.upstream_credentials remote_repository_config.yum_repository
+    repository_id | sometimes remote_repository_config.disable_upstream_validation
+    | kept deletion_policy location project vulnerability_scanning_config
+    | defaults maven_config.version_policy=VERSION_POLICY_UNSPECIFIED mode=STANDARD_REPOSITORY
+google_artifact_registry_repository_iam_member | always condition location member project repository
+    role | kept location project
+google_artifact_registry_repository_iam_policy | always location project repository | kept location
+    project
+google_assured_workloads_workload | always billing_account compliance_regime
+    enable_sovereign_controls kms_settings location organization partner partner_permissions
+    partner_services_billing_account provisioned_resources_parent resource_settings
+    violation_notifications_enabled workload_options | kept deletion_policy
+    violation_notifications_enabled
+google_bigquery_connection | always configuration.connector_id connection_id location project
+    | kept connection_id deletion_policy project
+google_bigquery_connection_iam_policy | always connection_id location project | kept location
+    project
+google_bigquery_data_transfer_config | always data_source_id location project | sometimes params
+    | kept deletion_policy project | defaults location=US
+google_bigquery_dataset | data | unique | always dataset_id external_dataset_reference location
+    project | kept access default_collation deletion_policy is_case_insensitive
+    max_time_travel_hours project storage_billing_model | defaults location=US
+google_bigquery_dataset_access | always condition dataset dataset_id project routine view
+    | sometimes domain group_by_email iam_member role special_group user_by_email
+    | kept deletion_policy project
+google_bigquery_dataset_iam_binding | always condition dataset_id project role | kept project
+google_bigquery_dataset_iam_member | always condition dataset_id member project role | kept project
+google_bigquery_dataset_iam_policy | always dataset_id project | kept project
+google_bigquery_job | always copy extract job_id job_timeout_ms load location project query
+    | kept copy.destination_table.dataset_id copy.destination_table.project_id
+    copy.source_tables.dataset_id copy.source_tables.project_id extract.destination_format
+    extract.field_delimiter extract.source_table.dataset_id extract.source_table.project_id
+    load.destination_table.dataset_id load.destination_table.project_id load.field_delimiter
+    load.quote project query.default_dataset.project_id query.destination_table
+    query.destination_table.dataset_id query.destination_table.project_id
+    | defaults copy.create_disposition=CREATE_IF_NEEDED copy.write_disposition=WRITE_EMPTY
+    extract.compression=NONE extract.print_header=true load.create_disposition=CREATE_IF_NEEDED
+    load.encoding=UTF-8 load.source_format=CSV load.write_disposition=WRITE_EMPTY location=US
+    query.create_disposition=CREATE_IF_NEEDED query.priority=INTERACTIVE query.use_query_cache=true
+    query.write_disposition=WRITE_EMPTY
+google_bigquery_reservation | unique | always edition location name project | kept deletion_policy
+    edition project | defaults location=US
+google_bigquery_reservation_assignment | always assignee job_type location project reservation
+    | kept deletion_policy location project
+google_bigquery_routine | always dataset_id project routine_id routine_type | kept deletion_policy
+    project
+google_bigquery_table | data | unique | always biglake_configuration.file_format
+    biglake_configuration.storage_uri biglake_configuration.table_format dataset_id
+    materialized_view.allow_non_incremental_definition materialized_view.query project
+    range_partitioning.field table_id table_replication_info time_partitioning.field
+    | sometimes biglake_configuration.connection_id encryption_configuration
+    external_data_configuration.schema schema schema_foreign_type_info | kept deletion_policy
+    expiration_time external_data_configuration.schema max_staleness project schema
+    | defaults deletion_protection=true table_replication_info.replication_interval_ms=300000
+google_bigtable_instance | data | unique | always name project tags | sometimes cluster.cluster_id
+    cluster.kms_key_name cluster.node_scaling_factor cluster.storage_type cluster.zone
+    | kept cluster cluster.kms_key_name cluster.zone deletion_policy display_name project
+    | defaults cluster.node_scaling_factor=NodeScalingFactor1X cluster.storage_type=SSD
+    deletion_protection=true instance_type=PRODUCTION
+google_bigtable_table | data | unique | always name project split_keys | sometimes instance_name
+    | kept automated_backup_policy change_stream_retention deletion_policy deletion_protection
+    project
+google_billing_account_iam_binding | always billing_account_id condition role
+google_billing_account_iam_member | always billing_account_id condition member role
+google_billing_budget | always billing_account | kept budget_filter deletion_policy
+google_billing_project_info | always project | kept deletion_policy project
+google_certificate_manager_trust_config | unique | always location name project
+    | kept deletion_policy project
+google_chronicle_data_access_label | always data_access_label_id instance location project
+    | kept deletion_policy project
+google_chronicle_data_access_scope | always data_access_scope_id instance location project
+    | kept deletion_policy project
+google_chronicle_reference_list | always instance location project reference_list_id | kept project
+google_chronicle_rule | always instance location project | kept deletion_policy etag project rule_id
+google_chronicle_rule_deployment | always instance location project rule | kept project
+google_cloud_asset_folder_feed | always billing_project feed_id folder | kept deletion_policy
+google_cloud_asset_organization_feed | always billing_project feed_id org_id | kept deletion_policy
+google_cloud_asset_project_feed | always billing_project feed_id project | kept deletion_policy
+    project
+google_cloud_quotas_quota_preference | always parent | kept dimensions name parent quota_id service
+    | defaults ignore_safety_checks=QUOTA_SAFETY_CHECK_UNSPECIFIED
+google_cloud_run_service | unique | always location name project
+    template.spec.containers.working_dir | sometimes template.spec.containers.env_from
+    | kept deletion_policy metadata project template.spec template.spec.containers traffic
+google_cloud_run_service_iam_binding | always condition location project role service
+    | kept location project
+google_cloud_run_service_iam_member | always condition location member project role service
+    | kept location project
+google_cloud_run_service_iam_policy | always location project service | kept location project
+google_cloud_run_v2_job | unique | always location name project | kept deletion_policy launch_stage
+    project | defaults deletion_protection=true
+google_cloud_run_v2_job_iam_binding | unique | always condition location name project role
+    | kept location project
+google_cloud_run_v2_service | unique | always location name project | kept deletion_policy ingress
+    launch_stage project scaling traffic | defaults deletion_protection=true
+google_cloud_run_v2_service_iam_binding | unique | always condition location name project role
+    | kept location project
+google_cloud_run_v2_service_iam_policy | unique | always location name project | kept location
+    project
+google_cloud_run_v2_worker_pool | unique | always location name project
+    template.containers.depends_on | kept deletion_policy instance_splits launch_stage project
+    scaling | defaults deletion_protection=true
+google_cloud_run_v2_worker_pool_iam_binding | unique | always condition location name project role
+    | kept location project
+google_cloud_scheduler_job | unique | always name project region | kept deletion_policy paused
+    project region | defaults attempt_deadline=180s time_zone=Etc/UTC
+google_cloudbuild_worker_pool | unique | always location name network_config private_service_connect
+    project | kept deletion_policy project worker_config
+google_cloudfunctions2_function | unique | always build_config.source.repo_source.project_id
+    location name project | kept deletion_policy project
+google_cloudfunctions_function | unique | always entry_point event_trigger.event_type name project
+    region service_account_email trigger_http | kept automatic_update_policy build_service_account
+    deletion_policy docker_registry event_trigger https_trigger_security_level https_trigger_url
+    max_instances project region service_account_email vpc_connector_egress_settings
+    | defaults available_memory_mb=256 ingress_settings=ALLOW_ALL timeout=60
+google_compute_address | unique | always address address_type description ipv6_endpoint_type name
+    network network_tier prefix_length project purpose region subnetwork | sometimes ip_collection
+    ip_version | kept address deletion_policy network_tier prefix_length project purpose region
+    subnetwork | defaults address_type=EXTERNAL
+google_compute_backend_bucket | unique | always name params project | kept cdn_policy
+    deletion_policy project
+google_compute_backend_service | unique | always name params project | kept cdn_policy
+    deletion_policy iap log_config port_name project protocol session_affinity timeout_sec
+    | defaults connection_draining_timeout_sec=300 load_balancing_scheme=EXTERNAL
+google_compute_disk | data | unique | always architecture async_primary_disk description
+    disk_encryption_key.kms_key_service_account disk_encryption_key.raw_key
+    disk_encryption_key.rsa_encrypted_key enable_confidential_compute guest_os_features name params
+    physical_block_size_bytes project source_image_encryption_key.kms_key_service_account
+    source_image_encryption_key.raw_key source_snapshot_encryption_key.kms_key_service_account
+    source_snapshot_encryption_key.raw_key source_storage_object type zone
+    | sometimes disk_encryption_key.kms_key_self_link image licenses provisioned_iops snapshot
+    source_disk source_image_encryption_key.kms_key_self_link source_instant_snapshot
+    source_snapshot_encryption_key.kms_key_self_link storage_pool | shrinks size | kept access_mode
+    deletion_policy enable_confidential_compute guest_os_features licenses physical_block_size_bytes
+    project provisioned_iops provisioned_throughput size zone | defaults type=pd-standard
+    | sets guest_os_features
+google_compute_disk_resource_policy_attachment | unique | always disk name project zone
+    | kept deletion_policy project zone
+google_compute_external_vpn_gateway | unique | always description interface name params project
+    redundancy_type | kept deletion_policy project
+google_compute_firewall | unique | always direction name project | sometimes params
+    | kept deletion_policy destination_ranges direction enable_logging project
+    | defaults priority=1000
+google_compute_firewall_policy | always parent short_name | kept deletion_policy
+google_compute_firewall_policy_association | unique | always attachment_target name
+    | kept deletion_policy
+google_compute_firewall_policy_rule | always firewall_policy priority | kept deletion_policy
+google_compute_forwarding_rule | unique | always all_ports backend_service description ip_protocol
+    ip_version is_mirroring_collector load_balancing_scheme name network network_tier
+    no_automate_dns_zone ports project region service_directory_registrations service_label
+    source_ip_ranges subnetwork | sometimes allow_global_access ip_address ip_collection port_range
+    target | kept deletion_policy ip_address ip_protocol ip_version network network_tier port_range
+    project region service_directory_registrations service_directory_registrations.namespace
+    subnetwork | defaults load_balancing_scheme=EXTERNAL | sets ports
+google_compute_global_address | unique | always address description name network prefix_length
+    project purpose | sometimes address_type ip_version | kept address deletion_policy prefix_length
+    project | defaults address_type=EXTERNAL
+google_compute_global_forwarding_rule | unique | always description ip_protocol ip_version
+    metadata_filters name network network_tier no_automate_dns_zone project
+    service_directory_registrations source_ip_ranges subnetwork | sometimes ip_address port_range
+    | kept deletion_policy ip_address ip_protocol network network_tier project
+    service_directory_registrations service_directory_registrations.namespace subnetwork
+    | defaults load_balancing_scheme=EXTERNAL
+google_compute_global_network_endpoint | always fqdn global_network_endpoint_group ip_address port
+    project | kept deletion_policy project
+google_compute_global_network_endpoint_group | unique | always default_port description name
+    network_endpoint_type project | kept deletion_policy project
+google_compute_ha_vpn_gateway | unique | always description gateway_ip_version name network params
+    project region stack_type vpn_interfaces | kept deletion_policy project region vpn_interfaces
+    | defaults gateway_ip_version=IPV4 stack_type=IPV4_ONLY
+google_compute_health_check | unique | always name project | kept deletion_policy log_config project
+    | defaults check_interval_sec=5 healthy_threshold=2 timeout_sec=5 unhealthy_threshold=2
+google_compute_instance | unique | always advanced_machine_features.enable_uefi_networking
+    boot_disk.device_name boot_disk.disk_encryption_key_raw boot_disk.disk_encryption_key_rsa
+    boot_disk.disk_encryption_service_account boot_disk.guest_os_features
+    boot_disk.initialize_params.architecture boot_disk.initialize_params.enable_confidential_compute
+    boot_disk.initialize_params.provisioned_iops boot_disk.initialize_params.provisioned_throughput
+    boot_disk.initialize_params.replica_zones boot_disk.initialize_params.resource_manager_tags
+    boot_disk.initialize_params.resource_policies boot_disk.initialize_params.snapshot
+    boot_disk.initialize_params.source_image_encryption_key.kms_key_service_account
+    boot_disk.initialize_params.source_image_encryption_key.raw_key
+    boot_disk.initialize_params.source_image_encryption_key.rsa_encrypted_key
+    boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_service_account
+    boot_disk.initialize_params.source_snapshot_encryption_key.raw_key
+    boot_disk.initialize_params.source_snapshot_encryption_key.rsa_encrypted_key
+    boot_disk.initialize_params.storage_pool boot_disk.initialize_params.type
+    boot_disk.kms_key_self_link boot_disk.mode boot_disk.source guest_accelerator hostname
+    instance_encryption_key.kms_key_service_account key_revocation_action_type name
+    network_interface.ipv6_access_config.external_ipv6_prefix_length
+    network_interface.ipv6_access_config.name network_interface.network_attachment
+    network_interface.nic_type network_interface.queue_count network_interface.vlan
+    network_performance_config project reservation_affinity scheduling.local_ssd_recovery_timeout
+    scheduling.max_run_duration scheduling.on_instance_stop_action scheduling.preemptible
+    scheduling.provisioning_model scheduling.termination_time scratch_disk.size zone
+    | sometimes attached_disk.force_attach boot_disk.force_attach boot_disk.initialize_params.image
+    boot_disk.initialize_params.source_image_encryption_key.kms_key_self_link
+    boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_self_link
+    instance_encryption_key.kms_key_self_link metadata_startup_script
+    network_interface.ipv6_access_config.external_ipv6 network_interface.network
+    network_interface.network_ip network_interface.subnetwork params scratch_disk.device_name
+    scratch_disk.interface | kept boot_disk.device_name boot_disk.guest_os_features
+    boot_disk.initialize_params boot_disk.initialize_params.architecture
+    boot_disk.initialize_params.image boot_disk.initialize_params.provisioned_iops
+    boot_disk.initialize_params.provisioned_throughput boot_disk.initialize_params.resource_policies
+    boot_disk.initialize_params.snapshot
+    boot_disk.initialize_params.source_image_encryption_key.kms_key_self_link
+    boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_self_link
+    boot_disk.initialize_params.type boot_disk.kms_key_self_link boot_disk.source
+    confidential_instance_config deletion_policy guest_accelerator
+    instance_encryption_key.kms_key_self_link min_cpu_platform
+    network_interface.ipv6_access_config.external_ipv6
+    network_interface.ipv6_access_config.external_ipv6_prefix_length
+    network_interface.ipv6_access_config.name network_interface.network
+    network_interface.network_attachment network_interface.network_ip network_interface.subnetwork
+    project reservation_affinity scheduling scheduling.provisioning_model scratch_disk.device_name
+    shielded_instance_config zone | defaults boot_disk.mode=READ_WRITE scratch_disk.size=375
+google_compute_instance_group | unique | always description name network project zone
+    | kept deletion_policy instances network project zone
+google_compute_instance_template | unique
+    | always advanced_machine_features.enable_nested_virtualization
+    advanced_machine_features.enable_uefi_networking
+    advanced_machine_features.performance_monitoring_unit advanced_machine_features.threads_per_core
+    advanced_machine_features.visible_core_count can_ip_forward confidential_instance_config
+    description disk.architecture disk.auto_delete disk.boot disk.device_name
+    disk.disk_encryption_key disk.disk_name disk.disk_size_gb disk.disk_type disk.guest_os_features
+    disk.interface disk.labels disk.mode disk.provisioned_iops disk.provisioned_throughput
+    disk.resource_manager_tags disk.resource_policies disk.source disk.source_image_encryption_key
+    disk.source_snapshot disk.source_snapshot_encryption_key disk.storage_pool disk.type
+    guest_accelerator instance_description key_revocation_action_type machine_type metadata
+    metadata_startup_script min_cpu_platform name name_prefix network_interface.access_config
+    network_interface.alias_ip_range.subnetwork_range_name
+    network_interface.internal_ipv6_prefix_length network_interface.ipv6_access_config
+    network_interface.network network_interface.network_attachment network_interface.network_ip
+    network_interface.nic_type network_interface.queue_count network_interface.stack_type
+    network_interface.subnetwork network_interface.subnetwork_project network_interface.vlan
+    network_performance_config project region reservation_affinity resource_manager_tags
+    resource_policies scheduling.automatic_restart scheduling.availability_domain
+    scheduling.instance_termination_action scheduling.local_ssd_recovery_timeout
+    scheduling.max_run_duration scheduling.min_node_cpus scheduling.on_host_maintenance
+    scheduling.on_instance_stop_action scheduling.preemptible scheduling.provisioning_model
+    scheduling.termination_time service_account shielded_instance_config tags
+    | sometimes advanced_machine_features.turbo_mode disk.source_image
+    network_interface.alias_ip_range.ip_cidr_range network_interface.igmp_query
+    network_interface.ipv6_address scheduling.node_affinities | kept confidential_instance_config
+    disk.architecture disk.boot disk.device_name disk.disk_size_gb disk.disk_type disk.interface
+    disk.mode disk.provisioned_iops disk.provisioned_throughput disk.source_image disk.type name
+    name_prefix network_interface.access_config.nat_ip network_interface.access_config.network_tier
+    network_interface.igmp_query network_interface.internal_ipv6_prefix_length
+    network_interface.ipv6_address network_interface.network network_interface.network_attachment
+    network_interface.stack_type network_interface.subnetwork network_interface.subnetwork_project
+    project region scheduling scheduling.on_host_maintenance scheduling.provisioning_model
+    service_account.email shielded_instance_config | defaults disk.auto_delete=true
+    scheduling.automatic_restart=true shielded_instance_config.enable_integrity_monitoring=true
+    shielded_instance_config.enable_vtpm=true | sets scheduling.node_affinities
+    scheduling.node_affinities.values service_account.scopes tags
+google_compute_interconnect_attachment | unique | always candidate_cloud_router_ip_address
+    candidate_cloud_router_ipv6_address candidate_customer_router_ip_address
+    candidate_customer_router_ipv6_address candidate_subnets edge_availability_domain encryption
+    interconnect ipsec_internal_addresses name project router subnet_length type vlan_tag8021q
+    | sometimes params | kept bandwidth deletion_policy edge_availability_domain mtu project region
+    stack_type type vlan_tag8021q | defaults admin_enabled=true encryption=NONE
+google_compute_managed_ssl_certificate | always description managed name project type
+    | kept deletion_policy project | defaults type=MANAGED
+google_compute_network | unique | always auto_create_subnetworks description internal_ipv6_range
+    name network_profile params project | kept bgp_always_compare_med bgp_best_path_selection_mode
+    bgp_inter_region_cost deletion_policy internal_ipv6_range mtu project routing_mode
+    | defaults auto_create_subnetworks=true
+    network_firewall_policy_enforcement_order=AFTER_CLASSIC_FIREWALL
+google_compute_network_attachment | unique | always connection_preference name project region
+    | kept deletion_policy project region
+google_compute_network_firewall_policy_association | unique | always attachment_target
+    firewall_policy name project | kept deletion_policy project
+google_compute_network_firewall_policy_rule | always firewall_policy priority project
+    | kept deletion_policy project
+google_compute_network_peering | unique | always export_subnet_routes_with_public_ip
+    import_subnet_routes_with_public_ip name network peer_network | kept deletion_policy
+    | defaults export_subnet_routes_with_public_ip=true stack_type=IPV4_ONLY
+    update_strategy=INDEPENDENT
+google_compute_network_peering_routes_config | always project
+    | kept export_subnet_routes_with_public_ip import_subnet_routes_with_public_ip project
+google_compute_project_default_network_tier | always project | kept project
+google_compute_project_metadata | always project | kept deletion_policy project
+google_compute_project_metadata_item | always key project | kept deletion_policy project
+google_compute_region_disk | data | unique | always async_primary_disk description
+    disk_encryption_key guest_os_features name physical_block_size_bytes project region
+    source_image_encryption_key source_snapshot_encryption_key type | sometimes image licenses
+    provisioned_iops replica_zones snapshot source_disk | shrinks size | kept access_mode
+    deletion_policy guest_os_features licenses physical_block_size_bytes project provisioned_iops
+    provisioned_throughput region size | defaults type=pd-standard | sets guest_os_features
+google_compute_region_network_endpoint_group | unique | always app_engine cloud_function cloud_run
+    description name network network_endpoint_type project psc_data psc_target_service region
+    subnetwork | kept deletion_policy network project psc_data
+    | defaults network_endpoint_type=SERVERLESS
+google_compute_resource_policy | always disk_consistency_group_policy
+    group_placement_policy.gpu_topology project region workload_policy | kept deletion_policy
+    project region
+google_compute_route | unique | always description dest_range name network next_hop_gateway
+    next_hop_instance next_hop_instance_zone next_hop_ip next_hop_vpn_tunnel params priority project
+    tags | sometimes next_hop_ilb | kept deletion_policy next_hop_instance_zone next_hop_ip project
+    | defaults priority=1000 | sets tags
+google_compute_router | unique | always encrypted_interconnect_router name network project region
+    | sometimes params | kept deletion_policy project region
+google_compute_router_interface | unique | always interconnect_attachment ip_range ip_version name
+    private_ip_address project redundant_interface region router subnetwork vpn_tunnel
+    | kept deletion_policy ip_range ip_version project redundant_interface region
+google_compute_router_nat | unique | always endpoint_types initial_nat_ips name project region
+    router type | kept auto_network_tier deletion_policy drain_nat_ips
+    enable_dynamic_port_allocation enable_endpoint_independent_mapping endpoint_types
+    min_ports_per_vm nat_ips project region | defaults icmp_idle_timeout_sec=30
+    tcp_established_idle_timeout_sec=1200 tcp_time_wait_timeout_sec=120
+    tcp_transitory_idle_timeout_sec=30 type=PUBLIC udp_idle_timeout_sec=30 | sets initial_nat_ips
+google_compute_router_peer | unique | always interface name project region router | kept bfd
+    deletion_policy enable_ipv4 ip_address ipv4_nexthop_address ipv6_nexthop_address peer_ip_address
+    peer_ipv4_nexthop_address peer_ipv6_nexthop_address project region
+    | defaults advertise_mode=DEFAULT enable=true
+google_compute_service_attachment | unique | always domain_names name project region
+    | kept deletion_policy project propagated_connection_limit reconcile_connections region
+google_compute_shared_vpc_host_project | always project | kept deletion_policy
+google_compute_shared_vpc_service_project | always host_project service_project
+google_compute_subnetwork | unique | always description external_ipv6_prefix name network params
+    project region reserved_internal_range resolve_subnet_mask | sometimes internal_ipv6_prefix
+    ip_cidr_range | kept allow_subnet_cidr_routes_overlap deletion_policy external_ipv6_prefix
+    internal_ipv6_prefix ip_cidr_range private_ip_google_access private_ipv6_google_access project
+    purpose region secondary_ip_range stack_type
+google_compute_subnetwork_iam_binding | always condition project region role subnetwork
+    | kept project region
+google_compute_subnetwork_iam_member | always condition member project region role subnetwork
+    | kept project region
+google_compute_target_http_proxy | unique | always description http_keep_alive_timeout_sec name
+    project proxy_bind | kept deletion_policy project proxy_bind
+google_compute_target_https_proxy | unique | always description http_keep_alive_timeout_sec name
+    project proxy_bind tls_early_data | kept deletion_policy project proxy_bind tls_early_data
+    | defaults quic_override=NONE
+google_compute_url_map | unique | always name project | kept deletion_policy project
+google_compute_vpn_tunnel | unique | always cipher_suite description ike_version
+    local_traffic_selector name params peer_external_gateway peer_external_gateway_interface
+    peer_gcp_gateway peer_ip project region remote_traffic_selector router shared_secret
+    shared_secret_wo_version target_vpn_gateway vpn_gateway vpn_gateway_interface
+    | kept deletion_policy local_traffic_selector peer_ip project region remote_traffic_selector
+    | defaults ike_version=2 | sets local_traffic_selector remote_traffic_selector
+google_container_cluster | unique
+    | always cluster_autoscaling.auto_provisioning_defaults.boot_disk_kms_key cluster_ipv4_cidr
+    confidential_nodes.enabled default_max_pods_per_node description enable_autopilot
+    enable_kubernetes_alpha enable_tpu initial_node_count
+    ip_allocation_policy.cluster_secondary_range_name
+    ip_allocation_policy.services_secondary_range_name location master_auth name network
+    networking_mode node_config.advanced_machine_features.enable_nested_virtualization
+    node_config.advanced_machine_features.threads_per_core node_config.boot_disk_kms_key
+    node_config.enable_confidential_storage node_config.ephemeral_storage_local_ssd_config
+    node_config.flex_start node_config.guest_accelerator node_config.host_maintenance_policy
+    node_config.local_nvme_ssd_block_config node_config.local_ssd_count
+    node_config.local_ssd_encryption_mode node_config.max_run_duration node_config.metadata
+    node_config.min_cpu_platform node_config.node_group node_config.preemptible
+    node_config.reservation_affinity node_config.secondary_boot_disks node_config.service_account
+    node_config.shielded_instance_config node_config.sole_tenant_config.node_affinity
+    node_config.spot node_pool.initial_node_count node_pool.max_pods_per_node node_pool.name
+    node_pool.name_prefix node_pool.network_config.accelerator_network_profile
+    node_pool.network_config.additional_node_network_configs
+    node_pool.network_config.additional_pod_network_configs
+    node_pool.network_config.create_pod_range node_pool.network_config.pod_range
+    node_pool.network_config.subnetwork
+    node_pool.node_config.advanced_machine_features.enable_nested_virtualization
+    node_pool.node_config.advanced_machine_features.threads_per_core
+    node_pool.node_config.boot_disk_kms_key node_pool.node_config.enable_confidential_storage
+    node_pool.node_config.ephemeral_storage_local_ssd_config node_pool.node_config.flex_start
+    node_pool.node_config.guest_accelerator node_pool.node_config.host_maintenance_policy
+    node_pool.node_config.local_nvme_ssd_block_config node_pool.node_config.local_ssd_count
+    node_pool.node_config.local_ssd_encryption_mode node_pool.node_config.max_run_duration
+    node_pool.node_config.metadata node_pool.node_config.min_cpu_platform
+    node_pool.node_config.node_group node_pool.node_config.preemptible
+    node_pool.node_config.reservation_affinity node_pool.node_config.secondary_boot_disks
+    node_pool.node_config.service_account node_pool.node_config.shielded_instance_config
+    node_pool.node_config.sole_tenant_config.node_affinity node_pool.node_config.spot
+    node_pool.placement_policy.policy_name node_pool.queued_provisioning
+    private_cluster_config.master_ipv4_cidr_block project subnetwork
+    user_managed_keys_config.aggregation_ca user_managed_keys_config.cluster_ca
+    user_managed_keys_config.etcd_api_ca user_managed_keys_config.etcd_peer_ca
+    | sometimes confidential_nodes.confidential_instance_type datapath_provider
+    dns_config.additive_vpc_scope_dns_domain enable_fqdn_network_policy enable_k8s_beta_apis
+    enable_l4_ilb_subsetting ip_allocation_policy.cluster_ipv4_cidr_block
+    ip_allocation_policy.services_ipv4_cidr_block
+    node_config.confidential_nodes.confidential_instance_type node_config.oauth_scopes
+    node_config.sandbox_config node_pool.autoscaling node_pool.management
+    node_pool.network_config.enable_private_nodes
+    node_pool.network_config.network_performance_config
+    node_pool.network_config.pod_cidr_overprovision_config
+    node_pool.network_config.pod_ipv4_cidr_block
+    node_pool.node_config.advanced_machine_features.performance_monitoring_unit
+    node_pool.node_config.boot_disk node_pool.node_config.confidential_nodes
+    node_pool.node_config.containerd_config node_pool.node_config.disk_size_gb
+    node_pool.node_config.disk_type node_pool.node_config.fast_socket
+    node_pool.node_config.gcfs_config node_pool.node_config.gvnic node_pool.node_config.image_type
+    node_pool.node_config.kubelet_config node_pool.node_config.labels
+    node_pool.node_config.linux_node_config node_pool.node_config.logging_variant
+    node_pool.node_config.machine_type node_pool.node_config.oauth_scopes
+    node_pool.node_config.resource_labels node_pool.node_config.resource_manager_tags
+    node_pool.node_config.sandbox_config node_pool.node_config.sole_tenant_config.min_node_cpus
+    node_pool.node_config.storage_pools node_pool.node_config.tags node_pool.node_config.taint
+    node_pool.node_config.windows_node_config node_pool.node_config.workload_metadata_config
+    node_pool.node_count node_pool.node_drain_config node_pool.node_locations
+    node_pool.placement_policy.tpu_topology node_pool.placement_policy.type
+    node_pool.upgrade_settings node_pool.version private_cluster_config.private_endpoint_subnetwork
+    | kept addons_config anonymous_authentication_config authenticator_groups_config
+    autopilot_cluster_policy_config autopilot_privileged_admission cluster_autoscaling
+    cluster_autoscaling.auto_provisioning_defaults cluster_ipv4_cidr confidential_nodes
+    control_plane_endpoints_config cost_management_config database_encryption datapath_provider
+    default_max_pods_per_node default_snat_status deletion_policy enable_intranode_visibility
+    enable_l4_ilb_subsetting enterprise_config gateway_api_config gke_auto_upgrade_config
+    identity_service_config ip_allocation_policy ip_allocation_policy.cluster_ipv4_cidr_block
+    ip_allocation_policy.cluster_secondary_range_name ip_allocation_policy.services_ipv4_cidr_block
+    ip_allocation_policy.services_secondary_range_name location logging_config logging_service
+    master_auth master_authorized_networks_config mesh_certificates monitoring_config
+    monitoring_service networking_mode node_config node_config.confidential_nodes
+    node_config.guest_accelerator node_config.guest_accelerator.gpu_driver_installation_config
+    node_config.local_ssd_count node_config.metadata node_config.min_cpu_platform
+    node_config.oauth_scopes node_config.service_account node_config.shielded_instance_config
+    node_locations node_pool node_pool.autoscaling.location_policy node_pool.initial_node_count
+    node_pool.management node_pool.max_pods_per_node node_pool.name node_pool.name_prefix
+    node_pool.network_config node_pool.network_config.additional_node_network_configs
+    node_pool.network_config.additional_node_network_configs.network
+    node_pool.network_config.additional_node_network_configs.subnetwork
+    node_pool.network_config.additional_pod_network_configs.max_pods_per_node
+    node_pool.network_config.enable_private_nodes
+    node_pool.network_config.pod_cidr_overprovision_config
+    node_pool.network_config.pod_ipv4_cidr_block node_pool.network_config.pod_range
+    node_pool.network_config.subnetwork node_pool.node_config node_pool.node_config.boot_disk
+    node_pool.node_config.boot_disk.disk_type node_pool.node_config.boot_disk.provisioned_iops
+    node_pool.node_config.boot_disk.provisioned_throughput node_pool.node_config.boot_disk.size_gb
+    node_pool.node_config.confidential_nodes node_pool.node_config.containerd_config
+    node_pool.node_config.disk_size_gb node_pool.node_config.disk_type
+    node_pool.node_config.gcfs_config node_pool.node_config.guest_accelerator
+    node_pool.node_config.guest_accelerator.gpu_driver_installation_config
+    node_pool.node_config.image_type node_pool.node_config.kubelet_config
+    node_pool.node_config.kubelet_config.cpu_cfs_quota
+    node_pool.node_config.kubelet_config.insecure_kubelet_readonly_port_enabled
+    node_pool.node_config.kubelet_config.max_parallel_image_pulls
+    node_pool.node_config.kubelet_config.memory_manager.policy
+    node_pool.node_config.kubelet_config.topology_manager.policy
+    node_pool.node_config.kubelet_config.topology_manager.scope node_pool.node_config.labels
+    node_pool.node_config.linux_node_config node_pool.node_config.linux_node_config.cgroup_mode
+    node_pool.node_config.linux_node_config.transparent_hugepage_enabled
+    node_pool.node_config.local_ssd_count node_pool.node_config.logging_variant
+    node_pool.node_config.machine_type node_pool.node_config.metadata
+    node_pool.node_config.min_cpu_platform node_pool.node_config.oauth_scopes
+    node_pool.node_config.service_account node_pool.node_config.shielded_instance_config
+    node_pool.node_config.windows_node_config node_pool.node_config.workload_metadata_config
+    node_pool.node_count node_pool.node_drain_config node_pool.node_locations
+    node_pool.upgrade_settings node_pool.upgrade_settings.blue_green_settings
+    node_pool.upgrade_settings.blue_green_settings.node_pool_soak_duration
+    node_pool.upgrade_settings.blue_green_settings.standard_rollout_policy.batch_node_count
+    node_pool.upgrade_settings.blue_green_settings.standard_rollout_policy.batch_percentage
+    node_pool.upgrade_settings.blue_green_settings.standard_rollout_policy.batch_soak_duration
+    node_pool.upgrade_settings.max_surge node_pool.upgrade_settings.max_unavailable
+    node_pool.version node_pool_auto_config node_pool_defaults node_version notification_config
+    pod_autoscaling private_cluster_config private_cluster_config.master_ipv4_cidr_block
+    private_ipv6_google_access project rbac_binding_config release_channel security_posture_config
+    service_external_ips_config subnetwork vertical_pod_autoscaling workload_identity_config
+    | defaults deletion_protection=true enable_shielded_nodes=true network=default
+    node_config.shielded_instance_config.enable_integrity_monitoring=true
+    node_pool.management.auto_repair=true node_pool.management.auto_upgrade=true
+    node_pool.node_config.shielded_instance_config.enable_integrity_monitoring=true
+    node_pool.node_config.windows_node_config.osversion=OS_VERSION_UNSPECIFIED
+    node_pool.upgrade_settings.strategy=SURGE | sets enable_k8s_beta_apis.enabled_apis
+    node_config.oauth_scopes node_config.reservation_affinity.values
+    node_config.sole_tenant_config.node_affinity node_pool.node_config.oauth_scopes
+    node_pool.node_config.reservation_affinity.values
+    node_pool.node_config.sole_tenant_config.node_affinity node_pool.node_locations
+google_container_node_pool | unique | always cluster initial_node_count location max_pods_per_node
+    name name_prefix network_config.accelerator_network_profile
+    network_config.additional_node_network_configs network_config.additional_pod_network_configs
+    network_config.create_pod_range network_config.pod_range network_config.subnetwork
+    node_config.advanced_machine_features.enable_nested_virtualization
+    node_config.advanced_machine_features.threads_per_core node_config.boot_disk_kms_key
+    node_config.enable_confidential_storage node_config.ephemeral_storage_local_ssd_config
+    node_config.flex_start node_config.guest_accelerator node_config.host_maintenance_policy
+    node_config.local_nvme_ssd_block_config node_config.local_ssd_count
+    node_config.local_ssd_encryption_mode node_config.max_run_duration node_config.metadata
+    node_config.min_cpu_platform node_config.node_group node_config.preemptible
+    node_config.reservation_affinity node_config.secondary_boot_disks node_config.service_account
+    node_config.shielded_instance_config node_config.sole_tenant_config.node_affinity
+    node_config.spot placement_policy.policy_name project queued_provisioning
+    | sometimes network_config.pod_ipv4_cidr_block
+    node_config.confidential_nodes.confidential_instance_type node_config.oauth_scopes
+    node_config.sandbox_config placement_policy.tpu_topology placement_policy.type
+    | kept deletion_policy initial_node_count location management max_pods_per_node name name_prefix
+    network_config network_config.additional_node_network_configs
+    network_config.additional_node_network_configs.network
+    network_config.additional_node_network_configs.subnetwork
+    network_config.additional_pod_network_configs.max_pods_per_node
+    network_config.pod_ipv4_cidr_block network_config.pod_range network_config.subnetwork
+    node_config node_config.confidential_nodes node_config.guest_accelerator
+    node_config.guest_accelerator.gpu_driver_installation_config node_config.local_ssd_count
+    node_config.metadata node_config.min_cpu_platform node_config.oauth_scopes
+    node_config.service_account node_config.shielded_instance_config node_count node_drain_config
+    node_locations project upgrade_settings version
+    | defaults node_config.shielded_instance_config.enable_integrity_monitoring=true
+    | sets node_config.oauth_scopes node_config.reservation_affinity.values
+    node_config.sole_tenant_config.node_affinity
+google_data_catalog_policy_tag_iam_binding | always condition policy_tag role
+google_data_catalog_taxonomy_iam_binding | always condition project region role taxonomy
+    | kept project region
+google_dataplex_aspect_type_iam_binding | always aspect_type_id condition location project role
+    | kept location project
+google_discovery_engine_data_store | always content_config data_store_id industry_vertical location
+    project solution_types | sometimes document_processing_config | kept advanced_site_search_config
+    deletion_policy project | sets document_processing_config.parsing_config_overrides
+google_discovery_engine_search_engine | always app_type collection_id common_config engine_id
+    industry_vertical location project search_engine_config.required_subscription_tier
+    | kept deletion_policy features knowledge_graph_config project
+    search_engine_config.required_subscription_tier | defaults industry_vertical=GENERIC
+google_dns_managed_zone | unique | always dns_name name project visibility
+    | kept cloud_logging_config deletion_policy description dnssec_config project
+    | defaults visibility=public
+google_dns_policy | unique | always dns64_config name project | kept deletion_policy description
+    dns64_config project
+google_dns_record_set | unique | always managed_zone name project routing_policy.health_check
+    | kept deletion_policy project
+google_essential_contacts_contact | always email parent | kept deletion_policy
+google_eventarc_trigger | unique | always channel location matching_criteria.attribute
+    matching_criteria.value name project transport | sometimes matching_criteria.operator
+    | kept deletion_policy event_data_content_type project transport | sets matching_criteria
+google_filestore_instance | data | always file_shares.name file_shares.source_backup
+    file_shares.source_backupdr_backup kms_key_name location networks.connect_mode networks.modes
+    networks.psc_config networks.reserved_ip_range project protocol tags tier zone
+    | sometimes initial_replication networks.network | kept deletion_policy location
+    networks.reserved_ip_range project zone | defaults desired_replica_state=READY
+    initial_replication.role=STANDBY networks.connect_mode=DIRECT_PEERING protocol=NFS_V3
+google_firestore_database | data | unique | always cmek_config database_edition
+    firestore_data_access_mode location_id mongodb_compatible_data_access_mode name project
+    realtime_updates_mode tags | kept app_engine_integration_mode concurrency_mode database_edition
+    delete_protection_state deletion_policy firestore_data_access_mode
+    mongodb_compatible_data_access_mode project realtime_updates_mode
+    | defaults point_in_time_recovery_enablement=POINT_IN_TIME_RECOVERY_DISABLED
+google_folder | always tags | kept deletion_policy | defaults deletion_protection=true
+google_folder_iam_binding | always condition folder role
+google_folder_iam_member | always condition folder member role
+google_iam_deny_policy | unique | always name parent | kept deletion_policy
+google_iam_workload_identity_pool | always project workload_identity_pool_id | kept deletion_policy
+    mode project
+google_iam_workload_identity_pool_provider | always project workload_identity_pool_id
+    workload_identity_pool_provider_id | kept deletion_policy project
+google_kms_crypto_key | data | unique | always crypto_key_backend destroy_scheduled_duration
+    import_only name purpose version_template.protection_level | sometimes key_ring
+    | kept crypto_key_backend deletion_policy destroy_scheduled_duration import_only
+    version_template | defaults purpose=ENCRYPT_DECRYPT version_template.protection_level=SOFTWARE
+google_kms_crypto_key_iam_binding | always condition crypto_key_id role
+google_kms_crypto_key_iam_member | always condition crypto_key_id member role
+google_kms_key_handle | unique | always location name project resource_type_selector | kept project
+google_kms_key_ring | unique | always location name project | kept project
+google_kms_key_ring_iam_binding | always condition key_ring_id role
+google_logging_linked_dataset | always bucket description link_id location parent
+    | kept bigquery_dataset deletion_policy location parent
+google_logging_log_view_iam_binding | unique | always bucket condition location name parent role
+    | kept location
+google_logging_metric | always metric_descriptor.labels.key metric_descriptor.labels.value_type
+    project | sometimes metric_descriptor.labels.description | kept deletion_policy
+    metric_descriptor project | defaults metric_descriptor.labels.value_type=STRING
+    | sets metric_descriptor.labels
+google_logging_organization_sink | unique | always name | kept bigquery_options deletion_policy
+google_logging_project_bucket_config | data | always bucket_id location project
+    | kept deletion_policy description | defaults retention_days=30
+google_logging_project_exclusion | unique | always name project | kept project
+google_logging_project_sink | unique | always name project | kept bigquery_options deletion_policy
+    project | defaults unique_writer_identity=true
+google_monitoring_alert_policy | always project | kept deletion_policy project
+    | defaults enabled=true
+google_monitoring_notification_channel | always project | kept deletion_policy project
+    | defaults enabled=true
+google_network_connectivity_spoke | unique | always group hub
+    linked_interconnect_attachments.site_to_site_data_transfer linked_interconnect_attachments.uris
+    linked_producer_vpc_network.network linked_producer_vpc_network.peering
+    linked_router_appliance_instances.site_to_site_data_transfer linked_vpc_network.uri
+    linked_vpn_tunnels.site_to_site_data_transfer linked_vpn_tunnels.uris location name project
+    | kept deletion_policy group project
+google_network_security_security_profile | unique | always location name parent type
+    | kept deletion_policy | defaults location=global
+google_network_security_tls_inspection_policy | always project | kept deletion_policy project
+    | defaults min_tls_version=TLS_VERSION_UNSPECIFIED tls_feature_profile=PROFILE_UNSPECIFIED
+google_org_policy_policy | unique | always name parent | kept deletion_policy
+google_organization_iam_binding | always condition org_id role
+google_organization_iam_member | always condition member org_id role
+google_privateca_ca_pool_iam_binding | always ca_pool condition location project role
+    | kept location project
+google_privileged_access_manager_entitlement | always entitlement_id location parent
+    | sometimes approval_workflow | kept deletion_policy
+    | sets approval_workflow.manual_approvals.steps.approver_email_recipients
+    approval_workflow.manual_approvals.steps.approvers.principals
+google_project | data | always project_id tags | kept deletion_policy
+    | defaults auto_create_network=true
+google_project_iam_audit_config | always project
+google_project_iam_binding | always condition project role
+google_project_iam_custom_role | always project role_id | kept deletion_policy project
+    | defaults stage=GA
+google_project_iam_member | always condition member project role
+google_project_service | always project service | kept deletion_policy project
+google_pubsub_subscription | unique | always enable_message_ordering filter name project tags topic
+    | kept ack_deadline_seconds deletion_policy expiration_policy project
+    | defaults message_retention_duration=604800s
+google_pubsub_subscription_iam_binding | always condition project role subscription | kept project
+google_pubsub_topic | unique | always name project tags | kept deletion_policy
+    message_storage_policy project
+google_pubsub_topic_iam_binding | always condition project role topic | kept project
+google_pubsub_topic_iam_member | always condition member project role topic | kept project
+google_redis_instance | data | unique | always alternative_location_id connect_mode
+    customer_managed_key location_id name project region reserved_ip_range tier
+    transit_encryption_mode | sometimes authorized_network redis_version
+    | kept alternative_location_id authorized_network deletion_policy location_id
+    maintenance_version persistence_config project read_replicas_mode redis_version region
+    replica_count reserved_ip_range secondary_ip_range | defaults connect_mode=DIRECT_PEERING
+    tier=BASIC transit_encryption_mode=DISABLED
+google_secret_manager_regional_secret_iam_binding | always condition location project role secret_id
+    | kept location project
+google_secret_manager_secret | data | unique | always project
+    replication.user_managed.replicas.location secret_id tags | sometimes replication.auto
+    | kept deletion_policy expire_time project
+google_secret_manager_secret_iam_binding | always condition project role secret_id | kept project
+google_secret_manager_secret_iam_member | always condition member project role secret_id
+    | kept project
+google_secret_manager_secret_iam_policy | always project secret_id | kept project
+google_secret_manager_secret_version | always is_secret_data_base64 project secret secret_data
+    secret_data_wo_version | kept deletion_policy project | defaults enabled=true
+google_service_account | unique | always account_id project | kept deletion_policy project
+google_service_account_iam_binding | always condition role service_account_id
+google_service_account_iam_member | always condition member role service_account_id
+google_service_account_iam_policy | always service_account_id
+google_service_account_key | always keepers key_algorithm private_key_type public_key_data
+    public_key_type service_account_id | kept deletion_policy
+    | defaults key_algorithm=KEY_ALG_RSA_2048 private_key_type=TYPE_GOOGLE_CREDENTIALS_FILE
+    public_key_type=TYPE_X509_PEM_FILE
+google_service_networking_connection | always network service | kept deletion_policy
+google_sourcerepo_repository | unique | always name project | kept deletion_policy project
+google_sourcerepo_repository_iam_member | always condition member project role
+    | sometimes repository | kept project
+google_spanner_database | data | unique | always database_dialect encryption_config.kms_key_name
+    name project | sometimes ddl encryption_config.kms_key_names instance | kept database_dialect
+    deletion_policy encryption_config.kms_key_names project version_retention_period
+    | defaults deletion_protection=true
+google_spanner_instance | data | unique | always name project | sometimes config
+    | kept default_backup_schedule_type deletion_policy edition instance_type name num_nodes
+    processing_units project
+google_sql_database | data | unique | always instance name project | kept charset collation
+    deletion_policy project
+google_sql_database_instance | data | unique | always encryption_key_name name project region
+    replica_configuration.ca_certificate replica_configuration.client_certificate
+    replica_configuration.client_key replica_configuration.connect_retry_interval
+    replica_configuration.dump_file_path replica_configuration.failover_target
+    replica_configuration.master_heartbeat_period replica_configuration.password
+    replica_configuration.ssl_cipher replica_configuration.username
+    replica_configuration.verify_server_certificate settings.collation settings.disk_type
+    | sometimes master_instance_name replica_configuration.cascadable_replica
+    settings.auto_upgrade_enabled settings.disk_size settings.ip_configuration.private_network
+    | kept deletion_policy encryption_key_name instance_type maintenance_version
+    master_instance_name name node_count project region replica_configuration replica_names
+    replication_cluster settings settings.disk_size settings.disk_type settings.ip_configuration
+    | defaults deletion_protection=true | id name
+google_sql_ssl_cert | always common_name instance project | kept deletion_policy project
+google_sql_user | unique | always host instance project | sometimes name type | kept deletion_policy
+    host project
+google_storage_bucket | data | unique | always custom_placement_config enable_object_retention
+    hierarchical_namespace location name project | sometimes retention_policy.is_locked
+    | kept deletion_policy project public_access_prevention rpo soft_delete_policy
+    uniform_bucket_level_access versioning website | defaults storage_class=STANDARD
+    | sets custom_placement_config.data_locations | id name
+google_storage_bucket_acl | always bucket predefined_acl | kept deletion_policy role_entity
+google_storage_bucket_iam_binding | always bucket condition role
+google_storage_bucket_iam_member | always bucket condition member role
+google_storage_bucket_iam_policy | always bucket
+google_storage_bucket_object | always bucket cache_control content_disposition content_encoding
+    content_language content_type customer_encryption force_empty_content_type metadata name source
+    storage_class | sometimes kms_key_name | kept content content_type deletion_policy
+    detect_md5hash kms_key_name storage_class
+    | defaults customer_encryption.encryption_algorithm=AES256
+google_storage_default_object_acl | always bucket | kept deletion_policy role_entity
+google_storage_managed_folder_iam_binding | always bucket condition managed_folder role
+google_tags_location_tag_binding | always location tag_value | sometimes parent
+    | kept deletion_policy
+google_tags_tag_binding | always parent tag_value | kept deletion_policy
+google_tags_tag_key | always purpose purpose_data short_name | sometimes parent
+    | kept deletion_policy
+google_tags_tag_key_iam_binding | always condition role tag_key
+google_tags_tag_key_iam_member | always condition member role tag_key
+google_tags_tag_value | always parent short_name | kept deletion_policy
+google_tags_tag_value_iam_binding | always condition role tag_value
+google_tags_tag_value_iam_member | always condition member role tag_value
+google_vpc_access_connector | unique | always ip_cidr_range max_throughput min_throughput name
+    network project region subnet | shrinks max_instances min_instances | kept deletion_policy
+    max_instances max_throughput min_instances min_throughput network project region
+    subnet.project_id | defaults machine_type=e2-micro
+google_workflows_workflow | always name name_prefix project region tags | kept deletion_policy
+    description name name_prefix project service_account | defaults deletion_protection=true
+kubernetes_namespace | data | always metadata.name metadata.namespace | sometimes spec
+kubernetes_namespace_v1 | data | always metadata.name metadata.namespace | sometimes spec
+kubernetes_persistent_volume | data | always metadata.name metadata.namespace | sometimes spec
+kubernetes_persistent_volume_claim | data | always metadata.name metadata.namespace | sometimes spec
+kubernetes_persistent_volume_claim_v1 | data | always metadata.name metadata.namespace
+    | sometimes spec
+kubernetes_persistent_volume_v1 | data | always metadata.name metadata.namespace | sometimes spec
+local | version 2.9.0
+local_file | always content content_base64 directory_permission file_permission filename
+    sensitive_content source | defaults directory_permission=0777 file_permission=0777
+local_sensitive_file | always content content_base64 directory_permission file_permission filename
+    source | defaults directory_permission=0700 file_permission=0700
+null | version 3.3.0
+null_resource | always triggers
+random | version 3.9.0
+random_bytes | always keepers length
+random_id | always byte_length keepers prefix
+random_integer | always keepers max min seed
+random_password | always keepers length lower min_lower min_numeric min_special min_upper number
+    numeric override_special special upper | defaults lower=true number=true numeric=true
+    special=true upper=true
+random_pet | always keepers length prefix separator | defaults length=2 separator=-
+random_shuffle | always input keepers result_count seed
+random_string | always keepers length lower min_lower min_numeric min_special min_upper number
+    numeric override_special special upper | defaults lower=true number=true numeric=true
+    special=true upper=true
+random_uuid | always keepers
+random_uuid4 | always keepers
+random_uuid7 | always keepers
+terraform_data | always triggers_replace | renews output
+time | version 0.14.0
+time_offset | always triggers | kept base_rfc3339
+time_rotating | always triggers | sometimes rfc3339 rotation_days rotation_hours rotation_minutes
+    rotation_months rotation_rfc3339 rotation_years | kept rfc3339 rotation_rfc3339
+time_sleep | always triggers
+time_static | always rfc3339 triggers | kept rfc3339
+tls | version 4.3.0
+tls_cert_request | always dns_names ip_addresses private_key_pem subject uris
+tls_locally_signed_cert | always allowed_uses ca_cert_pem ca_private_key_pem cert_request_pem
+    is_ca_certificate max_path_length set_subject_key_id validity_period_hours
+    | sometimes early_renewal_hours | kept max_path_length
+tls_private_key | always algorithm ecdsa_curve rsa_bits | defaults ecdsa_curve=P224 rsa_bits=2048
+tls_self_signed_cert | always allowed_uses dns_names ip_addresses is_ca_certificate max_path_length
+    private_key_pem set_authority_key_id set_subject_key_id subject uris validity_period_hours
+    | sometimes early_renewal_hours | kept max_path_length
+"""
+TypeRow = dict[str, list[str]]
+
+
+@cached_for_one_command
+def type_row(kind: str) -> TypeRow:
+    """Return the fields that the table has for a resource type, or {} if it lacks the type."""
+    row: TypeRow = {}
+    for name in (kind, kind.partition("_")[0]):
+        found = re.search(rf"\n{re.escape(name)}(?!\S).*(\n .*)*", TYPE_TABLE)
+        if not (name and found):
+            break
+        for field, *words in map(str.split, f"type {found[0]}".split("|")):
+            row.setdefault(field, []).extend(words)
+    return row
+
+
+def holds_data(kind: str) -> bool:
+    """Return whether data is lost with an object of this type."""
+    return "data" in type_row(kind)
 
 
 # --- what is dangerous in a plan ------------------------------------------------------
@@ -10140,6 +12333,7 @@ class PlanReview(NamedTuple):
     config: PlannedConfig
     direct: Deps  # the resources each block refers to, directly or through locals and outputs
     holders: dict[str, list[Planned]]  # maps each destroyed name or id to the objects that use it
+    renamed: Collection[Address]  # ``Losses`` reports these
 
     def users(self, change: Planned, *actions: str) -> list[Planned]:
         """Return the users of the changed object whose planned action is one of ``actions``."""
@@ -10148,11 +12342,10 @@ class PlanReview(NamedTuple):
         return [found[address] for address in sorted(found)]
 
 
-def plan_findings(plan: RealPlan, graph: StepGraph, config: PlannedConfig) -> list[Finding]:
-    """Return the dangers in a plan, rule by rule. A plan that destroys nothing has none."""
+def plan_findings(plan: RealPlan, graph: StepGraph, config: PlannedConfig,
+                  renamed: Collection[Address] = ()) -> list[Finding]:
+    """Return the dangers in a plan, rule by rule."""
     gone = real_changes(plan, *DESTROYING)
-    if not gone:
-        return []
     holders: dict[str, list[Planned]] = {}
     for change in gone:
         holders.update((text, []) for text in identities(change.before))
@@ -10161,7 +12354,7 @@ def plan_findings(plan: RealPlan, graph: StepGraph, config: PlannedConfig) -> li
             holders[text].append(change)
     providers = set(config.providers.values())
     named = {node: needs - providers for node, needs in config.deps.items()}
-    review = PlanReview(plan, graph, config, contract(named, config.settings), holders)
+    review = PlanReview(plan, graph, config, contract(named, config.settings), holders, renamed)
     rules = lost_with_provider, removed_too_early, gone_while_used, name_taken, order_lost
     return one_a_block(finding for rule in rules for finding in rule(review))
 
@@ -10170,7 +12363,7 @@ def one_a_block(findings: Iterable[Finding]) -> list[Finding]:
     """Merge findings that report the same problem for several instances of a block."""
     groups: dict[tuple[str, str, str], list[Finding]] = {}
     for finding in findings:
-        blocks = location_of(finding.address).block, location_of(finding.needs).block
+        blocks = read_address(finding.address).block, read_address(finding.needs).block
         groups.setdefault((finding.rule, *blocks), []).append(finding)
     found = []
     for first, *others in groups.values():
@@ -10185,7 +12378,8 @@ def real_changes(plan: RealPlan, *actions: str) -> list[Planned]:
     """Filter changes by action, omitting data sources, deposed objects and ONLY_VALUES types."""
     return [change for change in plan.changes
             if change.action in actions and not change.deposed and not is_data(change.address)
-            and not location_of(change.address).resource.startswith(ONLY_VALUES)]
+            and not (change.doubt and change.action in DESTROYING)
+            and not read_address(change.address).resource.startswith(ONLY_VALUES)]
 
 
 def lost_with_provider(review: PlanReview) -> Iterator[Finding]:
@@ -10193,7 +12387,7 @@ def lost_with_provider(review: PlanReview) -> Iterator[Finding]:
     settings = review.config.settings
     made: dict[str, list[str]] = {}
     for address in sorted(review.plan.objects):
-        location = location_of(address)
+        location = read_address(address)
         if settings.get(location.block) and not is_data(address):
             made.setdefault(settings[location.block], []).append(address)
     managed = {block for block in settings if not is_data(block)}
@@ -10212,32 +12406,20 @@ def lost_with_provider(review: PlanReview) -> Iterator[Finding]:
                     f"Apply twice: first remove what {node} manages, then change {change.address}.")
 
 
-def twins(plan: RealPlan) -> Iterator[tuple[Planned, Planned]]:
-    """Yield (destroyed, created) pairs that look like one object moved to a new address."""
-    gone: dict[tuple[str, str], list[Planned]] = {}
-    for old in real_changes(plan, "delete"):
-        gone.setdefault(type_and_label(old.address, old.before), []).append(old)
-    for new in real_changes(plan, "create"):
-        for old in gone.get(type_and_label(new.address, new.after), ()):
-            if same_name(old.address, old.before, new.after) or shared_alone(old, new):
-                yield old, new
-
-
 def shared_alone(old: Planned, new: Planned) -> str:
     """Return the argument that must be unique but is equal in both objects, if there is one."""
-    name = ONLY_ONE.get(location_of(old.address).resource.partition(".")[0], "")
+    name = ONLY_ONE.get(read_address(old.address).kind, "")
     return name if old.before.get(name) and old.before[name] == new.after.get(name) else ""
 
 
 def removed_too_early(review: PlanReview) -> Iterator[Finding]:
     """Yield a finding for each object that is destroyed before its users stop using it."""
-    moved = {old.address for old, _ in twins(review.plan)}  # ``loss_findings`` reports these
     for change in real_changes(review.plan, "delete"):
         users = [user.address for user in review.users(change, "update")
                  if change.block in review.plan.objects.get(user.address, Recorded()).dependencies
                  and not identities(change.before) & strings_in(user.after)
                  and destroy_node(change.address) in reachable(review.graph.deps, user.address)]
-        if users and change.address not in moved:
+        if users and read_address(change.address) not in review.renamed:
             yield Finding(
                 "removed-too-early", "warning", change.address, users[0],
                 f"{change.address} is destroyed before the update that makes {some(users)} stop"
@@ -10287,14 +12469,8 @@ def create_first(review: PlanReview, change: Planned) -> str:
 
 def who_asks(config: PlannedConfig, block: str) -> str:
     """Return the block whose create_before_destroy applies to ``block``, or "" if none does."""
-    needed_by, nearest = invert(config.deps), [block]
-    for node in nearest:  # breadth-first search: the loop appends to this list
-        found = config.causes.block_of(node)
-        settings = settings_of(found.body, "lifecycle") if found else {}
-        if settings.get("create_before_destroy") in (True, "true"):
-            return node
-        nearest += sorted(needed_by.get(node, set()).difference(nearest))
-    return ""
+    return nearest_node(invert(config.deps), block, lambda node: has_lifecycle_flag(
+        config.causes.block_of(node), "create_before_destroy"))
 
 
 def name_taken(review: PlanReview) -> Iterator[Finding]:
@@ -10307,11 +12483,15 @@ def name_taken(review: PlanReview) -> Iterator[Finding]:
             if asking not in ("", change.block):
                 because = f", because {asking} depends on it and has create_before_destroy"
             is_file = "filename" in change.before and "local_" in change.block
-            result = "Destroying the old one then deletes the new file." if is_file else (
-                "That fails if the name has to be unique.")
+            is_unique = "unique" in type_row(read_address(change.address).kind)
+            result = "That fails if the name has to be unique."
+            if is_file:
+                result = "Destroying the old one then deletes the new file."
+            elif is_unique:
+                result = "That fails, because the name has to be unique."
             yield Finding(
-                "name-taken", "warning" if because or is_file else "note", change.address,
-                change.address,
+                "name-taken", "warning" if because or is_file or is_unique else "note",
+                change.address, change.address,
                 f'The new {change.address} is created while the old one is still named {name}'
                 f"{because}. {result}",
                 "Change the name too, for example with name_prefix, or remove create_before_destroy"
@@ -10333,6 +12513,17 @@ def order_lost(review: PlanReview) -> Iterator[Finding]:
                 f"{change.address} can be destroyed before {some(users)}. In the state, dependents"
                 f" of {change.address} still refer to its old address, {change.previous}.",
                 "Apply twice: first only the moved block, then the other changes.")
+
+
+def prevented_changes(plan: RealPlan, config: PlannedConfig) -> Iterator[Finding]:
+    """Report each change that prevent_destroy will stop."""
+    for change in plan.changes:
+        if change.action in DESTROYING and not (change.doubt or change.deposed) and (
+                has_lifecycle_flag(config.causes.block_of(change.block), "prevent_destroy")):
+            verb = "destroyed" if change.action == "delete" else "replaced"
+            yield Finding("prevent-destroy", "error", change.address, "",
+                          f"{change.address} would be {verb}, so prevent_destroy stops the plan.",
+                          "Undo the edit, or take prevent_destroy out of the block if you mean it.")
 
 
 def identities(attributes: Attributes) -> set[str]:
@@ -10369,13 +12560,6 @@ def with_metadata(attributes: Attributes) -> Attributes:
     return {name: value for name, value in found.items() if value is not LATER}
 
 
-def type_and_label(address: str, attributes: Attributes) -> tuple[str, str]:
-    """Return an object's type and name. The name is the first non-empty attribute in NAMES."""
-    attributes = with_metadata(attributes)
-    names = [str(attributes[name]) for name in NAMES if attributes.get(name)]
-    return location_of(address).resource.partition(".")[0], "".join(names[:1])
-
-
 def named_after(kind: str, arguments: Iterable[str]) -> list[str]:
     """Return the arguments named after the type, such as node_group_name for aws_eks_node_group."""
     return [name for name in arguments if re.search("_(name|id|identifier)$", name)
@@ -10388,7 +12572,7 @@ def same_name(address: str, before: Attributes, after: Attributes) -> str:
     for place in PLACES:
         if after.get(place) and before.get(place) and after[place] != before[place]:
             return ""
-    kind = location_of(address).resource.partition(".")[0]
+    kind = read_address(address).kind
     same = [before[name] for name in (*NAMES, *named_after(kind, before))
             if before.get(name) and before[name] == after.get(name)]
     return str(same[0]) if same else ""
@@ -10402,11 +12586,423 @@ def clashing_name(change: Planned) -> str:
     return name and shown_text(Sensitive(name) if is_secret else name, most=200)
 
 
+# --- moved blocks ---------------------------------------------------------------------
+# moved { from = x.a, to = x.b }  ->  Move.of(x.a[0]) is x.b[0]
+
+
+class Move(NamedTuple):
+    """A moved block. ``home`` names the modules around it, and its addresses begin there."""
+
+    home: tuple[str, ...]
+    old: Address
+    new: Address
+
+    def of(self, address: Address) -> Optional[Address]:
+        """Return where the block moves an object, or None if it does not apply to it."""
+        home, old, new = self
+        start, end = len(home), len(home + old.names)
+        if address.names[:end] != home + old.names:
+            return None
+        if old.key is None and new.key is None:  # without keys, it moves all instances
+            old, new = (side.with_key(address.keys[end - 1]) for side in (old, new))
+        fits = all(key in (SOME_KEY, other) for key, other in zip(address.keys[start:], old.keys))
+        return address.part(0, start).joined(new).joined(address.part(end)) if fits else None
+
+
+def moves_in(config: Config, kind: str = "moved") -> dict[Move, Block]:
+    """Return the moved blocks of all modules. A "removed" block counts as a move to itself."""
+    found = {}
+    for scope in scopes_in(config):
+        for block in scope.config.of_kind(kind):
+            old, new = (read_address(str(block.body.get(name, block.body.get("from"))))
+                        for name in ("from", "to"))
+            found[Move(tuple(modules_around(f"{scope.prefix}x")), old, new)] = block
+    return found
+
+
+def removed_blocks(config: Config) -> dict[str, Body]:
+    """Map what each removed block names to the settings in its lifecycle."""
+    return {".".join(move.home + move.old.names): settings_of(block.body, "lifecycle")
+            for move, block in moves_in(config, "removed").items()}
+
+
+# Moves by the names in their old address, and by its last key. SOME_KEY stands for all keys.
+MoveIndex = dict[tuple[tuple[str, ...], Value], list[Move]]
+
+
+def indexed_moves(config: Config) -> MoveIndex:
+    """Return the moved blocks of all modules in a form in which one is found quickly."""
+    found: MoveIndex = {}
+    for move in moves_in(config):
+        for key in (move.old.key, SOME_KEY):
+            found.setdefault((move.home + move.old.names, key), []).append(move)
+    return found
+
+
+def moved_address(address: Address, moves: MoveIndex) -> Address:
+    """Return where a chain of moved blocks takes an object. The most specific one goes first."""
+    done: set[Move] = set()
+    while moves and (move := next((
+            each for level in reversed(address.inwards()) for key in (level.key, None)
+            for each in moves.get((level.names, key), ())
+            if each not in done and each.of(address)), None)):
+        address = move.of(address) or address
+        done.add(move)
+    return address
+
+
+def moved_block(node: str, moves: MoveIndex) -> str:
+    """Return the name that a node of the graph has after the moves."""
+    name, space, rest = node.partition(" ")
+    names = read_address(name).names
+    return moved_address(Address(names, (SOME_KEY,) * len(names)), moves).block + space + rest
+
+
+def kept_as(root: ModuleInstance, address: Address,
+            implied: Sequence[str] = ()) -> Optional[Address]:
+    """Return the address at which a configuration may still have an object, or None.
+
+    Blocks of the ``implied`` kinds move between index 0 and no index without a moved block.
+    """
+    module: Optional[ModuleInstance] = root
+    kept = list(address.keys)
+    for at, (name, key) in enumerate(zip(*address)):
+        if module is None or module.config.incomplete and name not in module.config.blocks:
+            break
+        block = module.config.blocks.get(name)
+        if block is None:
+            return None
+        form = next((form for word, form in (("count", int), ("for_each", str))
+                     if word in block.body), type(None))
+        moves = block.kind in implied or implied and "enabled" in repetition_of(block)
+        if moves and key in (None, 0) and form is not str:
+            key = kept[at] = 0 if form is int else None
+        keys = module.instances(block)
+        is_open = isinstance(keys, Unknown)
+        if key is SOME_KEY:
+            if form is not str or not keys:
+                return None
+        elif not isinstance(key, form) or not is_open and key not in keys:
+            return None
+        module = module.child(block, key)
+    return Address(address.names, tuple(kept))
+
+
+# --- what a change destroys -----------------------------------------------------------
+# aws_s3_bucket.a is now called aws_s3_bucket.b  ->  Move(old=aws_s3_bucket.a, new=aws_s3_bucket.b)
+
+Located = tuple[Spot, Finding]
+HAPPENED = {"replace_because_tainted": "is tainted",
+            "replace_by_request": "is replaced on request (-replace)"}
+
+
+class Described(NamedTuple):
+    """An object before or after a change, with what tells it from others."""
+
+    kind: str  # its type, or the source of a module that is not here
+    traits: Document  # something hashable for each argument, or None if that is unknown
+    arguments: Document  # the values that the traits stand for
+
+    @property
+    def label(self) -> Value:
+        """The name that the object has in the cloud, or None."""
+        names = [*NAMES, *named_after(self.kind, self.traits), ONLY_ONE.get(self.kind, "")]
+        return next(filter(None, map(self.traits.get, names)), None)
+
+    @property
+    def look(self) -> Value:
+        """Something hashable that is equal for objects which we cannot tell apart."""
+        return self.kind, frozenset(self.traits.items())
+
+    def details(self) -> Document:
+        """Return the traits, and by their paths the known strings and numbers inside them."""
+        found, pending = dict(self.traits), list(self.arguments.items())
+        for path, value in pending:  # the list grows in the loop
+            if isinstance(value, str) and re.search(SYMBOL, value):
+                value = re.split(SYMBOL, value)
+            if isinstance(value, (dict, list)):
+                pending += [(f"{path}[{key!r}]", item) for key, item in pairs_of(value)]
+            elif type(value) in (str, int):
+                found.setdefault(path, value)
+        return found
+
+
+Objects = dict[Address, Described]
+
+
+def renamed_objects(gone: Objects, came: Objects) -> dict[Address, Address]:
+    """Pair objects that are destroyed with new ones that look like the same thing."""
+    unknown = {(each.kind, name) for each in [*gone.values(), *came.values()]
+               for name, trait in each.traits.items() if trait is None}
+
+    def content(each: Described) -> Value:
+        return frozenset(item
+                         for item in each.traits.items() if (each.kind, item[0]) not in unknown)
+    tests: list[Callable[[Address, Described], Value]] = [
+        lambda address, each: (content(each), each.label, address.part(1), address.part(-1)),
+        lambda address, each: (content(each), each.label, address.part(-1)),
+        lambda address, each: (content(each), each.label, address.resource),
+        lambda address, each: each.label and (each.label, *map(each.traits.get, PLACES))]
+    pairs: dict[Address, Address] = {}
+    left = dict(came)
+    for test in tests:
+        groups: dict[Value, list[Address]] = {}
+        for address, each in reversed(left.items()):
+            groups.setdefault((each.kind, test(address, each)), []).append(address)
+        for address, each in gone.items():
+            key = each.kind, test(address, each)
+            if address not in pairs and key[1] and groups.get(key):
+                pairs[address] = groups[key].pop()
+                del left[pairs[address]]
+    near: dict[Value, list[Address]] = {}
+    for address, each in left.items():
+        near.setdefault(each.kind, []).append(address)
+        near.setdefault((each.kind, address.key), []).append(address)
+    scored = [(likeness(old, each, new, left[new]), old, new) for old, each in gone.items()
+              if old not in pairs for new in near.get(
+                  each.kind if len(near.get(each.kind, ())) <= MOST_COMPARED
+                  else (each.kind, old.key), [])[:MOST_COMPARED]]
+    for score, old, new in sorted(scored, key=lambda item: -item[0]):
+        if score >= 0.5 and old not in pairs and new in left:
+            pairs[old] = new
+            del left[new]
+    return pairs
+
+
+def likeness(old: Address, one: Described, new: Address, other: Described) -> float:
+    """Return the share of arguments in which two objects agree. Their addresses break ties."""
+    names = [name for name in {**one.traits, **other.traits}
+             if None not in (one.traits.get(name, ""), other.traits.get(name, ""))]
+    both = [name for name in names if name in one.traits and name in other.traits]
+    same = [name for name in both if one.traits[name] == other.traits[name]]
+    is_sibling = old.names == new.names and [*map(type, old.keys)] == [*map(type, new.keys)]
+    if one.label and other.label and one.label != other.label or is_sibling and same != names:
+        return 0.0
+    if (set(both) - set(same)).intersection(type_row(one.kind).get("always", ())):
+        return 0.0  # it would be replaced in spite of a moved block
+    words = [set(re.findall(r"[^\W_]+", str(side))) for side in (old, new)]
+    share = 2 * len(same) / (len(names) + len(both)) if names else 1.0
+    return share + len(words[0] & words[1]) / len(words[0] | words[1]) / 100
+
+
+def fewest_moves(root: ModuleInstance, pairs: dict[Address, Address],
+                 before: Objects) -> dict[Move, list[Address]]:
+    """Return the moved blocks that keep the objects, each as general as it can be."""
+    found: dict[Move, list[Address]] = {}
+    under: dict[tuple[str, Value], list[Address]] = {}
+    for address in before if pairs else ():
+        for level in {*zip(*address), *((name, None) for name in address.names)}:
+            under.setdefault(level, []).append(address)
+
+    @functools.cache
+    def is_right(move: Move) -> bool:
+        taken = move._replace(old=move.new, new=move.old)
+        return not any(map(taken.of, under.get((move.new.resource, move.new.key), ()))) and all(
+            pairs[each] == target if each in pairs else not kept_as(root, each)
+            for each in under[move.old.resource, move.old.key] if (target := move.of(each)))
+    for old, new in pairs.items():
+        *general, single = possible_moves(root, old, new)
+        found.setdefault(next(filter(is_right, general), single), []).append(old)
+    return found
+
+
+def possible_moves(root: ModuleInstance, old: Address, new: Address) -> Iterator[Move]:
+    """Yield the moved blocks that take an object to a new address, the most general first."""
+    depth = min(len(old.names), len(new.names))
+    for cut in reversed(range(depth)):
+        source, target = old.part(0, -cut or None), new.part(0, -cut or None)
+        if cut and (old.part(-cut) != new.part(-cut) or kept_as(root, source)):
+            continue
+        shared = max(size for size in range(depth - cut) if old.part(0, size) == new.part(0, size))
+        home = term_of(root, target.part(0, shared + 1))
+        is_own = home and not is_downloaded(home.block.spot)
+        for start in (shared, 0) if is_own else (0,):
+            move = Move(source.names[:start], source.part(start), target.part(start))
+            if source.key == target.key and not term_of(root, source):
+                yield Move(move.home, move.old.with_key(None), move.new.with_key(None))
+            yield move
+
+
+def shifted_objects(before: Objects, after: Objects
+                    ) -> Iterator[tuple[list[Address], list[tuple[Address, Address]]]]:
+    """Yield the objects under a count whose elements shift, and the (old, new) place of each."""
+    rows: dict[tuple[Address, Address], dict[int, Address]] = {}
+    for address in {**before, **after}:
+        for size, level in enumerate(address.inwards(), 1):
+            if isinstance(level.key, int):
+                rows.setdefault((level.with_key(None), address.part(size)), {})[level.key] = address
+    for row in rows.values():
+        then, now = ({each: side[each].details() for _, each in sorted(row.items()) if each in side}
+                     for side in (before, after))
+        shifts = []
+        for name in sorted(next(iter(then.values()), ())):
+            places = {details.get(name): each for each, details in then.items()}
+            if len(places) == len(then) and None not in places:  # this detail tells them apart
+                for each, details in now.items():
+                    trait = details.get(name)
+                    source = places.get(trait)
+                    if source and (source not in now or now[source].get(name) not in (trait, None)):
+                        shifts.append((source, each))
+        if shifts:
+            yield [*then], [*dict.fromkeys(shifts)]
+
+
+class Losses:
+    """Finds the renamed objects, shifted lists and lost data in a plan or a forecast."""
+
+    def __init__(self, plan: RealPlan, root: ModuleInstance, old: Optional[ModuleInstance]) -> None:
+        self.root, self.old = root, old
+        self.changes = {read_address(each.address): each for each in [*plan.dormant, *plan.changes]
+                        if not (each.deposed or is_data(each.address))}
+        written: Deps = {}  # the arguments that any block of a type sets; others are the provider's
+        for scope in scopes_in(root.config):
+            for block in scope.config.of_kind("resource", "module"):
+                written.setdefault(type_and_name(block.address)[0], set(NAMES)).update(block.body)
+        self.before: Objects = {}
+        self.after: Objects = {}
+        for address, change in self.changes.items():
+            names = {*written.get(address.kind, NAMES), ONLY_ONE.get(address.kind)}
+            for found, side in ((self.before, change.before), (self.after, change.after)):
+                arguments = {name: value for name, value in side.items() if value and name in names}
+                kind = side.get("source") if address.kind == "module" else address.kind
+                if side:
+                    found[address] = Described(str(kind).partition("?")[0], {
+                        name: essence_of(value) if is_known(value) and not (
+                            change.doubt and re.search(SYMBOL, str(value))) else None
+                        for name, value in arguments.items()}, arguments)
+        intended = [*removed_blocks(root.config)]
+        self.gone = {address: self.before[address] for address, change in self.changes.items()
+                     if change.action == "delete" and change.before and change.doubt != MAY_HAPPEN
+                     and not is_part(address.block, intended)}
+        self.replaced = {address: change for address, change in self.changes.items()
+                         if change.action in DESTROYING[1:] and change.before and not change.doubt}
+        self.renamed = renamed_objects(self.gone, {
+            address: each for address, each in self.after.items() if address not in self.before})
+
+    def finding(self, rule: str, lost: Sequence[Address], other: Address, told: str, fix: str,
+                place: Address) -> Located:
+        """Return a finding about some objects. It is an error if any of them holds data."""
+        holders = [str(each) for each in lost if holds_data(each.kind)
+                   and (each in self.gone or each in self.replaced)]
+        if holders:
+            told += f" The data in {some(holders, 3)} would be lost."
+        if all(self.changes[each].doubt == MAY_EXIST for each in lost):
+            told += " That holds only where it exists, which the files do not tell."
+        names = (str(each).replace("[*]", "") for each in (lost[0], other))
+        return nearest_spot(self.root, place, self.old), Finding(
+            rule, "error" if holders else "warning", next(names), next(names), told, fix)
+
+    def renames(self) -> Iterator[Located]:
+        """Yield a finding for each moved block that would keep objects."""
+        looks = Counter((each.module, self.before[each].look) for each in self.renamed)
+        for move, lost in fewest_moves(self.root, self.renamed, self.before).items():
+            old, new = (str(side).replace("[*]", "[KEY]") for side in (move.old, move.new))
+            what = "it" if len(lost) == 1 else f"its {len(lost)} objects"
+            if SOME_KEY in move.old.keys + move.new.keys:
+                what += ". Put in the key, which the files do not tell"
+            elif move.old.kind == "module" and old.removesuffix("[0]") == new.removesuffix("[0]"):
+                what += ". OpenTofu 1.11 makes this move by itself, but Terraform does not"
+            elif len(lost) == 1 and looks[lost[0].module, self.before[lost[0]].look] > 1:
+                what += (". Other objects look the same from here, so check that this is the right"
+                         " pair")
+            target = self.renamed[lost[0]]
+            yield self.finding(
+                "renamed", lost, target, f"{old} is destroyed, and {new} is created."
+                f" If that is a rename, a moved block in this file keeps {what}.",
+                f"moved {{\n  from = {old}\n  to   = {new}\n}}", target.part(0, len(move.home) + 1))
+
+    def findings(self, imports: Sequence[Block] = ()) -> Iterator[Located]:
+        """Yield all findings. ``imports`` has the import blocks of other stacks."""
+        yield from self.renames()
+        told = set(self.renamed)
+        for row, shifts in shifted_objects(
+                {each: self.before[each] for each in self.before if each not in told}, self.after):
+            gone = [each for each in row if each in self.gone]
+            lost = gone + [each for each in row if each in self.replaced]
+            if not lost and type_row(row[0].kind):
+                continue  # updates in place do no harm
+            what = (f"{some([*map(str, gone)], 3)} is destroyed, but the element that left the"
+                    f" list is {shifts[0][1]}") if gone else (
+                f"The elements of {row[0].block} shift, which can replace objects")
+            told.update(lost)
+            steps = [f"{new} gets the values of {old}" for old, new in shifts]
+            yield self.finding(
+                "index-shift", lost or [shifts[0][0]], shifts[0][1], f"{what}. {some(steps, 3)}.",
+                "First change count to for_each, with a moved block for each index. Then edit the"
+                " list.", row[0])
+        groups: dict[tuple[str, str], list[Address]] = {}
+        for each in [*self.gone, *self.replaced]:
+            change = self.changes[each]
+            how = "is destroyed" if each in self.gone else (
+                f"is replaced, because {replacement_reason(change)}")
+            if each not in told and holds_data(each.kind):
+                groups.setdefault((each.block, how), []).append(each)
+        for (_, how), lost in groups.items():
+            yield self.finding("data-loss", lost, Address(), f"{lost[0]} {how}.",
+                               self.advice(lost[0], imports), lost[0])
+
+    def advice(self, address: Address, imports: Sequence[Block]) -> str:
+        """Return how to accept the loss of an object, and how to keep the object."""
+        accept = ('If you mean it and have a backup, write "# minigraph:ignore REASON" above the'
+                  " block, or give the comment there a new reason.")
+        if address in self.replaced:
+            return accept
+        keep = ("To keep the object, take it out of the state first:\n"
+                f"terraform state rm {shell_word(str(address))}")
+        if not term_of(self.root, address):
+            block = f"\nremoved {{\n  from = {address.block}\n  lifecycle {{ destroy = %s }}\n}}"
+            accept = f"If you mean it and have a backup, add to the root module:{block % 'true'}"
+            keep = f"To keep the object, add to the root module:{block % 'false'}"
+        label = str(self.before[address].label or "")
+        for each in imports:
+            target, name = read_address(each.address), str(each.body.get("id"))
+            if target.kind == address.kind and (
+                    label in name or "${" in label + name or target.resource == address.resource):
+                return f"{each.spot.file} seems to import it. {keep}\n{accept}"
+        return f"{accept}\n{keep}"
+
+
+def replacement_reason(change: Planned) -> str:
+    """Return what replaces an object, as the end of a sentence with "because"."""
+    if change.forced:
+        return f"a change of {some(sorted(set(change.forced)))} forces that"
+    return {"replace_by_triggers": "it has replace_triggered_by", **{
+        reason: f"it {what}" for reason, what in HAPPENED.items()}}.get(
+            change.reason, "the provider cannot update it")
+
+
+def shell_word(text: str) -> str:
+    """Return a text in a form that a shell reads as one word and leaves as it is."""
+    import shlex
+    return shlex.quote(text)
+
+
+def nearest_spot(root: ModuleInstance, address: Address,
+                 old: Optional[ModuleInstance] = None) -> Spot:
+    """Return the place of an object's block, or of the nearest module call in the user's files.
+
+    A deleted block has no line any more, so it gets only the file that held it in ``old``.
+    """
+    spots = [each.block.spot for level in address.inwards() if (each := term_of(root, level))]
+    gone = outermost_gone(root, address)
+    if old and gone and (former := term_of(old, gone)):
+        spots.append(Spot(former.block.spot.file, -1))
+    return own_spot([*reversed(spots), Spot(next(iter(root.config.sources), ""), -1)])
+
+
+def own_spot(spots: Sequence[Spot]) -> Spot:
+    """Return the first of some places that is not in a downloaded module."""
+    return min(spots, key=is_downloaded)
+
+
+def is_downloaded(spot: Spot) -> bool:
+    """Return whether a place is in a module that init has fetched, where nobody should edit."""
+    return ".terraform" in spot.file.split(os.sep)
+
+
 # --- what a plan changes --------------------------------------------------------------
 # tags {"a": 1, "b": 2} become {"a": 1, "b": 3}  ->  Lead(the term of tags.b, was=2, becomes=3)
 
-HAPPENED = {"replace_because_tainted": "is tainted",
-            "replace_by_request": "is replaced on request (-replace)"}
 CHANGED_OUTSIDE = "was changed outside of Terraform and is set back"
 RETURNED, DOUBTED = "has a different result than before", "may have a different result than before"
 BLOCK_GONE = ("delete_because_no_resource_config", "delete_because_no_module",
@@ -10476,45 +13072,22 @@ def outcome_of(change: Planned) -> str:
     return OUTCOMES.get(change.action, "replaces" if change.action in KNOWN_ACTIONS else "affects")
 
 
-def levels(address: str) -> Iterator[tuple[str, str]]:
-    """Yield the address and instance key of each enclosing module, and then of the object."""
-    where = location_of(address)
-    for match in re.finditer(rf"module\.[^.\[]+({KEY})?\.", where.module):
-        key = match[1] or ""
-        yield where.module[:match.end() - 1 - len(key)], key
-    yield where.module + where.resource, where.key
+def fate_text(change: Planned) -> str:
+    """Return "is replaced" and the like, or "may be replaced" if a forecast is not sure."""
+    text = ORDER[outcome_of(change)]
+    return f"may be {text.partition(' ')[2]}" if change.doubt else text
 
 
-def key_value(key: str) -> Any:
-    """Parse an instance key such as [0] or ["a"] into its value. No key gives None."""
-    if not key.startswith('["'):
-        return int(key[1:-1]) if key else None
-    return tree_of(f"${{{key[1:-1]}}}").value
-
-
-def instance_keys(changes: Iterable[Planned]) -> dict[str, tuple[set[str], set[str]]]:
+def instance_keys(changes: Iterable[Planned]) -> dict[Address, tuple[set[Value], set[Value]]]:
     """Map each block and module call to its instance keys before and after the plan."""
-    found: dict[str, tuple[set[str], set[str]]] = {}
+    found: dict[Address, tuple[set[Value], set[Value]]] = {}
     for change in changes:
-        for level, key in levels(change.address):
-            before, after = found.setdefault(level, (set(), set()))
+        for level in read_address(change.address).inwards():
+            before, after = found.setdefault(level.with_key(None), (set(), set()))
             if change.action != "create":
-                before.add(key)
+                before.add(level.key)
             if change.action not in ("delete", "forget"):
-                after.add(key)
-    return found
-
-
-def term_of(root: ModuleInstance, address: str) -> Optional[Term]:
-    """Return the body of an object or module instance, or None if the configuration lacks it."""
-    module: Optional[ModuleInstance] = root
-    found = None
-    for level, key in levels(address):
-        block = module.config.blocks.get(module_of(level)[1]) if module else None
-        if module is None or block is None:
-            return None
-        found = term_at(module, block, (), key_value(key))
-        module = module.child(block, found.key)
+                after.add(level.key)
     return found
 
 
@@ -10527,22 +13100,29 @@ class PlanFacts:
         self.objects = {change.address: change for change in plan.drift if is_data(change.address)}
         self.objects.update((each.address, each) for each in plan.changes if not each.deposed)
         self.keys = instance_keys(self.objects.values())
-        self.parsed_keys: dict[str, list[list[Value]]] = {}
-        self.renamed = {new.address: gone.address for gone, new in twins(plan)}
+        self.parsed_keys: dict[Address, list[list[Value]]] = {}
         self.blocks: dict[str, list[Planned]] = {}
         for change in self.objects.values():
             self.blocks.setdefault(change.block, []).append(change)
         self.root = self.evaluator(config.causes.scopes[""].config, "after")
         self.old = self.evaluator(old, "before") if old else None
+        self.losses = Losses(plan, self.root, self.old)
+        self.renamed: dict[str, str] = {}  # the former name of each new block or module call
+        for former, address in self.losses.renamed.items():
+            gone = outermost_gone(self.root, former)
+            new = [level.block for level in address.inwards()
+                   if not self.keys.get(level.with_key(None), [()])[0]]
+            if gone and new:
+                self.renamed[new[0]] = gone.block
 
     def evaluator(self, config: Config, side: str) -> ModuleInstance:
         """Return an evaluator that sees the objects as they are "before" or "after" the plan."""
         from copy import copy
-        inputs = copy(config.inputs or Inputs(""))
+        inputs = copy(config.inputs)
         inputs.objects = {**{name: each.attributes for name, each in self.plan.objects.items()},
                           **{name: getattr(each, side) for name, each in self.objects.items()}}
         root = ModuleInstance(config, inputs)
-        root.work.steps += 1000 * len(self.objects)
+        root.work.steps += STEPS_FOR_AN_OBJECT * len(self.objects)
         return root
 
     @functools.cached_property
@@ -10582,16 +13162,15 @@ class PlanFacts:
                 pending += sources_of(term).choosers
         return found
 
-    def sorted_keys(self, level: str) -> list[list[Value]]:
+    def sorted_keys(self, level: Address) -> list[list[Value]]:
         """Return the keys of a block's instances before and after the plan."""
         if level not in self.parsed_keys:
-            self.parsed_keys[level] = [[*map(key_value, sorted(side))] for side in self.keys[level]]
+            self.parsed_keys[level] = [sorted(side, key=key_text) for side in self.keys[level]]
         return self.parsed_keys[level]
 
     def stays(self, term: Term) -> bool:
         """Return whether a value, or one that contains it, is known not to have changed."""
-        key = value_key(term)
-        return any(key[:size] in self.unchanged for size in range(1, len(key) + 1))
+        return is_under(value_key(term), self.unchanged)
 
 
 def value_key(term: Term) -> Path:
@@ -10634,7 +13213,7 @@ def what_changed(facts: PlanFacts, change: Planned) -> list[list[Behind]]:
     if drift and drift.action == "delete":
         return [[Edit(address, "was removed outside of Terraform")]]
     if body is None or change.action in ("create", "delete", "forget"):
-        return [changed_instances(facts, change, body)]
+        return [changed_instances(facts, change)]
     found: list[list[Behind]] = []
     if change.reason == "replace_by_triggers":
         found.append([
@@ -10660,7 +13239,7 @@ def changed_arguments(facts: PlanFacts, change: Planned, body: Term) -> list[Beh
     """Return a lead for each changed part of an argument, or else what the provider changes."""
     written, marks = body.block.body, change.secret_paths
     names = argument_names(written)
-    skipped = ignored_arguments(written).union(META_ARGUMENTS)
+    skipped = ignored_paths(written).union(zip(META_ARGUMENTS))
     drift = None if is_data(change.address) else facts.drift.get(change.address)
     found: list[Behind] = []
     unwritten: list[Behind] = []
@@ -10671,7 +13250,7 @@ def changed_arguments(facts: PlanFacts, change: Planned, body: Term) -> list[Beh
         own, default = ADDED_TAGS.get(name, ("", ()))
         is_own_tag = own and (not path[1:] or any(
             path[1] in as_map(side.get(own)) for side in (change.before, change.after)))
-        if name in skipped or is_own_tag or not change.before and is_known(becomes):
+        if is_under(path, skipped) or is_own_tag or not change.before and is_known(becomes):
             continue
         if drift and is_set_back(change, drift, path):
             found.append(Edit(lead_name(lead), CHANGED_OUTSIDE, lead))
@@ -10707,27 +13286,31 @@ def provider_term(body: Term) -> Optional[Term]:
     return None
 
 
-def changed_instances(facts: PlanFacts, change: Planned, body: Optional[Term]) -> list[Behind]:
+def changed_instances(facts: PlanFacts, change: Planned) -> list[Behind]:
     """Return the reasons why an object is added or removed, such as a changed count."""
-    if body is None:
+    address = read_address(change.address)
+    if gone := outermost_gone(facts.root, address):
         if change.reason not in BLOCK_GONE and change.action != "forget":
             return []  # the plan was made from another configuration
-        gone = next(level for level, _ in levels(change.address) if not term_of(facts.root, level))
-        return [Edit(without_keys(gone), "is no longer in the configuration")]
+        if address in facts.losses.renamed:  # both halves of a rename have the same cause
+            return [str(facts.losses.renamed[address])]
+        return [Edit(gone.block, "is no longer in the configuration")]
     side = 0 if change.action == "create" else 1
     # Blame the outermost module of which a whole instance comes or goes. What is inside it may
     # have been switched on or off too.
     found: list[Behind] = []
-    for level, key in levels(change.address):
-        if key not in facts.keys[level][side]:
-            causes = changed_keys(facts, change, level, term_of(facts.root, level) or body)
-            if not found and all(facts.keys[level]):
+    for level in address.inwards():
+        whole = level.with_key(None)
+        if level.key not in facts.keys[whole][side] and (body := term_of(facts.root, whole)):
+            causes = changed_keys(facts, whole, body)
+            is_new = facts.old and not term_of(facts.old, whole) or whole.block in facts.renamed
+            if not found and (is_new or all(facts.keys[whole])):
                 return causes
             found += causes
     return found
 
 
-def changed_keys(facts: PlanFacts, change: Planned, level: str, body: Term) -> list[Behind]:
+def changed_keys(facts: PlanFacts, level: Address, body: Term) -> list[Behind]:
     """Return why a block or a module call has other instances than before."""
     before, after = facts.sorted_keys(level)
     forms = {int: "count", str: "for_each"}
@@ -10736,9 +13319,9 @@ def changed_keys(facts: PlanFacts, change: Planned, level: str, body: Term) -> l
         form = f"now has {new}" if new else f"no longer has {old}"
         form += f" instead of {old}" if old and new else ""
         return [edit_in(body, body.name, f"{form}; to keep the object, write a moved block")]
-    if change.address in facts.renamed and not before:
-        return [edit_in(body, body.name, f"is new, and {facts.renamed[change.address]} with the"
-                        " same name is destroyed; to keep the object, write a moved block")]
+    if level.block in facts.renamed and not before:
+        return [edit_in(body, body.name, f"is new, and looks like {facts.renamed[level.block]},"
+                        " which is destroyed; to keep its objects, write a moved block")]
     if facts.old and not before and not term_of(facts.old, level):
         return [edit_in(body, body.name, "is new", SETTLED)]
     path = repetition_of(body.block)
@@ -10847,9 +13430,9 @@ def changed_objects(facts: PlanFacts, lead: Lead, block: Block) -> list[Behind]:
             name = lead_name(Lead(body._replace(steps=steps), was, becomes))
             found.append(edit_in(body, body.name if lead.is_secret else name, RETURNED)
                          if is_result and is_known(becomes) else address)
-    before, after = facts.keys.get(module.address_of(block), (set(), set()))
+    before, after = facts.keys.get(read_address(module.address_of(block)), (set(), set()))
     if len(instances_named(lead.term, block)) == len(after):  # it names those that are gone too
-        found += [module.address_of(block) + key for key in sorted(before - after)]
+        found += sorted(module.address_of(block, key) for key in before - after)
     return found
 
 
@@ -11112,7 +13695,7 @@ class WayBack:
     """The graph that leads from each change in a plan back to the edits that caused it."""
 
     def __init__(self, plan: RealPlan, config: PlannedConfig, old: Optional[Config] = None) -> None:
-        self.facts = PlanFacts(plan, config, old)
+        self.facts, self.config = PlanFacts(plan, config, old), config
         self.objects = self.facts.objects
         self.deps: Deps = {}
         self.nodes: dict[str, Behind] = {}
@@ -11273,8 +13856,8 @@ def shown_values(was: Value, becomes: Value) -> list[str]:
             + ("..." if text[start + MOST_SHOWN:] else "") for text in texts]
 
 
-def old_and_new(way: WayBack, lead: Lead, is_secret: bool) -> str:
-    """Return '"a" is now "b"' for a lead, unless one of the two is sensitive."""
+def old_and_new(way: WayBack, lead: Lead, is_secret: bool, sign: str = "") -> str:
+    """Return '"a" is now "b"' for a lead, or the two with a ``sign``, unless one is secret."""
     term, sides = lead.term, [lead.was, lead.becomes]
     name = steps_text((*term.path, *term.within, *term.steps)) if (
         term.block.kind in ("module", *RESOURCES)) else module_of(lead_name(lead))[1]
@@ -11283,8 +13866,10 @@ def old_and_new(way: WayBack, lead: Lead, is_secret: bool) -> str:
         for secret in way.facts.secrets)
     if any(HIDDEN_VALUE in shown_text(Sensitive(side) if is_secret else side, name)
            for side in sides):
-        return "another sensitive value"
+        return "gets another sensitive value" if sign else "another sensitive value"
     was, becomes = shown_values(*sides)
+    if sign:
+        return "gets another value" if was == becomes else f"{was} {sign} {becomes}"
     if unmarked(lead.was) is None or isinstance(lead.was, Unknown):
         return f"now {becomes}"
     return f"{was} is gone" if unmarked(lead.becomes) is None else f"{was} is now {becomes}"
@@ -11340,13 +13925,14 @@ def explanation(way: WayBack) -> list[Document]:
         outcomes = {outcome: [each.address for each in objects if outcome_of(each) == outcome]
                     for outcome in ORDER}
         found.append({"cause": edit.name, "place": place_of_edit(edit),
-                      "text": edit_sentence(way, edit), **present(**outcomes)})
+                      "text": edit_sentence(way, edit), **present(
+                          **outcomes, not_sure=[each.address for each in objects if each.doubt])})
     return sorted(found, key=lambda cause: {"replaces", "updates"}.isdisjoint(cause))
 
 
 def chain_of(way: WayBack, address: str, config: Config) -> tuple[list[str], str]:
     """Trace a change back to the edit that caused it. Return the steps and a summary sentence."""
-    state, whole = ORDER[outcome_of(way.objects[address])], whole_cause(way)
+    state, whole = fate_text(way.objects[address]), whole_cause(way)
     if whole:
         return [], f"{address} {state} because {edit_sentence(way, whole)}."
     ends = sorted(reachable(way.deps, address) & way.edits.keys())
@@ -11359,7 +13945,7 @@ def chain_of(way: WayBack, address: str, config: Config) -> tuple[list[str], str
     for node in shortest_path(way.deps, address, end):
         cause = way.nodes.get(node)
         if node in way.objects:
-            subject = f"{node} {ORDER[outcome_of(way.objects[node])]}"
+            subject = f"{node} {fate_text(way.objects[node])}"
             if is_data(node) and node in way.facts.drift:
                 subject = f"{node} returns something else"
         elif isinstance(cause, Delay):
@@ -11405,7 +13991,8 @@ def late_reads(way: WayBack) -> Iterator[Finding]:
     explained = reachable(invert(at_once), *way.edits) if waits else set()
     for wait in sorted(waits):
         for address in sorted(reachable(invert(way.deps), wait) - explained):
-            if address in way.objects and outcome_of(way.objects[address]) == "replaces":
+            if address in way.objects and outcome_of(way.objects[address]) == "replaces" and (
+                    not way.objects[address].doubt):
                 data, entry = shortest_path(way.deps, address, wait)[-2], waits[wait]
                 where = without_keys(entry.module.address_of(entry.use.block))
                 yield Finding(
@@ -11413,6 +14000,604 @@ def late_reads(way: WayBack) -> Iterator[Finding]:
                     f"{address} is replaced only because the plan cannot read {data} yet. The"
                     f" depends_on in {where} delays reading it until other changes are done.",
                     f"In {where}, replace depends_on with a reference in an argument.")
+
+
+# --- how two values differ ------------------------------------------------------------
+# encrypted was false and becomes true  ->  Difference(REPLACES, ("encrypted",), False, True)
+
+SAME, MAY_DIFFER, DIFFERS, MAY_REPLACE, REPLACES = range(5)
+# These operations give another result for other inputs.
+TELLING_APART = ("jsonencode", "yamlencode", "base64encode", "base64gzip", "md5", "sha1", "sha256",
+                 "toset", "tolist", "data.aws_iam_policy_document")
+
+
+class Difference(NamedTuple):
+    """A part of an object's arguments that changes, or may."""
+
+    weight: int  # from MAY_DIFFER to REPLACES
+    path: Path
+    was: Value = None
+    becomes: Value = None
+
+
+def is_late(value: Value) -> bool:
+    """Return whether any part of a value is sure to be unknown until apply."""
+    return any(each.origin.resource for each in unknowns_in(value))
+
+
+def without_common(was: list[Value], becomes: list[Value]) -> list[list[tuple[int, Value]]]:
+    """Return the elements that only one of two lists has, each with its position."""
+    common = set(map(value_symbol, was)).intersection(map(value_symbol, becomes))
+    return [[(at, item) for at, item in enumerate(side) if value_symbol(item) not in common]
+            for side in (was, becomes)]
+
+
+def how_different(was: Value, becomes: Value) -> int:
+    """Return SAME or DIFFERS if that can be proved of two values, and otherwise MAY_DIFFER."""
+    if value_symbol(was) == value_symbol(becomes):
+        return SAME
+    was, becomes = sides = [unmarked(was), unmarked(becomes)]
+    if is_late(becomes):
+        return DIFFERS
+    if isinstance(was, dict) and isinstance(becomes, dict):
+        return max(how_different(was.get(key), becomes.get(key)) for key in {**was, **becomes})
+    if isinstance(was, list) and isinstance(becomes, list):
+        gone, came = ([item for _, item in side] for side in without_common(was, becomes))
+        return DIFFERS if len(gone) != len(came) else max(
+            map(how_different, gone, came), default=MAY_DIFFER)  # it may be a set
+    if None in sides:
+        return DIFFERS if all(getattr(side, "not_null", True) for side in sides) else MAY_DIFFER
+    operation = operation_of(was)
+    if operation == operation_of(becomes):
+        if operation in TELLING_APART:
+            return how_different([*was.recipe], [*becomes.recipe])
+        if operation in ("id", "index") and is_known([was.recipe[2], becomes.recipe[2]]) and (
+                operation == "id" or "_zones." in was.origin.name):
+            # Two objects of one type have two ids, and no zone stands twice in a list of zones.
+            return MAY_DIFFER if how_different(was.recipe[1], becomes.recipe[1]) else DIFFERS
+    if not all(type(side) in TYPES or isinstance(side, Unknown) for side in sides):
+        return MAY_DIFFER
+    return how_texts_differ(*(comparable_text(side) if isinstance(side, Unknown)
+                              else convert(side, STRING) for side in sides))
+
+
+def how_texts_differ(was: str, becomes: str) -> int:
+    """Compare partly known texts. Providers may take "West Europe" and "westeurope" as equal."""
+    if was == becomes:
+        return SAME
+    sides = [re.findall(rf"{SYMBOL}|\S", text.lower().rstrip("./")) for text in (was, becomes)]
+    for _ in ("start", "end"):
+        shared = len(os.path.commonprefix(sides))
+        sides = [side[shared:][::-1] for side in sides]
+    patterns = (re.sub(SYMBOL, WILDCARD, "".join(side)) for side in sides)
+    return MAY_DIFFER if may_be_same(*patterns) else DIFFERS
+
+
+def document_in(value: Value) -> Value:
+    """Return what a JSON text such as a policy holds, because its layout does not count."""
+    with suppress(ValueError):
+        if isinstance(value, str):
+            return exact_json(value)
+    return value.recipe[1] if operation_of(value) == "jsonencode" else value
+
+
+class ArgumentRules(NamedTuple):
+    """Judges the edited arguments of one object by the row of its type."""
+
+    kind: str
+    ignored: set[Path]
+    arguments: Document  # the new values
+
+    def field(self, name: str, path: Path) -> list[str]:
+        """Return what follows "=" in each word of a field that covers a path."""
+        dotted = ".".join(step for step in path if isinstance(step, str))
+        words = (word.partition("=") for word in type_row(self.kind).get(name, ()))
+        return [value for start, _, value in words if is_part(dotted, [start])]
+
+    def differences(self, path: Path, was: Value, becomes: Value) -> Iterator[Difference]:
+        """Yield the smallest parts of a value that change, or may."""
+        if path in self.ignored or value_symbol(was) == value_symbol(becomes) or (
+                becomes is None and self.field("kept", path)):
+            return
+        sides = [side for side in (was, becomes) if side is not None]
+        is_exact = path and self.kind == "terraform_data" and not any(
+            each[:len(path)] == path for each in self.ignored)
+        if is_exact:  # it has no schema, so even 1 and "1" differ
+            level = DIFFERS if is_known(sides) else how_different(was, becomes)
+        elif all(isinstance(side, dict) for side in sides):
+            level, was, becomes = SAME, was or {}, becomes or {}
+            for name in {**becomes, **was}:
+                yield from self.differences((*path, name), was.get(name), becomes.get(name))
+        elif all(isinstance(side, list) for side in sides) and all(
+                isinstance(item, dict) for side in sides for item in side):
+            gone, came = without_common(was or [], becomes or [])
+            pairs = itertools.zip_longest(gone, came, fillvalue=(0, None))
+            for (_, old), (at, new) in pairs:
+                yield from self.differences((*path, at), old, new)
+            is_reordered = was and not (gone or came or self.field("sets", path))
+            level = MAY_DIFFER if is_reordered or {} in dict(gone + came).values() else SAME
+            if len(gone) != len(came) and was and becomes:
+                level = DIFFERS
+        else:
+            level = self.level_of(path, was, becomes)
+        if level:
+            yield Difference(self.weight_of(level, path, was, becomes), path, was, becomes)
+
+    def level_of(self, path: Path, was: Value, becomes: Value) -> int:
+        """Return ``how_different`` two values are, once the provider has filled in defaults."""
+        if was is None or becomes is None:
+            value = becomes if was is None else was
+            for default in self.field("defaults", path):
+                return how_different(default, value)
+            # The table has no defaults for what is updated in place inside a block.
+            is_open = self.field("kept", path) or not type_row(self.kind) or path[1:] and (
+                isinstance(path[-2], int) != bool(self.field("always", path)) and (
+                    isinstance(path[-2], int) or not value))
+            if is_open and not is_late(value):
+                return MAY_DIFFER
+            if value in ("", 0, "false", [], {}):
+                return SAME if not path[1:] or isinstance(path[-2], int) else MAY_DIFFER
+        if isinstance(was, list) and isinstance(becomes, list) and self.field("sets", path) and (
+                not any(without_common(was, becomes))):
+            return SAME
+        if re.search("policy$|definitions?$", str(path[-1])):
+            was, becomes = document_in(was), document_in(becomes)
+        return how_different(was, becomes)
+
+    def weight_of(self, level: int, path: Path, was: Value, becomes: Value) -> int:
+        """Return what a difference does to the object."""
+        row, forces = type_row(self.kind), bool(self.field("always", path))
+        for flag in self.field("when", path):
+            if not is_known(self.arguments.get(flag)):
+                return MAY_REPLACE
+            forces = self.arguments.get(flag) in (True, "true")
+        if self.field("shrinks", path):
+            if not f"{was}{becomes}".isdecimal():
+                return MAY_REPLACE
+            forces = int(becomes or 0) < int(was or 0)
+        start = "".join(f"{step}." for step in path if isinstance(step, str))
+        hides_more = not is_known([was, becomes]) and any(
+            word.startswith(start) for name in ("always", "sometimes", "shrinks")
+            for word in row.get(name, ()))
+        if self.field("sometimes", path) or path[0] == "provider" or hides_more and not forces:
+            return MAY_REPLACE
+        if forces:
+            return REPLACES if level == DIFFERS else MAY_REPLACE
+        return level if row else MAY_DIFFER
+
+
+# --- the forecast ---------------------------------------------------------------------
+# This is the planner of the lesson, with the old revision in place of the state. An argument that
+# forces a replacement makes the object's attributes unknown, and those force more.
+
+# Providers may know these attributes of a new object already during the plan.
+MAY_BE_PLANNED = lazy_pattern(
+    r"time_(?!sleep).*|google_service_account\.(email|member)|.*\.(region|project|zone|location"
+    r"|tags(_all)?|\w*labels|description|domain_validation_options)")
+
+
+class ForecastInstance(ModuleInstance):
+    """Evaluates a module on one side of a forecast.
+
+    What only the state has is a symbol, named after the old object. The new side uses the same
+    symbol as long as that object stays.
+    """
+
+    @functools.cached_property
+    def forecast(self) -> "Forecast":
+        """The forecast that this belongs to. A root module is told, and the others inherit it."""
+        return cast(ForecastInstance, self.parent).forecast
+
+    def address(self, block: Block, key: Value) -> Address:
+        """Return the address of an instance of a block."""
+        own = Address((block.address,), (key,))
+        parent = cast(ForecastInstance, self.parent)
+        return parent.address(self.call, self.key).joined(own) if self.call else own
+
+    def keys_of(self, block: Block) -> list[Value]:
+        """Return the keys of a block. If it has any object under an unknown count, it has [0]."""
+        keys = super().keys_of(block)
+        if keys != [SOME_KEY] or "for_each" in block.body:
+            return keys
+        return [0 if "count" in block.body else None]
+
+    def bound_in(self, block: Block, key: Value) -> Bound:
+        """Return ``each`` and ``count``. An object keeps its key, even one that we do not know."""
+        bound = super().bound_in(block, key)
+        if key is not SOME_KEY:
+            return bound
+        each, same = bound["each"], Unknown(STRING, Origin("each.key"))
+        return {"each": {"key": same,
+                         "value": same if each["value"] is each["key"] else each["value"]}}
+
+    def value_or_symbol(self, written: Value, bound: Bound) -> Value:
+        """Return a value. One that fails here, say for want of a file, can still be compared."""
+        try:
+            return self.compute(tree_of(written), bound)
+        except InvalidValue:
+            return unknown_from("opaque", [partial(self.ingredients, tree_of(written), bound)])
+
+    def argument(self, block: Block, path: Path, key: Value = None) -> Value:
+        """Return the value of an argument, or a symbol for it."""
+        written, rest = written_part(block.body, path)
+        return None if rest else self.value_or_symbol(written, self.bound_in(block, key))
+
+    def variable(self, block: Block, name: str) -> Value:
+        """Return the value of a variable, or a symbol if we cannot convert it to its type."""
+        with suppress(InvalidValue, NotComputed):
+            return super().variable(block, name)
+        plain = block._replace(body={**block.body, "type": "any"})
+        return in_doubt(unknown_from("convert", [super().variable(plain, name)]))
+
+    def block_value(self, block: Block) -> Value:
+        """Return a block's value. The symbol of a whole object changes with its id or outputs."""
+        def signs(keys: list[Value]) -> list[Value]:
+            if block.kind != "module":
+                return [self.attribute(block, key, "id") for key in keys]
+            inner = self.config.modules.get(block.address)
+            names = [each.address[len("output."):]
+                     for each in inner.of_kind("output")] if inner else ["id"]
+            return [self.output(block, key, name) for key in keys for name in sorted(names)]
+        value = super().block_value(block)
+        if block.kind in ("module", *RESOURCES):
+            for key, each in zip(self.keys_of(block), unknowns_in(value)):
+                each.recipe = ("object", *each.recipe[1:2], partial(signs, [key]))
+        return value
+
+    def body_values(self, body: Body, bound: Bound) -> Document:
+        """Return the arguments in the body of a block, with a list for each type of inner block."""
+        found = {name: [self.body_values(each, bound) for each in written]
+                 if isinstance(written, NestedBlocks) else self.value_or_symbol(written, bound)
+                 for name, written in body.items() if name != "dynamic"}
+        for (name,), settings, _ in nested_blocks(body, "dynamic", 1):
+            marked = self.value_or_symbol(settings.get("for_each"), bound)
+            items, iterator = unmarked(marked), bare_text(settings.get("iterator", name))
+            is_listed = isinstance(items, (dict, list))
+            pairs = pairs_of(items) if is_listed else [(UNKNOWN, unknown_from("each", [items]))]
+            blocks: list[Value] = [self.body_values(settings_of(settings, "content"), {
+                **bound, iterator: as_sensitive(each) if marked is not items else each})
+                for each in ({"key": key, "value": item} for key, item in pairs)]
+            if not is_listed:
+                blocks = [in_doubt(unknown_from("dynamic", [items, blocks]))]
+            found[name] = [*(found.get(name) or ()), *blocks] or None
+        return found
+
+    def arguments(self, block: Block, key: Value) -> Document:
+        """Return the arguments of an object, and what its provider's settings add to them."""
+        def compute() -> Document:
+            found = self.body_values({name: written for name, written in block.body.items()
+                                      if name not in META_ARGUMENTS}, self.bound_in(block, key))
+            provider = block.kind in RESOURCES and provider_term(term_at(self, block, (), key))
+            if provider:
+                settings = cast(ForecastInstance, provider.module).arguments(provider.block, None)
+                found["provider"] = [*map(settings.get, ("region", "project", "subscription_id"))]
+                for name, (own, path) in ADDED_TAGS.items():
+                    tags, rest = written_part(settings, path)
+                    if not rest and "tagged" in type_row(read_address(block.address).kind):
+                        found[name] = {**tags, **dict.fromkeys(as_map(found.get(own)))} if (
+                            isinstance(tags, dict)) else tags
+            return found
+        return as_map(self.remembered(f"{block.address}{key_text(key)}'s body", compute))
+
+    def output(self, call: Block, key: Value, name: str) -> Value:
+        """Return an output. Those of a module that cannot be compared are taken to stay."""
+        is_new = self.inputs is self.forecast.new.inputs
+        former = is_new and self.forecast.former(self.address(call, key))
+        if former:
+            return former.module.output(former.block, former.key, name)
+        return super().output(call, key, name)
+
+    def stored(self, block: Block, key: Value, name: str) -> Value:
+        """Return the symbol of an attribute that only the state or the cloud has."""
+        address = self.address(block, key)
+        value = Unknown(origin=Origin(f"{address}.{name}", "only the state has"))
+        value.exists = True
+        if block.kind != "resource":  # a data source is a function of its arguments
+            value.recipe = (address.kind, name, self.arguments(block, key))
+        elif name in ("id", "arn", "self_link"):
+            value.recipe, value.not_null = ("id", f"{address.kind}.{name}", str(address)), True
+        return value
+
+    def planned_attribute(self, block: Block, key: Value, name: str) -> Value:
+        """Return an attribute as the state has it, or on the new side as the plan will."""
+        forecast, address = self.forecast, self.address(block, key)
+        row, is_new = type_row(address.kind), self.inputs is forecast.new.inputs
+        change, former = Planned("", "no-op"), None
+        if is_new:
+            forecast.asked.setdefault(address, set()).add(name)
+            change, former = forecast.change(address), forecast.former(address)
+        stays = change.action == "no-op" or (
+            change.action == "update" and name not in row.get("renews", ()))
+        if former and stays and all(each.path[0] != name for each in change.differences):
+            return former.module.attribute(former.block, former.key, name)
+        arguments = self.arguments(block, key)
+        if address.kind == "terraform_data" and name != "id" and (
+                stays or name != "output" or unmarked(arguments.get("input")) is None):
+            return arguments.get("input" if name == "output" else name)
+        source = row["id"][0] if stays and name == "id" and "id" in row else name
+        value = arguments.get(source)
+        is_block = source not in block.body or isinstance(block.body[source], NestedBlocks)
+        if not (unmarked(value) is None or is_block
+                or not is_new and is_under((source,), ignored_paths(block.body))):
+            return LooseList(value) if type(value) is list else value
+        symbol = self.stored(block, key, source)
+        if not stays:
+            full = f"{address.kind}.{name}"
+            is_sure = not (change.doubt or is_block and value or MAY_BE_PLANNED.fullmatch(full)
+                           or name in row.get("always", ()) and name not in row.get("kept", ())
+                           or any(each.startswith(f"{name}=") for each in row.get("defaults", ())))
+            is_sure &= bool(row or block.kind == "data" or re.fullmatch(SURELY_COMPUTED, full))
+            symbol = Unknown(origin=Origin(
+                f"{address}.{name}", "is unknown until apply", str(address) if is_sure else ""))
+            symbol.recipe = ("new", symbol.origin.name)
+        if is_block and isinstance(value, list) and len(value) == 1:  # as in metadata[0].name
+            inner = as_map(value[0])
+            one = LazyObject(symbol.origin.name,
+                             lambda step: inner.get(step) or follow(symbol, (0, step)))
+            one.recipe = ("block", symbol, value)
+            return [one]
+        return symbol
+
+
+def bodies_of(root: ModuleInstance, block: str) -> dict[Address, Term]:
+    """Return the body of each instance of a block, in all instances of its module."""
+    modules, found = [root], []
+    for name in read_address(block).names:
+        found = [term_at(module, inner, (), key) for module in modules
+                 for inner in [module.config.blocks[name]] for key in module.keys_of(inner)]
+        if len(found) > MAX_INSTANCES:
+            raise LimitReached("Too many instances", f"The limit is {MAX_INSTANCES:,} instances.")
+        modules = [child for each in found if (child := each.module.child(each.block, each.key))]
+    return {cast(ForecastInstance, each.module).address(each.block, each.key): each
+            for each in found}
+
+
+def open_switches(body: Term) -> list[Unknown]:
+    """Return each unknown count, for_each or enabled of a block and of the modules around it."""
+    found = map(ModuleInstance.instances, body.module.outwards(),
+                [body.block, *body.module.calls_around()])
+    return [each for each in found if isinstance(each, Unknown)]
+
+
+def written_forms(causes: Causes, root: ModuleInstance) -> dict[str, str]:
+    """Map each node to a text that changes with all that is written for it."""
+    found: dict[str, str] = {}
+    for prefix, scope in causes.scopes.items():
+        call = scope.call.body if scope.call else {}
+        around = [found.get(f"{scope.parent.prefix}(call)") if scope.parent else "",
+                  [*map(call.get, (*CALL_SETTINGS, "source", "version"))]]
+        found[f"{prefix}(call)"] = shared = digest(ascii(around).encode())
+        for address, block in scope.config.blocks.items():
+            given: Value = call.get(address.removeprefix("var."), ())
+            if block.kind == "variable" and not scope.call:
+                given = value_symbol(root.value_of(block))
+            found[prefix + address] = f"{shared} {block.body} {given!r}"
+    return found
+
+
+class Forecast:
+    """What a plan of the new configuration will do, if the old one is what was applied."""
+
+    def __init__(self, old: Config, new: Config, inputs: Sequence[Inputs], tool: Tool,
+                 has_new_data: bool = True) -> None:
+        self.tool, self.moves = tool, indexed_moves(new)
+        self.old, self.new = roots = [*map(ForecastInstance, (old, new), inputs)]
+        self.new.work.steps += self.old.work.steps
+        self.old.work, self.old.forecast, self.new.forecast = self.new.work, self, self
+        self.graphs = [config_graph(old), config_graph(new)]
+        then, now = (written_forms(causes, root) for root, (_, causes) in zip(roots, self.graphs))
+        old_blocks, self.blocks = (
+            [node for node in sorted(deps) if is_resource(node) or node in causes.missing]
+            for deps, causes in self.graphs)
+        # Only what is edited, or needs something that is, can change. The rest is not evaluated.
+        edited = {node for node in {**then, **now} if then.get(node) != now.get(node)
+                  or has_new_data and "file" in now[node]}
+        self.asked: dict[Address, set[str]] = {}  # the attributes that something refers to
+        self.objects = {address: body for block in old_blocks if edited or self.moves
+                        for address, body in bodies_of(self.old, block).items()
+                        if body.block.kind in ("resource", "module")}
+        self.moved: dict[Address, Address] = {}
+        self.arrivals: dict[Address, list[Address]] = {}  # by the new address without any [0]
+        for start in self.objects:
+            end = moved_address(start, self.moves)
+            if end in self.objects and moved_address(end, self.moves) == end:
+                end = start  # the real tools do not move an object onto another one
+            self.moved[start] = end
+            self.arrivals.setdefault(without_first_index(end), []).append(start)
+            edited.update((start.block, end.block) if end != start else ())
+        self.open_blocks = {(end.block, SOME_KEY in end.keys) for end in self.moved.values()}
+        self.affected = edited.union(*(reachable(invert(deps), *edited) for deps, _ in self.graphs))
+        self.imports = {read_address(str(each.body.get("to"))) for each in new.of_kind("import")}
+
+    def kept(self, start: Address) -> Optional[Address]:
+        """Return where the new configuration may still have an old object, or None."""
+        end = self.moved[start]
+        implied = self.tool.moves_by_itself if end.part(-1) == start.part(-1) else ()
+        return kept_as(self.new, end, implied)
+
+    def former(self, address: Address) -> Optional[Term]:
+        """Return the body of the old object that will have an address, or None."""
+        return next((self.objects[start]
+                     for start in self.arrivals.get(without_first_index(address), ())
+                     if self.kept(start) == address), None)
+
+    def change(self, address: Address) -> Planned:
+        """Return what happens to an object of the new configuration, without its attributes."""
+        found = address.block in self.affected and self.new.remembered(
+            f"the change of {address}", self.decided, address)
+        return found if isinstance(found, Planned) else Planned(str(address), "no-op")
+
+    def certainty(self, nodes: Iterable[str], *actions: str) -> int:
+        """Return how sure it is that an object of these blocks gets one of the actions."""
+        def of_block(block: str) -> int:
+            return max((MAY_DIFFER if each.doubt else DIFFERS
+                        for each in map(self.change, bodies_of(self.new, block))
+                        if each.action in actions), default=SAME)
+        found = (self.new.remembered(f"{node} {actions}", of_block, node)
+                 for node in sorted(self.affected.intersection(nodes)) if is_resource(node))
+        return max((each for each in found if isinstance(each, int)), default=SAME)
+
+    def decided(self, address: Address) -> Optional[Planned]:
+        """Compute what ``change`` returns. None means that nothing happens."""
+        body, former, name = term_of(self.new, address), self.former(address), str(address)
+        assert body
+        self.new.work.steps += STEPS_FOR_AN_OBJECT
+        doubt = MAY_EXIST if open_switches(body) else ""
+        if body.block.kind not in ("resource", "module"):
+            return self.delayed_read(name, body, doubt) if body.block.kind == "data" else None
+        if former is None:
+            is_imported = address in self.imports or address.block in self.new.imported and any(
+                each.block == address.block and SOME_KEY in each.keys + address.keys
+                for each in self.imports)
+            if is_imported or any(map(self.former, address.inwards())) or (
+                    body.block.kind == "module" and kept_as(self.old, address)):
+                return None  # it exists already, or one side lacks the files of its module
+            is_open = (address.block, SOME_KEY not in address.keys) in self.open_blocks
+            return Planned(name, "create", doubt=MAY_HAPPEN if is_open else doubt)
+        was, becomes = (wholly_unmarked(arguments_of(each)) for each in (former, body))
+        if None in (was.get("provider"), becomes.get("provider")):  # it is configured elsewhere
+            was["provider"] = becomes["provider"] = None
+        is_converted = read_address(former.block.address).kind != address.kind
+        rules = ArgumentRules("" if is_converted else address.kind, ignored_paths(body.block.body),
+                              becomes)
+        found = sorted([*rules.differences((), was, becomes), *self.triggers(body, former)],
+                       key=lambda each: -each.weight)
+        if not found:
+            return None
+        weight = found[0].weight
+        change = Planned(name, "update", differences=found,
+                         doubt=doubt if weight in (DIFFERS, REPLACES) else MAY_HAPPEN)
+        if weight < MAY_REPLACE:
+            return change
+        forced = {each.path[0] for each in found if each.weight == weight}
+        return change._replace(
+            action="delete, create", forced=tuple(sorted(forced - {"replace_triggered_by"})),
+            reason="replace_by_triggers" if "replace_triggered_by" in forced else "")
+
+    def delayed_read(self, name: str, body: Term, doubt: str) -> Optional[Planned]:
+        """Return the step that reads a data source, if that has to wait for a change."""
+        if is_late(arguments_of(body)):
+            return Planned(name, "read", doubt=doubt)
+        nodes = {without_keys(module.prefix) + use.reference.target
+                 for module, use in body.module.waits_of(body.block)}
+        deps = self.graphs[1][0]
+        nodes |= reachable(deps, *(node for node in nodes if not is_resource(node)))
+        level = self.certainty(nodes & deps.keys(), "create", "update", "delete, create", "read")
+        return Planned(name, "read", reason="read_because_dependency_pending",
+                       doubt=doubt if level == DIFFERS else MAY_HAPPEN) if level else None
+
+    def triggers(self, body: Term, former: Term) -> Iterator[Difference]:
+        """Yield what each entry of replace_triggered_by does. A new object sets off nothing."""
+        listed = settings_of(body.block.body, "lifecycle").get("replace_triggered_by")
+        for written in listed if isinstance(listed, list) else ():
+            tree = address_tree(str(written))
+            becomes = body.part(tree).value
+            nodes = self.graphs[1][0].keys() & {
+                without_keys(body.module.prefix) + each.target for each in references_in(tree)}
+            level = self.certainty(nodes, "update", "delete, create")
+            if isinstance(becomes, LazyObject):
+                change = self.change(read_address(becomes.origin.name))
+                level = level if change.action in ("update", "delete, create") else SAME
+            elif read_address(tree.text).resource.count(".") > 1:  # it names an attribute
+                level = min(level, how_different(former.part(tree).value, becomes))
+            if level:
+                yield Difference(REPLACES if level == DIFFERS else MAY_REPLACE,
+                                 ("replace_triggered_by",), None, tree.text)
+
+    def with_attributes(self, change: Planned, former: Optional[Term],
+                        body: Optional[Term]) -> Planned:
+        """Return a change with the old and the new attributes, in the form that a real plan has."""
+        address = read_address(change.address)
+        names, is_affected = self.asked.get(address, set()), address.block in self.affected
+        if is_affected and address.kind != "module":
+            names = names | {"id", "arn"}
+        was, becomes = sides = [{
+            **{name: each.module.attribute(each.block, each.key, name) for name in sorted(names)},
+            **{name: value for name, value in (arguments_of(each) if is_affected else {}).items()
+               if unmarked(value) is not None}} if each else {} for each in (former, body)]
+        if was and body and body.block.kind != "data":  # leave out the edits that change nothing
+            changed = {each.path[0] for each in change.differences}
+            becomes = {**was, **{name: becomes.get(name)
+                                 for name in sorted(changed | names - body.block.body.keys())}}
+        return change._replace(
+            before=as_planned(was), after=as_planned(becomes),
+            secret=frozenset(name for side in sides for name in side if holds_secret(side[name])))
+
+    def removals(self) -> Iterator[Planned]:
+        """Yield a change for each old object that has no place any more, or may have none."""
+        forgotten = [name for name, settings in removed_blocks(self.new.config).items()
+                     if settings.get("destroy", self.tool.destroys_removed) is False]
+        for start, former in self.objects.items():
+            kept, end, then = self.kept(start), self.moved[start], open_switches(former)
+            body = term_of(self.new, kept or end)
+            now = open_switches(body) if body else []
+            if kept is None:
+                is_forgotten = is_part(end.block, forgotten) or body and (
+                    settings_of(body.block.body, "lifecycle").get("destroy") is False)
+                yield self.with_attributes(Planned(
+                    str(end), "forget" if is_forgotten else "delete",
+                    reason="" if body else BLOCK_GONE[0], doubt=MAY_EXIST if then else ""),
+                    former, None)
+            elif body and start.block in self.affected and (now or SOME_KEY in start.keys) and (
+                    value_symbol(then) != value_symbol(now)):
+                yield self.with_attributes(Planned(str(kept), "delete", doubt=MAY_HAPPEN), former,
+                                           None)
+
+    def plan(self) -> RealPlan:
+        """Return the forecast as the record that a real plan is read into."""
+        bodies = {address: body for block in self.blocks if self.affected
+                  for address, body in bodies_of(self.new, block).items()
+                  if body.block.kind in ("resource", "module") or block in self.affected}
+        was_late, is_late_now = (created_first(*graph) for graph in self.graphs)
+        changes, drift = {}, []
+        for (address, body), change in zip(bodies.items(), [*map(self.change, bodies)]):
+            if change.action == "delete, create" and address.block in is_late_now:
+                change = change._replace(action="create, delete")
+            is_read = body.block.kind == "data" and change.action == "no-op"
+            change = self.with_attributes(
+                change, term_of(self.old, address) if is_read else self.former(address), body)
+            if not is_read:
+                changes[change.address] = change
+            elif change.before != change.after:
+                drift.append(change._replace(action="read"))
+        changes.update((each.address, each) for each in self.removals())
+        # A state records what an object needed, and a refresh adds what it needs now.
+        changing = {each.block for each in changes.values() if each.action != "no-op"}
+        then, now = (contract(certain(*graph), changing) if changing else {}
+                     for graph in self.graphs)
+        objects = {str(self.kept(start) or end): Recorded(
+            (*then.get(start.block, ()), *now.get(end.block, ())), start.block in was_late)
+            for start, end in self.moved.items()}
+        return RealPlan([*changes.values()], objects, {}, [], [], drift=drift, tool=self.tool,
+                        is_stateless=True)
+
+
+def arguments_of(body: Term) -> Document:
+    """Return the values of the arguments of an object in a forecast."""
+    return cast(ForecastInstance, body.module).arguments(body.block, body.key)
+
+
+def without_first_index(address: Address) -> Address:
+    """Return an address without any [0], which an object can get or lose without a moved block."""
+    return Address(address.names, tuple(key or None for key in address.keys))
+
+
+def created_first(deps: Deps, causes: Causes) -> set[str]:
+    """Return the blocks that have create_before_destroy or inherit it, as in ``effective_cbd``."""
+    asking = {prefix + block.address for prefix, scope in causes.scopes.items()
+              for block in scope.config.of_kind("resource")
+              if has_lifecycle_flag(block, "create_before_destroy")}
+    return asking | reachable(deps, *asking)
+
+
+def as_planned(value: Value) -> Value:
+    """Return a value as a plan has it. What only the state has stands as the text of its symbol."""
+    value = unmarked(value)
+    if isinstance(value, dict):
+        return dict(zip(value, map(as_planned, value.values())))
+    if isinstance(value, Unknown):
+        return LATER if is_late(value) or operation_of(value) == "new" else comparable_text(value)
+    return [*map(as_planned, value)] if isinstance(value, list) else value
 
 
 # --- hidden dependencies --------------------------------------------------------------
@@ -11696,11 +14881,11 @@ def typical_key(block: Block) -> Value:
     return SOME_KEY if repetition_of(block) else None
 
 
-@functools.lru_cache(maxsize=4)
+@cached_for_one_command
 def reviewed_root(config: Config, is_open: bool) -> ModuleInstance:
     """Return the evaluator for a review. With ``is_open``, only -var and -var-file give values."""
     from copy import copy
-    inputs = copy(config.inputs or Inputs(""))
+    inputs = copy(config.inputs)
     given = {name: each for name, each in inputs.variables.items() if each.source}
     if is_open:
         inputs.give_up(NOT_GIVEN)
@@ -11760,7 +14945,7 @@ class Survey:
             scope = causes.scopes[home and f"{home}."]
             call = scope.config.blocks[name]
             self.found[node] = Found(scope, call, made_by(str(call.body.get("source"))))
-        self.texts = functools.lru_cache(maxsize=None)(self.texts_of)
+        self.texts = functools.cache(self.texts_of)
 
     @functools.cached_property
     def possible(self) -> Instances:
@@ -11856,71 +15041,6 @@ def grants_to_another(survey: Survey, waiter: str, needed: str) -> bool:
     identities = {node for node in named if node in survey.uses and (
         not survey.found[node].kind.startswith(("data.", "google_project_service")))}
     return bool(identities) and identities.isdisjoint(reachable(survey.uses, waiter) | {waiter})
-
-
-SYMBOL = r"\$\{[0-9a-f]{16}\}"  # stands for an unknown value in a text
-
-
-def value_symbol(value: Value) -> str:
-    """Return a text that is equal for values that are sure to be equal, even unknown ones."""
-    value = unmarked(value)
-    if isinstance(value, Unknown):
-        return unknown_symbol(value)
-    if isinstance(value, dict):
-        value = [list(pair) for pair in pairs_of(value)]
-    return f"[{','.join(map(value_symbol, value))}]" if isinstance(value, list) else repr(value)
-
-
-@functools.lru_cache(maxsize=None)
-def unknown_symbol(value: Unknown) -> str:
-    """Return a short name for an unknown value, which depends only on how the value is made."""
-    recipe = value_symbol(list(value.recipe)) if value.recipe else value.origin.name
-    return "${" + digest(recipe.encode("utf-8", "replace"))[:16] + "}"
-
-
-def comparable_text(value: Value) -> str:
-    """Return a string with a symbol in place of each unknown piece, and "" for other values."""
-    value = unmarked(value)
-    if operation_of(value) == "template":
-        return template_symbol(value)
-    if isinstance(value, Unknown):
-        return value_symbol(value)
-    return str(value) if type(value) in (str, int) else ""
-
-
-@functools.lru_cache(maxsize=None)
-def template_symbol(value: Unknown) -> str:
-    """Return a partly known string for ``comparable_text``. A very long one becomes one symbol."""
-    text = "".join(map(comparable_text, value.recipe[1:]))
-    return text if len(text) < 100_000 else value_symbol(value)
-
-
-WILDCARD = "\0"  # stands for an unknown piece of a name
-
-
-def name_pattern(value: Value) -> str:
-    """Return a partly known name with a WILDCARD for each piece that is unknown."""
-    return re.sub(f"(?:{SYMBOL})+", WILDCARD, comparable_text(value)) or WILDCARD
-
-
-def may_be_same(one: str, other: str) -> bool:
-    """Return whether two partly known names can turn out to be equal."""
-    if WILDCARD not in one:
-        one, other = other, one
-    if WILDCARD not in one:
-        return one == other
-    first, *middle, last = one.split(WILDCARD)
-    if WILDCARD in other:
-        start, *_, end = other.split(WILDCARD)
-        return (first.startswith(start) or start.startswith(first)) and (
-            last.endswith(end) or end.endswith(last))
-    position = len(first)
-    for piece in middle:
-        position = other.find(piece, position)
-        if position < 0:
-            return False
-        position += len(piece)
-    return other.startswith(first) and other[position:].endswith(last)
 
 
 def everything_said(found: Found, *names: str) -> str:
@@ -12032,11 +15152,6 @@ def names_used(found: Found, ends: set[str]) -> Iterator[tuple[str, str, tuple[s
             if argument == "resource_id" and (path := re.fullmatch(r"(\w+)[/:](.*)", text)):
                 yield from (("", text, (path[1], name, ""))
                             for name in re.split("[/:]", path[2])[-2:])
-
-
-def differ(one: str, other: str) -> bool:
-    """Return whether two comparable texts are sure to be different values."""
-    return bool(one and other) and not may_be_same(name_pattern(one), name_pattern(other))
 
 
 def project_of(found: Found) -> str:
@@ -12181,7 +15296,7 @@ def conditions_for(value: Value, holds: bool) -> frozenset[Condition]:
     return frozenset() if is_filled == holds else IMPOSSIBLE
 
 
-@functools.lru_cache(maxsize=None)
+@cached_for_one_command
 def conditions_behind(value: Unknown, holds: bool) -> frozenset[Condition]:
     """Return the ``conditions_for`` an unknown value, by looking at how it is made."""
     operation, *inputs = value.recipe or ("",)
@@ -12258,7 +15373,6 @@ def together(one: Found, other: Found) -> bool:
 # --- findings -------------------------------------------------------------------------
 # Turn missing dependencies, loops and needless depends_on entries into findings, each with a fix.
 
-Located = tuple[Spot, Finding]
 IMPLIED = "implied"  # the level of advice that other advice covers; it is never shown
 LEVELS = ("error", "warning", "note")  # notes are shown only with -all
 
@@ -12434,7 +15548,7 @@ def seen_from(survey: Survey, node: str, other: str) -> Found:
 
 def depends_on(block: Block, needs: Iterable[str]) -> str:
     """Return the whole depends_on line of a block, with ``needs`` added."""
-    now = [str(name).strip("${}") for name in block.body.get("depends_on") or ()]
+    now = [*map(bare_text, block.body.get("depends_on") or ())]
     names = dict.fromkeys([*now, *needs])
     if block.spot.file.endswith(".json"):
         return f'"depends_on": {json.dumps([*names], ensure_ascii=False)}'
@@ -12481,6 +15595,22 @@ def loops(survey: Survey) -> Iterator[Located]:
             'Remove one of these references. Run "minigraph validate" to see where they are.')
 
 
+def loops_of_moves(survey: Survey) -> Iterator[Located]:
+    """Yield a finding for each loop of moved blocks, which the real tools refuse to plan."""
+    deps: Deps = {}
+    spots = {}
+    for move, block in moves_in(survey.root.config).items():
+        old, new = (".".join([*move.home, str(side)]) for side in (move.old, move.new))
+        deps.setdefault(old, set()).add(new)
+        deps.setdefault(new, set())
+        spots[old] = block.spot
+    for loop in find_cycles(deps):
+        yield spots[loop[0]], Finding(
+            "loop", "error", loop[0], loop[1],
+            f"These moved blocks form a loop, so no plan can be made: {' -> '.join(loop)}.",
+            "Remove the moved block that no longer applies.")
+
+
 def written_twice(survey: Survey) -> Iterator[Located]:
     """Yield a finding for each depends_on entry that other dependencies already imply."""
     deps = certain(survey.deps, survey.causes)
@@ -12509,7 +15639,7 @@ def delayed_reads(survey: Survey) -> Iterator[Located]:
     """Report each depends_on that can delay reading a data source. Skip unused data sources."""
     for prefix, scope in survey.causes.scopes.items():
         for block in scope.config.of_kind("data", "module"):
-            needs = [str(name).strip("${}") for name in block.body.get("depends_on") or ()]
+            needs = [*map(bare_text, block.body.get("depends_on") or ())]
             node = prefix + block.address
             late = [name for name, found in survey.found.items() if needs
                     and found.block.kind == "data" and f"{name}.".startswith(f"{node}.")
@@ -12582,22 +15712,11 @@ def blocked_finding(node: str, switch: Term, value: Unknown) -> Located:
     elif is_data(origin.name):
         told += ". That is not read until apply, because one of its arguments is unknown"
         advice = "Pass the values in instead of looking them up"
-    targets = " ".join(f"-target='{name}'" if "[" in name else f"-target={name}"
-                       for name in awaited_objects(value))
+    targets = " ".join(f"-target={shell_word(name)}" for name in awaited_objects(value))
     return own_spot([*spots, switch.spot, *(call.spot for call in calls)]), Finding(
         "unknown-until-apply", "warning", node, without_keys(origin.resource),
         f"{node} cannot be planned until {origin.resource} exists. {told}.",
         f"{advice}, or apply once with {targets}")
-
-
-def own_spot(spots: Sequence[Spot]) -> Spot:
-    """Return the first of some places that is not in a downloaded module."""
-    return min(spots, key=is_downloaded)
-
-
-def is_downloaded(spot: Spot) -> bool:
-    """Return whether a place is in a module that init has fetched, where nobody should edit."""
-    return ".terraform" in spot.file.split(os.sep)
 
 
 CLUSTER_TYPES = r"(aws_eks|google_container|kind|\w+_(kubernetes|lke|k8s|containerengine))_cluster"
@@ -12620,483 +15739,8 @@ def early_manifests(survey: Survey) -> Iterator[Located]:
                 f"Move the manifest to a later stack, or apply once with -target={cluster}")
 
 
-LOOKS = (loops, unknown_instances, early_manifests, hidden_dependencies, written_twice,
-         delayed_reads)
-
-
-# --- what a change destroys -----------------------------------------------------------
-# aws_s3_bucket.a is now called aws_s3_bucket.b  ->  Move(old=aws_s3_bucket.a, new=aws_s3_bucket.b)
-
-# An address as (name, key) for each module and then the resource: (("module.m", 0), ("x.y", None))
-Levels = tuple[tuple[str, Value], ...]
-HOLDING_DATA = (
-    r"aws_(db_instance|(rds|docdb|neptune|redshift|msk|memorydb|elasticache)_cluster|s3_bucket"
-    r"|dynamodb_table|ebs_volume|(efs|fsx_\w+)_file_system|elasticache_replication_group|kms_key"
-    r"|(opensearch|elasticsearch)_domain|ecr_repository|secretsmanager_secret|backup_vault"
-    r"|cognito_user_pool|kinesis_stream|sqs_queue)"
-    r"|google_(sql_database(_instance)?|storage_bucket|bigquery_(dataset|table)|kms_crypto_key"
-    r"|compute_(region_)?disk|(spanner|firestore)_database|alloydb_cluster|secret_manager_secret"
-    r"|(bigtable|filestore|redis|spanner)_instance|artifact_registry_repository|project)"
-    r"|azurerm_(storage_(account|container|share)|managed_disk|key_vault|container_registry"
-    r"|(mssql|mysql|postgresql)(_flexible)?_(server|database|server_database)|redis_cache"
-    r"|cosmosdb_(account|\w+_(database|container)))"
-    r"|kubernetes_(persistent_volume(_claim)?|namespace)(_v1)?")
-
-
-class Move(NamedTuple):
-    """A moved block. ``home`` names the modules around it, and its addresses begin there."""
-
-    home: tuple[str, ...]
-    old: Levels
-    new: Levels
-
-    def of(self, address: Levels) -> Optional[Levels]:
-        """Return where the block moves an object, or None if it does not apply to it."""
-        start, end = len(self.home), len(self.home) + len(self.old)
-        if [name for name, _ in address[:end]] != [*self.home, *(name for name, _ in self.old)]:
-            return None
-        old, new = self.old, self.new
-        if old[-1][1] is None and new[-1][1] is None:  # without keys, it moves all instances
-            old, new = (with_last_key(side, address[end - 1][1]) for side in (old, new))
-        fits = all(key is SOME_KEY or key == other
-                   for (_, key), (_, other) in zip(address[start:end], old))
-        return (*address[:start], *new, *address[end:]) if fits else None
-
-
-def with_last_key(address: Levels, key: Value) -> Levels:
-    """Return an address with another key at its end."""
-    return (*address[:-1], (address[-1][0], key))
-
-
-def levels_in(address: str) -> Levels:
-    """Split an address into its levels."""
-    return tuple((module_of(level)[1], key_value(key)) for level, key in levels(address))
-
-
-def levels_text(address: Levels, unknown: str = "") -> str:
-    """Return an address as text, with ``unknown`` in place of a key that is not known."""
-    return ".".join(name + (unknown if key is SOME_KEY else key_text(key)) for name, key in address)
-
-
-def written_levels(written: str) -> Levels:
-    """Return an address in any of its spellings, such as a.b.0 or a.b[ "x" ], as levels."""
-    tree, text = address_tree(written), ""
-    while tree.kind == "index":
-        tree, key = tree.parts
-        is_attribute = key.text.startswith(".") and isinstance(key.value, str)
-        text = (f".{key.value}" if is_attribute else key_text(key.value)) + text
-    steps = [f".{name}" if name else key_text(int(number[:18]) if number else key)
-             for name, number, key, _ in STEPS.findall(f".{tree.text}")]
-    with suppress(ValueError):
-        return levels_in("".join(steps)[1:] + text)
-    return ((written, None),)  # it is not an address, so it matches nothing
-
-
-def moves_in(config: Config, kind: str = "moved") -> list[Move]:
-    """Return the moved blocks of all modules. A "removed" block counts as a move to itself."""
-    found = []
-    for scope in scopes_in(config):
-        for block in scope.config.of_kind(kind):
-            old, new = (written_levels(str(block.body.get(name, block.body.get("from"))))
-                        for name in ("from", "to"))
-            found.append(Move(tuple(modules_around(f"{scope.prefix}x")), old, new))
-    return found
-
-
-# Moves by the names in their old address, and by its last key. SOME_KEY stands for all keys.
-MoveIndex = dict[tuple[tuple[str, ...], Value], list[Move]]
-
-
-def indexed_moves(config: Config) -> MoveIndex:
-    """Return the moved blocks of all modules in a form in which one is found quickly."""
-    found: MoveIndex = {}
-    for move in moves_in(config):
-        for key in (move.old[-1][1], SOME_KEY):
-            found.setdefault(((*move.home, *(name for name, _ in move.old)), key), []).append(move)
-    return found
-
-
-def moved_address(address: Levels, moves: MoveIndex) -> Levels:
-    """Return where a chain of moved blocks takes an object. The most specific one goes first."""
-    done: set[Move] = set()
-    while move := next((
-            each for size in range(len(address), 0, -1) for key in (address[size - 1][1], None)
-            for each in moves.get((tuple(name for name, _ in address[:size]), key), ())
-            if each not in done and each.of(address)), None):
-        address = move.of(address) or address
-        done.add(move)
-    return address
-
-
-def moved_block(node: str, moves: MoveIndex) -> str:
-    """Return the name that a node of the graph has after the moves."""
-    name, space, rest = node.partition(" ")
-    address = moved_address(tuple((level, SOME_KEY) for level, _ in levels_in(name)), moves)
-    return without_keys(levels_text(address)) + space + rest
-
-
-class Described(NamedTuple):
-    """An object before or after a change, with what tells it from others."""
-
-    kind: str  # its type, or the source of a module that is not here
-    traits: Document  # something hashable for each argument, or None if that is unknown
-    arguments: Document  # the values that the traits stand for
-    is_sure: bool = True  # whether the files show that it exists
-
-    @property
-    def label(self) -> Value:
-        """The name that the object has in the cloud, or None."""
-        names = [*NAMES, *named_after(self.kind, self.traits), ONLY_ONE.get(self.kind, "")]
-        return next(filter(None, map(self.traits.get, names)), None)
-
-    @property
-    def look(self) -> Value:
-        """Something hashable that is equal for objects which we cannot tell apart."""
-        return self.kind, frozenset(self.traits.items())
-
-    def details(self) -> Document:
-        """Return the traits, and by their paths the known strings and numbers inside them."""
-        found, pending = dict(self.traits), list(self.arguments.items())
-        for path, marked in pending:  # the list grows in the loop
-            value = unmarked(marked)
-            if operation_of(value) == "template":
-                value = list(value.recipe[1:])
-            if isinstance(value, (dict, list)):
-                pairs = pairs_of(value) if isinstance(value, dict) else enumerate(value)
-                pending += [(f"{path}[{key!r}]", item) for key, item in pairs]
-            elif type(value) in (str, int):
-                found.setdefault(path, value)
-        return found
-
-
-Objects = dict[Levels, Described]
-
-
-def objects_of(root: ModuleInstance) -> dict[Levels, Term]:
-    """Return the body of each managed object, and of each module whose files are not here."""
-    found = {}
-    for module in root.inwards():
-        around = [(each.call.address, each.key) for each in module.outwards() if each.call][::-1]
-        for block in module.config.of_kind("resource", "module"):
-            for key in () if module.config.modules.get(block.address) else module.keys_of(block):
-                found[(*around, (block.address, key))] = term_at(module, block, (), key)
-    return found
-
-
-def with_first_indexes(address: Levels, body: Term) -> Levels:
-    """Put 0 for the index of each unknown count: if the block has any object, it has that one."""
-    blocks = [body.block, *body.module.calls_around()]
-    return tuple((name, key if key is not SOME_KEY or "for_each" in block.body
-                  else {"count": 0}.get(repetition_of(block)[-1]))
-                 for (name, key), block in zip(address, reversed(blocks)))
-
-
-def described(body: Term, is_sure: bool, stable: Collection[str]) -> Described:
-    """Return an object as the files describe it. References count only to ``stable`` objects."""
-    block, traits = body.block, {}
-    arguments = {name: body.member(name).value
-                 for name in block.body.keys() - {*META_ARGUMENTS, "providers", "version"}}
-    for name, value in arguments.items():
-        is_open = any(body.key is SOME_KEY or each.origin.name.rpartition(".")[0] not in stable
-                      for each in unknowns_in(value))
-        if unmarked(value) is not None:
-            traits[name] = None if is_open else value_symbol(value)
-    kind = type_and_name(block.address)[0] if block.kind == "resource" else (
-        str(block.body.get("source")).partition("?")[0])
-    return Described(kind, traits, arguments,
-                     is_sure and body.key is not SOME_KEY and not body.module.doubt())
-
-
-def kept_as(root: ModuleInstance, address: Levels, implied: Sequence[str] = ()) -> Optional[Levels]:
-    """Return the address at which a configuration may still have an object, or None.
-
-    Blocks of the ``implied`` kinds move between index 0 and no index without a moved block.
-    """
-    module: Optional[ModuleInstance] = root
-    for at, (name, key) in enumerate(address):
-        if module is None or module.config.incomplete:
-            break
-        block = module.config.blocks.get(name)
-        if block is None:
-            return None
-        form = next((form for word, form in (("count", int), ("for_each", str))
-                     if word in block.body), type(None))
-        moves = block.kind in implied or implied and "enabled" in repetition_of(block)
-        if moves and key in (None, 0) and form is not str:
-            key = 0 if form is int else None
-            address = (*address[:at], (name, key), *address[at + 1:])
-        keys = module.instances(block)
-        is_open = isinstance(keys, Unknown)
-        if key is SOME_KEY:
-            if form is not str or not keys:
-                return None
-        elif not isinstance(key, form) or not is_open and key not in keys:
-            return None
-        module = module.child(block, typical_key(block) if is_open or key is SOME_KEY else key)
-    return address
-
-
-def losses_between(old: Config, new: Config) -> tuple[list[str], list[Located]]:
-    """Return the objects that an apply of ``new`` destroys after one of ``old``, and findings."""
-    root, moves = root_instance(new), indexed_moves(new)
-    sure, now = objects_of(root_instance(old)), objects_of(root)
-    then, inputs = dict(sure), root.inputs
-    is_module = not (backend_block(old) or any(each.source for each in inputs.variables.values())
-                     or os.path.exists(os.path.join(inputs.directory, "terraform.tfstate")))
-    # A module's callers choose its values, so the blocks that are off by default count too.
-    for found, config in ((then, old), (now, new)) if is_module else ():
-        blocks = {without_keys(levels_text(address)) for address in found}
-        found.update((address, body)
-                     for address, body in objects_of(reviewed_root(config, True)).items()
-                     if without_keys(levels_text(address)) not in blocks)
-    tool = tool_of(read_settings(os.path.join(inputs.directory, ".terraform.lock.hcl")).text)
-    forgotten = forgotten_blocks(new, tool)
-    stable = {"var", *map(levels_text, then.keys() & now.keys()),
-              *filter(is_data, old.blocks.keys() & new.blocks.keys())}
-    before: Objects = {}
-    gone = []
-    for first, body in then.items():
-        start = with_first_indexes(first, body)
-        address = moved_address(start, moves)
-        if address in then and moved_address(address, moves) == address:
-            address = start  # the real tools do not move an object onto another one
-        implied = tool.moves_by_itself if address[-1] == start[-1] else ()
-        kept = kept_as(root, address, implied)
-        if first not in sure or body.key is SOME_KEY or body.module.doubt():  # it may have been off
-            kept = kept or kept_as(reviewed_root(new, True), address, implied)
-        before[kept or address] = described(body, first in sure, stable)
-        if kept is None and not is_part(without_keys(levels_text(address)), forgotten):
-            gone.append(address)
-    after = {with_first_indexes(address, body): described(body, True, stable)
-             for address, body in now.items()}
-    return ([levels_text(address) for address in gone if before[address].is_sure],
-            loss_findings(root, before, after, gone, {}))
-
-
-def forgotten_blocks(config: Config, tool: Tool) -> list[str]:
-    """Return what removed blocks take out of the state without destroying it."""
-    return [scope.prefix + block_named(str(block.body.get("from")))
-            for scope in scopes_in(config)
-            for block in scope.config.of_kind("removed")
-            if settings_of(block.body, "lifecycle").get("destroy", tool.destroys_removed) is False]
-
-
-def planned_losses(way: WayBack) -> list[Located]:
-    """Return the findings on what a plan destroys, by the same rules as for two revisions."""
-    changes = [each for each in way.objects.values() if not is_data(each.address)]
-    if whole_cause(way) or not any(each.action in DESTROYING for each in changes):
-        return []
-    written: Deps = {}  # the arguments that any block of a type sets; the others are the provider's
-    for scope in scopes_in(way.facts.root.config):
-        for block in scope.config.of_kind("resource"):
-            written.setdefault(type_and_name(block.address)[0], set(NAMES)).update(block.body)
-    before: Objects = {}
-    after: Objects = {}
-    for change in changes:
-        kind = type_and_name(location_of(change.address).resource)[0]
-        for found, side in ((before, change.before), (after, change.after)):
-            if side:
-                arguments = {name: value for name, value in side.items() if value and (
-                    name in written.get(kind, ()) or name == ONLY_ONE.get(kind))}
-                found[levels_in(change.address)] = Described(kind, {
-                    name: essence_of(value) if is_known(value) else None
-                    for name, value in arguments.items()}, arguments)
-    replaced = {levels_in(each.address): (
-        f"a change of {some(sorted(set(each.forced)))} forces that" if each.forced
-        else "it " + HAPPENED.get(each.reason, "has replace_triggered_by"))
-        for each in changes if each.action in DESTROYING[1:] and each.before}
-    gone = [levels_in(each.address) for each in changes if each.action == "delete" and each.before]
-    return loss_findings(way.facts.root, before, after, gone, replaced)
-
-
-def renamed_objects(gone: Objects, came: Objects) -> dict[Levels, Levels]:
-    """Pair objects that are destroyed with new ones that look like the same thing."""
-    unknown = {(each.kind, name) for each in [*gone.values(), *came.values()]
-               for name, trait in each.traits.items() if trait is None}
-
-    def content(each: Described) -> Value:
-        return frozenset(item
-                         for item in each.traits.items() if (each.kind, item[0]) not in unknown)
-    tests: list[Callable[[Levels, Described], Value]] = [
-        lambda address, each: (content(each), each.label, address[1:], address[-1]),
-        lambda address, each: (content(each), each.label, address[-1]),
-        lambda address, each: (content(each), each.label, address[-1][0]),
-        lambda address, each: each.label and (each.label, *map(each.traits.get, PLACES))]
-    pairs: dict[Levels, Levels] = {}
-    left = dict(came)
-    for test in tests:
-        groups: dict[Value, list[Levels]] = {}
-        for address, each in reversed(left.items()):
-            groups.setdefault((each.kind, test(address, each)), []).append(address)
-        for address, each in gone.items():
-            key = each.kind, test(address, each)
-            if address not in pairs and key[1] and groups.get(key):
-                pairs[address] = groups[key].pop()
-                del left[pairs[address]]
-    near: dict[Value, list[Levels]] = {}
-    for address, each in left.items():
-        near.setdefault(each.kind, []).append(address)
-        near.setdefault((each.kind, address[-1][1]), []).append(address)
-    scored = [(likeness(old, each, new, left[new]), old, new) for old, each in gone.items()
-              if old not in pairs for new in near.get(
-                  each.kind if len(near.get(each.kind, ())) <= MOST_COMPARED
-                  else (each.kind, old[-1][1]), [])[:MOST_COMPARED]]
-    for score, old, new in sorted(scored, key=lambda item: -item[0]):
-        if score >= 0.5 and old not in pairs and new in left:
-            pairs[old] = new
-            del left[new]
-    return pairs
-
-
-def likeness(old: Levels, one: Described, new: Levels, other: Described) -> float:
-    """Return the share of arguments in which two objects agree. Their addresses break ties."""
-    names = [name for name in {**one.traits, **other.traits}
-             if None not in (one.traits.get(name, ""), other.traits.get(name, ""))]
-    both = [name for name in names if name in one.traits and name in other.traits]
-    same = [name for name in both if one.traits[name] == other.traits[name]]
-    is_sibling = [(name, type(key)) for name, key in old] == [(name, type(key))
-                                                              for name, key in new]
-    if one.label and other.label and one.label != other.label or is_sibling and same != names:
-        return 0.0
-    words = [set(re.findall(r"[^\W_]+", levels_text(side))) for side in (old, new)]
-    share = 2 * len(same) / (len(names) + len(both)) if names else 1.0
-    return share + len(words[0] & words[1]) / len(words[0] | words[1]) / 100
-
-
-def fewest_moves(root: ModuleInstance, pairs: dict[Levels, Levels],
-                 before: Objects) -> dict[Move, list[Levels]]:
-    """Return the moved blocks that keep the objects, each as general as it can be."""
-    found: dict[Move, list[Levels]] = {}
-    under: dict[tuple[str, Value], list[Levels]] = {}
-    for address in before:
-        for level in {*address, *((name, None) for name, _ in address)}:
-            under.setdefault(level, []).append(address)
-
-    @functools.lru_cache(maxsize=None)
-    def is_right(move: Move) -> bool:
-        taken = move._replace(old=move.new, new=move.old)
-        return not any(taken.of(each) for each in under.get(move.new[-1], ())) and all(
-            pairs[each] == target if each in pairs else not kept_as(root, each)
-            for each in under[move.old[-1]] if (target := move.of(each)))
-    for old, new in pairs.items():
-        *general, single = possible_moves(root, old, new)
-        found.setdefault(next(filter(is_right, general), single), []).append(old)
-    return found
-
-
-def possible_moves(root: ModuleInstance, old: Levels, new: Levels) -> Iterator[Move]:
-    """Yield the moved blocks that take an object to a new address, the most general first."""
-    for cut in reversed(range(min(len(old), len(new)))):
-        source, target = old[:len(old) - cut], new[:len(new) - cut]
-        if old[len(source):] != new[len(target):] or cut and kept_as(root, source):
-            continue
-        shared = 0
-        while shared < min(len(source), len(target)) - 1 and source[shared] == target[shared]:
-            shared += 1
-        home = term_of(root, levels_text(target[:shared + 1]))
-        is_own = home and not is_downloaded(home.block.spot)
-        is_whole = source[-1][1] == target[-1][1] and not term_of(root, levels_text(source))
-        for start in (shared, 0) if is_own else (0,):
-            names = tuple(name for name, _ in source[:start])
-            if is_whole:
-                yield Move(names, *(with_last_key(each[start:], None) for each in (source, target)))
-            yield Move(names, source[start:], target[start:])
-
-
-def shifted_objects(before: Objects, after: Objects
-                    ) -> Iterator[tuple[list[Levels], list[tuple[Levels, Levels]]]]:
-    """Yield the objects under a count whose elements shift, and the (old, new) place of each."""
-    rows: dict[tuple[Levels, Levels], list[Levels]] = {}
-    for address in {**before, **after}:
-        for at, (_, key) in enumerate(address):
-            if isinstance(key, int):
-                rows.setdefault((with_last_key(address[:at + 1], None), address[at + 1:]),
-                                []).append(address)
-    for row in rows.values():
-        old, shifts = [each for each in row if each in before], []
-        if not old or len(old) == len([each for each in row if each in after]):
-            continue
-        then, now = ({each: side[each].details() for each in row if each in side}
-                     for side in (before, after))
-        for name in sorted(then[old[0]]):
-            places = {then[each].get(name): each for each in old}
-            if len(places) == len(old) and None not in places:  # this detail tells them apart
-                for each, details in now.items():
-                    trait = details.get(name)
-                    source = places.get(trait)
-                    if source and (source not in now or now[source].get(name) not in (trait, None)):
-                        shifts.append((source, each))
-        if shifts:
-            yield old, [*dict.fromkeys(shifts)]
-
-
-def loss_findings(root: ModuleInstance, before: Objects, after: Objects, gone: list[Levels],
-                  replaced: dict[Levels, str]) -> list[Located]:
-    """Report renamed objects, shifted lists and lost data. A removed block means it is intended."""
-    def finding(rule: str, lost: Sequence[Levels], other: Levels, told: str, fix: str,
-                place: Levels) -> Located:
-        holders = [levels_text(each)
-                   for each in lost if re.fullmatch(HOLDING_DATA, before[each].kind)]
-        if holders:
-            told += f" The data in {some(holders, 3)} would be lost."
-        if not any(before[each].is_sure for each in lost):
-            told += " That holds only where it exists, which the files do not tell."
-        return nearest_spot(root, place), Finding(
-            rule, "error" if holders else "warning", levels_text(lost[0]), levels_text(other),
-            told, fix)
-    intended = [".".join([*move.home, levels_text(move.old)])
-                for move in moves_in(root.config, "removed")] if gone else []
-    gone = [each for each in gone if not is_part(without_keys(levels_text(each)), intended)]
-    pairs = renamed_objects({each: before[each] for each in gone},
-                            {address: each
-                             for address, each in after.items() if address not in before})
-    found, told = [], set(pairs)
-    looks = Counter((each[:-1], before[each].look) for each in pairs)
-    for move, lost in fewest_moves(root, pairs, before).items():
-        old, new = (levels_text(side, "[KEY]") for side in (move.old, move.new))
-        what = "it" if len(lost) == 1 else f"its {len(lost)} objects"
-        if "[KEY]" in old + new:
-            what += ". Put in the key, which the files do not tell"
-        elif "module." in move.old[-1][0] and old.removesuffix("[0]") == new.removesuffix("[0]"):
-            what += ". OpenTofu 1.11 makes this move by itself, but Terraform does not"
-        elif len(lost) == 1 and looks[lost[0][:-1], before[lost[0]].look] > 1:
-            what += ". Other objects look the same from here, so check that this is the right pair"
-        found.append(finding(
-            "renamed", lost, pairs[lost[0]], f"{old} is destroyed, and {new} is created."
-            f" If that is a rename, a moved block in this file keeps {what}.",
-            f"moved {{\n  from = {old}\n  to   = {new}\n}}", pairs[lost[0]][:len(move.home) + 1]))
-    unpaired = set(gone) - told
-    for row, shifts in shifted_objects({each: before[each] for each in before if each not in told},
-                                       after):
-        lost = [each for each in row if each in unpaired]
-        what = (f"{some([*map(levels_text, lost)], 3)} is destroyed, but the element that left the"
-                f" list is {levels_text(shifts[0][1])}") if lost else (
-            f"The elements of {without_keys(levels_text(row[0]))} shift, which can replace objects")
-        told.update(lost)
-        steps = [f"{levels_text(new)} gets the values of {levels_text(old)}" for old, new in shifts]
-        found.append(finding(
-            "index-shift", lost or [shifts[0][0]], shifts[0][1], f"{what}. {some(steps, 3)}.",
-            "First change count to for_each, with a moved block for each index. Then edit the"
-            " list.", row[0]))
-    groups: dict[tuple[str, str], list[Levels]] = {}
-    for each in [*gone, *replaced]:
-        if each not in told and re.fullmatch(HOLDING_DATA, before[each].kind):
-            groups.setdefault((without_keys(levels_text(each)), replaced.get(each, "")),
-                              []).append(each)
-    for (block, reason), lost in groups.items():
-        how = f"is replaced, because {reason}" if reason else "is destroyed"
-        fix = 'write "# minigraph:ignore REASON" above the block.' if term_of(root, block) else (
-            f"say so:\nremoved {{\n  from = {block}\n  lifecycle {{ destroy = true }}\n}}")
-        found.append(finding("data-loss", lost, (), f"{levels_text(lost[0])} {how}.",
-                             f"If you mean it and have a backup, {fix}", lost[0]))
-    return found
-
-
-def nearest_spot(root: ModuleInstance, address: Levels) -> Spot:
-    """Return the place of an object's block, or of the nearest module call in the user's files."""
-    found = [term_of(root, levels_text(address[:size])) for size in range(len(address), 0, -1)]
-    return own_spot([*(each.block.spot for each in found if each),
-                     Spot(next(iter(root.config.sources), ""), -1)])
+LOOKS = (loops, loops_of_moves, unknown_instances, early_manifests, hidden_dependencies,
+         written_twice, delayed_reads)
 
 
 # --- reviewing directories ------------------------------------------------------------
@@ -13112,31 +15756,54 @@ class Reviewed(NamedTuple):
     checked: int
     problems: list[Diagnostic]
     missing: int = 0  # how many modules were not checked, as their files are missing
-    destroyed: tuple[str, ...] = ()  # the objects that a change destroys
     data_sources: int = 0  # how many of the checked blocks are data sources
 
 
 def file_and_line(spot: Spot, config: Config) -> tuple[str, int]:
     """Return the file and the line of a spot. It is 0 in a plan's JSON, or if a block is gone."""
-    if spot.file not in config.sources or spot.at < 0:
+    if spot.at < 0:
+        return spot.file, 0
+    if spot.file not in config.sources:
         return os.path.basename(spot.file), 0
     return spot.file, place_of(spot, config.sources[spot.file]).line
 
 
-def ignored_lines(causes: Causes, config: Config) -> dict[tuple[str, int], tuple[str, int]]:
-    """Map each silenced (file, line) to the (file, line) of its minigraph:ignore comment."""
+class IgnoreComment(NamedTuple):
+    """A minigraph:ignore comment, with the directory and the address of the block that it is at."""
+
+    file: str
+    line: int
+    text: str
+    block: tuple[str, str] = ("", "")
+
+
+def ignored_lines(config: Config) -> dict[tuple[str, int], IgnoreComment]:
+    """Map each silenced (file, line) to its comment."""
     found = {}
-    for file, text in config.sources.items():
-        lines = text.split("\n") if "minigraph:ignore" in text else ()
-        for number, line in enumerate(lines, 1):
-            if re.search(IGNORE, line) and not file.endswith(".json"):
-                found[file, number] = found[file, number + 1] = (file, number)
-    for scope in causes.scopes.values():
+    files = [file for file, text in config.sources.items() if "minigraph:ignore" in text]
+    for file in files:
+        for number, line in enumerate(config.sources[file].split("\n"), 1):
+            if (match := re.search(IGNORE, line)) and not file.endswith(".json"):
+                found[file, number] = found[file, number + 1] = IgnoreComment(
+                    file, number, " ".join(line[match.end():].split()))
+    for scope in scopes_in(config) if files else ():
         for block in scope.config.blocks.values():
-            if "minigraph:ignore" in str(block.body.get("//", "")):
-                place = file_and_line(block.spot, config)
-                found[place] = place
+            place = file_and_line(block.spot, config)
+            if "minigraph:ignore" in (text := str(block.body.get("//", ""))):
+                found[place] = IgnoreComment(*place, text)
+            if place in found:
+                found[place] = found[place]._replace(block=(scope.config.directory, block.address))
     return found
+
+
+def earlier_comments(old: Config, new: Config) -> set[IgnoreComment]:
+    """Return the comments that a change has neither added nor edited, also at renamed blocks."""
+    blocks = {(scope.config.directory, address)
+              for scope in scopes_in(new) for address in scope.config.blocks}
+    known = {(each.text, each.block if each.block in blocks else None)
+             for each in ignored_lines(old).values() if any(each.block)}
+    return {each for each in ignored_lines(new).values()
+            if known & {(each.text, each.block), (each.text, None)}}
 
 
 def reading_errors(config: Config) -> list[Diagnostic]:
@@ -13145,37 +15812,70 @@ def reading_errors(config: Config) -> list[Diagnostic]:
     return placed(errors_among(problems), config.sources)
 
 
-def review_config(config: Config, losses: Sequence[Located] = ()) -> Reviewed:
+def review_config(config: Config, losses: Sequence[Located] = (),
+                  old: Optional[Config] = None) -> Reviewed:
     """Run the checks in LOOKS, and return the findings that no minigraph:ignore silences.
 
     A loop is an error. A missing dependency is usually a warning, and ``gaps`` decides what counts
     as one. A depends_on that is redundant or delays a data source is a note, shown only with -all.
-    ``losses`` are the findings on what a change destroys, which a comment can silence too.
+    ``losses`` are the findings on what a change destroys, which a comment can silence too, unless
+    the ``old`` revision had it already.
     """
     deps, causes = config_graph(config)
-    survey, ignored = Survey(deps, causes), ignored_lines(causes, config)
+    survey, ignored = Survey(deps, causes), ignored_lines(config)
     starts = {file_and_line(block.spot, config) for scope in causes.scopes.values() if ignored
               for block in scope.config.blocks.values()}
     found = []
     # A comment on what holds data may acknowledge a loss that only -since or -plan can see.
-    holders = survey.of_type(HOLDING_DATA) if ignored else []
-    used = {ignored.get(file_and_line(nearest_spot(survey.root, levels_in(node)), config))
-            for node in holders}
-    for spot, finding in itertools.chain(losses, *(look(survey) for look in LOOKS)):
+    holders = [node for node in survey.uses if ignored and holds_data(read_address(node).kind)]
+    used = [ignored.get(file_and_line(nearest_spot(survey.root, read_address(node)), config))
+            for node in holders]
+    spent = earlier_comments(old, config) if old and ignored else set()
+    every = itertools.chain(losses, *(look(survey) for look in LOOKS))
+    for number, (spot, finding) in enumerate(every):
         file, line = file_and_line(spot, config)
         above = [each for each in starts if each[0] == file and each[1] <= line]
-        silenced = ignored.get((file, line)) or ignored.get(max(above, default=(file, line)))
-        if silenced and finding.rule != "loop":
-            used.add(silenced)
-        elif finding.level != IMPLIED and (finding.rule == "loop" or not is_downloaded(spot)):
+        comment = ignored.get((file, line)) or ignored.get(max(above, default=(file, line)))
+        stops_plan = finding.rule in ("loop", "prevent-destroy")
+        if comment and not stops_plan and not (number < len(losses) and comment in spent):
+            used.append(comment)
+        elif finding.level != IMPLIED and (stops_plan or not is_downloaded(spot)):
             found.append(finding._replace(file=file, line=line))
-    for file, line in sorted(set(ignored.values()) - used):
+    for file, line in sorted({(each.file, each.line) for each in ignored.values()}
+                             - {(each.file, each.line) for each in used if each}):
         if not os.path.dirname(file):  # modules get this check when they are reviewed themselves
             found.append(Finding(
                 "unused-ignore", "warning", "", "", "minigraph:ignore has no finding to silence.",
                 "Remove this comment.", file, line))
     return Reviewed(found, len(survey.uses), reading_errors(config),
-                    len(causes.missing), (), sum(map(is_data, survey.uses)))
+                    len(causes.missing), sum(map(is_data, survey.uses)))
+
+
+def change_findings(way: WayBack, imports: Sequence[Block] = ()) -> list[Located]:
+    """Return what is dangerous in a plan or a forecast, each with its place."""
+    facts, config, found = way.facts, way.config, []
+    plan = facts.plan
+    dangers = one_a_block([*prevented_changes(plan, config), *late_reads(way)])
+    if real_changes(plan, *DESTROYING):
+        dangers += plan_findings(plan, real_graph(plan, config), config, facts.losses.renamed)
+    for finding in dangers:
+        block = config.causes.block_of(without_keys(finding.address))
+        if block and is_downloaded(block.spot) and finding.rule in ("gone-while-used", "name-taken",
+                                                                    "removed-too-early"):
+            finding = finding._replace(fix="Only the module's authors can change its lifecycle."
+                                       " Apply in two steps, or at a time when a gap does no harm.")
+        # A deleted block cannot have a comment, so a check that has to pass points at its user.
+        spot = nearest_spot(facts.root, read_address(finding.address if block else finding.needs))
+        found.append((spot if block or facts.old else Spot(""), finding))
+    return found if whole_cause(way) and not plan.dormant else [
+        *found, *facts.losses.findings(imports)]
+
+
+def finding_from(item: Diagnostic, rule: str) -> Finding:
+    """Return an error as a finding, because JSON and SARIF have to show it too."""
+    place = item.place or Place(".", 0)
+    return Finding(rule, item.severity, item.address, "", f"{item.summary}.",
+                   item.detail.rpartition("\n")[2], place.file, place.line)
 
 
 def from_outside(item: Diagnostic, directory: str) -> Diagnostic:
@@ -13201,30 +15901,24 @@ def alike(findings: Iterable[Finding]) -> list[list[Finding]]:
     return list(groups.values())
 
 
-def review(directories: Iterable[str], load: Callable[[str], Config] = load_config) -> Reviewed:
-    """Review each directory, and return the findings without duplicates, most severe first."""
-    return merged_reviews((directory, review_config(load(directory))) for directory in directories)
-
-
 def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
     """Return the reviews of several directories as one."""
     findings: dict[tuple[str, int, str, str], Finding] = {}
-    problems, modules, destroyed = [], {}, []
+    problems, modules = [], {}
     for directory, result in results:
         modules[directory] = result  # a module counts once, even if several units run it
-        destroyed += [*result.destroyed]
         problems += [from_outside(item, directory) for item in result.problems]
         for finding in result.findings:
             file = os.path.normpath(os.path.join(directory, finding.file))
             pair = f"{module_of(finding.address)[1]} {module_of(finding.needs)[1]}"
-            pair += finding.message if finding.rule in ("renamed", "data-loss") else ""
+            pair += finding.message if finding.rule in ("renamed", "data-loss", "invalid") else ""
             key = file, finding.line, finding.rule, pair
             findings.setdefault(key, finding._replace(file=file))
     order = sorted(findings.values(),
                    key=lambda item: (LEVELS.index(item.level), item.file, item.line, item))
     return Reviewed(order, sum(each.checked for each in modules.values()),
                     [*dict.fromkeys(problems)], sum(each.missing for each in modules.values()),
-                    tuple(destroyed), sum(each.data_sources for each in modules.values()))
+                    sum(each.data_sources for each in modules.values()))
 
 
 # --- Terragrunt units -----------------------------------------------------------------
@@ -13243,7 +15937,7 @@ class UnitFile(Evaluator):
         super().__init__(work=unit.work)
         self.path, self.unit = path, unit
         self.directory = directory  # what get_terragrunt_dir() returns
-        self.settings = read_settings(path)
+        self.settings = read_settings(self.unit.disk, path)
         self.body = self.settings.body if body is None else body
         self.locals = {name: value for found in nested_blocks(self.settings.body, "locals")
                        for name, value in found.body.items()}
@@ -13294,8 +15988,8 @@ class UnitFile(Evaluator):
             row = UNIT_FUNCTIONS[name]
             self.functions[name] = row._replace(run=partial(row.run, self))
         elif name not in FUNCTIONS and "file" not in self.functions:
-            files = Files(os.path.dirname(self.path), self.unit.top)
-            files.asked, files.work_tree = self.unit.asked, files.top
+            files = Files(os.path.dirname(self.path), self.unit.top, self.unit.disk)
+            files.asked = self.unit.asked
             self.functions.update(files.functions())
         return super().apply(name, values)
 
@@ -13315,9 +16009,7 @@ class UnitFile(Evaluator):
         while place != os.path.dirname(place):
             place = os.path.dirname(place)
             path = os.path.normpath(os.path.join(place, name))
-            if self.unit.top in REVISIONS:
-                REVISIONS[self.unit.top].fetch(path)
-            if os.path.exists(path):
+            if self.unit.disk.exists(path):
                 return path
             self.unit.asked.add(path)  # if a change has deleted it, another file is found now
         require(fallback, "a file of this name")
@@ -13326,8 +16018,8 @@ class UnitFile(Evaluator):
     def other_file(self, name: str, *default: Value) -> Value:
         """Return the result of read_terragrunt_config()."""
         path = os.path.normpath(os.path.join(self.directory, name))
-        path = os.path.join(path, UNIT) if os.path.isdir(path) else path
-        if not os.path.exists(self.unit.readable.path(path)):
+        path = os.path.join(path, UNIT) if self.unit.disk.is_directory(path) else path
+        if not self.unit.disk.exists(self.unit.readable.path(path)):
             return default[0]
         if path not in self.unit.read:
             self.unit.read[path] = UnitFile(path, self.unit, os.path.dirname(path))
@@ -13360,7 +16052,7 @@ UNIT_FUNCTIONS = {  # each gets the UnitFile first; run_cmd() and its like are n
         file.directory, file.parent_directory(*label))),
     "read_terragrunt_config": Function("string nullable?", ANY, UnitFile.other_file),
     "read_tfvars_file": Function("string", STRING, lambda file, name: encode_json(constant_value(
-        read_settings(file.unit.readable.path(name)).body or UNKNOWN)))}
+        read_settings(file.unit.disk, file.unit.readable.path(name)).body or UNKNOWN)))}
 
 
 class Need(NamedTuple):
@@ -13374,25 +16066,27 @@ class Need(NamedTuple):
 class Unit:
     """A unit of Terragrunt. ``files`` has its own file first, then those that it inherits from."""
 
-    def __init__(self, directory: str, top: str = "", path: str = "", values: Value = None) -> None:
-        self.directory, self.work = directory, Work(MAX_STEPS)
-        self.readable = Files(directory, top or outermost_settings(directory))
+    def __init__(self, disk: Disk, directory: str, top: str, path: str,
+                 values: Value = None) -> None:
+        self.disk, self.directory, self.work = disk, directory, Work(MAX_STEPS)
+        self.readable = Files(directory, top or outermost_settings(directory), disk)
         self.top, self.asked = self.readable.top, self.readable.asked
         beside = os.path.join(directory, "terragrunt.values.hcl")
-        if values is None and os.path.isfile(beside):
-            values = constant_value(read_settings(beside).body)
+        if values is None and self.disk.is_file(beside):
+            values = constant_value(read_settings(self.disk, beside).body)
+            self.asked.add(beside)
         self.names: Document = {} if values is None else {"values": values}
         self.included: dict[str, UnitFile] = {}  # by label
         self.deep: set[UnitFile] = set()  # the includes with merge_strategy = "deep"
         self.read: dict[str, UnitFile] = {}  # by path
         self.unread: list[Cause] = []  # the places that name a file which we cannot read
-        self.own = UnitFile(path or os.path.join(directory, UNIT), self, directory)
+        self.own = UnitFile(path, self, directory)
         self.files = [self.own]
         body = self.own.body
         for labels, settings, place in nested_blocks(body, "include", 1) or (
                 nested_blocks(body, "include")):
             name = unmarked(self.own.value(settings.get("path")))
-            if not isinstance(name, str) or not os.path.isfile(
+            if not isinstance(name, str) or not self.disk.is_file(
                     name := os.path.normpath(os.path.join(directory, name))):
                 self.unread.append(self.cause(self.own, "include.path", (*place, "path")))
                 continue
@@ -13461,7 +16155,7 @@ class Unit:
         for each in source.recipe[2:] if operation_of(source) == "?" else [source]:
             if isinstance(each, str):
                 place = os.path.normpath(os.path.join(self.directory, each.replace("//", "/")))
-                if os.path.isdir(place):
+                if self.disk.is_directory(place):
                     return place
         return ""
 
@@ -13481,7 +16175,7 @@ class Unit:
             settings = as_map(file.value(block.body))
             name = settings["path"] if isinstance(settings.get("path"), str) else f"{label}.tf"
             is_kept = settings.get("if_exists") == "skip" and (
-                os.path.exists(os.path.join(self.module, name)))
+                self.disk.exists(os.path.join(self.module, name)))
             if re.search(rf"({CONFIG_FILE}|\.tfvars(\.json)?)\Z", name) and not is_kept and (
                     settings.get("disable") is not True and "/" not in name.removeprefix("./")):
                 found[name.removeprefix("./")] = generated_text(name, settings.get("contents"))
@@ -13495,12 +16189,13 @@ class Unit:
 
     def inputs(self, options: Sequence[tuple[str, str]] = ()) -> Inputs:
         """Return what the unit gives its module. Terragrunt passes ``inputs`` as TF_VAR_NAME."""
-        inputs = Inputs(self.directory, self.top)
+        inputs = Inputs(self.directory, self.top, self.disk)
         inputs.files.directory, inputs.files.asked = self.module or self.directory, self.asked
-        inputs.files.roots.add(inputs.files.directory)
+        if configuration_files(inputs.files.directory, self.disk):
+            inputs.files.roots.add(inputs.files.directory)
         inputs.generated = {name: text for name, text in self.generated.items() if text}
-        if self.module not in ("", self.directory) and os.path.isdir(self.directory):
-            inputs.generated.update(read_directory(self.directory, Config({}), ""))
+        if self.module not in ("", self.directory) and self.disk.is_directory(self.directory):
+            inputs.generated.update(read_directory(self.disk, self.directory, Config({}), ""))
             inputs.files.overlay = self.directory
         inputs.files.made = [str(file.value(block.body.get("path")))
                              for (file, block), *_ in self.labelled("generate").values()]
@@ -13549,10 +16244,15 @@ class Unit:
                     "-var" in comparable_text(word) for word in words) or any(
                     name.startswith("TF_VAR_") for name in as_map(settings.get("env_vars"))):
                 return None
-            paths = [os.path.normpath(os.path.join(self.directory, name)) for name in names]
-            self.asked.update(paths)
-            found += [("var-file", os.path.relpath(path, self.directory)) for path in paths
-                      if not read_settings(path).problem]
+            for name in names:  # Terragrunt runs in a copy of the module, with the unit's files
+                paths = [os.path.normpath(os.path.join(place, name))
+                         for place in (self.directory, self.module or self.directory)]
+                self.asked.update(paths)
+                path = max(paths, key=self.disk.is_file)
+                if not read_settings(self.disk, path).problem:
+                    found.append(("var-file", os.path.relpath(path, self.directory)))
+                elif name in leaves_of(settings.get("required_var_files")):
+                    return None
         return found
 
 
@@ -13574,23 +16274,16 @@ def written_text(written: Value) -> str:
 def generated_text(name: str, contents: Value) -> Optional[str]:
     """Return a generated file, or None. An unknown piece in a string stays an unknown value."""
     text = re.sub(SYMBOL, "${uuid()}", comparable_text(contents))
-    try:
-        if isinstance(contents, Sensitive) or ".tfvars" in name:
-            return None
-        blocks = read_json(text) if name.endswith(".json") else read_native(text, name)
-        is_valid = all(node.kind != "invalid" for node in nodes_in(tree_of(blocks)))
-        return text if is_valid and contents is not None else None
-    except (SyntaxProblem, RecursionError):
-        return None
+    is_plain = not (contents is None or isinstance(contents, Sensitive) or ".tfvars" in name)
+    return text if is_plain and has_valid_syntax(text, name) else None
 
 
-def unit_in(directory: str) -> Optional[Unit]:
-    """Return the unit whose directory this is, or None."""
-    place = os.path.abspath(directory)
-    for path in (os.path.join(place, name) for name in (f"{UNIT}.json", UNIT)):
-        if os.path.isfile(path) and ".terragrunt-cache" not in place:
-            return Unit(place, path=path)
-    return None
+@cached_for_one_command  # many units generate the same file
+def has_valid_syntax(text: str, name: str) -> bool:
+    """Return whether a configuration file and all expressions in it can be parsed."""
+    with suppress(SyntaxProblem, RecursionError):
+        return all(node.kind != "invalid" for node in nodes_in(tree_of(parsed_file(text, name))))
+    return False
 
 
 def units_made(stack: Unit, above: tuple[str, ...] = ()) -> Iterator[Unit]:
@@ -13607,11 +16300,11 @@ def units_made(stack: Unit, above: tuple[str, ...] = ()) -> Iterator[Unit]:
     for kind, label, body, path, place in made:
         name, source = UNIT if kind == "unit" else UNITS, file.value(body.get("source"))
         own = os.path.normpath(os.path.join(os.path.dirname(file.path), str(source), name))
-        own = own if os.path.isfile(own) else os.path.join(place, name)  # it may be generated
-        unit = Unit(place, stack.top, own, file.value(body.get("values", {})))
+        own = own if stack.disk.is_file(own) else os.path.join(place, name)  # it may be generated
+        unit = Unit(stack.disk, place, stack.top, own, file.value(body.get("values")))
         unit.asked |= stack.asked
         unit.read.update(stack.read, **{file.path: file})
-        if not os.path.isfile(own) or own in above or len(above) > MAX_STACK_FILES:
+        if not stack.disk.is_file(own) or own in above or len(above) > MAX_STACK_FILES:
             unit.files.clear()
             unit.unread.append(stack.cause(file, f"{kind}.{label}.source", (*path, "source")))
         elif kind == "stack" and not unit.own.settings.problem:
@@ -13621,6 +16314,216 @@ def units_made(stack: Unit, above: tuple[str, ...] = ()) -> Iterator[Unit]:
             unit.files.insert(0, UnitFile(file.path, stack, stack.directory,
                                           settings_of(body, "autoinclude")))
         yield unit
+
+
+# --- files in git ---------------------------------------------------------------------
+# GitDisk(".", the commit of "main").read("main.tf")  ->  what a checkout of main would have there
+
+LINK, SUBMODULE, ABSENT = "120000", "160000", "000000"  # modes of entries in a git tree
+WORK_TREE, INDEX = "the work tree", "the index"  # what a GitDisk can show besides a commit
+TOOL_FOLDERS = ("node_modules", ".git", ".terraform", ".venv", ".terragrunt-cache", GENERATED)
+
+
+def started_git(directory: str, index: str, *words: str) -> Any:
+    """Start a git command with pipes. ``index`` may name another file than the usual one."""
+    from subprocess import PIPE, Popen
+    # A hook gets these from git, and they hold only at the top of the work tree.
+    environment = {name: value for name, value in os.environ.items()
+                   if name not in ("GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE")}
+    # Its messages have to be in English, and large files must not be downloaded.
+    environment.update(present(GIT_INDEX_FILE=index), LC_ALL="C", GIT_LFS_SKIP_SMUDGE="1")
+    try:
+        return Popen(["git", "-C", directory or ".", *words], stdin=PIPE, stdout=PIPE, stderr=PIPE,
+                     env=environment)
+    except OSError as error:
+        raise MinigraphError("Cannot run git", "minigraph needs git to read old versions. Check"
+                             f" that git is installed: {reason_of(error)}.") from None
+
+
+def git(directory: str, *words: str, index: str = "") -> str:
+    """Return what a git command prints; if it fails, raise MinigraphError with its message."""
+    process = started_git(directory, index, *words)
+    printed, said = (os.fsdecode(each).rstrip("\n") for each in process.communicate())
+    if process.returncode:
+        if "not a git repository" in said:
+            raise MinigraphError("This is not a git repository",
+                                 'To compare two directories, run "minigraph diff OLD NEW".')
+        raise MinigraphError(f"git {words[0]} failed", said.removeprefix("fatal: "))
+    return printed
+
+
+def commit_of(directory: str, revision: str) -> str:
+    """Return the commit that a revision names, or "" in a repository without commits.
+
+    A...B is the commit at which B branched off from A. Without B, it means A...HEAD.
+    """
+    name, dots, other = revision.partition("...")
+    name, commit = name.partition("..")[0] or "HEAD", ""
+    for each in () if name.startswith("-") else (name, f"origin/{name}"):  # CI has no local main
+        with suppress(MinigraphError):
+            commit = git(directory, "rev-parse", "--verify", f"{each}^{{commit}}")
+            break
+    if commit and dots:
+        end = commit_of(directory, other or "HEAD")
+        with suppress(MinigraphError):
+            return git(directory, "merge-base", commit, end)
+    elif commit:
+        return commit
+    is_shallow = git(directory, "rev-parse", "--is-shallow-repository") == "true"
+    if name == "HEAD" and not commit:
+        return ""
+    branch = name.removeprefix("origin/")
+    wanted = f" {branch}:refs/remotes/origin/{branch}" if re.fullmatch(
+        r"(?![0-9a-f]{7,}$)\w[\w./-]*", branch) else ""
+    if is_shallow:
+        raise MinigraphError(f'This shallow clone does not reach "{revision}"',
+                             f"Fetch its history first:\n  git fetch --unshallow origin{wanted}")
+    if commit:
+        raise MinigraphError(f'"{revision}" names no commit', "The two have no history in common.")
+    raise MinigraphError(f'Unknown git revision "{name}"',
+                         "Name a branch, a tag or a commit. To compare with the point where"
+                         ' your branch started, add three dots, as in "main...".'
+                         + (wanted and f" To fetch a branch, run:\n  git fetch origin{wanted}"))
+
+
+def git_names(directory: str, index: str, command: str, *words: str) -> list[str]:
+    """Return the entries that a git command lists with the option -z."""
+    return git(directory, command, "-z", *words, index=index).split("\0")[:-1]
+
+
+class GitEntry(NamedTuple):
+    """What git has at a path."""
+
+    mode: str = ABSENT
+    checksum: str = ""
+    repository: str = ""  # the top of the repository or submodule that has the content
+
+
+class GitDisk(Disk):
+    """The files of a commit or of the index. Nothing is copied.
+
+    Only what git calls different comes from git. The rest is read from the work tree, so that line
+    ends, filters, links and ignored files are the same on both sides of a comparison.
+    """
+
+    def __init__(self, top: str, version: str) -> None:
+        self.top = top
+        self.entries: dict[str, GitEntry] = {}  # what differs from the work tree, by its path
+        self.folders: Deps = {}  # the names that these entries put into each directory
+        self.readers: dict[str, Any] = {}  # one running "git cat-file" for each repository
+        self.places: dict[str, str] = {}  # what ``real`` has found
+        self.add_entries(top, version)
+        for path, entry in self.entries.items():
+            while entry.mode != ABSENT and path != top:
+                path, name = os.path.split(path)
+                self.folders.setdefault(path, set()).add(name)
+
+    def add_entries(self, top: str, version: str) -> None:
+        """Note how a version of a repository differs from its work tree. "" has no files."""
+        index = os.environ.get("GIT_INDEX_FILE", "")  # "git commit -a" gives hooks its own
+        index = index if os.path.isabs(index) and top == self.top else ""
+        found = {}
+        for line in git_names(top, index, "ls-files", "-tso", "--exclude-standard"):
+            tag, name = line[0], line[2:].rstrip("/")
+            if tag != "?":
+                mode, checksum, _, name = re.split("[ \t]", name, maxsplit=3)
+            if not version or tag == "?" and version != WORK_TREE:
+                found[name] = GitEntry()
+            elif tag == "S" and not os.path.lexists(os.path.join(top, name)):  # a sparse checkout
+                found[name] = GitEntry(mode, checksum, top)
+        words = [] if version in ("", WORK_TREE) else git_names(
+            top, index, "diff", "--raw", "--no-abbrev", "--no-renames", "--ignore-submodules=none",
+            *{version} - {INDEX}, "--")
+        for line, name in zip(words[::2], words[1::2]):
+            mode, _, checksum, *_ = line[1:].split()
+            found[name] = GitEntry() if mode == ABSENT else GitEntry(mode, checksum, top)
+        for name, entry in found.items():
+            path = os.path.normpath(os.path.join(top, name))
+            if entry.mode == SUBMODULE and os.path.exists(os.path.join(path, ".git")):
+                with suppress(MinigraphError):  # a shallow submodule lacks the commit
+                    self.add_entries(path, entry.checksum)
+                    continue
+            if set(name.split("/")).isdisjoint(TOOL_FOLDERS) and ".tfstate" not in name[-16:]:
+                self.entries[path] = entry
+
+    def close(self) -> None:
+        """End the processes of git."""
+        while self.readers:
+            self.readers.popitem()[1].communicate()
+
+    def content(self, path: str) -> bytes:
+        """Return an entry as a checkout would write it."""
+        mode, checksum, repository = self.entries[path]
+        if repository not in self.readers:
+            self.readers[repository] = started_git(repository, "", "cat-file", "--batch",
+                                                   "--filters")
+        # Git tells the size before the filters. So a request for nothing has to mark the end.
+        reader, end = self.readers[repository], os.urandom(20).hex()
+        name = "-" if mode == LINK else os.path.relpath(path, repository).replace("\n", "?")
+        reader.stdin.write(os.fsencode(f"{checksum} {name}\n{end} -\n"))
+        reader.stdin.flush()
+        lines: list[bytes] = []
+        for line in reader.stdout:
+            if line.startswith(end.encode()):
+                break
+            lines.append(line)
+        else:  # a filter has failed
+            self.readers.pop(repository).communicate()
+        if not lines[1:]:
+            raise OSError(errno.EIO, "git cannot give its content", path)
+        return b"".join(lines[1:])[:-1]
+
+    def mode(self, place: str) -> str:
+        """Return git's mode of a path whose directory is real, or "" if the work tree decides."""
+        around = place
+        while around not in self.entries and len(around) > len(self.top):
+            around = os.path.dirname(around)
+        return self.entries.get(place, GitEntry()).mode if around in self.entries else ""
+
+    def is_link(self, path: str) -> bool:
+        """Return whether this version has a symbolic link at a path."""
+        mode = self.mode(path)
+        return mode == LINK if mode else os.path.islink(path)
+
+    def real(self, path: str) -> str:
+        """Follow the links of this version. A loop of links ends where it began."""
+        parent, name = os.path.split(path)
+        if parent == path:
+            return os.path.realpath(path)
+        if path not in self.places:
+            place = self.places[path] = os.path.normpath(os.path.join(self.real(parent), name))
+            if self.is_link(place):
+                target = self.content(place) if self.mode(place) else os.readlink(place)
+                self.places[path] = self.real(
+                    os.path.join(os.path.dirname(place), os.fsdecode(target)))
+        return self.places[path]
+
+    def is_file(self, path: str) -> bool:
+        """Return whether this version has a regular file at a path."""
+        mode = self.mode(self.real(path))
+        return mode.startswith("100") if mode else os.path.isfile(self.real(path))
+
+    def is_directory(self, path: str) -> bool:
+        """Return whether there is a directory. One that holds only newer files is empty."""
+        place = self.real(path)
+        return place in self.folders or (
+            self.mode(place) == SUBMODULE if self.mode(place) else os.path.isdir(place))
+
+    def read(self, path: str) -> bytes:
+        """Return a file's content in this version, or raise OSError."""
+        place = self.real(path)
+        if self.mode(place) and not self.is_file(place):
+            raise FileNotFoundError(errno.ENOENT, "no such file", path)
+        return self.content(place) if self.mode(place) else read_bytes(place)
+
+    def listing(self, directory: str) -> dict[str, bool]:
+        """Map each name in this version of a directory to whether it leads to a directory."""
+        place = self.real(directory)
+        found = {} if self.mode(place) else super().listing(place)
+        return {**{name: found[name] for name in found
+                   if place + os.sep + name not in self.entries},
+                **{name: self.is_directory(os.path.join(place, name))
+                   for name in self.folders.get(place, ())}}
 
 
 # --- the order of many stacks ---------------------------------------------------------
@@ -13636,16 +16539,11 @@ STATE_NAMES = {  # for each backend type, the arguments that identify a state
     "oss": ("bucket", "prefix", "key"), "pg": ("conn_str", "schema_name"),
     "remote": ("organization", "workspaces"), "s3": ("bucket", "key")}
 READERS = ("data.terraform_remote_state.", "data.tfe_outputs.")
-TOOL_FOLDERS = ("node_modules", ".git", ".terraform", ".venv", ".terragrunt-cache", GENERATED)
 SAMPLES = lazy_pattern(r"(^|/)(examples?|tests|\.[^/]+)(/|$)")  # only a unit is a stack in there
-# A module in a matching directory counts as a test or shared code, unless it has a backend.
+# A module in a matching directory counts as a test or shared code, unless it has a backend. Outside
+# of a LIBRARY of modules, a provider block makes it a stack too.
 NO_STACK = lazy_pattern(r"(modules?|(^|/)test)(/|$)")
-# A file can affect the order of stacks only if its text matches this pattern.
-DECIDING = lazy_pattern(
-    r'^\s*(terraform|module|locals|variable)\b|"(terraform|module|locals|variable)"\s*:'
-    r'|terraform_remote_state|tfe_outputs', re.MULTILINE)
-WORKING = lazy_pattern(
-    r'^\s*(resource|data|module|output)\b|"(resource|data|module|output)"\s*:', re.MULTILINE)
+LIBRARY = lazy_pattern(r"(modules|(^|/)module)(/|$)")
 ELSEWHERE = "These stacks read a state that no stack here writes, so edges may be missing"
 UNDETERMINED = "These stacks have a dependency that cannot be determined from the files"
 LIKELY = "These edges are likely, but the files do not prove them"
@@ -13660,7 +16558,7 @@ class StackOrder(NamedTuple):
     causes: Causes
     files: Config  # source texts and errors, used to show the file and line of each cause
     notes: dict[str, list[str]]  # notes for the user, as lines grouped by heading
-    directories: "Directories"
+    snapshot: "Snapshot"
 
 
 def state_name(kind: Value, settings: Value, directory: str) -> StateName:
@@ -13738,38 +16636,103 @@ def states_read(module: ModuleInstance, block: Block, directory: str) -> Iterato
         yield Need(state, cause, not isinstance(instances, Unknown) and not module.doubt())
 
 
-class Directories:
-    """The stacks in a directory tree. Only files that can affect their order are parsed."""
+class Snapshot:
+    """The stacks in and below a directory, as the work tree, the index or a commit has them."""
 
-    def __init__(self, top: str, options: Sequence[tuple[str, str]] = ()) -> None:
-        self.top, self.options = os.path.realpath(top), options
+    def __init__(self, directory: str, options: Sequence[tuple[str, str]] = (),
+                 disk: Disk = DISK) -> None:
+        self.directory, self.options, self.disk = directory, options, disk
+        self.top = os.path.realpath(directory)
         self.files = Config({})
-        self.configs: dict[str, Config] = {}
-        self.working: set[str] = set()  # directories with resources, data, modules or outputs
+        self.configs: dict[str, Config] = {}  # the blocks of each directory, without references
         self.settings: dict[str, list[str]] = {}  # .tfvars files of a directory and its subfolders
-        self.samples: list[str] = []  # examples and tests that are left out despite their backend
+        self.samples: list[str] = []  # what looks like a stack, but has the name of something else
         self.reading: set[str] = set()  # directories whose expressions may name other files
+        self.directories: list[str] = []  # all that have configuration files
+        self.called: set[str] = set()  # those of them that serve as a module
         self.units: dict[str, Unit] = {}
         self.roots: dict[str, ModuleInstance] = {}
-        repository = Files(self.top, outermost_settings(self.top)).top
-        makers = []
-        for place, below, names in os.walk(self.top):
-            below[:] = sorted(name for name in below if name not in TOOL_FOLDERS)
+
+    def __enter__(self) -> "Snapshot":
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.disk.close()
+
+    @functools.cached_property
+    def repository(self) -> str:
+        """The highest directory that Terragrunt's files may read from."""
+        return Files(self.top, outermost_settings(self.top)).top
+
+    def unit_in(self, place: str) -> Optional[Unit]:
+        """Return the unit whose directory this is, or None."""
+        for path in (os.path.join(place, name) for name in (f"{UNIT}.json", UNIT)):
+            if place not in self.units and ".terragrunt-cache" not in place and (
+                    self.disk.is_file(path)):
+                self.units[place] = Unit(self.disk, place, self.repository, path)
+        return self.units.get(place)
+
+    def has_files(self, place: str) -> bool:
+        """Return whether a directory is a module or a unit."""
+        return bool(configuration_files(place, self.disk) or self.unit_in(place))
+
+    def is_working(self, place: str) -> bool:
+        """Return whether a directory declares something to apply, or may."""
+        config = self.config_in(place)
+        return config.incomplete or any(config.of_kind("resource", "data", "module", "output"))
+
+    @functools.cached_property
+    def is_stack(self) -> bool:
+        """Whether the top is a stack. Data sources do not count, as it may hold them for others."""
+        texts = read_directory(self.disk, self.top, unread := Config({}), "")
+        with suppress(SyntaxProblem, RecursionError):
+            files = (parsed_file(text.removeprefix("\ufeff"), name) for name, text in texts.items())
+            return unread.incomplete or any(
+                not isinstance(blocks, dict) or blocks.keys() & {"resource", "module", "output"}
+                for blocks in files)
+        return True
+
+    @property
+    def is_above(self) -> bool:
+        """Whether questions are about the stacks below the top."""
+        return not self.is_stack and bool(self.stacks.keys() - {self.top})
+
+    @functools.cached_property
+    def stacks(self) -> dict[str, str]:
+        """Maps the directory of each stack to that of its module, or to "" if that is not here."""
+        makers, plain = [], []
+        for place, below, names in self.disk.walk(self.top):
+            below[:] = [name for name in below if name not in TOOL_FOLDERS]
             is_module = any(re.search(rf"{CONFIG_FILE}$", name) for name in names)
+            unit = UNIT in "".join(names) and self.unit_in(place)
+            self.directories += [place] if is_module else []
             if is_module and not SAMPLES.search(self.name(place)):
-                self.config_in(place)
-            elif is_module and UNIT not in names and any(
-                    'backend "' in text for text in read_directory(place, Config({}), "").values()):
+                plain.append(place)
+            elif is_module and not unit and 'backend "' in "".join(
+                    read_directory(self.disk, place, Config({}), "").values()):
                 self.samples.append(self.name(place))
-            around = place if is_module or UNIT in names else os.path.dirname(place)
+            around = place if is_module or unit else os.path.dirname(place)
             self.settings.setdefault(around, []).extend(
-                os.path.join(place, name) for name in sorted(names)
-                if VARIABLE_FILE.fullmatch(name))
-            for name in sorted({UNIT, f"{UNIT}.json"}.intersection(names)):
-                self.units[place] = Unit(place, repository, os.path.join(place, name))
+                os.path.join(place, name) for name in names if VARIABLE_FILE.fullmatch(name))
             if UNITS in names:
-                makers.append(Unit(place, repository, os.path.join(place, UNITS)))
-        self.stacks = self.applied(self.add_made(makers))  # maps each stack to its module, or ""
+                makers.append(Unit(self.disk, place, self.repository, os.path.join(place, UNITS)))
+        found = self.applied(plain, self.add_made(makers))
+        if self.is_stack or not found and self.has_files(self.top):
+            found.setdefault(self.top, self.top)
+        for option, text in self.options:
+            if option == "var-file" and found and not any(
+                    self.has_variables(os.path.join(place, text)) for place in (self.top, *found)):
+                raise ConfigError("Invalid file of variables",
+                                  f"{text} is not here or in any stack.")
+        return found
+
+    def has_variables(self, path: str) -> bool:
+        """Return whether a -var-file is there. One that git does not have may still be chosen."""
+        return self.disk.exists(path) or os.path.exists(path)
+
+    def shown(self, path: str) -> str:
+        """Return a path as it is reached from where the command runs."""
+        return os.path.normpath(os.path.join(self.directory, os.path.relpath(path, self.top)))
 
     def add_made(self, makers: list[Unit]) -> set[str]:
         """Add the units of stack files. Return the directories that only serve as templates."""
@@ -13795,16 +16758,12 @@ class Directories:
         return inside.replace(os.sep, "/").replace(f"{GENERATED}/", "")
 
     def config_in(self, directory: str) -> Config:
-        """Load a directory's configuration, skipping files that cannot affect the stack order."""
+        """Return the blocks of a directory."""
         if directory not in self.configs:
             config = self.configs[directory] = Config(self.files.sources)
-            config.is_excerpt = True
             config.directory, shown = directory, self.name(directory or self.top)
-            texts = read_directory(directory, config, shown) if os.path.isdir(directory) else {}
-            if any(map(WORKING.search, texts.values())):
-                self.working.add(directory)
-            declare_files(config, {name: text for name, text in texts.items()
-                                   if DECIDING.search(text)}, shown)
+            texts = read_directory(self.disk, directory, config, shown) if directory else {}
+            declare_files(config, texts, "" if shown == "." else shown)
             sources = "".join(str(call.body.get("source")) for call in config.of_kind("module"))
             text = "".join(texts.values())
             if "file" in text or "path." in text or text.count("../") > sources.count("../"):
@@ -13826,61 +16785,77 @@ class Directories:
     @functools.cached_property
     def no_inputs(self) -> Inputs:
         """The inputs with which the source of a module is computed: defaults only."""
-        return Inputs(self.top)
+        return Inputs(self.top, "", self.disk)
 
-    def applied(self, patterns: set[str]) -> dict[str, str]:
+    def applied(self, plain: list[str], patterns: set[str]) -> dict[str, str]:
         """Find the stacks: Terragrunt units, modules with a backend, and modules nobody calls."""
-        parents = {file.path for unit in self.units.values() for file in unit.included.values()}
+        parents = set()  # the directories whose terragrunt.hcl is only there to be included
+        for place, unit in self.units.items():
+            for home, name in (os.path.split(file.path) for file in unit.included.values()):
+                other = self.units.get(home)
+                if home != place and (not other or name.startswith(UNIT) and (
+                        is_inside(place, home) or not self.is_working(other.module))):
+                    parents.add(home)
         found = {place: unit.module for place, unit in self.units.items()
-                 if unit.own.path not in parents and place not in patterns}
-        plain = sorted(self.configs.keys() - {self.top, *found, *found.values(), *patterns,
-                                              *map(os.path.dirname, parents)})
-        called = {child.directory for config in [*self.configs.values()]
-                  for child in self.modules_in(config)[1:]}
-        for place in plain:
-            config, is_called = self.configs[place], place in called or (
-                NO_STACK.search(self.name(place)))
-            if backend_block(config) or not is_called and (
-                    place in self.working or config.incomplete):
+                 if place not in parents and place not in patterns and is_inside(place, self.top)}
+        self.called = {*found.values(), *(child.directory for place in plain
+                                          for child in self.modules_in(self.config_in(place))[1:])}
+        for place in sorted({*plain} - {self.top, *found, *found.values(), *patterns, *parents}):
+            config, name = self.configs[place], self.name(place)
+            is_free = self.is_working(place) and not (place in self.called or LIBRARY.search(name))
+            if backend_block(config) or is_free and (
+                    any(config.of_kind("provider")) or not NO_STACK.search(name)):
                 found[place] = place
+            elif is_free:
+                self.samples.append(name)
         return found
 
+    @cached_for_one_command
     def config_of(self, stack: str) -> Config:
         """Return a stack's root module, with the files that Terragrunt adds to it."""
-        config = self.config_in(self.stacks[stack] or stack)
         if stack not in self.units:
-            return config
+            return self.config_in(stack)
+        config = self.config_in(self.units[stack].module or stack)
         whole = Config(self.files.sources)
         whole.directory, whole.incomplete = config.directory, config.incomplete
         for part in (config, self.config_in(stack)):
             whole.blocks.update(part.blocks)
             whole.others += part.others
         declare_files(whole, {name: text for name, text in self.units[stack].generated.items()
-                              if text and DECIDING.search(text)}, self.name(stack))
+                              if text}, self.name(stack))
         return whole
 
     def options_for(self, stack: str) -> list[tuple[str, str]]:
         """Return -var and -var-file for a stack. A file may be in each stack, or above them."""
         options = []
         for option, text in self.options:
-            if option == "var-file" and not os.path.exists(os.path.join(stack, text)):
+            if option == "var-file" and not self.has_variables(os.path.join(stack, text)):
                 text = os.path.join(self.top, text)
-            if option == "var" or os.path.exists(text) or not os.path.isabs(text):
+            if option == "var" or self.has_variables(text) or not os.path.isabs(text):
                 options.append((option, text))
         return options
 
-    def load(self, stack: str) -> Config:
-        """Return the whole configuration of a stack."""
-        return load_stack(self.stacks[stack], self.options_for(stack), self.units.get(stack))
+    def load(self, stack: str, var_file: str = "", newer: Optional[Config] = None) -> Config:
+        """Return a stack with its inputs. ``newer`` is the revision of it on which init has run."""
+        options = self.options_for(stack)
+        if var_file:
+            options.insert(0, ("var-file", var_file))
+        unit = self.unit_in(stack)
+        return load_stack(unit and unit.module or stack, options, unit, self.disk, newer)
+
+    def given_inputs(self, stack: str) -> Inputs:
+        """Return what a stack gets from its unit, its files and the command line."""
+        options = self.options_for(stack)
+        return self.units[stack].inputs(options) if stack in self.units else (
+            Inputs(stack, self.top, self.disk).add_usual(options))
 
     def inputs_of(self, stack: str, config: Config) -> Inputs:
         """Return a stack's inputs. Files nearby fill in what has no other value, if they agree."""
-        options = self.options_for(stack)
-        inputs = self.units[stack].inputs(options) if stack in self.units else (
-            Inputs(stack, self.top).add_usual(options))
+        inputs = self.given_inputs(stack)
         directory, taken = stack, {name for name, each in inputs.variables.items() if each.source}
         while len(directory) >= len(self.top) and directory != os.sep:
-            files = [read_settings(path).body for path in self.settings.get(directory, ())]
+            files = [read_settings(self.disk, path).body
+                     for path in self.settings.get(directory, ())]
             for name in set().union(*files) - taken:
                 values = [body[name] for body in files if name in body]
                 block = config.blocks.get(f"var.{name}")
@@ -13921,9 +16896,9 @@ class Directories:
             settings = as_map(value_or_unknown(
                 "the backend", partial(self.root_of(stack, config).evaluate, settings)))
         own = backend_from(block.labels[0], settings, stack)
-        names = variable_files(stack, (".tfbackend", ".hcl", ".conf", ".config", ".tfvars")) if (
-            WILDCARD in own.state) else []
-        files = [read_settings(os.path.join(stack, name)).body for name in names
+        endings = ".tfbackend", ".hcl", ".conf", ".config", ".tfvars"
+        names = variable_files(self.disk, stack, endings) if WILDCARD in own.state else []
+        files = [read_settings(self.disk, os.path.join(stack, name)).body for name in names
                  if "backend" in name or not name.endswith(".tfvars")]
         found = [backend_from(block.labels[0], {**settings, **body}, stack) for body in files]
         return [each for each in found if each != own] or [own]
@@ -13981,7 +16956,7 @@ class Directories:
             stack for stack in self.stacks if is_inside(stack, os.path.join(target, GENERATED))
             or stack == os.path.realpath(target)]
         if not found and need.is_sure and need.cause.spot and not any(
-                os.path.exists(os.path.join(target, name)) for name in (UNIT, UNITS)):
+                self.disk.exists(os.path.join(target, name)) for name in (UNIT, UNITS)):
             self.files.problems.append(Diagnostic(
                 "Dependency not found", f"{node} depends on {need.cause.text}, but there is no"
                 f" {UNIT} there. Correct the path.", need.cause.spot, severity="warning"))
@@ -14001,36 +16976,15 @@ def telling_words(name: str) -> set[str]:
     return set(re.findall(r"[^\W_]+", name)) - {"terraform", "tfstate", "state", "env"}
 
 
-def holds_configuration(directory: str) -> bool:
-    """Return whether a directory is there, and is a module or a unit."""
-    return os.path.isdir(directory) and (
-        bool(configuration_files(directory)) or os.path.isfile(os.path.join(directory, UNIT)))
-
-
-def is_stack(directory: str) -> bool:
-    """Return whether a directory declares a resource, module call or output."""
-    for name in configuration_files(directory):
-        try:
-            text = read_bytes(os.path.join(directory, name)).decode("utf-8", "replace")
-        except OSError:
-            return True  # assume that an unreadable file declares a resource
-        # Data sources do not count, because a parent directory may hold them for its stacks.
-        if any("data" not in found[0] for found in WORKING.finditer(text)):
-            return True
-    return False
-
-
 def stacks_below(directory: str, options: Sequence[tuple[str, str]] = ()) -> Optional[StackOrder]:
     """Order the stacks under a directory. Return None if it has none or is itself a stack."""
-    if is_stack(directory or "."):
-        return None
-    below = Directories(directory or ".", options)
-    if not below.stacks.keys() - {below.top}:
-        return None
-    for option, text in options:
-        if option == "var-file" and not any(
-                os.path.isfile(os.path.join(place, text)) for place in (below.top, *below.stacks)):
-            raise ConfigError("Invalid file of variables", f"{text} is not here or in any stack.")
+    snapshot = Snapshot(directory, options)
+    return stack_order(snapshot) if snapshot.is_above else None
+
+
+@cached_for_one_command
+def stack_order(below: Snapshot) -> StackOrder:
+    """Return the order of the stacks in a snapshot."""
     deps: Deps = {below.name(stack): set() for stack in below.stacks}
     causes = Causes()
     for stack in below.stacks:
@@ -14056,16 +17010,28 @@ def stacks_below(directory: str, options: Sequence[tuple[str, str]] = ()) -> Opt
             name for name, value in excluded.items() if not is_known(value)],
         "These are not stacks, because other units include them or are generated from them": [
             *map(below.name, sorted(below.units.keys() - {*below.stacks, below.top}))],
-        "These have a backend, but are left out as examples or tests": below.samples,
+        "These look like stacks, but are left out as examples, tests or modules": below.samples,
         "These stacks appear once, not once per workspace or variable file": below.repeated()},
         below)
 
 
-def load_stack(directory: str, options: Sequence[tuple[str, str]] = (),
-               unit: Optional[Unit] = None) -> Config:
+def problems_between(order: StackOrder, known: AbstractSet[Edge] = frozenset()) -> list[Diagnostic]:
+    """Return the errors in Terragrunt's files, and each loop with an edge that is not ``known``."""
+    members = [name for tangle in tangles(order.deps)
+               if loop_edges(within(order.deps, tangle)) - known for name in tangle]
+    cycle = cycle_error(order.files, within(order.deps, members), order.causes)
+    return (cycle.diagnostics if cycle else []) + [
+        from_outside(item, order.snapshot.directory)
+        for item in placed(order.files.problems, order.files.sources)
+        if item.spot and ".hcl" in item.spot.file]
+
+
+def load_stack(directory: str, options: Sequence[tuple[str, str]] = (), unit: Optional[Unit] = None,
+               disk: Disk = DISK, newer: Optional[Config] = None) -> Config:
     """Return the configuration in a directory, with its inputs and what ``unit`` adds to it."""
-    inputs = unit.inputs(options) if unit else Inputs(directory).add_usual(options)
-    inputs.options = options
+    inputs = unit.inputs(options) if unit else Inputs(directory, "", disk).add_usual(options)
+    if newer and isinstance(disk, GitDisk):  # both revisions see the same .terraform
+        inputs.installed = newer.inputs.releases
     config = load_config(directory or ".", inputs=inputs)
     if unit and (unit.unread or not unit.module or unit.uncomputed):
         config.incomplete = True
@@ -14079,197 +17045,9 @@ def module_of_unit(directory: str, unit: Optional[Unit]) -> str:
     return os.path.normpath(os.path.join(directory, os.path.relpath(unit.module, unit.directory)))
 
 
-def load_stack_or_unit(directory: str, options: Sequence[tuple[str, str]]) -> Config:
-    """Return the configuration in a directory, or the one that the unit in it runs."""
-    unit = unit_in(directory)
-    return load_stack(module_of_unit(directory, unit) or directory, options, unit)
-
-
 # --- two revisions --------------------------------------------------------------------
 # aws_instance.app has lost its depends_on since HEAD
 #   ->  OrderChange(gone=[Told("aws_instance.app", "aws_iam_policy.p", "depends_on = ...")], ...)
-
-LINK, SUBMODULE = "120000", "160000"  # modes of entries in a git tree
-# These files are always copied from git. Others follow when an expression reads them.
-KEPT_FILES = lazy_pattern(rf"{CONFIG_FILE}$|\.(hcl|tfvars)(\.json)?$|\.(tfbackend|conf|config)$")
-
-
-def git(directory: str, *words: str, given: bytes = b"") -> bytes:
-    """Return what a git command prints; if it fails, raise MinigraphError with its message."""
-    import subprocess
-    # A hook gets these from git, and they hold only at the top of the work tree.
-    environment = {name: value for name, value in os.environ.items()
-                   if name not in ("GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE")}
-    try:
-        done = subprocess.run(["git", "-C", directory or ".", *words], input=given,
-                              stdout=subprocess.PIPE, stderr=subprocess.PIPE,
-                              env={**environment, "LC_ALL": "C"})  # keep its messages in English
-    except OSError as error:
-        raise MinigraphError("Cannot run git", "minigraph needs git to read old versions. Check"
-                             f" that git is installed: {reason_of(error)}.") from None
-    if done.returncode:
-        said = done.stderr.decode("utf-8", "replace").strip()
-        if "not a git repository" in said:
-            raise MinigraphError("This is not a git repository",
-                                 'To compare two directories, run "minigraph diff OLD NEW".')
-        raise MinigraphError(f"git {words[0]} failed", said.removeprefix("fatal: "))
-    return done.stdout
-
-
-def commit_of(directory: str, revision: str) -> str:
-    """Return the commit that a revision names, or "" in a repository without commits.
-
-    A...B is the commit at which B branched off from A. Without B, it means A...HEAD.
-    """
-    name, dots, other = revision.partition("...")
-    name, commit = name.partition("..")[0] or "HEAD", ""
-    for each in () if name.startswith("-") else (name, f"origin/{name}"):  # CI has no local main
-        with suppress(MinigraphError):
-            commit = git(directory, "rev-parse", "--verify", f"{each}^{{commit}}").decode().strip()
-            break
-    if commit and dots:
-        end = commit_of(directory, other or "HEAD")
-        with suppress(MinigraphError):
-            return git(directory, "merge-base", commit, end).decode().strip()
-    elif commit:
-        return commit
-    is_shallow = git(directory, "rev-parse", "--is-shallow-repository").strip() == b"true"
-    if name == "HEAD" and not commit:
-        return ""
-    branch = name.removeprefix("origin/")
-    wanted = f" {branch}:refs/remotes/origin/{branch}" if re.fullmatch(
-        r"(?![0-9a-f]{7,}$)\w[\w./-]*", branch) else ""
-    if is_shallow:
-        raise MinigraphError(f'This shallow clone does not reach "{revision}"',
-                             f"Fetch its history first:\n  git fetch --unshallow origin{wanted}")
-    if commit:
-        raise MinigraphError(f'"{revision}" names no commit', "The two have no history in common.")
-    raise MinigraphError(f'Unknown git revision "{name}"',
-                         "Name a branch, a tag or a commit. To compare with the point where"
-                         ' your branch started, add three dots, as in "main...".'
-                         + (wanted and f" To fetch a branch, run:\n  git fetch origin{wanted}"))
-
-
-def git_names(directory: str, *words: str) -> list[str]:
-    """Return the entries that a git command lists with the option -z."""
-    return os.fsdecode(git(directory, words[0], "-z", *words[1:])).split("\0")[:-1]
-
-
-class Revision:
-    """A temporary copy of a git revision's configuration, deleted when this object is freed."""
-
-    def __init__(self, directory: str, revision: str) -> None:
-        self.commit = commit_of(directory, revision)
-        self.top = os.fsdecode(git(directory, "rev-parse", "--show-toplevel")).rstrip("\n")
-        self.modes: dict[str, str] = {}  # the files of the commit that are not yet in the copy
-        self.ignored: list[str] = []  # the directories that git ignores
-
-    @functools.cached_property
-    def root(self) -> str:
-        """The top of the copy, which is made when it is first needed."""
-        import tempfile
-        self.holder = tempfile.TemporaryDirectory(prefix="minigraph-")
-        root = self.__dict__["root"] = os.path.join(os.path.realpath(self.holder.name),
-                                                    os.path.basename(self.top))
-        os.makedirs(os.path.join(root, ".git"))
-        REVISIONS[root] = self
-        for line in git_names(self.top, "ls-tree", "-r", self.commit) if self.commit else ():
-            entry, _, name = line.partition("\t")
-            if entry.startswith(SUBMODULE):  # the commit lacks its files, so use the current ones
-                self.keep(name, os.fsencode(os.path.join(self.top, name)), True)
-            elif "\n" not in name:
-                self.modes[name] = entry[:6]
-        self.copy([name for name, mode in self.modes.items()
-                   if mode == LINK or KEPT_FILES.search(name)])
-        for name in git_names(self.top, "ls-files", "-oi", "--exclude-standard", "--directory"):
-            path = os.path.join(self.top, name)  # what git ignores was probably there before too
-            if not name.endswith("/") and not os.path.lexists(os.path.join(root, name)):
-                self.keep(name, os.fsencode(path), True)
-            elif name.endswith("/"):
-                self.ignored.append(name)
-        return root
-
-    @functools.cached_property
-    def changed(self) -> list[str]:
-        """The paths of the files that differ in the work tree, new and deleted ones too."""
-        names = git_names(self.top, "ls-files", "-o" if self.commit else "-co",
-                          "--exclude-standard")
-        if self.commit:
-            names += git_names(self.top, "diff", "--name-only", "--no-renames", self.commit, "--")
-        return [os.path.join(self.top, name) for name in sorted(names)
-                if set(name.split("/")).isdisjoint(TOOL_FOLDERS)
-                and not name.endswith((".tfstate", ".backup"))]
-
-    @functools.cached_property
-    def renamed(self) -> dict[str, str]:
-        """The former name of each directory that "git mv" has moved."""
-        words = git_names(self.top, "diff", "--name-status", "-M", "--diff-filter=R", self.commit,
-                          "--", "*.tf", "*.tofu", "*.tf.json", "*.hcl") if self.commit else []
-        pairs = Counter((os.path.dirname(new), os.path.dirname(old))
-                        for old, new in zip(words[1::3], words[2::3]) if KEPT_FILES.search(new))
-        return {new: old for (new, old), _ in reversed(pairs.most_common())
-                if not holds_configuration(os.path.join(self.root, new))
-                and not holds_configuration(os.path.join(self.top, old))}
-
-    def copy(self, names: list[str]) -> None:
-        """Write files of the commit into the copy."""
-        asked = os.fsencode("".join(f"{self.commit}:{name}\n" for name in names))
-        packed, position = git(self.top, "cat-file", "--batch", given=asked) if names else b"", 0
-        for name in names:
-            end = packed.index(b"\n", position)
-            size, position = packed[position:end].split()[-1], end + 1
-            is_link = self.modes.pop(name) == LINK
-            if size.isdigit():  # otherwise, the clone lacks this file
-                self.keep(name, packed[position:position + int(size)], is_link)
-                position += int(size) + 1
-
-    def fetch(self, path: str) -> None:
-        """Write a file or a directory into the copy, because an expression reads it."""
-        name = os.path.relpath(os.path.realpath(path), self.root)
-        if f"{name}/".startswith(tuple(self.ignored)):
-            raise NotComputed
-        if not os.path.isfile(path):
-            self.copy([name] if name in self.modes else [
-                each for each in self.modes if each.startswith(f"{name}/") or name == "."])
-
-    def load(self, directory: str, options: Sequence[tuple[str, str]] = ()) -> Config:
-        """Return the configuration that the stack or unit in a directory had."""
-        place = self.place(directory)
-        for option, name in options:
-            if option == "var-file":
-                self.fetch(os.path.join(place, name))
-        options = [(option, text if option == "var" or os.path.exists(os.path.join(place, text))
-                    else os.path.abspath(os.path.join(directory, text)))
-                   for option, text in options]
-        return load_stack_or_unit(place, options)
-
-    def keep(self, name: str, content: bytes, is_link: bool) -> None:
-        """Write a file into the copy. If ``is_link``, create a symlink to ``content`` instead."""
-        path = os.path.join(self.root, name)
-        if not is_inside(os.path.realpath(path), self.root):
-            return
-        os.makedirs(os.path.dirname(path), exist_ok=True)
-        if is_link:
-            target = os.path.normpath(os.path.join(os.path.dirname(path), os.fsdecode(content)))
-            if target.startswith((self.root, self.top)):
-                os.symlink(content, os.fsencode(path))
-            return
-        with open(path, "wb") as file:
-            file.write(content)
-
-    def place(self, directory: str) -> str:
-        """Return where ``directory`` is in the copy, after symlinking its .terraform there."""
-        here = os.path.realpath(directory or ".")
-        name = os.path.relpath(here, os.path.realpath(self.top))
-        there = os.path.normpath(os.path.join(self.root, self.renamed.get(name, name)))
-        if not is_inside(there, self.root):
-            raise MinigraphError(f"{directory} is not in this repository",
-                                 "Use -chdir to go there.")
-        os.makedirs(there, exist_ok=True)
-        modules = os.path.join(here, ".terraform")
-        if os.path.isdir(modules) and not os.path.lexists(os.path.join(there, ".terraform")):
-            os.symlink(modules, os.path.join(there, ".terraform"))
-        return there
 
 
 class Told(NamedTuple):
@@ -14289,7 +17067,6 @@ class OrderChange(NamedTuple):
     no_longer: Deps  # what each resource no longer waits for
     added: list[str]  # new resources that are not part of any edge in ``came``
     removed: list[str]
-    destroyed: list[str] = []  # the objects that have no place in the new version
 
 
 def order_change(old: Config, new: Config) -> OrderChange:
@@ -14330,7 +17107,7 @@ def new_findings(now: list[Finding], then: list[Finding], config: Config) -> lis
     """Return a stack's findings that it did not have before, even under other addresses."""
     def short(address: str) -> str:
         return module_of(without_keys(address))[1]
-    moved = {move.old[-1][0]: move.new[-1][0] for move in moves_in(config)}
+    moved = {move.old.resource: move.new.resource for move in moves_in(config)}
     exact = {(os.path.dirname(each.file), each.rule, each.address, each.needs) for each in then}
     known = Counter((each.rule, *(moved.get(short(name), short(name))
                                   for name in (each.address, each.needs))) for each in then)
@@ -14344,43 +17121,35 @@ def new_findings(now: list[Finding], then: list[Finding], config: Config) -> lis
     return found
 
 
-def with_file(config: Config, name: str) -> Config:
-    """Load a stack again, with one of the files of variables that were not chosen."""
-    inputs = root_instance(config).inputs
-    return load_stack_or_unit(inputs.directory, [("var-file", name), *inputs.options])
+def new_errors(now: list[Diagnostic], then: list[Diagnostic]) -> list[Diagnostic]:
+    """Return the errors that an earlier revision did not have, even at another place."""
+    def kind(item: Diagnostic) -> str:
+        return item.summary + re.sub(r"\S+:\d+| Did you mean .*", "", item.detail)
+    known, found = Counter(map(kind, then)), []
+    exact = {(kind(item), item.address) for item in then}
+    for item in sorted(now, key=lambda item: (kind(item), item.address) not in exact):
+        known[kind(item)] -= 1
+        if known[kind(item)] < 0:
+            found.append(item)
+    return found
 
 
-def review_change(old: Config, new: Config) -> Reviewed:
-    """Return what a change destroys, with any of its files of variables, and its new findings."""
-    destroyed, losses = losses_between(old, new)
-    for name in root_instance(new).inputs.unchosen:
-        try:
-            gone, found = losses_between(with_file(old, name), with_file(new, name))
-        except ConfigError:  # the file is new, or it cannot be read
-            continue
-        known = {(each.rule, each.address, each.fix) for _, each in losses}
-        destroyed += gone
-        losses += [(spot, each._replace(message=f"{each.message} This is with -var-file={name}."))
-                   for spot, each in found if (each.rule, each.address, each.fix) not in known]
-    result = review_config(new, losses)
-    then = review_config(old).findings if result.findings else []
-    return result._replace(findings=new_findings(result.findings, then, new),
-                           destroyed=tuple(dict.fromkeys(destroyed)))
+def validation_errors(config: Config) -> list[Diagnostic]:
+    """Return the errors in a stack and its inputs, except for loops and empty submodules."""
+    found = check_config(config, config_graph(config)[1]) + input_problems(root_instance(config))
+    return [item for item in errors_among(found) if item.spot not in config.unfetched]
 
 
-def review_since(revision: Revision, new: Config) -> Reviewed:
-    """Review a stack or a unit against a revision."""
-    inputs = root_instance(new).inputs
-    if holds_configuration(revision.place(inputs.directory)):
-        return review_change(revision.load(inputs.directory, inputs.options), new)
-    then = review_config(revision.load(inputs.files.directory))  # a new unit may run an old module
-    result = review_config(new)
-    return result._replace(findings=new_findings(result.findings, then.findings, new))
+def is_unreadable(config: Config) -> bool:
+    """Return whether an error in a file keeps us from seeing all the blocks of a stack."""
+    return any(scope.config.incomplete and scope.config.problems for scope in scopes_in(config))
 
 
 # --- the stacks that a change touches -------------------------------------------------
 # modules/net/main.tf has changed  ->  {"live/net": Touch("modules/net/main.tf", "in a module ...")}
 
+SETTINGS_FILES = lazy_pattern(
+    rf"{CONFIG_FILE}$|\.(hcl|tfvars)(\.json)?$|\.(tfbackend|conf|config)$")
 DOCUMENTS = lazy_pattern(
     r"(?i)(\.(md|rst|adoc|tftest\.hcl)|/(readme|license|codeowners|\.git\w+))\Z")
 
@@ -14393,10 +17162,21 @@ class Touch(NamedTuple):
     is_sure: bool = True
 
 
-def touched_stacks(tree: Directories, changed: Sequence[str]) -> dict[str, Touch]:
-    """Return the stacks that changed files touch, or may touch, each with the first such file."""
-    homes = {stack: [stack, *(each.directory for each in tree.modules_in(tree.config_of(stack)))]
-             for stack in tree.stacks}
+def is_data_file(path: str) -> bool:
+    """Return whether a file is none of Terraform's own, so that only a function would read it."""
+    return not re.search(rf"({CONFIG_FILE}|\.tfvars(\.json)?|\.lock\.hcl|/{UNIT})\Z", path)
+
+
+def touched_stacks(tree: Snapshot, changed: Sequence[str]) -> dict[str, list[Touch]]:
+    """Return the stacks that changed files touch, or may touch. The surest file comes first."""
+    homes = {}
+    for stack, module in tree.stacks.items():
+        modules = tree.modules_in(tree.config_of(stack))
+        if any(map(varies_by_call, modules)):  # only the stack's inputs tell what it calls
+            with suppress(ConfigError):
+                modules += [tree.config_in(os.path.normpath(os.path.join(
+                    module, scope.config.directory))) for scope in scopes_in(tree.load(stack))]
+        homes[stack] = [stack, *(each.directory for each in modules)]
     owners = {*tree.configs, *tree.units}
     owned: dict[str, list[str]] = {}  # the changed files of each module or unit, and its folders
     for path in changed:
@@ -14412,45 +17192,47 @@ def touched_stacks(tree: Directories, changed: Sequence[str]) -> dict[str, Touch
     found, every = {}, set(changed)
     for stack, places in homes.items():
         touches = [touch for place in dict.fromkeys(places) for touch in module_touches(
-            place, owned, every, "its own file" if place == stack else "in a module that it uses")]
-        if not any(touch.is_sure for touch in touches):
+            tree.disk, place, owned, every,
+            "its own file" if place == stack else "in a module that it uses")]
+        with suppress(ConfigError):  # loading the stack will show the error
             touches += read_touches(tree, stack, every, others)
         touches += [Touch(path, "it may be run with this file", False)
                     for path, around in shared if is_inside(stack, around)]
+        touches += [Touch(path, "-var-file names it") for option, text in tree.options_for(stack)
+                    if option == "var-file"
+                    and (path := tree.disk.real(os.path.join(stack, text))) in every]
         if touches:
-            touch = max(touches, key=lambda each: each.is_sure)
-            found[tree.name(stack)] = touch._replace(file=tree.name(touch.file))
+            found[stack] = sorted(touches, key=lambda each: not each.is_sure)
     return found
 
 
-def stacks_around(tree: Directories, path: str) -> str:
+def stacks_around(tree: Snapshot, path: str) -> str:
     """Return the nearest directory above a file that has stacks in it."""
-    while not any(is_inside(stack, path) for stack in tree.stacks):
+    while tree.stacks and not any(is_inside(stack, path) for stack in tree.stacks):
         path = os.path.dirname(path)
     return path
 
 
-def module_touches(place: str, owned: dict[str, list[str]], changed: set[str],
+def module_touches(disk: Disk, place: str, owned: dict[str, list[str]], changed: set[str],
                    reason: str) -> Iterator[Touch]:
     """Yield the changed files in the directory of a module or unit, also through links."""
     for path in owned.get(place, ()):
         is_beside = os.path.dirname(path) == place
-        if KEPT_FILES.search(path) and (is_beside or ".tfvars" in path):
+        if SETTINGS_FILES.search(path) and (is_beside or ".tfvars" in path):
             yield Touch(path, reason)
         elif not re.search(rf"{CONFIG_FILE}\Z|/{UNIT}\Z", path):
             yield Touch(path, "it is among the stack's files, so it may be used", False)
-    real = os.path.realpath(place)
-    for entry in sorted(os.scandir(real),
-                        key=lambda each: each.name) if os.path.isdir(real) else ():
-        if (entry.is_symlink() or real != place) and os.path.realpath(entry) in changed:
-            yield Touch(os.path.realpath(entry), f"{reason}, through a link")
-    while real != os.path.dirname(real):
-        real = os.path.dirname(real)
-        if real in changed:
-            yield Touch(real, "a submodule of git that it uses")
+    for path in (os.path.join(place, name) for name in sorted(disk.listing(place))):
+        if disk.real(path) != path and disk.real(path) in changed:
+            yield Touch(disk.real(path), f"{reason}, through a link")
+    for around in (place, disk.real(place)):
+        while around != os.path.dirname(around):
+            if around in changed:
+                yield Touch(around, "a link or a submodule of git that it uses")
+            around = os.path.dirname(around)
 
 
-def read_touches(tree: Directories, stack: str, changed: set[str],
+def read_touches(tree: Snapshot, stack: str, changed: set[str],
                  others: list[str]) -> Iterator[Touch]:
     """Yield the changed files that a stack includes or reads. ``others`` are not configuration."""
     unit, home = tree.units.get(stack), tree.stacks[stack] or stack
@@ -14469,22 +17251,21 @@ def read_touches(tree: Directories, stack: str, changed: set[str],
         source = name_pattern(unit.setting("terraform", "source"))
         if unit.unread or not unit.module and source.startswith((WILDCARD, ".", "/")):
             yield from (Touch(path, "not all of its files are known, so it may use this one", False)
-                        for path in sorted(changed) if KEPT_FILES.search(path)
+                        for path in sorted(changed) if SETTINGS_FILES.search(path)
                         and os.path.dirname(path) not in tree.stacks)
-    modules = tree.modules_in(tree.config_of(stack)) if others and tree.stacks[stack] else []
+    config = tree.config_of(stack)
+    modules = tree.modules_in(config) if any(map(is_data_file, others)) else []
     if modules and (tree.settings.get(stack)
                     or any(each.directory in tree.reading for each in modules)):
-        root = root_instance(tree.load(stack))
+        root = ModuleInstance(config, tree.given_inputs(stack))
         for name in root.inputs.unchosen + [*root.inputs.sources]:
             patterns.update(paths_named(
-                root, read_settings(os.path.join(stack, name)).body if ".tfvars" in name else {},
-                UNBOUND, home))
+                root, read_settings(tree.disk, os.path.join(stack, name)).body
+                if ".tfvars" in name else {}, UNBOUND, home))
         for module in root.inwards():
-            for block in module.config.blocks.values():
-                body = [item for name, item in block.body.items()
-                        if (block.kind, name) not in (("module", "source"), ("variable", "type"))]
+            for block, texts in blocks_with_paths(module.config):
                 for key in [None] if block.kind == "local" else module.keys_of(block):
-                    patterns.update(paths_named(module, body, module.bound_in(block, key), home))
+                    patterns.update(paths_named(module, texts, module.bound_in(block, key), home))
         patterns |= root.inputs.files.asked & changed
     patterns = {each for each in patterns if not is_inside(stack, each)}  # only the start of a path
     for path, pattern in itertools.product(others, sorted(patterns)):
@@ -14495,7 +17276,7 @@ def read_touches(tree: Directories, stack: str, changed: set[str],
                 yield Touch(path, "an expression may read this file", False)
 
 
-@functools.lru_cache(maxsize=None)
+@cached_for_one_command
 def path_nodes(written: str) -> list[tuple[Expression, bool]]:
     """Return the parts of an argument that may hold a path, each with whether it surely is one."""
     found, may_hold = [], False
@@ -14509,6 +17290,14 @@ def path_nodes(written: str) -> list[tuple[Expression, bool]]:
         may_hold |= (name in UNIT_FUNCTIONS or node.kind == "literal" and "../" in str(node.value)
                      or node.kind == "reference" and node.value.root in ("path", "local"))
     return [*found, (tree_of(written), False)] if found or may_hold else []
+
+
+@cached_for_one_command
+def blocks_with_paths(config: Config) -> list[tuple[Block, list[str]]]:
+    """Return the blocks of a module that may name a file, each with the arguments that may."""
+    return [(block, found) for block in config.blocks.values() if (found := [
+        text for name, text in texts_in(block.body) if re.search(r"/|file|path\.", text)
+        and (block.kind, name) != ("module", "source") and path_nodes(text)])]
 
 
 def paths_named(evaluator: Evaluator, body: Value, bound: Bound, directory: str) -> Iterator[str]:
@@ -14532,13 +17321,433 @@ def path_pattern(directory: str, name: str) -> str:
     return path if WILDCARD in path else os.path.realpath(path)
 
 
-def removed_stacks(revision: Revision, tree: Directories) -> list[str]:
-    """Return the stacks that a revision had and that are gone. Usually no copy is needed."""
-    if not any(path.endswith(UNITS) or KEPT_FILES.search(path) and not os.path.exists(path)
-               for path in revision.changed):
-        return []
-    old = Directories(revision.place(tree.top))
-    return sorted({*map(old.name, old.stacks)} - {*map(tree.name, tree.stacks)})
+# --- comparing two snapshots ----------------------------------------------------------
+# prod.tfvars has changed  ->  a StackPair for its stack, with a forecast for that file of variables
+
+PLAN_SETTLES = 'Make a real plan, and pass it to "minigraph review -plan".'
+
+
+class NotCompared(NamedTuple):
+    """A part of a change of which we cannot tell what it does."""
+
+    stack: str
+    address: str  # an object, a module or a file, or "" for the whole stack
+    reason: str
+    fix: str = PLAN_SETTLES
+
+
+class ToldChange(NamedTuple):
+    """What happens to an object, as the answers list it."""
+
+    address: str
+    action: str  # "create", "update", "replace" or "delete"
+    sure: bool
+    forced_by: tuple[str, ...]
+    cause: str
+    stack: str
+    var_file: str
+
+
+def told_changes(way: WayBack, stack: str = ".", var_file: str = "") -> list[ToldChange]:
+    """Return the changes of the managed objects in a plan or a forecast, each with its cause."""
+    words = {"adds": "create", "updates": "update", "replaces": "replace", "removes": "delete"}
+    causes: dict[str, list[Edit]] = {}
+    for edit, changes in explain(way):
+        for change in changes:
+            causes.setdefault(change.address, []).append(edit)
+    return [ToldChange(address, words[outcome_of(change)], not change.doubt, change.forced,
+                       cause_of_change(way, change, causes[address]), stack, var_file)
+            for address, change in sorted(way.objects.items())
+            if address in causes and outcome_of(change) in words]
+
+
+def cause_of_change(way: WayBack, change: Planned, edits: list[Edit]) -> str:
+    """Return a few words on why an object changes: storage_encrypted false -> true (a.tf:4)."""
+    facts = way.facts
+    body = term_of(facts.root, change.address)
+    if body is None:
+        file = facts.old and nearest_spot(facts.root, read_address(change.address), facts.old).file
+        return f"no longer in {file or 'the configuration'}"
+    if not change.differences:
+        is_plain = edits[0] is UNEXPLAINED or change.action == "create" and edits[0].what
+        return "" if is_plain else edit_sentence(way, edits[0])
+    _, path, was, becomes = change.differences[0]
+    is_secret = path[0] in change.secret
+    name = without_credentials(steps_text(path[:1] if is_secret else path)).lstrip(".")
+    if name == "replace_triggered_by":
+        return f"{name} names {becomes}"
+    for each in unknowns_in(becomes):
+        if each.origin.resource or each is becomes and operation_of(each) in ("new", "id"):
+            return f"{name} comes from {each.origin.name}"
+    lead = Lead(body._replace(steps=path), as_planned(was), as_planned(becomes))
+    if edits[1:]:  # take the edit that is behind this very argument
+        starts = [node for node in way.deps[change.address]
+                  if argument_of(way.nodes.get(node, "")) == path[0]]
+        edits = sorted((way.edits[node][0] for node in sorted(reachable(way.deps, *starts))
+                        if node in way.edits), key=lambda each: each.rank)
+    place = edits and place_of_edit(edits[0]) or place_of_edit(Edit("", "", lead))
+    return f"{name} {old_and_new(way, lead, is_secret, '->')} ({place})"
+
+
+class StackPair:
+    """A stack before and after a change. ``former`` is its old directory, or "" if it is new."""
+
+    def __init__(self, change: "Comparison", stack: str, former: str, is_removed: bool) -> None:
+        self.change, self.stack, self.former, self.is_removed = change, stack, former, is_removed
+        self.name = change.new.name(stack)
+        self.files = {touch.file for touch in change.touches.get(stack, ())}
+        self.not_compared: list[NotCompared] = []
+        self.read: set[str] = set()  # the files that the forecasts have seen
+        self.ways: dict[str, WayBack] = {}  # the forecast for each file of variables, or for ""
+        self.errors: list[Diagnostic] = []  # those that the change brings in its inputs
+        self.old = self.new = self.nothing = load_config(stack, {"": {}})
+        try:
+            self.old, self.new = self.loaded()
+            if self.can_compare():
+                self.add_forecasts()
+        except ConfigError as error:  # a limit is reached, or an old -var-file is broken
+            self.leave_out("", f"{error}")
+        self.directory = change.new.shown(self.new.inputs.files.directory)
+
+    def leave_out(self, address: str, reason: str, fix: str = PLAN_SETTLES) -> None:
+        """Note that something cannot be compared."""
+        self.not_compared.append(NotCompared(self.name, address, reason, fix))
+
+    def loaded(self, var_file: str = "") -> tuple[Config, Config]:
+        """Return both sides. One that lacks the stack or the file of variables has no blocks."""
+        new = old = self.nothing
+        change, errors = self.change, []
+        is_for_both = var_file in ("", os.devnull)
+        try:
+            if not self.is_removed and (is_for_both or var_file in self.new.inputs.unchosen):
+                new = change.new.load(self.stack, var_file)
+        except LimitReached:
+            raise
+        except ConfigError as error:
+            errors = error.diagnostics
+        if self.former and (is_for_both or var_file in self.old.inputs.unchosen):
+            old = change.old.load(self.former, var_file, new)
+        self.errors += errors
+        if errors:
+            raise ConfigError(errors)
+        if old.inputs.problems:
+            self.leave_out(var_file, "The old revision has variables that cannot be read.")
+        if var_file:
+            self.errors += new_errors(*(input_problems(root_instance(each)) for each in (new, old)))
+        return old, new
+
+    def can_compare(self) -> bool:
+        """Return whether both sides can be read, and note what keeps them from being alike."""
+        change = self.change
+        for side, config, unit in (("new", self.new, change.new.units.get(self.stack)),
+                                   ("old", self.old, change.old.units.get(self.former))):
+            if unit and not unit.module:
+                what = "It is removed, and its" if self.is_removed else "Its"
+                self.leave_out("", f"{what} module is not here.",
+                               'Run "terragrunt plan", and pass that to "minigraph review -plan".')
+                return False
+            if is_unreadable(config) or unit and not all(
+                    file.settings.problem is None for file in unit.files):
+                self.leave_out("", f"The {side} revision has a file that cannot be read.")
+                return False
+            if unit and (config.inputs.others or config.incomplete) and any(
+                    path.endswith(".hcl") or path in unit.asked for path in self.files):
+                self.leave_out("", "Some of its inputs or generated files are not known.")
+        if self.old.sources and self.new.sources and state_home(
+                change.old, self.former) != state_home(change.new, self.stack):
+            self.leave_out("", "Its backend has changed, so it may get another state.",
+                           'Take the state along with "terraform init -migrate-state".')
+        for name in sorted(self.old.inputs.chosen - {"-var", os.devnull}):
+            if not change.old.disk.exists(os.path.join(self.former, name)):
+                self.leave_out(os.path.basename(name), "The old revision lacks this file, so its"
+                               " present values count for both.")
+        return True
+
+    def add_forecasts(self) -> None:
+        """Make a forecast for each file of variables with which the stack may be run."""
+        sides = self.old, self.new
+        paths = {name: os.path.normpath(os.path.join(side.inputs.directory, name))
+                 for side in sides for name in side.inputs.unchosen}
+        names = sorted(name for name, path in paths.items() if any(
+            found.problem or any(f"var.{key}" in side.blocks for key in found.body)
+            for side in sides if side.inputs.disk.exists(path)
+            for found in [read_settings(side.inputs.disk, path)]))
+        is_local = self.files and self.files <= {*paths.values()}  # so the others change nothing
+        self.read.update(paths.values())
+        for name in [name for name in names if not is_local or paths[name] in self.files]:
+            try:
+                self.add_forecast(name, *self.loaded(name))
+            except ConfigError as error:
+                self.leave_out(name, f"{error}")
+        if not names:
+            self.add_forecast("", *sides)
+        elif not is_local:  # it may be run without any of them too
+            old, new = self.loaded(os.devnull)
+            lacking = self.old.inputs.variables.keys() - old.inputs.variables.keys()
+            if old.sources and all("default" in old.blocks[f"var.{name}"].body
+                                   for name in lacking if f"var.{name}" in old.blocks):
+                self.add_forecast("", old, new)
+
+    def add_forecast(self, var_file: str, old: Config, new: Config) -> None:
+        """Make the forecast for one set of inputs."""
+        inputs, data = new.inputs, set(filter(is_data_file, self.files))
+        lock = read_settings(inputs.disk, os.path.join(inputs.directory, ".terraform.lock.hcl"))
+        tool = tool_of(lock.text)
+        forecast = Forecast(old, new, (old.inputs, inputs), tool, bool(data))
+        plan = forecast.plan()
+        has_values = any(each.source for each in old.inputs.variables.values())
+        if self.ways and not var_file:
+            # Only what no file shows is news. And nothing says that anyone runs the bare defaults.
+            shown = {(each.block if not has_values else each.address, each.action)
+                     for way in self.ways.values() for each in way.objects.values()}
+            is_used = has_values or not self.old.inputs.unchosen
+            plan.changes[:] = [
+                each if is_used else each._replace(doubt=MAY_HAPPEN) for each in plan.changes
+                if shown.isdisjoint([(each.block, each.action), (each.address, each.action)])]
+        elif old.sources and not (has_values or backend_block(old) or any(old.of_kind("provider"))
+                                  or os.path.exists(os.path.join(self.stack, "terraform.tfstate"))):
+            # A module's callers choose its values, so the blocks that are off by default count too.
+            blocks = {each.block for each in plan.changes}
+            every = Forecast(old, new, [reviewed_root(side, True).inputs for side in (old, new)],
+                             tool, bool(data)).plan()
+            plan = plan._replace(dormant=[each for each in every.changes if each.block not in blocks
+                                          and each.action in ("create", "delete")])
+        self.ways[var_file] = WayBack(plan, planned_configuration(new, tool), old)
+        for side in (old, new):
+            self.read.update(map(side.inputs.disk.real, side.inputs.files.asked))
+        if forecast.new.work.has_missed_file and (unread := sorted(data - self.read)):
+            self.leave_out("", "It reads files whose names are not known, perhaps"
+                           f" {some([*map(self.change.new.name, unread)], 2)}.")
+        for address, reason, fix in blind_spots(forecast, plan, lock.body):
+            self.leave_out(address, reason, fix)
+
+    @functools.cached_property
+    def changes(self) -> list[ToldChange]:
+        """What happens to the objects, with each file of variables."""
+        return [each for name, way in self.ways.items()
+                for each in told_changes(way, self.name, name)]
+
+    @functools.cached_property
+    def review(self) -> Reviewed:
+        """The findings and the errors that the change brings."""
+        change, new, losses = self.change, self.new, {}
+        for name, way in self.ways.items():
+            where = f" This is in {self.name}." if self.directory != change.new.shown(
+                self.stack) else ""
+            where += name and f" This is with -var-file={name}."
+            imports = [block for place, config in change.new.configs.items()
+                       if way.facts.losses.gone and place != new.inputs.files.directory
+                       for block in config.others if block.kind == "import"]
+            # What is removed as a whole has no place for a comment or a block that would accept it.
+            is_there = way.facts.root.config.sources
+            for spot, each in change_findings(way, imports) if is_there else ():
+                losses[each.rule, each.address, each.fix] = spot, each._replace(
+                    message=each.message + where)
+        result = review_config(new, [*losses.values()], self.old)
+        findings, errors = result.findings, validation_errors(new)
+        if findings or errors:
+            # A new unit may run an old module, and a stack may have been moved to a new state.
+            old = self.old if self.former else change.old.load(change.models.get(
+                self.stack, change.in_old(new.inputs.files.directory)), "", new)
+            findings = new_findings(findings, review_config(old).findings, new)
+            errors = new_errors(errors, validation_errors(old))
+            if is_unreadable(old):  # it hides its other problems, so they may all be old
+                findings = []
+                errors = [each for each in errors if each.place and each.place.source not in (
+                    old.sources.get(each.place.file, ""))]
+        errors = [*dict.fromkeys(self.errors + errors)]
+        return result._replace(problems=errors, findings=findings + [
+            finding_from(each, "invalid") for each in errors])
+
+
+def blind_spots(forecast: Forecast, plan: RealPlan, lock: Body) -> Iterator[tuple[str, str, str]]:
+    """Yield (address, reason, what would help) for all that a forecast leaves open."""
+    (old, then), (new, now) = forecast.graphs
+    other_version = "Its source or version has changed, and the files of both are not here."
+    for node in sorted(old):
+        call = moved_block(node, forecast.moves) if forecast.moves else node
+        if call in new and (node in then.missing) != (call in now.missing):
+            yield call, other_version, PLAN_SETTLES
+    for value in forecast.new.work.values.values():
+        if operation_of(value) == "limit":
+            yield "", f"{value.origin.name} {value.origin.reason}.", PLAN_SETTLES
+            break
+    versions = {each.labels[0].rpartition("/")[2]: str(each.body.get("version"))
+                for each in nested_blocks(lock, "provider", 1)}
+    for change in plan.changes:
+        kind, block = read_address(change.address).kind, change.block
+        names = sorted({each.path[0] for each in change.differences})
+        provider = kind.partition("_")[0]
+        for known in type_row(kind).get("version", ()) if names else ():
+            if versions.get(provider, known).split(".")[0] != known.split(".")[0]:
+                yield f"provider.{provider}", (
+                    f"The lock file has version {versions[provider]}, but the forecast follows"
+                    f" the rules of {known}."), PLAN_SETTLES
+        if kind == "module" and {"source", "version"}.intersection(names):
+            yield block, other_version, PLAN_SETTLES
+        elif kind == "module" and names:
+            yield block, f"It gets another {some(names)}, but its files are not here.", (
+                'Fetch them with "terraform get" or "git submodule update --init".')
+        elif change.action == "delete" and change.doubt == MAY_HAPPEN:
+            yield block, ("It may be destroyed, because what decides its instances has changed and"
+                          " is not known."), PLAN_SETTLES
+        elif change.action in DESTROYING[1:] and change.doubt and holds_data(kind):
+            yield block, ("It holds data and may be replaced, because of"
+                          f" {some(change.forced or names)}."), PLAN_SETTLES
+        elif change.action == "update" and not type_row(kind):
+            yield block, (f"minigraph does not know whether another {some(names)} replaces this"
+                          " type."), PLAN_SETTLES
+
+
+def state_home(snapshot: Snapshot, stack: str) -> StateName:
+    """Return where a stack's own files put its state, in a form that two revisions can compare."""
+    unit = snapshot.unit_in(stack)
+    if unit and (kind := unit.setting("remote_state", "backend")):
+        return state_name(kind, unit.setting("remote_state", "config"), "")
+    block = backend_block(snapshot.config_of(stack))
+    return state_name(block.labels[0], block.body, "") if block else state_name("local", {}, "")
+
+
+class Comparison:
+    """Pairs the stacks of two snapshots. Only those that the change touches are loaded."""
+
+    def __init__(self, old: Snapshot, new: Snapshot) -> None:
+        self.old, self.new = old, new
+        self.changed = self.differing_files()
+        self.touches = touched_stacks(new, self.changed) if self.changed else {}
+        self.removed: list[str] = []
+        settings = [path for path in self.changed if SETTINGS_FILES.search(path)]
+        places = {os.path.dirname(path) for path in settings}
+        self.models = self.moved_directories(places)
+        # Finding all the old stacks takes time, and they can differ only in these cases.
+        if any(path.endswith(UNITS) for path in settings) or any(
+                place not in new.stacks and (place not in new.called or old.unit_in(
+                    self.in_old(place))) or GENERATED in place for place in {*places, *self.touches}
+                ) or any(not new.disk.exists(path) for path in settings):
+            for former in old.stacks:
+                stack = new.top + former[len(old.top):]
+                own = [Touch(path, "its own file") for path in settings
+                       if stack not in new.stacks and os.path.dirname(path) == stack]
+                if own and new.has_files(stack) and stack not in new.called:
+                    new.stacks[stack], self.touches[stack] = stack, own  # it has been emptied
+                elif own or stack not in new.stacks and not configuration_files(stack, new.disk):
+                    self.removed.append(stack)
+
+    def in_old(self, path: str) -> str:
+        """Return what a path of the new snapshot is in the old one."""
+        return os.path.normpath(os.path.join(self.old.top, os.path.relpath(path, self.new.top)))
+
+    def differing_files(self) -> list[str]:
+        """Return the paths of the files that differ, new and deleted ones too."""
+        old, new = self.old, self.new
+        if isinstance(old.disk, GitDisk) and isinstance(new.disk, GitDisk):
+            return sorted({path for path, _ in old.disk.entries.items() ^ new.disk.entries.items()})
+        import filecmp
+        names = set()
+        for top in (old.top, new.top):
+            for place, below, files in DISK.walk(top):
+                below[:] = [name for name in below if name not in TOOL_FOLDERS]
+                names |= {os.path.relpath(os.path.join(place, name), top) for name in files}
+        same = filecmp.cmpfiles(old.top, new.top, names, shallow=False)[0]
+        return [os.path.join(new.top, name) for name in sorted(names.difference(same))]
+
+    def moved_directories(self, places: set[str]) -> dict[str, str]:
+        """Map each new directory to one that is gone and had most of the same words."""
+        def words(side: Snapshot, place: str) -> set[str]:
+            texts = read_directory(side.disk, place, Config({}), "").values()
+            unit = side.unit_in(place)
+            return set(" ".join([*texts, unit.own.settings.text if unit else ""]).split())
+        old, new, found = self.old, self.new, {}
+        gone = {self.in_old(place): words(old, self.in_old(place))
+                for place in sorted(places) if not new.has_files(place)}
+        for place in sorted(places):
+            if gone and new.has_files(place) and not old.has_files(self.in_old(place)):
+                own = words(new, place)
+                share, best = max((len(own & theirs) / (len(theirs) or 1), former)
+                                  for former, theirs in gone.items())
+                if share > 0.5:
+                    found[place] = best
+                    del gone[best]
+        return found
+
+    def former(self, stack: str) -> str:
+        """Return the old directory of a stack, or "" if the stack is new."""
+        model = self.models.get(stack)
+        if model and state_home(self.old, model) == state_home(self.new, stack):
+            return model
+        return self.in_old(stack) if self.old.has_files(self.in_old(stack)) else ""
+
+    @functools.cached_property
+    def is_above(self) -> bool:
+        """Whether questions are about the stacks below the top."""
+        return (self.new.is_above or not self.new.stacks and self.old.is_above) and (
+            not self.old.is_stack)
+
+    @functools.cached_property
+    def pairs(self) -> dict[str, StackPair]:
+        """The touched and the removed stacks, by their directory."""
+        # A stack does not read a file of variables from afar, unless the command line says so.
+        formers = {stack: self.former(stack) for stack, touches in sorted(self.touches.items())
+                   if any(each.is_sure or ".tfvars" not in each.file
+                          or is_inside(stack, os.path.dirname(each.file)) for each in touches)}
+        formers.update({stack: self.in_old(stack) for stack in self.removed
+                        if self.in_old(stack) not in formers.values()})
+        return {stack: StackPair(self, stack, former, stack in self.removed)
+                for stack, former in formers.items()}
+
+    def own_pair(self) -> StackPair:
+        """Return the pair of the directory in which we ask, even if nothing has touched it."""
+        top = self.new.top
+        if top not in self.pairs:
+            self.pairs[top] = StackPair(self, top, self.former(top), False)
+        return self.pairs[top]
+
+    def unused_files(self) -> list[str]:
+        """Return the changed configuration and variable files that no stack here has read."""
+        used, homes = set(), set(self.removed)
+        for pair in self.pairs.values():
+            used |= pair.read | {path for path in pair.files if ".tfvars" not in path}
+            homes.update(os.path.normpath(os.path.join(side.inputs.files.directory, place))
+                         for side in (pair.old, pair.new)
+                         for place in map(os.path.dirname, side.sources))
+        return [path for path in self.changed if path not in used and not (
+            is_data_file(path) or path.endswith(".lock.hcl")
+            or ".tfvars" not in path
+            and homes & {*map(os.path.dirname, (path, self.in_old(path)))})]
+
+    def not_compared(self, skipped: Collection[str] = ()) -> list[NotCompared]:
+        """Return all that was not compared. The caller takes care of the ``skipped`` files."""
+        new, found = self.new, [each for pair in self.pairs.values() for each in pair.not_compared]
+        for path in sorted(set().union(*(pair.files for pair in self.pairs.values()))):
+            if isinstance(self.old.disk, GitDisk) and self.old.disk.mode(path) == SUBMODULE:
+                found.append(NotCompared(
+                    ".", new.name(path), "The old commit of this submodule is not here.",
+                    'Fetch it with "git submodule update --init", without a depth.'))
+        for path in sorted(set(self.unused_files()).difference(skipped)):
+            fix = "Choose it with -var-file."
+            if ".tfvars" not in path:
+                path, fix = os.path.dirname(path), "Ask there, or above the stacks that use it."
+            found.append(NotCompared(".", new.name(path),
+                                     "It has changed, but no stack here is known to use it.", fix))
+        names = {os.path.basename(path) for path in self.changed
+                 if is_data_file(path) and not DOCUMENTS.search(path)}
+        for place in sorted({*new.directories} - new.called - new.stacks.keys()) if names else ():
+            text = "".join(read_directory(new.disk, place, Config({}), "").values())
+            if not names.isdisjoint(re.findall(r'[/"]([^/"\s]+)"', text)):
+                found.append(NotCompared(".", new.name(place), "It names a file that has changed,"
+                                         " but it is not a stack from here.", "Ask there."))
+        return [*dict.fromkeys(found)]
+
+    def problems(self) -> list[Diagnostic]:
+        """Return the problems between the stacks that the old revision did not have."""
+        if not ((self.touches or self.removed) and problems_between(stack_order(self.new))):
+            return []
+        then = stack_order(self.old)
+        names = {self.old.name(old): self.new.name(new) for new, old in self.models.items()}
+        known = {(names.get(node, node), names.get(need, need))
+                 for node, need in loop_edges(then.deps)}
+        return new_errors(problems_between(stack_order(self.new), known),
+                          problems_between(then, loop_edges(then.deps)))
 
 
 # --- the log of an apply --------------------------------------------------------------
@@ -15373,7 +18582,7 @@ def sensitive_part(type_name: str, attributes: Optional[Attributes],
 
 def object_head(address: str, provider: str) -> Document:
     """Return the JSON fields that identify a resource. ``provider`` is in state file syntax."""
-    *data, kind, name = location_of(address).resource.split(".")
+    *data, kind, name = read_address(address).resource.split(".")
     return {
         "address": address, "mode": "data" if data else "managed", "type": kind, "name": name,
         "provider_name": provider_source(provider)}
@@ -15836,6 +19045,282 @@ def diagnostic_document(diagnostic: Diagnostic) -> Document:
             "code": place.source, "start_line": place.line,
             "highlight_start_offset": first, "highlight_end_offset": last, "values": []}
     return document
+
+
+# --- reviews and changes as text ------------------------------------------------------
+# ToldChange("aws_s3_bucket.a", "delete", ...)  ->  "  - aws_s3_bucket.a: no longer in main.tf"
+
+ACTION_SIGNS = {"replace": "-/+", "delete": "  -", "update": "  ~", "create": "  +"}
+
+
+class ReviewAnswer(NamedTuple):
+    """All that a review has to say. Each format is made from this."""
+
+    result: Reviewed
+    scope: str = ""  # what follows the number of resources, such as " of 3 stacks"
+    facts: Document = {}  # further keys of the JSON
+    changes: Optional[list[ToldChange]] = None  # None if the review is not about a change
+    not_compared: Sequence[NotCompared] = ()
+    ways: Mapping[str, Sequence[WayBack]] = {}  # the plans of each stack, in the order of stacks
+
+    def shown(self, whole: bool) -> list[Finding]:
+        """Return the findings, with the notes only if ``whole`` is set."""
+        return [item for item in self.result.findings if whole or item.level != "note"]
+
+    @property
+    def destroyed(self) -> list[ToldChange]:
+        """The objects that are deleted or may be, and those that are surely replaced."""
+        return [each for each in self.changes or ()
+                if each.action == "delete" or each.action == "replace" and each.sure]
+
+    def verdict(self, whole: bool) -> str:
+        """Return the line that sums the review up."""
+        result, number = self.result, len(alike(self.shown(whole)))
+        text = counted(number, "finding") if number else "No findings"
+        text += f" in {counted(result.checked - result.data_sources, 'resource')}"
+        if result.data_sources:
+            text += f" and {counted(result.data_sources, 'data source')}"
+        text += self.scope
+        if more := len(alike(result.findings)) - number:
+            text += f"; -all has {more} more"
+        for amount, noun, what in (
+                (len([each for each in self.destroyed if each.sure]), "object", "destroyed"),
+                (len([each for each in self.changes or () if not each.sure
+                      and each.action in ("delete", "replace")]), "object", "may be destroyed"),
+                (result.missing, "module", "not here, so not checked"),
+                (len(self.not_compared), "part", "of the change not compared")):
+            text += f"; {counted(amount, noun)} {what}" if amount else ""
+        return f"{text}."
+
+    def text(self, whole: bool) -> str:
+        """Return the review as text."""
+        lines = []
+        for where, changes in itertools.groupby(self.destroyed, inputs_text):
+            lines += [f"Destroyed{where}:", *signed_lines(changes), ""]
+        lines += [*left_out_lines(self.not_compared), self.verdict(whole)]
+        return f"{findings_text(self.shown(whole))}\n{text_of(lines)}".lstrip()
+
+    def document(self, whole: bool) -> Document:
+        """Return the review as JSON."""
+        found = {"findings": [finding._asdict() for finding in self.shown(whole)],
+                 "checked": self.result.checked, **self.facts}
+        if self.changes is None:
+            return found
+        return {**found, **forecast_document(self.changes, self.not_compared)}
+
+
+def forecast_document(changes: list[ToldChange], not_compared: Iterable[NotCompared]) -> Document:
+    """Return the keys of a JSON answer that describe a change."""
+    deleted = {(each.stack, each.address): each.address
+               for each in changes if each.action == "delete" and each.sure}
+    return {"changes": [each._asdict() for each in changes],
+            "not_compared": [each._asdict() for each in not_compared],
+            **present(destroyed=[*deleted.values()])}
+
+
+def inputs_text(change: ToldChange) -> str:
+    """Return words such as " in live/shop with prod.tfvars", or "" for the only stack."""
+    where = "" if change.stack == "." else f" in {change.stack}"
+    return where + (change.var_file and f" with {change.var_file}")
+
+
+def signed_lines(changes: Iterable[ToldChange]) -> list[str]:
+    """Return a line for each change, the most dangerous first."""
+    return [f"{ACTION_SIGNS[each.action]} {each.address}{'' if each.sure else ' (may)'}"
+            + (each.cause and f": {each.cause}") for each in sorted(
+                changes, key=lambda each: ([*ACTION_SIGNS].index(each.action), not each.sure))]
+
+
+def left_out_text(item: NotCompared) -> str:
+    """Return what was not compared, and why."""
+    return ": ".join(part for part in (item.stack, item.address, item.reason) if part.strip("."))
+
+
+def left_out_lines(items: Sequence[NotCompared]) -> list[str]:
+    """Return the lines that list what was not compared. Those with the same remedy share it."""
+    lines = []
+    for fix in dict.fromkeys(item.fix for item in items):
+        lines += [*(f"  {left_out_text(item)}" for item in items if item.fix == fix),
+                  f"    -> {fix}"]
+    return lines and ["Not compared:", *lines, ""]
+
+
+def forecast_lines(pair: StackPair, since: str, not_compared: Sequence[NotCompared]) -> list[str]:
+    """Return the changes of a stack under a heading for each file of variables."""
+    lines = []
+    for name, group in itertools.groupby(pair.changes, lambda each: each.var_file):
+        changes = [*group]
+        counts = Counter(each.action if each.sure else "" for each in changes)
+        sums = [f"{counts[action]} to {action}" for action in ACTION_SIGNS if counts[action]]
+        sums += [f"{counts['']} that may change"] if counts[""] else []
+        lines += [f"Forecast{name and f' with {name}'}, if {since} is what was applied:"
+                  f" {', '.join(sums)}.", *signed_lines(changes), ""]
+    return lines + left_out_lines(not_compared) or ["No object changes."]
+
+
+def findings_text(findings: Iterable[Finding]) -> str:
+    """Return findings as text, grouped by file. Similar ones share one message."""
+    lines: list[str] = []
+    file = None
+    for group in alike(findings):
+        first = group[0]
+        if first.file != file:
+            file = first.file
+            lines += [file or ("No longer in the configuration" if first.address else "The plan"),
+                      ""]
+        places = {(item.file, item.line): item for item in group}
+        where = f"line {first.line}, " if first.line else ""
+        if len(places) > 1:
+            where = f"{len(places)} places, "
+        lines += [f"  {where}{first.level}:", *indented(said_of(group))]
+        fixes = {item.fix for item in places.values()}
+        for item in places.values() if len(places) > 1 else ():
+            own = f" -> {item.fix}" if len(fixes) > 1 else ""
+            lines.append(f"      {os.path.basename(item.file)}:{item.line} {item.address}{own}")
+        lines += ["    -> " + first.fix.replace("\n", "\n       "), ""] if len(fixes) == 1 else [""]
+    return "\n".join(lines)
+
+
+def said_of(group: list[Finding]) -> list[str]:
+    """Merge the messages of similar findings, such as "3 routes can run before ..."."""
+    pairs, _, wrongs = zip(*(finding.message.partition(". ") for finding in group))
+    waiters = {finding.address for finding in group}
+    if len(waiters) > 1:  # several resources lack the same dependency
+        kinds = {re.sub(r"\A[^_]*_", "", finding.address.rpartition(".")[0]) for finding in group}
+        noun = kinds.pop().replace("_", " ") if len(kinds) == 1 else "resource"
+        noun = re.sub("(?<=[^aeiou])y$", "ie", noun)
+        many = counted(len(waiters), noun)
+        pairs = tuple(f"{many} can run before {pair.partition(' before ')[2]}" for pair in pairs)
+    return [line for sentence in dict.fromkeys(pairs + wrongs)
+            for line in sentence.rstrip(".").splitlines()]
+
+
+RULES_TOLD = {
+    "hidden-dependency": "A resource needs another, but no reference or depends_on makes it wait.",
+    "unknown-until-apply": "A plan from an empty state fails, because it needs an unknown value.",
+    "data-loss": "An object that holds data is destroyed or replaced.",
+    "index-shift": "The elements of a list under count shift, so the wrong objects change.",
+    "between-stacks": "Stacks form a loop, a dependency is not there, or a unit cannot be read.",
+    "failed-plan": "Planning stopped with an error, so the plan is incomplete.",
+    "invalid": "The change brings an error that validate finds.",
+    "prevent-destroy": "prevent_destroy will stop the plan.",
+    "loop": "Resources or moved blocks form a circle, so no order exists.",
+    "redundant-depends-on": "An entry of depends_on adds nothing to the order.",
+    "delayed-read": "depends_on delays the reading of a data source until the apply.",
+    "unused-ignore": "A minigraph:ignore comment silences nothing.",
+    "late-read": "An object is replaced only because depends_on delays reading a data source.",
+    "lost-with-provider": "A provider's settings come from an object that is destroyed too early.",
+    "renamed": "An object is destroyed and recreated under another address.",
+    "removed-too-early": "An object is destroyed before its users stop using it.",
+    "gone-while-used": "An object is destroyed while others use it, and recreated later.",
+    "name-taken": "An object is recreated under a name that the old one still has.",
+    "order-lost": "A moved object can be destroyed before what uses it."}
+
+
+def from_top(file: str) -> str:
+    """Return a file's path relative to the repository root, as GitHub code scanning expects."""
+    path = os.path.abspath(file)
+    git_directory = found_above(os.path.dirname(path), ".git")
+    return os.path.relpath(path, os.path.dirname(git_directory)) if git_directory else file
+
+
+def region_of(file: str, line: int) -> Document:
+    """Return the SARIF region for a line, excluding leading and trailing whitespace."""
+    line = max(line, 1)  # a deleted block has no line, but SARIF demands one
+    try:
+        text = read_bytes(file).decode("utf-8", "replace").split("\n")[line - 1].rstrip()
+    except (OSError, IndexError):  # a saved plan can name files that are not here
+        return {"startLine": line}
+    return {"startLine": line, "startColumn": len(text) - len(text.lstrip()) + 1,
+            "endLine": line, "endColumn": len(text) + 1}
+
+
+def sarif_document(findings: Sequence[Finding]) -> Document:
+    """Return findings in SARIF 2.1.0, with the fields that GitHub code scanning requires."""
+    from urllib.parse import quote
+    names = sorted({finding.rule for finding in findings})
+    results = []
+    for finding in findings:
+        place = {"artifactLocation": {"uri": quote(from_top(finding.file).replace(os.sep, "/"))},
+                 "region": region_of(finding.file, finding.line)}
+        results.append({
+            "ruleId": finding.rule, "ruleIndex": names.index(finding.rule), "level": finding.level,
+            "message": {"text": f"{finding.message} Advice: {finding.fix}"},
+            "locations": [{"physicalLocation": place}] if finding.file else []})
+    rules = []
+    for name in names:
+        told = {"text": RULES_TOLD.get(name, name)}
+        rules.append({"id": name, "shortDescription": told, "fullDescription": told, "help": told})
+    driver = {"name": "minigraph", "version": VERSION, "rules": rules}
+    return {"$schema": "https://json.schemastore.org/sarif-2.1.0.json", "version": "2.1.0",
+            "runs": [{"tool": {"driver": driver}, "results": results}]}
+
+
+def edge_changes(change: OrderChange) -> list[str]:
+    """Return the lines that list the edges that come and go."""
+    lines = []
+    for title, told in (("New edges:", change.came), ("Edges that are gone:", change.gone)):
+        if told:
+            lines += [title, *(f"  {edge.address} needs {edge.needs}: {edge.cause}"
+                               for edge in told), ""]
+    return lines
+
+
+def order_change_text(change: OrderChange, whole: bool) -> str:
+    """Describe how the dependency order changed. If ``whole`` is set, do not truncate lists."""
+    if not any(change):
+        return "The order is the same.\n"
+    lines = edge_changes(change)
+    for title, waits in (("So these now wait, and did not before:", change.now_waits),
+                         ("So these no longer wait:", change.no_longer)):
+        if waits:
+            lines += [title, *(f"  {node} for {some(sorted(found), len(found) if whole else 3)}"
+                               for node, found in waits.items()), ""]
+    for title, names in (("New:", change.added), ("Gone:", change.removed)):
+        if names:
+            lines += [title, *(f"  {name}" for name in names), ""]
+    if not (change.now_waits or change.no_longer):
+        lines += ["What was there before runs in the same order.", ""]
+    return text_of(lines[:-1])
+
+
+def change_document(change: OrderChange) -> Document:
+    """Return a change of the order for ``diff -json``."""
+    return {"same": not any(change), "came": [edge._asdict() for edge in change.came],
+            "gone": [edge._asdict() for edge in change.gone],
+            "now_waits": {node: sorted(found) for node, found in change.now_waits.items()},
+            "no_longer_waits": {node: sorted(found) for node, found in change.no_longer.items()},
+            "added": change.added, "removed": change.removed}
+
+
+def touched_lines(document: Document) -> list[str]:
+    """Return the text for a ``touched_document``."""
+    lines = [] if document["touched"] else ["The change touches no stack."]
+    for number, wave in itertools.groupby(document["touched"], lambda each: each["wave"]):
+        lines += [f"wave {number}:",
+                  *(f"  {each['stack']}: {each['file']} ({each['reason']})" for each in wave)]
+    for key, title in (("dependents", "Not touched, but they depend on those above:"),
+                       ("removed",
+                        "Removed or renamed; their objects stay until you destroy them:")):
+        if document[key]:
+            lines += ["", title, *(f"  {name}" for name in document[key])]
+    return lines
+
+
+def causes_text(causes: Sequence[Document]) -> str:
+    """Format each root cause in a plan, followed by the resources that it changes."""
+    changed = {address for cause in causes for outcome in ORDER
+               for address in cause.get(outcome, ())}
+    if not changed:
+        return "This plan changes no resource.\n"
+    lines = [f"{counted(len(changed), 'change')}, {counted(len(causes), 'cause')}:"]
+    for cause in causes:
+        lines.append(cause["text"])
+        marks = dict.fromkeys(cause.get("not_sure", ()), " (?)")
+        for outcome in filter(cause.get, ORDER):
+            names = [name + marks.get(name, "") for name in cause[outcome]]
+            lines.append(f"  {outcome} {len(names)}: {some(names, 3)}")
+    return text_of(lines)
 
 
 # --- progress -------------------------------------------------------------------------
@@ -16364,7 +19849,7 @@ def bar_of(timings: Timings, name: str) -> str:
 
 
 # --- what a command works with --------------------------------------------------------
-# Setting({"state": ""}, [], "stack", view).state_path()  ->  "stack/terraform.tfstate"
+# Setting({"state": ""}, [], "stack", ...).state_path()  ->  "stack/terraform.tfstate"
 
 
 class VariableOption(str):
@@ -16380,6 +19865,8 @@ class Setting(NamedTuple):
     arguments: list[str]
     directory: str
     view: View
+    opened: ExitStack  # what has to be closed when the command ends
+    kept: Document  # what the command has read already, and must not read again
     unit: Optional[Unit] = None  # the Terragrunt unit that runs the module in ``directory``
 
     def path(self, name: str) -> str:
@@ -16392,6 +19879,26 @@ class Setting(NamedTuple):
         found = [(name, text) for name in ("var", "var-file")
                  for text in self.options.get(name, ())]
         return sorted(found, key=lambda option: option[1].position)
+
+    @property
+    def is_about_change(self) -> bool:
+        """Whether the question is about a plan or a forecast, and not about the configuration."""
+        return bool(self.options["plan"] or self.options["since"])
+
+    def comparison(self, old: str, new: str = WORK_TREE,
+                   options: Sequence[tuple[str, str]] = ()) -> Comparison:
+        """Return the comparison of two revisions. ``options`` come before those of the user."""
+        key = f"{self.directory} {old} {new} {options}"
+        if key not in self.kept:
+            top = os.path.realpath(git(self.directory, "rev-parse", "--show-toplevel"))
+            for name in (old, new):
+                if top + name not in self.kept:  # several directories of a repository share it
+                    self.kept[top + name] = GitDisk(
+                        top, name if name in (WORK_TREE, INDEX) else commit_of(top, name))
+            self.kept[key] = Comparison(*(self.opened.enter_context(Snapshot(
+                self.directory, [*options, *self.variables], self.kept[top + name]))
+                for name in (old, new)))
+        return cast(Comparison, self.kept[key])
 
     def answer(self, document: Value, text: str) -> None:
         """Print an answer: ``document`` with -json, otherwise ``text``."""
@@ -16461,10 +19968,19 @@ def warn_of_generated(view: View, units: Iterable[Optional[Unit]]) -> None:
             ' "terragrunt init", then run minigraph in .terragrunt-cache.') + "\n\n")
 
 
+def unit_here(context: Setting) -> Optional[Unit]:
+    """Return the Terragrunt unit in whose directory a command runs, or None."""
+    return Snapshot(context.directory).unit_in(os.path.abspath(context.directory))
+
+
 def in_module(context: Setting) -> Setting:
     """Return the context, switched to the module's directory if we are in a Terragrunt unit."""
-    context = context._replace(unit=unit_in(context.directory))
+    context = context._replace(unit=unit_here(context))
     warn_of_generated(context.view, [context.unit])
+    if context.unit and context.options.get("destroy"):
+        above = shell_word(f"-chdir={os.path.relpath(context.unit.top)}")
+        context.view.note("Other units that need this one have to go first. To see them, run:\n"
+                          f"  minigraph {above} order -destroy\n\n")
     module = module_of_unit(context.directory, context.unit)
     if not module:
         return context
@@ -16750,8 +20266,8 @@ NO_STATE = "There is no state here, so this is the order of the configuration in
 def asked_steps(context: Setting) -> Optional[StepGraph]:
     """Return the step graph that the options select, or None to use the configuration graph."""
     options = context.options
-    if options["plan"]:
-        return steps_of_plan(context, options["plan"])
+    if context.is_about_change:
+        return steps_of_plan(context)
     if of_destroy(options):
         state = present_state(context)
         if state is None:
@@ -16777,12 +20293,12 @@ def of_destroy(options: Document) -> bool:
     return options["type"] == "plan-destroy" or bool(options.get("destroy"))
 
 
-def steps_of_plan(context: Setting, name: str) -> StepGraph:
-    """Return the steps of a saved plan, which can be from minigraph, tofu or terraform."""
-    if is_own_plan(context.path(name)):
+def steps_of_plan(context: Setting) -> StepGraph:
+    """Return the steps of a forecast, or of a plan from minigraph, tofu or terraform."""
+    name = context.options["plan"]
+    if name and is_own_plan(context.path(name)):
         return plan_steps(load_plan(context, name))
-    plan, config = read_planned(context, name)
-    planned = planned_configuration(config, plan.tool)
+    plan, planned, _ = asked_change(context)
     graph = real_graph(plan, planned)
     loops = step_loops(graph, planned)
     if loops and not context.options.get("draw-cycles"):
@@ -16827,13 +20343,75 @@ def same_blocks(*configs: Config) -> bool:
                 for config in configs}) == 1
 
 
-def read_planned(context: Setting, name: str) -> tuple[RealPlan, Config]:
-    """Return a plan and its configuration. For minigraph's own plans, the RealPlan is empty."""
+class AskedChange(NamedTuple):
+    """A plan or a forecast, with its configuration and the one before it, if -since names that."""
+
+    plan: RealPlan
+    planned: PlannedConfig
+    old: Optional[Config]
+
+    @property
+    def config(self) -> Config:
+        """The root module after the change."""
+        return self.planned.causes.scopes[""].config
+
+
+def asked_change(context: Setting) -> AskedChange:
+    """Return what -plan and -since ask about. It is read only once, as it may come from a pipe."""
+    if "change" not in context.kept:
+        read = read_planned if context.options["plan"] else forecast_here
+        context.kept["change"] = read(context)
+    return cast(AskedChange, context.kept["change"])
+
+
+def read_planned(context: Setting) -> AskedChange:
+    """Read the plan that -plan names."""
+    name, since, old = context.options["plan"], context.options["since"], None
     if is_own_plan(context.path(name)):
-        return RealPlan([], {}, {}, [], []), load_plan(context, name).stack.config
-    with open(context.path(name), "rb") as file:  # not read_bytes, because it rejects pipes
-        plan = read_real_plan(file.read(), name)
-    return plan, planned_config(context, plan)
+        own = load_plan(context, name)
+        plan = read_shown_plan(compact_json(plan_document(own)).encode(), name)._replace(notes=[])
+        config = own.stack.config
+    else:
+        with open(context.path(name), "rb") as file:  # not read_bytes, because it rejects pipes
+            plan = read_real_plan(file.read(), name)
+        config = planned_config(context, plan)
+    if since:
+        files = {each.source for each in config.inputs.variables.values() if each.file}
+        change = context.comparison(since, WORK_TREE, [
+            ("var-file", each) for each in sorted(files)
+            if VARIABLE_FILE.fullmatch(each) and not READ_ALWAYS.fullmatch(each)])
+        old = change.old.load(change.former(change.new.top) or change.old.top, "", config)
+    return AskedChange(plan, planned_configuration(config, plan.tool), old)
+
+
+def forecast_here(context: Setting) -> AskedChange:
+    """Return the forecast for a single stack. Of several, take the one with the most changes."""
+    since = context.options["since"]
+    change = context.comparison(since)
+    if change.is_above:
+        raise ConfigError("This question needs a single stack", "Choose one with -chdir."
+                          f' "minigraph order -since={since}" lists those that the change touches.')
+    pair = change.own_pair()
+    if not (pair.old.sources or pair.new.sources or pair.not_compared):
+        raise ConfigError("No configuration files", what_is_here(change.new.top))
+    errors = validation_errors(pair.new)
+    errors = pair.errors + (errors and new_errors(errors, validation_errors(pair.old)))
+    cycle = cycle_error(pair.new, *config_graph(pair.new))
+    if errors or cycle and not cycle_error(pair.old, *config_graph(pair.old)):
+        raise cycle or ConfigError(errors)
+    sizes = Counter(each.var_file for each in pair.changes)
+    name = max(pair.ways, key=sizes.__getitem__, default="")
+    notes = [f"This is a forecast, if {since} is what was applied."]
+    if name or len(sizes) > 1:
+        notes.append(f"It is for {name or 'the default values'}. Choose a file with -var-file.")
+    notes += [f"Not compared: {left_out_text(each)}" for each in change.not_compared()]
+    if not pair.ways:
+        return AskedChange(RealPlan([], {}, {}, [], notes), planned_configuration(pair.new), None)
+    facts = pair.ways[name].facts
+    if not all(each.sure for each in pair.changes if each.var_file == name):
+        notes.append("Only a real plan can tell whether what is marked with (?) will happen.")
+    return AskedChange(facts.plan._replace(notes=notes), pair.ways[name].config,
+                       facts.old.config if facts.old else None)
 
 
 def step_action(step: Step) -> str:
@@ -16867,8 +20445,11 @@ def asked_graph(context: Setting, data: bool, needed: bool = True,
         actions = {name: step_action(step) for name, step in steps.steps.items()}
         deps = (contract if data else deciding_edges)(steps.deps, steps.steps.keys())
         red = loop_edges(deps) if context.options.get("draw-cycles") else set()
+        unsure = sorted(name for name, step in steps.steps.items()
+                        if getattr(step.change, "doubt", ""))
         return Drawn(deps, red=red, actions=actions, notes=steps.notes, whole=steps.deps,
-                     facts=present(notes=steps.notes)), 1 if red else 0
+                     marks=dict.fromkeys(unsure, " (?)"),
+                     facts=present(notes=steps.notes, not_sure=unsure)), 1 if red else 0
     below = stacks_below(context.directory, context.variables)
     if below:
         return asked_stacks(context, below)
@@ -16927,7 +20508,7 @@ def what_runs(context: Setting, root: ModuleInstance, nodes: set[str], drawn: Dr
         node: None if node in unknown else each for node, each in found.items()
         if not module_of(node)[1].startswith(("data.", "ephemeral.", "action.", "module."))}})
     backend = backend_block(root.config)
-    has_hidden_state = backend is not None or bool(unit_in(context.directory))
+    has_hidden_state = backend is not None or bool(unit_here(context))
     if context.options["full"] or of_destroy(context.options) and has_hidden_state:
         return drawn
     off = {node for node, each in found.items() if not each}
@@ -16969,6 +20550,19 @@ def turned_round(drawn: Drawn) -> Drawn:
                           marks={destroy_node(node): mark for node, mark in drawn.marks.items()})
 
 
+def note_on_stacks(context: Setting, ends: list[OpenEnd], more_notes: dict[str, list[str]]) -> None:
+    """Print what the files do not tell about some stacks, and other notes under their headings."""
+    notes: dict[str, list[str]] = {}
+    for end in dict.fromkeys(ends):
+        needs = f" needs {some(end.likely)}" if end.likely else ""
+        notes.setdefault(end.reason, []).append(f"{end.node}{needs}: {end.text}")
+    for title, lines in {**notes, **more_notes}.items():
+        most = len(lines) if context.options.get("all") else MOST_NOTES
+        more = [f"... and {len(lines) - most} more"] if len(lines) > most else []
+        if lines:
+            context.view.note(text_of([f"{title}:", *indented(lines[:most] + more), ""]))
+
+
 def asked_stacks(context: Setting, below: StackOrder) -> tuple[Drawn, int]:
     """Return the dependency graph of the stacks, and the exit status (1 if there were errors)."""
     cycle = cycle_error(below.files, below.deps, below.causes)
@@ -16976,16 +20570,8 @@ def asked_stacks(context: Setting, below: StackOrder) -> tuple[Drawn, int]:
         raise cycle
     found = placed(below.files.problems, below.files.sources) + (cycle.diagnostics if cycle else [])
     context.view.diagnostics(found)
-    notes: dict[str, list[str]] = {}
-    for end in dict.fromkeys(below.causes.open):
-        needs = f" needs {some(end.likely)}" if end.likely else ""
-        notes.setdefault(end.reason, []).append(f"{end.node}{needs}: {end.text}")
     off = set() if context.options["full"] else set(below.notes[EXCLUDED])
-    for title, lines in {**notes, **below.notes, EXCLUDED: sorted(off)}.items():
-        most = len(lines) if context.options.get("all") else MOST_NOTES
-        more = [f"... and {len(lines) - most} more"] if len(lines) > most else []
-        if lines:
-            context.view.note(text_of([f"{title}:", *indented(lines[:most] + more), ""]))
+    note_on_stacks(context, below.causes.open, {**below.notes, EXCLUDED: sorted(off)})
     drawn = Drawn(contract(below.deps, below.deps.keys() - off), red=loop_edges(below.deps),
                   noun="stack", likely=below.causes.likely,
                   facts={**open_facts(below.causes), **present(excluded=below.notes[EXCLUDED])})
@@ -17087,11 +20673,11 @@ def asked_nodes(context: Setting, name: str, deps: Deps) -> set[str]:
     try:
         return named_nodes(name, deps)
     except ConfigError:
-        if context.options["plan"]:
-            config = read_planned(context, context.options["plan"])[1]
-            named_nodes(name, config_graph(config)[0])
-            raise ConfigError(f"The plan does not change {name}",
-                              "Omit the -plan option to query the whole configuration.") from None
+        if context.is_about_change:
+            named_nodes(name, config_graph(asked_change(context).config)[0])
+            what, option = ("plan", "plan") if context.options["plan"] else ("forecast", "since")
+            raise ConfigError(f"The {what} does not change {name}", f"Omit the -{option} option to"
+                              " query the whole configuration.") from None
         raise
 
 
@@ -17138,44 +20724,36 @@ def show_place(context: Setting, drawn: Drawn, found: list[list[str]], name: str
     context.answer({"places": asked, **drawn.facts}, text_of(lines))
 
 
-def touched_document(deps: Deps, touched: dict[str, Touch], removed: list[str]) -> Document:
+def touched_document(change: Comparison, full: bool = True) -> Document:
     """Return the touched stacks in waves, and apart from them the dependent and removed ones."""
+    new, below = change.new, stack_order(change.new)
+    deps = contract(below.deps, below.deps.keys() - set(() if full else below.notes[EXCLUDED]))
+    touched = {new.name(stack): touches[0] for stack, touches in change.touches.items()}
     found = order_answer(Drawn(deciding_edges(deps, touched.keys()))).document()["waves"]
     return {"waves": found, "touched": [
-        {"stack": name, "wave": number, "file": touched[name].file, "reason": touched[name].reason,
-         "sure": touched[name].is_sure} for number, wave in enumerate(found, 1) for name in wave],
+        {"stack": name, "wave": number, "file": new.name(touched[name].file),
+         "reason": touched[name].reason, "sure": touched[name].is_sure}
+        for number, wave in enumerate(found, 1) for name in wave],
         "dependents": sorted(reachable(invert(deps), *touched) - touched.keys()),
-        "removed": removed}
+        "removed": sorted(map(new.name, change.removed)), **open_facts(below.causes),
+        **present(excluded=below.notes[EXCLUDED])}
 
 
-def touched_lines(document: Document) -> list[str]:
-    """Return the text for a ``touched_document``."""
-    lines = [] if document["touched"] else ["The change touches no stack."]
-    for number, wave in itertools.groupby(document["touched"], lambda each: each["wave"]):
-        lines += [f"wave {number}:",
-                  *(f"  {each['stack']}: {each['file']} ({each['reason']})" for each in wave)]
-    for key, title in (("dependents", "Not touched, but they depend on those above:"),
-                       ("removed",
-                        "Removed or renamed; their objects stay until you destroy them:")):
-        if document[key]:
-            lines += ["", title, *(f"  {name}" for name in document[key])]
-    return lines
-
-
-def show_touched(context: Setting) -> int:
-    """Show the stacks that a change touches, in the order in which to apply them."""
-    below = stacks_below(context.directory, context.variables)
-    if below is None:
-        raise ConfigError("order -since needs a directory above stacks", "For a single stack, run"
-                          f' "minigraph diff {context.options["since"]}".')
-    if context.arguments or context.options["plan"] or of_destroy(context.options):
-        raise ConfigError("order -since takes no address, no -plan and no -destroy")
-    revision = Revision(context.directory, context.options["since"])
-    drawn, status = asked_stacks(context, below)
-    document = touched_document(drawn.deps, touched_stacks(below.directories, revision.changed),
-                                removed_stacks(revision, below.directories))
-    context.answer({**document, **drawn.facts}, text_of(touched_lines(document)))
-    return status
+def note_on_touched(context: Setting, change: Comparison) -> int:
+    """Print the new problems and the notes on the touched stacks, and return the exit status."""
+    below, names = stack_order(change.new), set(map(change.new.name, change.touches))
+    errors = [item for item in placed(below.files.problems, below.files.sources)
+              if item.spot and ".hcl" not in item.spot.file
+              and os.path.normpath(os.path.join(change.new.top, item.spot.file)) in change.changed]
+    found = change.problems()
+    if errors:
+        found += new_errors(errors, stack_order(change.old).files.problems)
+    context.view.diagnostics(found)
+    note_on_stacks(context, [end for end in below.causes.open if end.node in names], {
+        "These stacks are part of a loop, so they have no sure order": sorted(
+            names & {node for node, _ in loop_edges(below.deps)}),
+        **{title: sorted(names.intersection(lines)) for title, lines in below.notes.items()}})
+    return 1 if errors_among(found) else 0
 
 
 class OrderAnswer(NamedTuple):
@@ -17217,8 +20795,16 @@ def order_answer(drawn: Drawn) -> OrderAnswer:
 
 def cmd_order(context: Setting) -> int:
     """Show the waves and the critical path, or the position of one ADDRESS."""
-    if context.options["since"]:
-        return show_touched(context)
+    options = context.options
+    if options["since"] and not options["plan"]:
+        change = context.comparison(options["since"])
+        if of_destroy(options) or change.is_above and context.arguments:
+            raise ConfigError("order -since takes no -destroy, and no address above stacks")
+        if change.is_above:
+            status = note_on_touched(context, change)
+            document = touched_document(change, options["full"])
+            context.answer(document, text_of(touched_lines(document)))
+            return status
     drawn, status = asked_graph(context, data=False)
     answer = order_answer(drawn)
     if context.arguments:
@@ -17238,7 +20824,7 @@ FORMATS: dict[str, Callable[[Drawn], str]] = {
 def cmd_graph(context: Setting) -> int:
     """Print the graph of the dependencies: as DOT, SVG, Mermaid or JSON."""
     options = context.options
-    known = [] if options["type"] or options["plan"] else objects_in_state(context)
+    known = [] if options["type"] or context.is_about_change else objects_in_state(context)
     drawn, status = asked_graph(context, data=True, needed=not known,
                                 running=options["format"] in ("svg", "mermaid"))
     deps = {**dict.fromkeys(set(known) - drawn.left_out, set()), **drawn.deps}
@@ -17608,20 +21194,13 @@ class Checked(NamedTuple):
     @property
     def problems(self) -> list[Diagnostic]:
         """The loops between stacks, paths that lead nowhere, and errors in Terragrunt's files."""
-        found = []
-        for directory, below in self.orders:
-            cycle = cycle_error(below.files, below.deps, below.causes)
-            found += cycle.diagnostics if cycle else []
-            found += [from_outside(item, directory)
-                      for item in placed(below.files.problems, below.files.sources)
-                      if item.spot and ".hcl" in item.spot.file]
-        return found
+        return [item for _, below in self.orders for item in problems_between(below)]
 
     @property
     def absent(self) -> int:
         """How many stacks run a module that is not here."""
-        return sum(len([module for module in below.directories.stacks.values()
-                        if module not in below.directories.working]) for _, below in self.orders)
+        return sum(len([module for module in below.snapshot.stacks.values()
+                        if not below.snapshot.is_working(module)]) for _, below in self.orders)
 
 
 TRACE_START = b'{"displayTimeUnit"'
@@ -17677,18 +21256,17 @@ def asked_directories(context: Setting) -> Checked:
             path if os.path.isdir(path) else os.path.dirname(path)) for path in paths):
         below = stacks_below(directory, context.variables)
         if below is None:
-            units.append(unit_in(directory))
+            units.append(unit_here(context._replace(directory=directory)))
             module = module_of_unit(directory, units[-1]) or directory
             found.stacks.append((module, partial(
                 configuration, context._replace(directory=module, unit=units[-1]), True)))
             continue
         found.orders.append((directory, below))
-        tree = below.directories
+        tree = below.snapshot
         for stack, module in sorted(tree.stacks.items()):
-            if module in tree.working:
+            if tree.is_working(module):
                 units.append(tree.units.get(stack))
-                place = os.path.normpath(os.path.join(directory, os.path.relpath(module, tree.top)))
-                found.stacks.append((place, partial(tree.load, stack)))
+                found.stacks.append((tree.shown(module), partial(tree.load, stack)))
     if not found.stacks:
         raise ConfigError([*found.problems, Diagnostic(
             f"The modules of {counted(sum(len(below.deps) for _, below in found.orders), 'stack')}"
@@ -17697,101 +21275,6 @@ def asked_directories(context: Setting) -> Checked:
             ' To see only the order of the stacks, use "minigraph order".')])
     warn_of_generated(context.view, units)
     return found
-
-
-def findings_text(findings: Iterable[Finding]) -> str:
-    """Return findings as text, grouped by file. Similar ones share one message."""
-    lines: list[str] = []
-    file = None
-    for group in alike(findings):
-        first = group[0]
-        if first.file != file:
-            file = first.file
-            lines += [file or ("No longer in the configuration" if first.address else "The plan"),
-                      ""]
-        places = {(item.file, item.line): item for item in group}
-        where = f"line {first.line}, " if first.line else ""
-        if len(places) > 1:
-            where = f"{len(places)} places, "
-        lines += [f"  {where}{first.level}:", *indented(said_of(group))]
-        fixes = {item.fix for item in places.values()}
-        for item in places.values() if len(places) > 1 else ():
-            own = f" -> {item.fix}" if len(fixes) > 1 else ""
-            lines.append(f"      {os.path.basename(item.file)}:{item.line} {item.address}{own}")
-        lines += ["    -> " + first.fix.replace("\n", "\n       "), ""] if len(fixes) == 1 else [""]
-    return "\n".join(lines)
-
-
-def said_of(group: list[Finding]) -> list[str]:
-    """Merge the messages of similar findings, such as "3 routes can run before ..."."""
-    pairs, _, wrongs = zip(*(finding.message.partition(". ") for finding in group))
-    waiters = {finding.address for finding in group}
-    if len(waiters) > 1:  # several resources lack the same dependency
-        kinds = {re.sub(r"\A[^_]*_", "", finding.address.rpartition(".")[0]) for finding in group}
-        noun = kinds.pop().replace("_", " ") if len(kinds) == 1 else "resource"
-        noun = re.sub("(?<=[^aeiou])y$", "ie", noun)
-        many = counted(len(waiters), noun)
-        pairs = tuple(f"{many} can run before {pair.partition(' before ')[2]}" for pair in pairs)
-    return [line for sentence in dict.fromkeys(pairs + wrongs)
-            for line in sentence.rstrip(".").splitlines()]
-
-
-RULES_TOLD = {
-    "hidden-dependency": "A resource needs another, but no reference or depends_on makes it wait.",
-    "unknown-until-apply": "A plan from an empty state fails, because it needs an unknown value.",
-    "data-loss": "An object that holds data is destroyed or replaced.",
-    "index-shift": "The elements of a list under count shift, so the wrong objects change.",
-    "between-stacks": "Stacks form a loop, a dependency is not there, or a unit cannot be read.",
-    "failed-plan": "Planning stopped with an error, so the plan is incomplete.",
-    "loop": "Resources need each other in a circle, so no order exists.",
-    "redundant-depends-on": "An entry of depends_on adds nothing to the order.",
-    "delayed-read": "depends_on delays the reading of a data source until the apply.",
-    "unused-ignore": "A minigraph:ignore comment silences nothing.",
-    "late-read": "An object is replaced only because depends_on delays reading a data source.",
-    "lost-with-provider": "A provider's settings come from an object that is destroyed too early.",
-    "renamed": "An object is destroyed and recreated under another address.",
-    "removed-too-early": "An object is destroyed before its users stop using it.",
-    "gone-while-used": "An object is destroyed while others use it, and recreated later.",
-    "name-taken": "An object is recreated under a name that the old one still has.",
-    "order-lost": "A moved object can be destroyed before what uses it."}
-
-
-def from_top(file: str) -> str:
-    """Return a file's path relative to the repository root, as GitHub code scanning expects."""
-    path = os.path.abspath(file)
-    git_directory = found_above(os.path.dirname(path), ".git")
-    return os.path.relpath(path, os.path.dirname(git_directory)) if git_directory else file
-
-
-def region_of(file: str, line: int) -> Document:
-    """Return the SARIF region for a line, excluding leading and trailing whitespace."""
-    try:
-        text = read_bytes(file).decode("utf-8", "replace").split("\n")[line - 1].rstrip()
-    except (OSError, IndexError):  # a saved plan can name files that are not here
-        return {"startLine": max(line, 1)}
-    return {"startLine": line, "startColumn": len(text) - len(text.lstrip()) + 1,
-            "endLine": line, "endColumn": len(text) + 1}
-
-
-def sarif_document(findings: Sequence[Finding]) -> Document:
-    """Return findings in SARIF 2.1.0, with the fields that GitHub code scanning requires."""
-    from urllib.parse import quote
-    names = sorted({finding.rule for finding in findings})
-    results = []
-    for finding in findings:
-        place = {"artifactLocation": {"uri": quote(from_top(finding.file).replace(os.sep, "/"))},
-                 "region": region_of(finding.file, finding.line)}
-        results.append({
-            "ruleId": finding.rule, "ruleIndex": names.index(finding.rule), "level": finding.level,
-            "message": {"text": f"{finding.message} Advice: {finding.fix}"},
-            "locations": [{"physicalLocation": place}] if finding.file else []})
-    rules = []
-    for name in names:
-        told = {"text": RULES_TOLD.get(name, name)}
-        rules.append({"id": name, "shortDescription": told, "fullDescription": told, "help": told})
-    driver = {"name": "minigraph", "version": VERSION, "rules": rules}
-    return {"$schema": "https://json.schemastore.org/sarif-2.1.0.json", "version": "2.1.0",
-            "runs": [{"tool": {"driver": driver}, "results": results}]}
 
 
 def plan_failures(plan: RealPlan, loops: list[Diagnostic],
@@ -17813,122 +21296,119 @@ def plan_failures(plan: RealPlan, loops: list[Diagnostic],
                           "The file does not hold the error. Plan again to see it.")
 
 
-def before_plan(context: Setting, config: Config) -> tuple[Optional[Revision], Optional[Config]]:
-    """Return the copy that -since names, and its configuration with the plan's .tfvars files."""
-    if not context.options["since"]:
-        return None, None
-    revision = Revision(context.directory, context.options["since"])
-    files = {each.source for each in root_instance(config).inputs.variables.values() if each.file}
-    chosen = [("var-file", name) for name in sorted(files) if not READ_ALWAYS.fullmatch(name)]
-    return revision, revision.load(context.directory, chosen)
-
-
-def review_plan(context: Setting, name: str) -> Reviewed:
-    """Check a terraform plan for risky changes, and its configuration for missing dependencies."""
-    plan, config = read_planned(context, name)
-    planned = planned_configuration(config, plan.tool)
-    found = []
-    way = WayBack(plan, planned)
-    late, losses = one_a_block(late_reads(way)), planned_losses(way)
-    graph, result = real_graph(plan, planned), review_config(config, losses)
-    _copy, old = before_plan(context, config)
+def review_plan(context: Setting) -> ReviewAnswer:
+    """Check a plan for risky changes, and its configuration for missing dependencies."""
+    change = plan, planned, old = asked_change(context)
+    way = WayBack(*change)
+    result = review_config(change.config, change_findings(way), old)
+    found = result.findings
     if old:
-        result.findings[:] = new_findings(result.findings, review_config(old).findings, config)
+        found = new_findings(found, review_config(old).findings, change.config)
     context.view.note(text_of(wrapped(f"Note: {note}") for note in plan.notes
                               if note not in (CUT_SHORT, FLAG_UNKNOWN)))
-    for finding in [*plan_failures(plan, step_loops(graph, planned), result.findings),
-                    *late, *plan_findings(plan, graph, planned)]:
-        block = planned.causes.block_of(location_of(finding.address).block)
-        if block and is_downloaded(block.spot) and "create_before_destroy" in finding.fix:
-            finding = finding._replace(fix="Only the module's authors can change its lifecycle."
-                                       " Apply in two steps, or at a time when a gap does no harm.")
-        file, line = file_and_line(nearest_spot(way.facts.root, levels_in(finding.address)),
-                                   config) if block else ("", 0)
-        found.append(finding._replace(file=file, line=line))
-    found = sorted(found + result.findings,
-                   key=lambda each: (each.rule != "data-loss", LEVELS.index(each.level)))
-    return result._replace(findings=found, problems=[])
+    found = sorted([*plan_failures(plan, step_loops(real_graph(plan, planned), planned), found),
+                    *found], key=lambda each: (each.rule != "data-loss", LEVELS.index(each.level)))
+    if context.options["format"] == "sarif":
+        found = [each._replace(file=each.file and context.path(each.file)) for each in found]
+    changes = told_changes(way) if context.options["format"] == "markdown" else None
+    return ReviewAnswer(result._replace(findings=found, problems=[]), changes=changes,
+                        ways={".": [way]})
 
 
-def changed_places(context: Setting, revision: Revision, is_hook: bool) -> list[str]:
-    """Return the directories to review for some changed files, such as env/prod.tfvars.
+def review_files(context: Setting) -> ReviewAnswer:
+    """Review the stacks that the command line names, as they are."""
+    asked = asked_directories(context)
+    for directory, _ in asked.stacks:
+        if not configuration_files(directory):
+            raise ConfigError(f"No configuration files in {directory}", what_is_here(directory))
+    result = merged_reviews((directory, review_config(load())) for directory, load in asked.stacks)
+    number = len(asked.stacks)
+    scope = f" of {number} stacks" if number > max(1, len(context.arguments)) else ""
+    if asked.absent:
+        scope += f"; {counted(asked.absent, 'stack')} without files to check"
+    return ReviewAnswer(with_problems_between(result, asked.problems), scope, asked.facts)
 
-    pre-commit does not name deleted files, nor the stacks that use a changed module.
+
+def with_problems_between(result: Reviewed, problems: list[Diagnostic]) -> Reviewed:
+    """Return a review with the problems between its stacks."""
+    return result._replace(problems=result.problems + errors_among(problems), findings=[
+        *result.findings, *(finding_from(each, "between-stacks") for each in problems)])
+
+
+def asked_comparisons(context: Setting) -> list[Comparison]:
+    """Return a comparison for each directory that ``review -since`` is asked about.
+
+    pre-commit names neither deleted files nor the stacks that use a changed module. So a hook
+    compares all stacks, and of the files that it is given only those that none of them uses.
     """
-    top = os.path.realpath(context.directory or ".")
-    paths, found = [os.path.join(top, name) for name in context.arguments], []
-    if is_hook:
-        paths += [path for path in revision.changed if is_inside(path, top) and not (
-            DOCUMENTS.search(path)
-            or context.arguments and KEPT_FILES.search(path) and os.path.lexists(path))]
-    for path in paths:
-        place = path
-        while not holds_configuration(place) and is_inside(os.path.dirname(place), top):
-            place = os.path.dirname(place)
-        if not (os.path.isfile(path) or path in revision.changed):
-            found.append(path)
-        elif configuration_files(module_of_unit(place, unit_in(place)) or place):
-            found.append(place)
-    if is_hook and paths:
-        tree = Directories(top)
-        found += [top] if is_stack(top) else [
-            os.path.join(top, name) for name in (touched_stacks(tree, paths) if tree.stacks else ())
-            if tree.stacks.get(os.path.join(top, name)) in tree.working]
-    return [os.path.relpath(place, top) for place in dict.fromkeys(found)]
+    since, is_hook = context.options["since"], bool(os.environ.get("PRE_COMMIT"))
+    new = INDEX if is_hook else WORK_TREE
+    if since == "HEAD" and os.environ.get("PRE_COMMIT_FROM_REF"):  # pre-commit checks a range
+        new = os.environ.get("PRE_COMMIT_TO_REF") or "HEAD"
+        since = f"{os.environ['PRE_COMMIT_FROM_REF']}...{new}"
+    found = [context.comparison(since, new)] if is_hook or not context.arguments else []
+    unused = found[0].unused_files() if found and context.arguments else []
+    here = Snapshot(context.directory)
+    for name in context.arguments:
+        path = place = os.path.normpath(os.path.join(here.top, name))
+        if is_hook and path not in unused:
+            continue
+        while not (os.path.isdir(path) or here.has_files(place) or is_inside(here.top, place)):
+            place = os.path.dirname(place)  # as for env/prod.tfvars
+        found.append(context._replace(directory=here.shown(place)).comparison(since, new))
+        if not (os.path.exists(path) or found[-1].old.disk.exists(path)):
+            raise MinigraphError(f"{name} does not exist", "Name an existing directory or file.")
+    return [*{each.new.top: each for each in found}.values()]
+
+
+def review_changes(context: Setting) -> ReviewAnswer:
+    """Review what has changed since a revision, in the stacks that the change touches."""
+    comparisons, here = asked_comparisons(context), Snapshot(context.directory)
+    pairs: dict[str, StackPair] = {}
+    left_out, problems, ends = [], [], []
+    for change in comparisons:
+        if not (change.new.stacks or change.new.directories or change.changed
+                or os.environ.get("PRE_COMMIT")):
+            raise ConfigError("No configuration files", what_is_here(change.new.top))
+        document = touched_document(change)
+        rank = {each["stack"]: each["wave"] for each in document["touched"]}
+        for pair in sorted(change.pairs.values(), key=lambda each: rank.get(each.name, math.inf)):
+            pairs[here.name(pair.stack)] = pair
+        others = {each.new.top for each in comparisons} - {change.new.top}
+        skipped = {path for path in change.changed if os.path.dirname(path) in others
+                   or context.arguments and not is_inside(path, change.new.top)}
+        left_out += [each._replace(stack=here.name(os.path.normpath(os.path.join(
+            change.new.top, each.stack)))) for each in change.not_compared(skipped)]
+        problems += change.problems()
+        ends += [each for each in document.get("not_known", ())
+                 if change.is_above and each["address"] in rank]
+    result = merged_reviews((pair.directory, pair.review) for pair in pairs.values())
+    scope = "" if [*pairs] == ["."] else f" of {counted(len(pairs), 'touched stack')}"
+    return ReviewAnswer(
+        with_problems_between(result, problems), scope if pairs else "; no stack is touched",
+        present(not_known=ends),
+        [each._replace(stack=name) for name, pair in pairs.items() for each in pair.changes],
+        left_out, {name: [*pair.ways.values()] for name, pair in pairs.items()})
 
 
 def cmd_review(context: Setting) -> int:
-    """Show which dependencies are missing, before an apply fails because of them.
+    """Show what will or may go wrong: missing dependencies, loops, lost data.
 
+    With -since or -plan, also show what that change destroys or replaces.
     To silence a block's findings, put "# minigraph:ignore REASON" above it.
     """
-    options = context.options
-    since = "" if options["plan"] else options["since"]
-    if since == "HEAD" and os.environ.get("PRE_COMMIT_FROM_REF"):  # pre-commit checks a range
-        since = f"{os.environ['PRE_COMMIT_FROM_REF']}...{os.environ.get('PRE_COMMIT_TO_REF', '')}"
-    revision = Revision(context.directory, since) if since else None
-    is_hook = revision and bool(os.environ.get("PRE_COMMIT"))
-    if revision and (is_hook or context.arguments):
-        context = context._replace(arguments=changed_places(context, revision, bool(is_hook)))
-    is_idle = options["plan"] or is_hook and not context.arguments
-    asked = Checked([], []) if is_idle else asked_directories(context)
-    directories = [directory for directory, _ in asked.stacks]
-    for directory in directories:
-        if not configuration_files(directory):
-            raise ConfigError(f"No configuration files in {directory}", what_is_here(directory))
-    reviewed = partial(review_since, revision) if revision else review_config
-    result = review_plan(context, options["plan"]) if options["plan"] else merged_reviews(
-        (directory, reviewed(load())) for directory, load in asked.stacks)
-    between_stacks = asked.problems
-    result.problems.extend(errors_among(between_stacks))
-    for each in between_stacks:  # JSON and SARIF have to show these too
-        place = each.place or Place(context.directory or ".", 0)
-        result.findings.append(Finding("between-stacks", each.severity, "", "", f"{each.summary}.",
-                                       each.detail.rpartition("\n")[2], place.file, place.line))
-    context.view.diagnostics(result.problems)
-    shown = [item for item in result.findings if options["all"] or item.level != "note"]
+    options, whole = context.options, context.options["all"]
+    question = review_changes if options["since"] else review_files
+    answer = review_plan(context) if options["plan"] else question(context)
+    context.view.diagnostics(answer.result.problems)
     if options["format"] == "sarif":
-        context.view.document(sarif_document(shown))
+        context.view.note(text_of(left_out_lines(answer.not_compared)))
+        context.view.document(sarif_document(answer.shown(whole)))
     else:
-        number = counted(len(alike(shown)), "finding") if shown else "No findings"
-        looked_at = counted(result.checked - result.data_sources, "resource")
-        if result.data_sources:
-            looked_at += f" and {counted(result.data_sources, 'data source')}"
-        if len(directories) > max(1, len(context.arguments)):
-            looked_at += f" of {len(directories)} stacks"
-        if asked.absent:
-            looked_at += f"; {counted(asked.absent, 'stack')} without files to check"
-        if len(shown) < len(result.findings):
-            looked_at += f"; -all has {len(alike(result.findings)) - len(alike(shown))} more"
-        if result.missing:
-            looked_at += f"; {counted(result.missing, 'module')} not here, so not checked"
-        documents = [finding._asdict() for finding in shown]
-        context.answer({"findings": documents, "checked": result.checked, **asked.facts,
-                        **present(destroyed=result.destroyed)},
-                       f"{findings_text(shown)}\n{number} in {looked_at}.\n".lstrip())
-    if errors_among(result.problems):
+        context.answer(answer.document(whole), answer.text(whole))
+    if errors_among(answer.result.problems):
         return 1
-    return 2 if shown else 0
+    return 2 if answer.shown(whole) else 0
 
 
 MOST_PATHS = 20  # the maximum number of paths that ``minigraph why -all`` prints
@@ -17951,163 +21431,98 @@ class Question(NamedTuple):
     root: Optional[ModuleInstance] = None  # evaluates the configuration, if it is a single stack
 
 
-def compared(context: Setting) -> tuple[list[str], list[Revision]]:
-    """Return the two directories to compare, and any temporary git checkouts made for them."""
+class DiffAnswer(NamedTuple):
+    """The difference between two revisions, as JSON and as text, with the errors in the new one."""
+
+    document: Document
+    lines: list[str]
+    errors: list[Diagnostic]
+
+
+def stack_diff(pair: StackPair, since: str, whole: bool,
+               not_compared: Sequence[NotCompared]) -> DiffAnswer:
+    """Return the difference between two revisions of a stack."""
+    earlier, causes = reading_errors(pair.old), config_graph(pair.new)[1]
+    is_there = pair.new.sources and not is_unreadable(pair.new)
+    order = order_change(pair.old if is_there else pair.new, pair.new)
+    findings = [each for each in merged_reviews([(pair.directory, pair.review)]).findings
+                if each.level != "note" and each.rule != "invalid"]
+    forecast = forecast_document(pair.changes, not_compared)
+    text = order_change_text(order, whole) if is_there else ""
+    text += f"\nNew findings:\n\n{findings_text(findings)}" if findings else ""
+    return DiffAnswer(
+        {**change_document(order), "same": not any(order) and "destroyed" not in forecast,
+         **forecast, "errors_before": len(earlier),
+         "findings": [finding._asdict() for finding in findings], **open_facts(causes)},
+        forecast_lines(pair, since, not_compared) + text.splitlines(),
+        pair.errors + errors_among(check_config(pair.new, causes)))
+
+
+def diff_between_stacks(change: Comparison) -> DiffAnswer:
+    """Return which edges between stacks come and go, and which stacks a change touches."""
+    before, after = orders = stack_order(change.old), stack_order(change.new)
+    then, now = ({edge: Told(*edge, cause_text(cause, side.files))
+                  for edge, cause in sorted(side.causes.between_stacks.items())} for side in orders)
+    order = OrderChange([now[edge] for edge in now if edge not in then],
+                        [then[edge] for edge in then if edge not in now], {}, {},
+                        sorted(after.deps.keys() - before.deps.keys()), [])
+    touched = touched_document(change)
+    lines = edge_changes(order) or ["The edges between the stacks are the same.", ""]
+    return DiffAnswer({**change_document(order), "same": not (any(order) or change.removed),
+                       **touched, "stacks": {}, "errors_before": 0, "findings": []},
+                      lines + touched_lines(touched), [])
+
+
+def whole_diff(change: Comparison, since: str, whole: bool) -> DiffAnswer:
+    """Return the difference at the top, and then the one inside each touched stack below it."""
+    own = None if change.is_above else change.own_pair()
+    if own and not (own.old.sources or own.new.sources or own.not_compared):
+        raise ConfigError("No configuration files", what_is_here(change.new.top))
+    left_out = change.not_compared()
+    general = [each for each in left_out if each.stack == "."]
+    document, lines, errors = stack_diff(own, since, whole, general) if own else (
+        diff_between_stacks(change))
+    lines += [] if own else ["", *left_out_lines(general)][:-1]
+    for pair in change.pairs.values():
+        if pair is not own:
+            inner = stack_diff(pair, since, whole, [*dict.fromkeys(pair.not_compared)])
+            document.setdefault("stacks", {})[pair.name] = inner.document
+            document["same"] &= inner.document["same"]
+            for key in ("errors_before", "findings"):
+                document[key] += inner.document[key]
+            lines += ["", f"Inside {pair.name}:", *(f"  {line}".rstrip() for line in inner.lines)]
+            errors += [from_outside(item, pair.directory) for item in inner.errors]
+    changes = [each for pair in change.pairs.values() for each in pair.changes]
+    return DiffAnswer({**document, **forecast_document(changes, left_out)}, lines, errors)
+
+
+def cmd_diff(context: Setting) -> int:
+    """Show what a change does to each object, and how it alters the order."""
     names = context.arguments or ["HEAD"]
     end = re.fullmatch(r"[^.].*?\.\.\.?([^.].*)", names[0])
     if end and len(names) == 1 and end[1] != "HEAD":  # main...topic compares two commits
         names = [names[0], end[1]]
     if len(names) == 2 and all(os.path.isdir(context.path(name)) for name in names):
-        return [context.path(name) for name in names], []
-    copies = [Revision(context.directory, name) for name in names]
-    places = [copy.place(context.directory) for copy in copies]
-    return [*places, context.directory or "."][:2], copies
-
-
-def cmd_diff(context: Setting) -> int:
-    """Show what a change destroys, and how it alters the order."""
-    (old, new), copies = compared(context)
-    below = stacks_below(new, context.variables)
-    if below:
-        return show_stacks_diff(context, old, below, copies)
-    configs = [load_stack_or_unit(place, context.variables) for place in (old, new)]
-    if not any(config.sources or config.problems for config in configs):
-        raise ConfigError("No configuration files", what_is_here(new))
-    document, text, status = stack_diff(context, context.directory if copies else new, *configs)
-    context.answer(document, text)
-    return status
-
-
-def stack_diff(context: Setting, directory: str, old: Config, new: Config
-               ) -> tuple[Document, str, int]:
-    """Return the difference between two versions of a stack as JSON and as text, and the status."""
-    earlier = reading_errors(old)
-    after = merged_reviews([(directory, review_change(old, new))])
-    causes = config_graph(new)[1]
-    if after.problems and any(scope.config.incomplete for scope in causes.scopes.values()):
-        raise ConfigError(after.problems)
-    if earlier:
-        context.view.note(wrapped(
-            f"The old configuration has errors, such as: {earlier[0].summary}. So some of"
-            " what follows may not be new.") + "\n\n")
-    errors = errors_among(check_config(new, causes))
+        change = Comparison(*(Snapshot(context.path(name), context.variables) for name in names))
+    else:
+        change = context.comparison(names[0], [*names, WORK_TREE][1])
+    document, lines, errors = whole_diff(change, names[0].removesuffix("..."),
+                                         context.options["all"])
+    status = note_on_touched(context, change) if change.is_above else 0
     context.view.diagnostics(errors)
-    change = order_change(old, new)._replace(destroyed=list(after.destroyed))
-    findings = [finding for finding in after.findings if finding.level != "note"]
-    found = f"\nNew findings:\n\n{findings_text(findings)}" if findings else ""
-    return ({**change_document(change), "errors_before": len(earlier),
-             "findings": [finding._asdict() for finding in findings], **open_facts(causes)},
-            order_change_text(change, context.options["all"]) + found, 1 if errors else 0)
-
-
-def change_document(change: OrderChange) -> Document:
-    """Return a change of the order for ``diff -json``."""
-    return {"same": not any(change), "came": [edge._asdict() for edge in change.came],
-            "gone": [edge._asdict() for edge in change.gone],
-            "now_waits": {node: sorted(found) for node, found in change.now_waits.items()},
-            "no_longer_waits": {node: sorted(found) for node, found in change.no_longer.items()},
-            "added": change.added, "removed": change.removed, **present(destroyed=change.destroyed)}
-
-
-def differing_files(old: str, new: str, copies: list[Revision]) -> list[str]:
-    """Return the files that differ between two directories, as paths in the new one."""
-    import filecmp
-    if len(copies) == 1:
-        return copies[0].changed
-    if copies:
-        return [os.path.join(copies[1].root, name) for name in git_names(
-            copies[0].top, "diff", "--name-only", "--no-renames",
-            *(each.commit for each in copies))]
-    names = set()
-    for top in (old, new):
-        for place, below, files in os.walk(top):
-            below[:] = [name for name in below if name not in TOOL_FOLDERS]
-            names |= {os.path.relpath(os.path.join(place, name), top) for name in files}
-    same = filecmp.cmpfiles(old, new, names, shallow=False)[0]
-    return [os.path.join(new, name) for name in sorted(names.difference(same))]
-
-
-def show_stacks_diff(context: Setting, old: str, below: StackOrder, copies: list[Revision]) -> int:
-    """Show which edges between stacks come and go, then what changes inside the touched stacks."""
-    before, tree = stacks_below(old, context.variables), below.directories
-    then, now = ({edge: Told(*edge, cause_text(cause, side.files))
-                  for edge, cause in sorted(side.causes.between_stacks.items())} if side else {}
-                 for side in (before, below))
-    former = {before.directories.name(stack): stack
-              for stack in before.directories.stacks} if before else {}
-    change = OrderChange([now[edge] for edge in now if edge not in then],
-                         [then[edge] for edge in then if edge not in now], {}, {},
-                         sorted(below.deps.keys() - former.keys()), [])
-    drawn, status = asked_stacks(context._replace(
-        options={**context.options, "full": True, "type": ""}), below)
-    touched = touched_stacks(tree, differing_files(old, tree.top, copies))
-    document = touched_document(below.deps, touched, sorted(former.keys() - below.deps.keys()))
-    lines = [*(edge_changes(change) or ["The edges between the stacks are the same.", ""]),
-             *touched_lines(document)]
-    inside: Document = {}
-    for stack, module in sorted(tree.stacks.items()):
-        name = tree.name(stack)
-        if not before or name not in touched or name not in former:
-            continue
-        text, place = "Its module is not here, so it was not compared.", tree.name(module or stack)
-        try:
-            if module in tree.working and before.directories.stacks[former[name]]:
-                inside[name], text, failed = stack_diff(
-                    context, context.path(place), before.directories.load(former[name]),
-                    tree.load(stack))
-                status = max(status, failed)
-        except ConfigError as error:
-            context.view.diagnostics(error.diagnostics)
-            text, status = "Its files have errors, so it was not compared.", 1
-        lines += ["", f"Inside {name}:", *(f"  {line}".rstrip() for line in text.splitlines())]
-    is_same = not (any(change) or document["removed"]) and all(
-        each["same"] for each in inside.values())
-    context.answer({**change_document(change), "same": is_same, **document, "stacks": inside,
-                    "errors_before": sum(each["errors_before"] for each in inside.values()),
-                    "findings": [each for found in inside.values() for each in found["findings"]],
-                    **drawn.facts}, text_of(lines))
-    return status
-
-
-def edge_changes(change: OrderChange) -> list[str]:
-    """Return the lines that list the edges that come and go."""
-    lines = []
-    for title, told in (("New edges:", change.came), ("Edges that are gone:", change.gone)):
-        if told:
-            lines += [title, *(f"  {edge.address} needs {edge.needs}: {edge.cause}"
-                               for edge in told), ""]
-    return lines
-
-
-def order_change_text(change: OrderChange, whole: bool) -> str:
-    """Describe how the dependency order changed. If ``whole`` is set, do not truncate lists."""
-    if not any(change):
-        return "The order is the same.\n"
-    lines = edge_changes(change)
-    if change.destroyed:
-        lines[:0] = ["An apply destroys:", *(f"  {name}" for name in change.destroyed), ""]
-    for title, waits in (("So these now wait, and did not before:", change.now_waits),
-                         ("So these no longer wait:", change.no_longer)):
-        if waits:
-            lines += [title, *(f"  {node} for {some(sorted(found), len(found) if whole else 3)}"
-                               for node, found in waits.items()), ""]
-    for title, names in (("New:", change.added), ("Gone:", change.removed)):
-        if names:
-            lines += [title, *(f"  {name}" for name in names), ""]
-    if not (change.now_waits or change.no_longer or change.destroyed):
-        lines += ["What was there before runs in the same order.", ""]
-    return text_of(lines[:-1])
+    context.answer(document, text_of(lines))
+    return 1 if errors else status
 
 
 def asked_causes(context: Setting) -> Question:
     """Build the ``why`` command's graph from a saved plan, a tree of stacks or a single stack."""
-    if context.options["plan"]:
-        steps = steps_of_plan(context, context.options["plan"])
+    if context.is_about_change:
+        steps = steps_of_plan(context)
         if len(context.arguments) == 2:
             context.view.note(text_of(wrapped(f"Note: {note}") for note in steps.notes))
         names: Deps = {name: set() for name in steps.steps}
         groups = [asked_nodes(context, name, names) for name in context.arguments]
-        rules = functools.lru_cache(maxsize=None)(partial(rule_between, steps))
+        rules = functools.cache(partial(rule_between, steps))
         return Question(contracted_around(steps.deps, set(names), groups),
                         lambda edge: rules(*edge))
     below = stacks_below(context.directory, context.variables)
@@ -18216,38 +21631,17 @@ def edge_documents(edges: Iterable[Edge], cause: EdgeCause) -> list[Document]:
 
 def edge_lines(context: Setting, edges: Iterable[Edge], cause: EdgeCause) -> str:
     """Format each edge as a line like "A needs B: vpc_id = B.id (main.tf:12)"."""
-    verb = "waits for" if context.options["destroy"] or context.options["plan"] else "needs"
+    verb = "waits for" if context.options["destroy"] or context.is_about_change else "needs"
     return "\n".join(f"{edge[0]} {verb} {edge[1]}: {cause(edge)}" for edge in edges)
-
-
-def causes_text(causes: Sequence[Document]) -> str:
-    """Format each root cause in a plan, followed by the resources that it changes."""
-    changed = {address for cause in causes for outcome in ORDER
-               for address in cause.get(outcome, ())}
-    if not changed:
-        return "This plan changes no resource.\n"
-    lines = [f"{counted(len(changed), 'change')}, {counted(len(causes), 'cause')}:"]
-    for cause in causes:
-        lines.append(cause["text"])
-        lines += [f"  {outcome} {len(cause[outcome])}: {some(cause[outcome], 3)}"
-                  for outcome in ORDER if outcome in cause]
-    return text_of(lines)
 
 
 def why_changed(context: Setting) -> Document:
     """Explain all the changes in a plan, or only those for the name on the command line."""
-    name = context.options["plan"]
-    if is_own_plan(context.path(name)):
-        own = load_plan(context, name)
-        plan = read_shown_plan(compact_json(plan_document(own)).encode(), name)
-        config = own.stack.config
-    else:
-        plan, config = read_planned(context, name)
-        notes = [note for note in plan.notes if note != FLAG_UNKNOWN]
-        context.view.note("".join(wrapped(f"Note: {note}") + "\n\n" for note in notes))
-    planned = planned_configuration(config, plan.tool)
-    _copy, old = before_plan(context, config)
-    if old and not old.sources:
+    change = plan, planned, old = asked_change(context)
+    config = change.config
+    context.view.note("".join(wrapped(f"Note: {note}") + "\n\n" for note in plan.notes
+                              if note != FLAG_UNKNOWN))
+    if old and not old.sources and context.options["plan"]:
         raise ConfigError(f"{context.options['since']} has no configuration in this directory",
                           "Run this command in the directory where the plan was made.")
     way = WayBack(plan, planned, old)
@@ -18268,11 +21662,8 @@ def why_changed(context: Setting) -> Document:
 
 def cmd_why(context: Setting) -> int:
     """Show why one thing waits for another, or what causes the changes in a plan."""
-    if context.options["since"] and not context.options["plan"]:
-        raise MinigraphError("-since needs -plan=FILE here", "It finds the edits behind a plan. To"
-                             ' compare the order of two revisions, use "minigraph diff".')
     changed: Document = {}
-    if context.options["plan"] and len(context.arguments) < 2:
+    if context.is_about_change and len(context.arguments) < 2:
         changed = why_changed(context)
     if "causes" in changed:
         context.answer(changed, causes_text(changed["causes"]))
@@ -18281,7 +21672,7 @@ def cmd_why(context: Setting) -> int:
         raise MinigraphError(
             '"minigraph why" needs a name',
             "Pass one resource address to see what it waits for, or two to see why the first waits"
-            " for the second. The address is optional only with -plan=FILE.")
+            " for the second. The address is optional only with -plan or -since.")
     question = asked_causes(context)
     first, *others = [asked_nodes(context, name, question.deps) for name in context.arguments]
     if others:
@@ -18522,7 +21913,8 @@ COMMANDS = {
     "diff": Command(cmd_diff, "[REVISION|OLD NEW]", "all json var var-file"),
     "order": Command(cmd_order, "[ADDRESS]",
                      "all full since plan destroy type json var var-file"),
-    "graph": Command(cmd_graph, "", "json focus depth type full draw-cycles plan var var-file"),
+    "graph": Command(cmd_graph, "",
+                     "json focus depth type full draw-cycles plan since var var-file"),
     "plan": Command(cmd_plan, "", f"out detailed-exitcode {PLANNING}"),
     "apply": Command(cmd_apply, "[PLANFILE]", f"auto-approve {PLANNING} {WRITING}"),
     "destroy": Command(cmd_destroy, "", f"auto-approve {PLANNING} {WRITING}"),
@@ -18720,7 +22112,8 @@ def run_command(argv: Sequence[str]) -> int:
                 "There is no such directory.")
             raise MinigraphError(f"-chdir={directory} is not a directory", advice)
         view.doing(f"Reading {directory or os.getcwd()}")
-        return COMMANDS[name].run(Setting(options, arguments, directory, view))
+        with ExitStack() as opened:
+            return COMMANDS[name].run(Setting(options, arguments, directory, view, opened, {}))
     except RecursionError:
         view.diagnostics([Diagnostic("Nested too deeply", "A list or object has too many levels.")])
     except MinigraphError as error:
@@ -18755,11 +22148,11 @@ def leave(status: int) -> None:
     os._exit(status)
 
 
-def main(argv: Optional[Sequence[str]] = None) -> int:
-    """Run one command and return its exit status."""
+def exit_status(argv: Sequence[str]) -> int:
+    """Run one command. An interrupt and a closed pipe become an exit status too."""
     open_streams()
     try:
-        return run_command(sys.argv[1:] if argv is None else argv)
+        return run_command(argv)
     except BrokenPipeError:
         os.dup2(os.open(os.devnull, os.O_WRONLY), 1)  # keeps the flush at exit from failing too
         return 141
@@ -18767,10 +22160,19 @@ def main(argv: Optional[Sequence[str]] = None) -> int:
         return 130
 
 
+def main(argv: Optional[Sequence[str]] = None) -> int:
+    """Run one command and return its exit status. Nothing of it is remembered."""
+    try:
+        return exit_status(sys.argv[1:] if argv is None else argv)
+    finally:
+        for cache in CACHES:
+            cache.cache_clear()
+
+
 def command() -> None:
     """Run the program and exit. This is the entry point of the ``minigraph`` console script."""
     gc.disable()
-    leave(main())
+    leave(exit_status(sys.argv[1:]))
 
 
 if __name__ == "__main__":

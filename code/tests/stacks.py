@@ -4,8 +4,12 @@ Resources are terraform_data and data sources terraform_remote_state, which the 
 """
 from __future__ import annotations
 
+import json
 import os
 import re
+import shutil
+import subprocess
+import textwrap
 
 from support import InStack, drawn, write
 
@@ -53,3 +57,67 @@ class Stacks(InStack):
         """Return which of a, b, c and d a resource waits for that has this expression as its input."""
         text = f'resource "terraform_data" "x" {{\n  input = {expression}\n}}\n'
         return self.arrows(plain("a b c d") + text).replace("x>", "")
+
+
+class Committed(Stacks):
+    """Specs on a change of the work tree since a commit."""
+
+    def git(self, words):
+        subprocess.run(["git", "-C", self.directory, "-c", "user.name=t", "-c", "user.email=t@example.invalid",
+                        *words.split()], check=True, capture_output=True)
+
+    def commit(self, texts):
+        self.files(texts)
+        for words in ("init -q", "add -A", "commit -qm next"):
+            self.git(words)
+
+    def found(self, texts, *words):
+        """Return the rule and the advice of each finding that these files add."""
+        self.files(texts)
+        answer = json.loads(self.run_main("review", "-json", "-since=HEAD", *words).out)
+        return [(each["rule"], " ".join(each["fix"].split())) for each in answer["findings"]]
+
+    def reviewed(self, texts, *words):
+        """Return the exit status and the JSON of a review after these files are written."""
+        self.files(texts)
+        ran = self.run_main("review", "-json", "-since=HEAD", *words)
+        return ran.status, json.loads(ran.out)
+
+
+class Edited(Stacks):
+    """Specs on an edit that need no git: the two revisions are the directories old and new."""
+
+    def compared(self, texts, *words):
+        """Run diff on files in which each «OLD¦NEW» marks an edit. A file without text is not there."""
+        texts = {"main.tf": texts} if isinstance(texts, str) else texts
+        for side, kept in (("old", r"\1"), ("new", r"\2")):
+            shutil.rmtree(self.path(side), ignore_errors=True)
+            os.mkdir(self.path(side))
+            chosen = {f"{side}/{name}": re.sub(r"(?s)«(.*?)¦(.*?)»", kept, textwrap.dedent(text)) for name, text in texts.items()}
+            self.files({name: text for name, text in chosen.items() if text})
+        return self.run_main("diff", "old", "new", *words)
+
+    def answer(self, texts, *words):
+        """Return the JSON of ``compared``."""
+        return json.loads(self.compared(texts, "-json", *words).out)
+
+    def forecast(self, texts, *words):
+        """Return the changes as "replace a, update? b[0]", without the types. The "?" marks what is not sure."""
+        return ", ".join(f"{each['action']}{'' if each['sure'] else '?'} " + re.sub(r"\w+_\w+\.", "", each["address"])
+                         for each in self.answer(texts, *words)["changes"])
+
+    def rules(self, texts):
+        """Return the rules of the new findings."""
+        return " ".join(each["rule"] for each in self.answer(texts)["findings"])
+
+    def left_out(self, texts):
+        """Return a line for all that is not compared."""
+        return "\n".join(f"{each['address']}: {each['reason']}" for each in self.answer(texts)["not_compared"])
+
+
+def block(heading: str, *lines: str) -> str:
+    """Return a block with one argument on each line. A heading such as "x_y.z" stands for a resource."""
+    if " " not in heading and "." in heading:
+        *mode, kind, name = heading.split(".")
+        heading = f'{"".join(mode) or "resource"} "{kind}" "{name}"'
+    return "\n".join([f"{heading} {{", *(textwrap.indent(line.rstrip("\n"), "  ") for line in lines), "}\n"])

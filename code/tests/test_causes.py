@@ -390,8 +390,9 @@ class NotEveryCauseIsAnEdit(unittest.TestCase):
         found = causes(text, change("cloud_net.old", "delete", {"name": "n", "id": "1"}, {}, reason=GONE),
                        change("cloud_net.new", "create", {}, {"name": "n", "id": main.LATER}),
                        change("x_y.z", "update", {"net": "1"}, {"net": main.LATER}))
-        self.assertTrue(found.startswith(
-            "cloud_net.new is new, and cloud_net.old with the same name is destroyed; to keep the object, write a moved block"))
+        self.assertEqual(found, "cloud_net.new is new, and looks like cloud_net.old, which is destroyed; to keep its objects,"
+                                " write a moved block (main.tf:1)\n  removes 1: cloud_net.old\n  updates 1: x_y.z"
+                                "\n  adds 1: cloud_net.new")
         moved = change("cloud_net.new", "no-op", {"name": "n"}, {"name": "n"}, previous="cloud_net.old")
         self.assertEqual(main.explain(way_of(text, [moved])[0]), [])
 

@@ -3,32 +3,13 @@ from __future__ import annotations
 
 import json
 import os
-import subprocess
 import unittest
 
-from stacks import Stacks
+from stacks import Committed
 
 BUCKET = 'resource "aws_s3_bucket" "logs" { bucket = "logs" }\n'
 CALL = 'module "a" { source = "./m" }\n'
 RACE = 'resource "aws_iam_role" "r" { name = "app" }\nresource "aws_iam_role_policy" "p" { role = "app" }\n'
-
-
-class Committed(Stacks):
-
-    def git(self, words):
-        subprocess.run(["git", "-C", self.directory, "-c", "user.name=t", "-c", "user.email=t@example.invalid",
-                        *words.split()], check=True, capture_output=True)
-
-    def commit(self, texts):
-        self.files(texts)
-        for words in ("init -q", "add -A", "commit -qm next"):
-            self.git(words)
-
-    def found(self, texts, *words):
-        """Return the rule and the advice of each finding that these files add."""
-        self.files(texts)
-        answer = json.loads(self.run_main("review", "-json", "-since=HEAD", *words).out)
-        return [(each["rule"], " ".join(each["fix"].split())) for each in answer["findings"]]
 
 
 class WhatItDestroys(Committed):
@@ -141,7 +122,7 @@ class WhichStacksItTouches(Committed):
 
     def test_diff_has_the_edges_between_stacks_and_then_what_changes_inside(self):
         self.files({"app/terragrunt.hcl": "", "old/main.tf": 'output "a" { value = 1 }'})
-        self.assertRegex(self.done("diff"), r"(?s)\AEdges that are gone:\n  app needs net.*Inside old:\n  An apply destroys")
+        self.assertRegex(self.done("diff"), r"(?s)\AEdges that are gone:\n  app needs net.*Inside old:\n  Forecast.*1 to delete")
 
 
 if __name__ == "__main__":

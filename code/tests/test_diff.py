@@ -11,6 +11,7 @@ from support import FIXTURES, InStack, write
 STACK = (FIXTURES / "release" / "main.tf").read_text(encoding="utf-8")
 WAITS = "  depends_on    = [aws_iam_role_policy_attachment.read_releases]\n"
 INSTANCE = 'resource "aws_instance" "app" {\n'
+SAME = "No object changes.\nThe order is the same.\n"
 FIXED = STACK.replace(INSTANCE, INSTANCE + WAITS)
 
 
@@ -48,16 +49,16 @@ class TheCauseOfAPlan(InRepository):
         told = self.done("why", f"-plan={FIXTURES / 'release' / 'new-domain.tfplan'}", "-since=HEAD")
         self.assertIn('var.domain: "shop.example" is now "store.example" (main.tf:9)', told)
 
-    def test_a_revision_without_a_plan_is_refused(self) -> None:
+    def test_without_a_plan_the_question_is_about_the_forecast(self) -> None:
         outcome = self.run_main("why", "aws_lb.site", "-since=HEAD")
         self.assertEqual(2, outcome.status)
-        self.assertIn("-since needs -plan=FILE", outcome.err)
+        self.assertIn("The forecast does not change aws_lb.site", outcome.err)
 
 
 class TheOrder(InRepository):
     def test_a_comment_changes_nothing(self) -> None:
         write(self.directory, "main.tf", "# why\n" + STACK)
-        self.assertEqual(self.done("diff"), "The order is the same.\n")
+        self.assertEqual(self.done("diff"), SAME)
 
     def test_a_new_edge_has_its_argument_and_what_it_does(self) -> None:
         write(self.directory, "main.tf", FIXED)
@@ -85,13 +86,13 @@ moved {
   to   = x_y.n[0]
 }
 """)
-        self.assertEqual("The order is the same.\n", self.done("diff"))
+        self.assertEqual(SAME, self.done("diff"))
 
     def test_links_are_followed(self) -> None:
         write(self.top, "shared.tf", 'resource "x_y" "shared" { role = aws_iam_role.app.id }\n')
         os.symlink("../shared.tf", self.path("shared.tf"))
         self.commit(STACK)
-        self.assertEqual("The order is the same.\n", self.done("diff"))
+        self.assertEqual(SAME, self.done("diff"))
 
     def test_a_submodule_is_read_as_it_is_now(self) -> None:
         os.makedirs(self.path("m"))
@@ -100,7 +101,7 @@ moved {
         for words in (["init", "-q"], ["add", "-A"], ["commit", "-qm", "x"]):
             subprocess.run([*git, *words], check=True)
         self.commit('module "m" { source = "./m" }\n')
-        self.assertEqual("The order is the same.\n", self.done("diff"))
+        self.assertEqual(SAME, self.done("diff"))
 
     def test_a_module_that_called_itself_counts_as_an_earlier_error(self) -> None:
         self.commit('module "m" { source = "./" }\n')
@@ -131,7 +132,7 @@ moved {
     def test_a_moved_block_keeps_its_edges(self) -> None:
         write(self.directory, "main.tf", STACK.replace("aws_lb.site", "aws_lb.shop").replace('"aws_lb" "site"', '"aws_lb" "shop"')
               + "moved {\n  from = aws_lb.site\n  to   = aws_lb.shop\n}\n")
-        self.assertEqual(self.done("diff"), "The order is the same.\n")
+        self.assertEqual(self.done("diff"), SAME)
 
     def test_two_directories_or_two_revisions(self) -> None:
         os.makedirs(self.path("../other"))
@@ -177,7 +178,7 @@ class OnlyWhatIsNew(InRepository):
               {"Modules": [{"Key": "m", "Source": "s", "Dir": ".terraform/modules/m"}]})
         write(self.path(".terraform/modules/m"), "main.tf", 'resource "cloud_lamp" "a" {}\n')
         self.commit(STACK + 'module "m" {\n  source = "example/m/cloud"\n}\n')
-        self.assertEqual(self.done("diff"), "The order is the same.\n")
+        self.assertEqual(self.done("diff"), SAME)
 
 
 if __name__ == "__main__":

@@ -221,8 +221,7 @@ def findings(plan: RealPlan, text: str, **values: dict[str, Any]) -> list[Findin
         before, after = values.get(change.address.rpartition(".")[2], ({}, {}))
         changes.append(change._replace(before=before, after=after))
     plan, config = plan._replace(changes=changes), config_of(text)
-    losses = [finding for _, finding in main.planned_losses(main.WayBack(plan, config))]
-    return losses + main.plan_findings(plan, main.real_graph(plan, config), config)
+    return [finding for _, finding in main.change_findings(main.WayBack(plan, config))]
 
 
 class Dangers(unittest.TestCase):
@@ -283,7 +282,7 @@ class Dangers(unittest.TestCase):
         changes = [change._replace(**{side: held}) for change, side in zip(plan.changes, ("before", "after"))]
         plan, config = plan._replace(changes=changes), config_of('resource "aws_subnet" "s" { for_each = { b = 1 } }')
         self.assertEqual([("renamed", 'moved {\n  from = aws_subnet.s["a"]\n  to   = aws_subnet.s["b"]\n}')],
-                         [(item.rule, item.fix) for _, item in main.planned_losses(main.WayBack(plan, config))])
+                         [(item.rule, item.fix) for _, item in main.change_findings(main.WayBack(plan, config))])
 
     def test_a_new_one_under_a_name_still_taken(self) -> None:
         plan = plan_of({"aws_role.r": "create, delete"}, {"aws_role.r": "^"})
