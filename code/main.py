@@ -311,9 +311,16 @@ class Origin(NamedTuple):
     reason: str = "minigraph cannot compute"  # completes the sentence "It needs NAME, which ..."
     resource: str = ""  # the object to wait for; this is empty if the value is not in the files
     delay: Optional["Use"] = None  # the reference that keeps a data source from being read early
+    place: str = ""  # the file and line, if the name alone does not lead there
+
+    @property
+    def told(self) -> str:
+        """The end of the sentence "It needs ..."."""
+        return f"{self.name}{self.place and f' at {self.place}'}, which {self.reason}"
 
 
-NO_ORIGIN = Origin("an expression")
+NO_ORIGIN = Origin("a value")
+HAS_ERROR = "has an error that a real plan will explain"
 
 
 class Unknown:
@@ -2209,6 +2216,8 @@ class Typed(NamedTuple):
 class InvalidValue(ConfigError):
     """The real tools refuse this expression too. Nothing else makes try() fall back."""
 
+    origin: Optional[Origin] = None  # set if the fault is in a data file
+
 
 class LimitReached(ConfigError):
     """A value is too large, or computing it is too much work."""
@@ -2573,8 +2582,6 @@ def convert_collection(value: Value, kind: Value) -> Value:
     require(isinstance(value, form), "a list" if form is list else "a map or an object")
     loose = type(value) if isinstance(value, (LooseList, LooseMap)) else form
     if isinstance(kind, (ListValue, Map)):
-        if not isinstance(kind, SetValue):
-            in_order(value)
         items = [convert(item, kind.element)
                  for item in (value if form is list else value.values())]
         if any(leaf is ANY for leaf in leaves_of(type_outline(kind))):
@@ -2633,9 +2640,22 @@ def set_of(items: list[Value], kind: Value) -> Value:
         return unknown_from("toset", [items], kind).but(refined=True)
     unique = list({identity_of(item): item for item in items}.values())
     if isinstance(kind.element, (list, dict)):
-        return collection_like(kind, unique)
+        return collection_like(kind, sorted(unique, key=set_rank))
     nulls = [item for item in unique if unmarked(item) is None]
     return collection_like(kind, sorted(item for item in unique if item not in nulls) + nulls)
+
+
+def set_rank(value: Value) -> str:
+    """Return the text by which the real tools sort a set of objects (cty/set_internals.go)."""
+    value = unmarked(value)
+    if isinstance(value, Map):
+        return "{%s}" % "".join(f"{set_rank(key)}:{set_rank(value[key])};" for key in sorted(value))
+    if isinstance(value, (dict, list)):
+        inside = "".join(f"{set_rank(item)};" for _, item in pairs_of(value))
+        return f"[{inside}]" if isinstance(value, ListValue) else f"<{inside}>"
+    if isinstance(value, str):
+        return encode_basestring(value)
+    return {"None": "~", "True": "T", "False": "F"}.get(str(value)) or f"{float(value):.10g}"
 
 
 def identity_of(value: Value) -> Value:
@@ -2648,19 +2668,6 @@ def identity_of(value: Value) -> Value:
     if isinstance(value, Rounded):
         raise NotComputed
     return isinstance(value, bool), value
-
-
-def has_order(value: Value) -> bool:
-    """Return False for a set of objects or lists, whose order the language does not define."""
-    return not (isinstance(value, SetValue) and len(value) > 1
-                and isinstance(value.element, (list, dict)))
-
-
-def in_order(value: Value) -> Value:
-    """Return a collection for a use in which the order of its elements matters."""
-    if not has_order(value):
-        raise NotComputed
-    return value
 
 
 def whole_value(value: Value) -> int:
@@ -2688,7 +2695,7 @@ def encode_json(value: Value) -> str:
         members = [f"{encode_json(key)}:{encode_json(value[key])}" for key in sorted(value)]
         return "{" + ",".join(members) + "}"
     if isinstance(value, list):
-        return "[" + ",".join(map(encode_json, in_order(value))) + "]"
+        return "[" + ",".join(map(encode_json, value)) + "]"
     if isinstance(value, str):
         return encode_basestring(value).translate(JSON_ESCAPES)
     return "null" if value is None else str(convert(value, STRING))
@@ -2847,7 +2854,7 @@ def calculated(sign: str, left: Value, right: Value) -> Value:
 
 
 # --- formats and patterns -------------------------------------------------------------
-# formatted("%s-%02d", "web", 7)  ->  "web-07";  decode_yaml("a: [1]")  ->  {"a": [1]}
+# formatted("%s-%02d", "web", 7)  ->  "web-07";  decode_json('{"a": [1]}')  ->  {"a": [1]}
 
 
 def single_letters(text: str) -> str:
@@ -2919,7 +2926,7 @@ def formatted_list(pattern: str, *values: Value) -> Value:
     """Return the result of formatlist()."""
     if any(isinstance(each, Unknown) and each.sample != STRING for each in values):
         return in_doubt(unknown_from("formatlist", [pattern, *values], ListValue()))
-    lengths = {len(in_order(each)) for each in values if isinstance(each, list)} or {1}
+    lengths = {len(each) for each in values if isinstance(each, list)} or {1}
     require(len(lengths) == 1, "the same length for all lists")
     found, size = ListValue(), 0
     for number in range(lengths.pop()):
@@ -3000,114 +3007,198 @@ def replaced_text(text: str, old: str, new: str) -> str:
     return "".join(pieces) + text[position:]
 
 
+class BrokenData(InvalidValue):
+    """A text is not valid JSON or YAML. The evaluator adds the name of its file."""
+
+    def __init__(self, line: int, is_sure: bool = True) -> None:
+        super().__init__("Unsuitable value", "valid JSON or YAML is required")
+        self.line, self.is_sure = line, is_sure  # if not sure, it may be syntax that we lack
+
+
 YAML_WORDS = {spelling: value for words, value in (
     ("y yes on true", True), ("n no off false", False), ("null ~ ", None))
     for word in words.split(" ") for spelling in (word, word.title(), word.upper())}
-YAML_QUOTED = r""""(?:[^"\\]|\\.)*"|'(?:[^']|'')*'"""
-YAML_KEY = rf"""({YAML_QUOTED}|[^\s"'\[{{#](?:(?! #).)*?) ?:(?: +|\Z)"""
+YAML_QUOTED = r""""(?:[^"\\]|\\[\s\S])*"|'(?:[^']|'')*'(?!')"""
+YAML_START = r"""(?![-?:]\s|[&*!|>%@`"',\[\]{}#\s])"""  # how text without quotes cannot begin
+YAML_LINE = r"(?:[^ \t\n:]|:(?![ \t\n])|[ \t]+(?![ \t\n#]|:\s))+"  # one line of such text
+YAML_FLOW_TEXT = r"(?:[^ \t\n:,?\[\]{}]|:(?![\s,?\[\]{}])|[ \t\n]+(?![\s#:,?\[\]{}]))+"
+YAML_KEY = rf"({YAML_QUOTED}|{YAML_START}{YAML_LINE})[ \t]*:(?=\s)"
+YAML_BLANKS = r"(?:[ \t\n]|#.*)*"
 
 
-def decode_yaml(text: str) -> Value:
-    """Return the value of plain YAML: one document without anchors, tags or folded text."""
-    lines = text.removeprefix("\ufeff").replace("\r\n", "\n").split("\n")[::-1]  # the next is last
-    if yaml_margin(lines) == 0 and lines[-1].rstrip() == "---":
-        lines.pop()
-    if yaml_margin(lines) < 0 or not "".join(lines).isprintable():
-        raise NotComputed
-    value = yaml_block(lines, -1)
-    if yaml_margin(lines) >= 0:
-        raise NotComputed
-    return value
+class YamlReader:
+    """Reads one document as go-cty-yaml does, except for tags, directives and complex keys."""
+
+    def __init__(self, text: str) -> None:
+        text = text.removeprefix("\ufeff").replace("\r\n", "\n")
+        self.text, self.at = f"{text}\n", 0  # with a line end of ours, so that every line has one
+        self.anchors: Document = {}
+        self.merged = 0  # how many entries the merge keys have copied
+
+    def take(self, pattern: str) -> "Optional[re.Match[str]]":
+        """Move past a pattern if it comes next."""
+        match = re.compile(pattern).match(self.text, self.at)
+        self.at = match.end() if match else self.at
+        return match
+
+    def broken(self) -> BrokenData:
+        """Return the error for this place. It is sure only on a line without rare syntax."""
+        number = self.text.count("\n", 0, min(self.at, len(self.text.rstrip())))
+        return BrokenData(number + 1, self.at == len(self.text) or not re.search(
+            r"[&*!?%\[\]{},]|^[ -]*[:|>]|[^\t -~]", self.text.split("\n")[number]))
+
+    def margin(self) -> int:
+        """Skip blanks and comments. Return the column that is reached, or -1 at the end."""
+        self.take(YAML_BLANKS)
+        start = self.text.rfind("\n", 0, self.at) + 1
+        if self.take(r"(?m)\Z|^(?=(---|\.\.\.)\s)"):
+            return -1
+        if re.match(r"[ -]*\t", self.text[start:self.at]):
+            raise self.broken()
+        return self.at - start
+
+    def document(self) -> Value:
+        """Return the value of the whole text."""
+        if rare := re.search("[\0-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufeff]", self.text):
+            self.at = rare.start()
+        elif self.margin() >= 0 or self.take(r"---(?=\s)"):
+            value = self.block(-1, self.text.endswith("---", 0, self.at))
+            if self.margin() < 0 and self.take(rf"(\.\.\.{YAML_BLANKS})?") and self.take(r"\Z"):
+                return value
+        raise self.broken()
+
+    def block(self, outer: int, is_inline: bool, after_key: bool = False) -> Value:
+        """Return the value that is indented further than ``outer``, or None if there is none."""
+        start, margin = self.at, self.margin()
+        is_inline &= "\n" not in self.text[start:self.at]  # then no list or mapping can begin here
+        items: list[Value] = []
+        members: Document = {}
+        if not is_inline and margin >= 0:
+            while self.margin() == margin and (  # a list may be level with its key
+                    margin > outer or after_key and margin == outer) and self.take(r"-(?=\s)"):
+                items.append(self.block(margin, False))
+            while not items and outer < margin == self.margin() and (key := self.take(YAML_KEY)):
+                self.add(members, key[1], self.block(margin, True, True))
+        if items or members or margin <= outer:
+            return items or members or None
+        if anchor := self.take(r"&([\w-]+)(?=\s)"):
+            value = self.anchors[anchor[1]] = self.block(outer, True, after_key)
+            return value
+        if header := self.take(r"([|>])([-+]?[1-9]?|[1-9][-+])[ \t]*(#.*)?\n"):
+            return convert(yaml_scalar(self.lines(outer, header[1], header[2])), STRING)
+        further = rf"[ \t]*\n(?:[ \t]*\n)*(?!---\s|\.\.\.\s) {{{outer + 1}}}[ \t]*(?![\s#])"
+        return self.flow(f"{YAML_LINE}(?:{further}{YAML_LINE})*")
+
+    def lines(self, outer: int, style: str, options: str) -> str:
+        """Return a block of text after "|" or ">"."""
+        first, number = self.take(r"(?=([ \n]*))"), options.strip("+-")
+        assert first
+        margin = max(outer, 0) + int(number) if number else max(
+            *map(len, first[1].split("\n")), outer + 1, 1)
+        start = self.at
+        self.take(rf"(?: {{{margin}}}.*\n| *\n)*")
+        text = re.sub(rf"(?m)^ {{0,{margin}}}", "",
+                      self.text[start:min(self.at, len(self.text) - 1)])
+        if style == ">":  # lines that are indented further keep their line ends
+            text = re.sub(r"(?m)^([^ \t\n].*)\n(\n*)(?=[^ \t\n])",
+                          lambda line: line[1] + (line[2] or " "), text)
+        body = text.rstrip("\n")
+        if "+" in options:
+            return text
+        return body if "-" in options or not body else text[:len(body) + 1]
+
+    def flow(self, plain: str = YAML_FLOW_TEXT) -> Value:
+        """Return a scalar, an alias or a value such as [a, {b: 1}]."""
+        self.take(YAML_BLANKS)
+        if named := self.take(r"([&*])([\w-]+)"):
+            if named[1] == "&":
+                self.anchors[named[2]] = self.flow()
+            if named[2] not in self.anchors:
+                raise BrokenData(self.broken().line)
+            return self.anchors[named[2]]
+        if scalar := self.take(rf"(!!\w+ +)?({YAML_QUOTED}|{YAML_START}{plain})"):
+            return yaml_text(scalar[2], scalar[1])
+        opening = self.take(r"[\[{]")
+        items: list[Value] = []
+        members: Document = {}
+        while opening and self.take(YAML_BLANKS):
+            if self.take(re.escape(CLOSING[opening[0]])):
+                return items if opening[0] == "[" else members
+            if opening[0] == "[":
+                items.append(self.flow())
+            elif key := self.take(rf"({YAML_QUOTED}|{YAML_START}{YAML_FLOW_TEXT}(?= *:\s)) *:"):
+                self.add(members, key[1], None if self.take(r"\s*(?=[,}])") else self.flow())
+            else:
+                break
+            if not (self.take(YAML_BLANKS) and self.take(r",|(?=[\]}])")):
+                break
+        error = self.broken()
+        error.is_sure &= not opening or self.at == len(self.text)
+        raise error
+
+    def add(self, members: Document, written: str, value: Value) -> None:
+        """Add an entry to a mapping. A later one wins, also where the key "<<" merges it in."""
+        key = yaml_text(written)
+        if key == "<<":
+            for each in value if isinstance(value, list) else [value]:
+                if not isinstance(each, dict):
+                    raise self.broken()
+                self.merged += len(each)
+                check_size(self.merged * ELEMENT_SIZE)
+                members.update(each)
+        elif type(key) in TYPES:
+            members[convert(key, STRING)] = value
+        else:
+            raise BrokenData(self.broken().line, False)
 
 
-def yaml_margin(lines: list[str]) -> int:
-    """Drop blank lines and comments. Return the indentation of the next line, -1 at the end."""
-    while lines and lines[-1].lstrip()[:1] in ("", "#"):
-        lines.pop()
-    return len(lines[-1]) - len(lines[-1].lstrip()) if lines else -1
+def yaml_text(written: str, tag: Optional[str] = None) -> Value:
+    """Return the value of a scalar that may have quotes, and may be wrapped."""
+    def unwrapped(match: "re.Match[str]") -> str:
+        if match["escape"]:
+            return {"\\ ": " ", "\\'": "'"}.get(match[0], match[0])
+        breaks = "\n" * (match[0].count("\n") - 1)
+        return breaks if match[0][0] == "\\" else breaks or " "
+    escapes = r"(?P<escape>\\.)|\\\n[ \t\n]*" if written[0] == '"' else "(?P<escape>(?!))"
+    text = re.sub(rf"{escapes}|(?:(?<![ \t])[ \t]+)?\n[ \t\n]*", unwrapped, written)
+    with suppress(ValueError):
+        if written[0] == '"':
+            return composed(json.loads(text, strict=False))
+        if written[0] == "'":
+            return composed(text[1:-1].replace("''", "'"))
+        if not tag or tag.strip() == "!!str":
+            return text if tag else yaml_scalar(text)
+    return unknown_from("yaml", [written], blamed=UNDECIDED_YAML)
 
 
-def yaml_block(lines: list[str], outer: int, after_key: bool = False) -> Value:
-    """Take the value from ``lines`` that is indented further than ``outer``."""
-    margin, items, members = yaml_margin(lines), [], {}
-    if margin > outer or after_key and margin == outer:  # a list may be level with its key
-        while yaml_margin(lines) == margin and lines[-1][margin:margin + 2] in ("-", "- "):
-            lines[-1] = lines[-1].replace("-", " ", 1)
-            items.append(yaml_block(lines, margin))
-    if items or margin <= outer:
-        return items or None
-    while yaml_margin(lines) == margin and (key := re.match(YAML_KEY, lines[-1][margin:])):
-        rest = lines.pop()[margin + key.end():]
-        members[yaml_key(yaml_scalar(key[1].rstrip()))] = (
-            yaml_block(lines, margin, True) if rest[:1] in ("", "#")
-            else yaml_value(rest, lines, margin))
-    return members or yaml_value(lines.pop().strip(), lines, outer)
-
-
-def yaml_value(text: str, lines: list[str], outer: int) -> Value:
-    """Return the value that begins with ``text``. A block of text goes on in ``lines``."""
-    if text.rstrip() in ("|", "|-"):
-        block = []
-        while lines and not lines[-1][:outer + 1].strip():
-            block.append(lines.pop())
-        margin = len(block[0]) - len(block[0].lstrip())
-        if not block[0].strip() or any(line[:margin].strip() for line in block):
-            raise NotComputed
-        content = "\n".join(line[margin:] for line in block) + ("\n" if lines else "")
-        return content.rstrip("\n") + ("\n" if content[-1] == "\n" and "-" not in text else "")
-    if text[0] not in "[{\"'":
-        return yaml_scalar(text.partition(" #")[0].rstrip())
-    found = re.findall(rf"""{YAML_QUOTED}| #.*|[\[\]{{}},]|:(?= )|(?<=["']):"""
-                       r"|\S(?:(?!: | #)[^\[\]{},])*", text)
-    tokens = [token.strip() for token in reversed(found) if not token.startswith(" #")]
-    value = yaml_flow(tokens)
-    if tokens:
-        raise NotComputed
-    return value
-
-
-def yaml_flow(tokens: list[str]) -> Value:
-    """Take a value such as [a, {b: 1}] from the end of ``tokens``."""
-    opening, keys, items = tokens.pop(), [], []
-    if "?" in opening and opening[0] not in "\"'":
-        raise NotComputed
-    if opening not in ("[", "{"):
-        return yaml_scalar(opening)
-    while tokens[-1] != CLOSING[opening]:
-        if opening == "{":
-            keys.append(yaml_key(yaml_scalar(tokens.pop())))
-            if tokens.pop() != ":":
-                raise NotComputed
-        items.append(yaml_flow(tokens))
-        if tokens[-1] != CLOSING[opening] and tokens.pop() != ",":
-            raise NotComputed
-    tokens.pop()
-    return dict(zip(keys, items)) if opening == "{" else items
-
-
-def yaml_key(key: Value) -> str:
-    """Return the key of a YAML mapping as a string."""
-    if key in (None, "<<"):
-        raise NotComputed
-    return str(convert(key, STRING))
+UNDECIDED_YAML = Unknown(origin=Origin("a rare YAML scalar"))
 
 
 def yaml_scalar(text: str) -> Value:
-    """Return a string, number, bool or null. Dates and rare spellings of numbers are left out."""
-    if re.fullmatch(YAML_QUOTED, text):
-        return json.loads(text) if text[0] == '"' else text[1:-1].replace("''", "'")
-    if re.fullmatch(r"0|-?[1-9][0-9]{0,14}|-?(0|[1-9][0-9]{0,7})\.[0-9]{1,7}", text):
+    """Return what text without quotes means. It is unknown where versions of the tools differ."""
+    if re.fullmatch(r"[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]{1,3})?", text) and (
+            not re.fullmatch(r"-[0.]+", text)):
         return read_number(text)
-    if re.search(r"""(?i)^[&*!|>%@`"',\[\]{}#]|^([-?]|---|\.\.\.)( |$)|:( |$)|^\d{4}-\d\d?-\d"""
-                 r"|^[-+]?(0[xob]\w+|\.inf|\.nan|[\d_]*(\.[\d_]*)?(e[-+]?\d+)?)$", text):
-        raise NotComputed
-    return YAML_WORDS.get(text, text)
+    if re.fullmatch(r"0o[0-7]{1,21}|0x[0-9a-fA-F]{1,16}", text):
+        return int(text, 0)
+    if re.fullmatch(r"[0-9]{4}-\d\d-\d\d([T ]\d\d:\d\d:[0-5]\d)?Z?", text) and (
+            ("T" in text) == ("Z" in text)):
+        from datetime import datetime
+        with suppress(ValueError):
+            return f"{datetime.fromisoformat(text.rstrip('Z')).isoformat()}Z"
+    if re.fullmatch(r"(?i)[-+]?(0[xob][0-9a-f_]+|\.inf|\.nan|\.?\d[\d_]*(\.[\d_]*)?(e[-+]?\d+)?)"
+                    r"|\.\d+p.*|\d{4}-\d\d?-\d\d?([t ]+\d.*)?", text):
+        return unknown_from("yaml", [text], blamed=UNDECIDED_YAML)
+    return YAML_WORDS.get(text, composed(text))
 
 
 def decode_json(text: str) -> Value:
     """Return the result of jsondecode()."""
-    require(re.match(r'\s*([-"\[{\d]|true|false|null)', text), "JSON")
-    return with_texts(exact_json(text), composed)
+    try:
+        return with_texts(exact_json(text), composed)
+    except json.JSONDecodeError as error:  # Go lets a stray bracket at the end pass
+        raise BrokenData(error.lineno, text[error.pos:].strip() not in ("]", "}")
+                         or text[:error.pos].rstrip().endswith(",")) from None
 
 
 def decode_csv(text: str) -> Value:
@@ -3214,7 +3305,12 @@ def convert_beside(value: Value, others: Sequence[Value]) -> Value:
     """Convert one of several possible results to the type that they have in common."""
     if any(each.sample is None for each in unknowns_in(value)):
         return value  # its own type is open, so the other ones cannot settle it
-    value = convert(value, common_type([value, *others]))
+    try:
+        value = convert(value, common_type([value, *others]))
+    except NotComputed:  # beside tomap({}), an object whose entries differ in shape stays as it is
+        if type(value) is not dict or any(each or getattr(each, "element", STRING) is not ANY
+                                          for each in others):
+            raise
     is_open = any(each.sample is None for each in unknowns_in(list(others)))
     if is_open and any(isinstance(unmarked(each), Unknown) for each in others):
         return loosely_typed(value)
@@ -3273,7 +3369,7 @@ def flattened(items: Value) -> Value:
         item = pending.pop()
         inner = unmarked(item)
         if isinstance(inner, list):
-            pending += reversed(in_order(inner))
+            pending += reversed(inner)
             is_secret = is_secret or item is not inner
         elif type(inner) is Unknown and isinstance(inner.sample, (list, type(None))):
             result = unknown_from("flatten", [items], blamed=inner)
@@ -3304,9 +3400,16 @@ def only_element(items: Value) -> Value:
     return items[0] if items else convert(None, getattr(items, "element", ANY))
 
 
-def sliced(items: Value, start: int, end: int) -> Value:
-    """Return the result of slice()."""
-    require(0 <= start <= end <= len(items), "an index inside the list")
+def sliced(items: Value, start: Value, end: Value) -> Value:
+    """Return the result of slice(). It fails on a short list, so known bounds tell its length."""
+    if not is_known([start, end]) or isinstance(items, Unknown) and items.origin.resource:
+        return unknown_from("slice", [items, start, end], blamed=[
+            each for each in (items, start, end) if isinstance(each, Unknown)]).but(refined=True)
+    require(0 <= start <= end, "an index inside the list")
+    if isinstance(items, Unknown):
+        check_size((end - start) * ELEMENT_SIZE)
+        return LooseList(follow(items, [at]) for at in range(start, end))
+    require(end <= len(items), "an index inside the list")
     return collection_like(items, items[start:end])
 
 
@@ -3445,6 +3548,26 @@ def ip_network(prefix: str) -> Value:
     return ipaddress.ip_network(prefix, strict=False)
 
 
+def network_contains(prefix: str, inner: str) -> bool:
+    """Return the result of cidrcontains(). ``inner`` is an address or a prefix."""
+    import ipaddress
+    return ipaddress.ip_network(inner, strict=False).subnet_of(ip_network(prefix))
+
+
+def named_uuid(space: str, name: str) -> str:
+    """Return the result of uuidv5()."""
+    import uuid
+    is_named = space in ("dns", "url", "oid", "x500")
+    return str(uuid.uuid5(
+        getattr(uuid, f"NAMESPACE_{space.upper()}") if is_named else uuid.UUID(space), name))
+
+
+def expanded_path(path: str) -> Value:
+    """Return the result of pathexpand(). We do not know on which machine the real tool runs."""
+    home = Unknown(STRING, Origin("the home directory", "depends on the machine"))
+    return joined_text([home, path[1:]]) if path.startswith("~") else path
+
+
 def subnet_of(prefix: str, bits: int, number: int) -> str:
     """Return the result of cidrsubnet()."""
     network = ip_network(prefix)
@@ -3508,6 +3631,7 @@ FUNCTIONS: dict[str, Function] = {
     "ceil": Function("number", NUMERIC, math.ceil),
     "chomp": Function("string", STRING, lambda text: text.rstrip("\r\n")),
     "chunklist": Function("list whole", ANY_LIST, in_chunks, "outline"),
+    "cidrcontains": Function("string string", BOOL, network_contains),
     "cidrhost": Function("string whole", STRING, lambda prefix, n: str(ip_network(prefix)[n])),
     "cidrnetmask": Function("string", STRING,
                             lambda prefix: str(ip_network(prefix.replace(":", " ")).netmask)),
@@ -3547,6 +3671,7 @@ FUNCTIONS: dict[str, Function] = {
     "min": Function("number number*", NUMERIC, lambda *numbers: min(numbers)),
     "one": Function("value", ANY, only_element, "outline"),
     "parseint": Function("value whole", NUMERIC, parsed_integer),
+    "pathexpand": Function("string", STRING, expanded_path),
     "pow": Function("number number", NUMERIC, exact_power),
     "range": Function("number number? number?", ANY_LIST, number_range),
     "regex": Function("string string", ANY, lambda *texts: follow(pattern_results(*texts), [0])),
@@ -3560,7 +3685,7 @@ FUNCTIONS: dict[str, Function] = {
     "setsubtract": Function("set set", ANY_SET, partial(set_operation, set.difference)),
     "setunion": Function("set set*", ANY_SET, partial(set_operation, set.union)),
     "signum": Function("whole", NUMERIC, lambda number: max(-1, min(1, number))),
-    "slice": Function("sequence whole whole", ANY, sliced, "outline"),
+    "slice": Function("sequence whole whole", ANY, sliced, "nothing"),
     "sort": Function("strings", STRINGS, lambda items: ListValue(sorted(without_nulls(items)))),
     "split": Function("string string", STRINGS, split_text),
     "startswith": Function("string string", BOOL, str.startswith),
@@ -3578,9 +3703,10 @@ FUNCTIONS: dict[str, Function] = {
     "trimsuffix": Function("string string", STRING, str.removesuffix),
     "upper": Function("string", STRING, partial(in_case, str.upper)),
     "urlencode": Function("string", STRING, encoded_url),
+    "uuidv5": Function("string string", STRING, named_uuid),
     "values": Function("map", ANY, lambda table: list_from(
         table, map(table.get, sorted(table)), getattr(table, "element", ANY)), "outline"),
-    "yamldecode": Function("string", ANY, decode_yaml),
+    "yamldecode": Function("string", ANY, lambda text: YamlReader(text).document()),
     "zipmap": Function("strings sequence", ANY, zipped, "outline")}
 # These only move elements around, so a sensitive element does not make the others sensitive.
 KEEPING_MARKS = {"coalesce", "coalescelist", "concat", "element", "flatten", "keys", "length",
@@ -3694,8 +3820,7 @@ Bound = Mapping[str, Value]  # the values of loop variables, and of "each" and "
 UNBOUND: Bound = {}
 ANY_ELEMENT = Unknown(origin=Origin("an element", resource="none"))  # it is in no result
 # What Python raises in a corner that a function does not cover. The value is then not known.
-CORNERS = (ValueError, TypeError, LookupError, AttributeError, ArithmeticError, OSError, re.error,
-           SyntaxProblem)
+CORNERS = (ValueError, LookupError, ArithmeticError, OSError, re.error, SyntaxProblem)
 KNOWN_BEFORE = {  # the attributes of built-in objects, which are known before anything runs
     "path": ("module", "root", "cwd"), "terraform": ("workspace", "applying"),
     "tofu": ("workspace", "applying")}
@@ -3726,6 +3851,7 @@ class Work:
         self.doubts = 0  # counts operations that might fail if we had what is not in the files
         self.short_circuits = True  # before Terraform 1.12, false && unknown was unknown
         self.has_short_circuited = False
+        self.files: dict[str, str] = {}  # the name of each file that was read, by its text
         self.has_missed_file = False  # whether a function could not tell which file to read
 
     def spend(self, steps: int) -> None:
@@ -3799,8 +3925,8 @@ def value_or_unknown(name: str, compute: Callable[[], Value]) -> Value:
     except LimitReached as error:
         limit = error.diagnostics[0].detail.rstrip(".")
         return Unknown(origin=Origin(name, f"is too large. {limit}")).but(recipe=("limit", name))
-    except MinigraphError:  # the message is left out, because it could quote a secret
-        return Unknown(origin=Origin(name, "has an error that a real plan will explain"))
+    except MinigraphError as error:  # the message is left out, because it could quote a secret
+        return Unknown(origin=getattr(error, "origin", None) or Origin(name, HAS_ERROR))
     except (RecursionError, *CORNERS):
         return Unknown(origin=Origin(name))
 
@@ -3995,7 +4121,7 @@ class Evaluator:
             require(not isinstance(sample_of(items), list), "a list that is not null")
             return []
         found = [self.compute(each, {**bound, "*": item})
-                 for item in (in_order(items) if isinstance(items, list) else [items])]
+                 for item in (items if isinstance(items, list) else [items])]
         if isinstance(items, ListValue):
             return convert(found if each.parts else items, ANY_LIST)
         return LooseList(found) if isinstance(items, LooseList) else found
@@ -4086,8 +4212,7 @@ class Evaluator:
         if not isinstance(collection, Unknown):
             if not collection and test is not ALWAYS:  # an error in the condition still counts
                 self.condition(test, {**bound, loop.key: ANY_ELEMENT, loop.value: ANY_ELEMENT})
-            is_keyed = loop.makes == "object"
-            return self.looped(node, collection if is_keyed else in_order(collection), bound)
+            return self.looped(node, collection, bound)
         result = unknown_from("for", [collection, partial(self.ingredients, node, bound)])
         if not collection.origin.resource:  # a condition that is always false leaves nothing
             inner = {**bound, loop.key: UNKNOWN, loop.value: UNKNOWN}
@@ -4142,7 +4267,7 @@ class Evaluator:
             if isinstance(rest, Unknown):
                 return unknown_from(f"{name}...", self.opened([*values, rest], True), blamed=rest)
             require(isinstance(rest, list), "a list")
-            values += in_order(rest)
+            values += rest
         if name == "nonsensitive":
             return values[0].value if isinstance(values[0], Sensitive) else values[0]
         values = [self.opened(each, name not in KEEPING_MARKS) for each in values]
@@ -4199,7 +4324,19 @@ class Evaluator:
             if name in SEEING_MORE and not is_bare or name == "index" and is_known(values[1]):
                 return in_doubt(result)
             return result
-        found = function.run(*values)
+        try:
+            found = function.run(*values)
+        except (TypeError, AttributeError):  # an argument has a type that the function lacks
+            raise NotComputed from None
+        except BrokenData as error:
+            where = f"line {error.line} of {self.work.files.get(values[0], 'a text')}"
+            if not error.is_sure:
+                return unknown_from(name, values, blamed=Unknown(origin=Origin(
+                    where, f"is broken, or has syntax that minigraph's {name}() lacks")))
+            error.origin = Origin(where, f"is broken, so {name}() fails")
+            raise
+        if name in ("file", "templatefile") and isinstance(found, str) and not self.work.saw_secret:
+            self.work.files[composed(found)] = os.path.normpath(values[0])
         if isinstance(found, str):
             check_size(len(found))
             self.work.go_through(found)
@@ -4564,6 +4701,17 @@ class ModuleInstance(Evaluator):
         """Return a value of this module, which is computed only once."""
         return self.work.remembered(self, self.prefix + name, partial(compute, *arguments))
 
+    def placed(self, name: str, block: Block, path: Path, compute: Callable[[], Value]) -> Value:
+        """Like ``remembered``, but what cannot be computed learns where it is written."""
+        def with_place() -> Value:
+            value = value_or_unknown(self.prefix + name, compute)
+            if type(value) is Unknown and not value.origin.place and (
+                    value.origin.reason in (NO_ORIGIN.reason, HAS_ERROR)):
+                place = self.config.line_of(spot_inside(block, path))
+                return value.but(origin=value.origin._replace(place=place))
+            return value
+        return self.work.remembered(self, self.prefix + name, with_place)
+
     def resolve(self, part: Part) -> Value:
         """Return the value of a reference."""
         if not isinstance(part, Reference) or part.root in KNOWN_BEFORE:
@@ -4577,7 +4725,7 @@ class ModuleInstance(Evaluator):
 
     def value_of(self, block: Block) -> Value:
         """Return the value of a local, a variable, an output, a resource or a module call."""
-        return self.remembered(block.address, self.block_value, block)
+        return self.placed(block.address, block, (), partial(self.block_value, block))
 
     def block_value(self, block: Block) -> Value:
         """Compute what ``value_of`` returns."""
@@ -4641,7 +4789,8 @@ class ModuleInstance(Evaluator):
         path = repetition_of(block)
         if not path:
             return SINGLE
-        return self.remembered(f"{block.address}'s {path[-1]}", self.expanded, block, path)
+        return self.placed(f"{block.address}'s {path[-1]}", block, path,
+                           partial(self.expanded, block, path))
 
     def expanded(self, block: Block, path: Path) -> Value:
         """Compute what ``instances`` returns. ``path`` leads to count, for_each or enabled."""
@@ -4652,6 +4801,7 @@ class ModuleInstance(Evaluator):
         require(value is not None, "a value other than null")
         if path[-1] == "enabled":
             return SINGLE if convert(value, BOOL) else {}
+        require(path[-1] == "count" or isinstance(value, (dict, list)), "a map or a set")
         count = whole_value(value) if path[-1] == "count" else len(value)
         require(count >= 0, "a count that is not negative")
         if count > MAX_INSTANCES:
@@ -4908,7 +5058,7 @@ class Term(NamedTuple):
             with suppress(InvalidValue):
                 return follow(whole, self.steps)
             return None
-        return value_or_unknown("an expression", compute)
+        return value_or_unknown(NO_ORIGIN.name, compute)
 
     @property
     def name(self) -> str:
@@ -10399,31 +10549,32 @@ def rule_between(graph: StepGraph, name: str, other: str) -> str:
 #   shrinks    it does only if the number gets smaller
 #   when       PATH=FLAG: it does only if that flag is true
 #   kept       the cloud chooses a value, so it changes nothing to leave the argument out
-#   defaults   PATH=VALUE, unless the default is "", 0 or false
+#   defaults   PATH=VALUE, unless the default is "", 0 or false; if it is kept, the cloud's default
 #   sets       the order of the elements does not count
 #   renews     an update makes these attributes unknown
 #   id         the argument that is also the id
 TYPE_TABLE = """
 aws | version 6.46.0 | always region | kept region
-aws_accessanalyzer_analyzer | always analyzer_name configuration type | defaults type=ACCOUNT
-aws_acm_certificate | always certificate_authority_arn domain_name key_algorithm
+aws_accessanalyzer_analyzer | tagged | always analyzer_name configuration type | defaults
+    type=ACCOUNT
+aws_acm_certificate | tagged | always certificate_authority_arn domain_name key_algorithm
     subject_alternative_names validation_method validation_option | kept domain_name key_algorithm
     options subject_alternative_names validation_method | sets subject_alternative_names
     validation_option
-aws_acm_certificate_validation | always certificate_arn validation_record_fqdns
-    | sets validation_record_fqdns
-aws_acmpca_certificate_authority | always certificate_authority_configuration
-    key_storage_security_standard type | kept key_storage_security_standard usage_mode
-    | defaults enabled=true permanent_deletion_time_in_days=30 type=SUBORDINATE
-aws_alb | unique | always customer_owned_ipv4_pool internal load_balancer_type name name_prefix
-    | sometimes secondary_ips_auto_assigned_per_subnet security_groups subnet_mapping subnets
-    | kept enforce_security_group_inbound_rules_on_private_link_traffic internal ip_address_type
-    name name_prefix secondary_ips_auto_assigned_per_subnet security_groups subnet_mapping subnets
-    | defaults client_keep_alive=3600 desync_mitigation_mode=defensive
+aws_acm_certificate_validation | always certificate_arn validation_record_fqdns | sets
+    validation_record_fqdns
+aws_acmpca_certificate_authority | tagged | always certificate_authority_configuration
+    key_storage_security_standard type | kept key_storage_security_standard usage_mode | defaults
+    enabled=true permanent_deletion_time_in_days=30 type=SUBORDINATE
+aws_alb | unique | tagged | always customer_owned_ipv4_pool internal load_balancer_type name
+    name_prefix | sometimes secondary_ips_auto_assigned_per_subnet security_groups subnet_mapping
+    subnets | kept enforce_security_group_inbound_rules_on_private_link_traffic internal
+    ip_address_type name name_prefix secondary_ips_auto_assigned_per_subnet security_groups
+    subnet_mapping subnets | defaults client_keep_alive=3600 desync_mitigation_mode=defensive
     dns_record_client_routing_policy=any_availability_zone enable_http2=true idle_timeout=60
     load_balancer_type=application xff_header_processing_mode=append | sets security_groups
     subnet_mapping subnets
-aws_alb_listener | always load_balancer_arn | kept mutual_authentication protocol
+aws_alb_listener | tagged | always load_balancer_arn | kept mutual_authentication protocol
     routing_http_request_x_amzn_mtls_clientcert_header_name
     routing_http_request_x_amzn_mtls_clientcert_issuer_header_name
     routing_http_request_x_amzn_mtls_clientcert_leaf_header_name
@@ -10442,89 +10593,97 @@ aws_alb_listener | always load_balancer_arn | kept mutual_authentication protoco
     routing_http_response_strict_transport_security_header_value
     routing_http_response_x_content_type_options_header_value
     routing_http_response_x_frame_options_header_value ssl_policy tcp_idle_timeout_seconds
-aws_alb_listener_rule | always listener_arn | kept priority
-aws_alb_target_group | unique | always ip_address_type name name_prefix port protocol
-    target_control_port target_type vpc_id | sometimes protocol_version
-    | kept connection_termination health_check ip_address_type load_balancing_algorithm_type
+aws_alb_listener_rule | tagged | always listener_arn | kept priority
+aws_alb_target_group | unique | tagged | always ip_address_type name name_prefix port protocol
+    target_control_port target_type vpc_id | sometimes protocol_version | kept
+    connection_termination health_check ip_address_type load_balancing_algorithm_type
     load_balancing_anomaly_mitigation load_balancing_cross_zone_enabled name name_prefix
     preserve_client_ip protocol_version stickiness target_failover target_group_health
     target_health_state | defaults deregistration_delay=300 target_type=instance
 aws_api_gateway_base_path_mapping | always domain_name
 aws_api_gateway_deployment | always rest_api_id triggers variables
-aws_api_gateway_domain_name | always certificate_body certificate_chain certificate_private_key
-    domain_name | kept endpoint_configuration ownership_verification_certificate_arn routing_mode
-    security_policy
+aws_api_gateway_domain_name | tagged | always certificate_body certificate_chain
+    certificate_private_key domain_name | kept endpoint_configuration
+    ownership_verification_certificate_arn routing_mode security_policy
 aws_api_gateway_integration | always credentials http_method integration_http_method
     passthrough_behavior resource_id rest_api_id type | kept cache_namespace passthrough_behavior
     response_transfer_mode | defaults connection_type=INTERNET timeout_milliseconds=29000
 aws_api_gateway_method | always http_method resource_id rest_api_id
 aws_api_gateway_resource | always rest_api_id
-aws_api_gateway_rest_api | kept api_key_source binary_media_types description
-    disable_execute_api_endpoint endpoint_configuration minimum_compression_size policy
-    | defaults put_rest_api_mode=overwrite
-aws_api_gateway_stage | always rest_api_id stage_name
-aws_apigatewayv2_api | always credentials_arn protocol_type route_key target | kept ip_address_type
-    route_selection_expression | defaults api_key_selection_expression=$request.header.x-api-key
-aws_apigatewayv2_integration | always api_id integration_subtype integration_type
-    | kept timeout_milliseconds | defaults connection_type=INTERNET
-    passthrough_behavior=WHEN_NO_MATCH payload_format_version=1.0
+aws_api_gateway_rest_api | tagged | kept api_key_source binary_media_types description
+    disable_execute_api_endpoint endpoint_configuration minimum_compression_size policy | defaults
+    put_rest_api_mode=overwrite
+aws_api_gateway_stage | tagged | always rest_api_id stage_name
+aws_apigatewayv2_api | tagged | always credentials_arn protocol_type route_key target | kept
+    ip_address_type route_selection_expression | defaults
+    api_key_selection_expression=$request.header.x-api-key
+aws_apigatewayv2_integration | always api_id integration_subtype integration_type | kept
+    timeout_milliseconds | defaults connection_type=INTERNET passthrough_behavior=WHEN_NO_MATCH
+    payload_format_version=1.0
 aws_apigatewayv2_route | always api_id | defaults authorization_type=NONE
-aws_apigatewayv2_stage | always api_id name | kept deployment_id
-aws_appautoscaling_policy | always name resource_id scalable_dimension service_namespace
-    | defaults policy_type=StepScaling
-aws_appautoscaling_target | always resource_id scalable_dimension service_namespace | kept role_arn
-    suspended_state
-aws_athena_workgroup | unique | always name | defaults state=ENABLED | id name
-aws_autoscaling_group | unique | always initial_lifecycle_hook name name_prefix
-    | kept availability_zone_distribution availability_zones capacity_reservation_specification
+aws_apigatewayv2_stage | tagged | always api_id name | kept deployment_id
+aws_appautoscaling_policy | always name resource_id scalable_dimension service_namespace | defaults
+    policy_type=StepScaling
+aws_appautoscaling_target | tagged | always resource_id scalable_dimension service_namespace | kept
+    role_arn suspended_state
+aws_athena_workgroup | unique | tagged | always name | defaults state=ENABLED | id name
+aws_autoscaling_group | unique | always initial_lifecycle_hook name name_prefix | kept
+    availability_zone_distribution availability_zones capacity_reservation_specification
     default_cooldown desired_capacity health_check_type initial_lifecycle_hook.default_result
     launch_template load_balancers mixed_instances_policy name name_prefix service_linked_role_arn
     target_group_arns traffic_source vpc_zone_identifier | defaults health_check_grace_period=300
-    metrics_granularity=1Minute wait_for_capacity_timeout=10m | sets initial_lifecycle_hook
-    | id name
+    metrics_granularity=1Minute wait_for_capacity_timeout=10m | sets initial_lifecycle_hook | id
+    name
 aws_autoscaling_policy | always autoscaling_group_name name | kept metric_aggregation_type
     | defaults enabled=true policy_type=SimpleScaling
-aws_backup_vault | data | unique | always kms_key_arn name | kept kms_key_arn | id name
-aws_budgets_budget | always account_id name name_prefix | kept account_id cost_filter cost_types
-    limit_amount limit_unit name name_prefix time_period_start
-    | defaults time_period_end=2087-06-15_00:00
+aws_backup_vault | data | unique | tagged | always kms_key_arn name | kept kms_key_arn | id name
+aws_budgets_budget | tagged | always account_id name name_prefix | kept account_id cost_filter
+    cost_types limit_amount limit_unit name name_prefix time_period_start | defaults
+    time_period_end=2087-06-15_00:00
 aws_cloudfront_cache_policy | unique | defaults default_ttl=86400 max_ttl=31536000
-aws_cloudfront_distribution | always staging | kept continuous_deployment_policy_id
+aws_cloudfront_distribution | tagged | always staging | kept continuous_deployment_policy_id
     | defaults http_version=http2 price_class=PriceClass_All wait_for_deployment=true
 aws_cloudfront_origin_access_control | unique | kept description
 aws_cloudfront_origin_access_identity
 aws_cloudfront_origin_request_policy | unique
-aws_cloudtrail | unique | always name | defaults enable_logging=true
+aws_cloudtrail | unique | tagged | always name | defaults enable_logging=true
     include_global_service_events=true
 aws_cloudwatch_dashboard | always dashboard_name
-aws_cloudwatch_event_rule | unique | always event_bus_name name name_prefix | kept name name_prefix
-    | defaults event_bus_name=default
-aws_cloudwatch_event_target | always event_bus_name rule target_id | kept target_id
-    | defaults event_bus_name=default
-aws_cloudwatch_log_destination | always name
+aws_cloudwatch_event_rule | unique | tagged | always event_bus_name name name_prefix | kept name
+    name_prefix | defaults event_bus_name=default
+aws_cloudwatch_event_target | always event_bus_name rule target_id | kept target_id | defaults
+    event_bus_name=default
+aws_cloudwatch_log_destination | tagged | always name
 aws_cloudwatch_log_destination_policy | always destination_name
-aws_cloudwatch_log_group | data | unique | always log_group_class name name_prefix
-    | kept deletion_protection_enabled log_group_class name name_prefix | id name
+aws_cloudwatch_log_group | data | unique | tagged | always log_group_class name name_prefix | kept
+    deletion_protection_enabled log_group_class name name_prefix | id name
 aws_cloudwatch_log_metric_filter | always log_group_name name | kept apply_on_transformed_logs
 aws_cloudwatch_log_resource_policy | always policy_name resource_arn
-aws_cloudwatch_log_subscription_filter | always destination_arn log_group_name name
-    | kept apply_on_transformed_logs role_arn | defaults distribution=ByLogStream
-aws_cloudwatch_metric_alarm | unique | always alarm_name
-    | kept evaluate_low_sample_count_percentiles | defaults actions_enabled=true
-    treat_missing_data=missing
+aws_cloudwatch_log_subscription_filter | always destination_arn log_group_name name | kept
+    apply_on_transformed_logs role_arn | defaults distribution=ByLogStream
+aws_cloudwatch_metric_alarm | unique | tagged | always alarm_name | kept
+    evaluate_low_sample_count_percentiles | defaults actions_enabled=true treat_missing_data=missing
 aws_cloudwatch_query_definition
-aws_codebuild_project | unique | always name | kept auto_retry_limit description encryption_key
-    | defaults build_timeout=60 project_visibility=PRIVATE queued_timeout=480
-aws_codecommit_repository | data | unique | kept kms_key_id
-aws_codepipeline | unique | always name | defaults execution_mode=SUPERSEDED pipeline_type=V1
-aws_cognito_user_pool | data | always alias_attributes username_attributes username_configuration
-    | kept admin_create_user_config email_verification_message email_verification_subject
-    password_policy sign_in_policy sms_configuration sms_verification_message user_pool_tier
-    username_configuration username_configuration.case_sensitive verification_message_template
-    | defaults deletion_protection=INACTIVE mfa_configuration=OFF | sets alias_attributes
-    username_attributes
-aws_customer_gateway | always bgp_asn bgp_asn_extended certificate_arn device_name ip_address type
-aws_db_instance | data | unique | always availability_zone backup_target character_set_name
+aws_codebuild_project | unique | tagged | always name | kept auto_retry_limit description
+    encryption_key | defaults build_timeout=60 project_visibility=PRIVATE queued_timeout=480
+aws_codecommit_repository | data | unique | tagged | kept kms_key_id
+aws_codepipeline | unique | tagged | always name | defaults execution_mode=SUPERSEDED
+    pipeline_type=V1
+aws_cognito_user_pool | data | tagged | always alias_attributes username_attributes
+    username_configuration | kept admin_create_user_config email_verification_message
+    email_verification_subject password_policy sign_in_policy sms_configuration
+    sms_verification_message user_pool_tier username_configuration
+    username_configuration.case_sensitive verification_message_template | defaults
+    deletion_protection=INACTIVE mfa_configuration=OFF | sets alias_attributes username_attributes
+aws_cognito_user_pool_client | always generate_secret user_pool_id | kept access_token_validity
+    allowed_oauth_flows allowed_oauth_flows_user_pool_client allowed_oauth_scopes
+    auth_session_validity callback_urls default_redirect_uri
+    enable_propagate_additional_user_context_data enable_token_revocation explicit_auth_flows
+    id_token_validity logout_urls prevent_user_existence_errors read_attributes
+    refresh_token_validity supported_identity_providers write_attributes
+aws_customer_gateway | tagged | always bgp_asn bgp_asn_extended certificate_arn device_name
+    ip_address type
+aws_db_instance | data | unique | tagged | always availability_zone backup_target character_set_name
     custom_iam_instance_profile db_name engine kms_key_id nchar_character_set_name s3_import
     snapshot_identifier storage_encrypted timezone username | sometimes restore_to_point_in_time
     | kept allocated_storage availability_zone backup_retention_period backup_target backup_window
@@ -10534,100 +10693,103 @@ aws_db_instance | data | unique | always availability_zone backup_target charact
     multi_az nchar_character_set_name network_type option_group_name parameter_group_name
     performance_insights_kms_key_id performance_insights_retention_period port replica_mode
     snapshot_identifier storage_throughput storage_type timezone username vpc_security_group_ids
-    | defaults auto_minor_version_upgrade=true delete_automated_backups=true
-aws_db_option_group | unique | always engine_name major_engine_version name name_prefix
+    | defaults auto_minor_version_upgrade=true delete_automated_backups=true snapshot_identifier=
+aws_db_option_group | unique | tagged | always engine_name major_engine_version name name_prefix
     option_group_description | kept name name_prefix option_group_description
-aws_db_parameter_group | unique | always description family name name_prefix | kept description name
-    name_prefix | id name
-aws_db_subnet_group | unique | always name name_prefix | kept description name name_prefix | id name
-aws_default_network_acl | always default_network_acl_id
-aws_default_security_group | always vpc_id | kept egress ingress vpc_id
-aws_docdb_cluster | data | unique | always availability_zones cluster_identifier
+aws_db_parameter_group | unique | tagged | always description family name name_prefix | kept
+    description name name_prefix | id name
+aws_db_subnet_group | unique | tagged | always name name_prefix | kept description name name_prefix
+    | id name
+aws_default_network_acl | tagged | always default_network_acl_id
+aws_default_security_group | tagged | always vpc_id | kept egress ingress vpc_id
+aws_docdb_cluster | data | unique | tagged | always availability_zones cluster_identifier
     cluster_identifier_prefix db_subnet_group_name engine kms_key_id master_username port
     restore_to_point_in_time storage_encrypted | sometimes serverless_v2_scaling_configuration
     snapshot_identifier | kept availability_zones cluster_identifier cluster_identifier_prefix
     cluster_members db_cluster_parameter_group_name db_subnet_group_name engine_version kms_key_id
     master_username network_type preferred_backup_window preferred_maintenance_window
-    vpc_security_group_ids | defaults backup_retention_period=1 engine=docdb port=27017
-    | sets availability_zones | id cluster_identifier
-aws_dynamodb_table | data | unique | always hash_key local_secondary_index.name name range_key
-    restore_date_time restore_to_latest_time | sometimes local_secondary_index.non_key_attributes
-    local_secondary_index.projection_type local_secondary_index.range_key restore_backup_arn
-    restore_source_name restore_source_table_arn | shrinks warm_throughput.read_units_per_second
-    warm_throughput.write_units_per_second | kept attribute global_secondary_index
-    global_table_witness hash_key point_in_time_recovery read_capacity server_side_encryption
-    stream_view_type ttl warm_throughput warm_throughput.read_units_per_second
-    warm_throughput.write_units_per_second write_capacity | defaults billing_mode=PROVISIONED
-    table_class=STANDARD | sets local_secondary_index | id name
-aws_ebs_volume | data | always availability_zone encrypted kms_key_id multi_attach_enabled
+    vpc_security_group_ids | defaults backup_retention_period=1 engine=docdb port=27017 | sets
+    availability_zones | id cluster_identifier
+aws_dynamodb_table | data | unique | tagged | always hash_key local_secondary_index.name name
+    range_key restore_date_time restore_to_latest_time | sometimes
+    local_secondary_index.non_key_attributes local_secondary_index.projection_type
+    local_secondary_index.range_key restore_backup_arn restore_source_name restore_source_table_arn
+    | shrinks warm_throughput.read_units_per_second warm_throughput.write_units_per_second | kept
+    attribute global_secondary_index global_table_witness hash_key point_in_time_recovery
+    read_capacity server_side_encryption stream_view_type ttl warm_throughput
+    warm_throughput.read_units_per_second warm_throughput.write_units_per_second write_capacity
+    | defaults billing_mode=PROVISIONED table_class=STANDARD | sets local_secondary_index | id name
+aws_ebs_volume | data | tagged | always availability_zone encrypted kms_key_id multi_attach_enabled
     outpost_arn snapshot_id | kept encrypted iops kms_key_id size snapshot_id throughput type
+    | defaults snapshot_id=
 aws_ec2_tag | always key resource_id
-aws_ec2_transit_gateway_peering_attachment_accepter | always transit_gateway_attachment_id
+aws_ec2_transit_gateway_peering_attachment_accepter | tagged | always transit_gateway_attachment_id
 aws_ec2_transit_gateway_route | always blackhole destination_cidr_block
     transit_gateway_attachment_id transit_gateway_route_table_id
 aws_ec2_transit_gateway_route_table_association | always transit_gateway_attachment_id
     transit_gateway_route_table_id
 aws_ecr_lifecycle_policy | always policy repository
-aws_ecr_repository | data | unique | always encryption_configuration name
-    | kept encryption_configuration encryption_configuration.kms_key
-    | defaults encryption_configuration.encryption_type=AES256 image_tag_mutability=MUTABLE
-    | id name
+aws_ecr_repository | data | unique | tagged | always encryption_configuration name | kept
+    encryption_configuration encryption_configuration.kms_key | defaults
+    encryption_configuration.encryption_type=AES256 image_tag_mutability=MUTABLE | id name
 aws_ecr_repository_policy | always repository
-aws_ecrpublic_repository | data | unique | always repository_name
-aws_ecs_cluster | unique | always name | kept setting
-aws_ecs_service | unique | always cluster iam_role launch_type name scheduling_strategy
+aws_ecrpublic_repository | data | unique | tagged | always repository_name
+aws_ecs_cluster | unique | tagged | always name | kept setting
+aws_ecs_service | unique | tagged | always cluster iam_role launch_type name scheduling_strategy
     | kept availability_zone_rebalancing cluster deployment_configuration iam_role launch_type
     platform_version triggers | defaults deployment_maximum_percent=200
     deployment_minimum_healthy_percent=100 scheduling_strategy=REPLICA
-aws_ecs_task_definition | always container_definitions cpu enable_fault_injection ephemeral_storage
-    execution_role_arn family ipc_mode memory network_mode pid_mode placement_constraints
-    proxy_configuration requires_compatibilities runtime_platform task_role_arn volume
-    | kept enable_fault_injection network_mode volume.configure_at_launch
-    volume.docker_volume_configuration.driver volume.docker_volume_configuration.scope
-    | defaults proxy_configuration.type=APPMESH volume.efs_volume_configuration.root_directory=/
+aws_ecs_task_definition | tagged | always container_definitions cpu enable_fault_injection
+    ephemeral_storage execution_role_arn family ipc_mode memory network_mode pid_mode
+    placement_constraints proxy_configuration requires_compatibilities runtime_platform
+    task_role_arn volume | kept enable_fault_injection network_mode volume.configure_at_launch
+    volume.docker_volume_configuration.driver volume.docker_volume_configuration.scope | defaults
+    proxy_configuration.type=APPMESH volume.efs_volume_configuration.root_directory=/
     volume.s3files_volume_configuration.root_directory=/ | sets placement_constraints
     requires_compatibilities volume
-aws_efs_access_point | always file_system_id posix_user root_directory | kept root_directory
-    root_directory.creation_info root_directory.path | sets posix_user.secondary_gids
-aws_efs_file_system | data | always availability_zone_name creation_token encrypted kms_key_id
-    performance_mode | kept availability_zone_name creation_token encrypted kms_key_id
-    performance_mode protection | defaults throughput_mode=bursting
+aws_efs_access_point | tagged | always file_system_id posix_user root_directory | kept
+    root_directory root_directory.creation_info root_directory.path | sets posix_user.secondary_gids
+aws_efs_file_system | data | tagged | always availability_zone_name creation_token encrypted
+    kms_key_id performance_mode | kept availability_zone_name creation_token encrypted kms_key_id
+    performance_mode protection | defaults encrypted=false performance_mode=generalPurpose
+    throughput_mode=bursting
 aws_efs_mount_target | always file_system_id ip_address ip_address_type ipv6_address subnet_id
     | kept ip_address ip_address_type ipv6_address security_groups
-aws_eip | always address domain ipam_pool_id network_border_group public_ipv4_pool | kept domain
-    instance ipam_pool_id network_border_group network_interface public_ipv4_pool
+aws_eip | tagged | always address domain ipam_pool_id network_border_group public_ipv4_pool | kept
+    domain instance ipam_pool_id network_border_group network_interface public_ipv4_pool
 aws_eip_association | always allocation_id allow_reassociation instance_id network_interface_id
     private_ip_address public_ip | kept allocation_id instance_id network_interface_id
     private_ip_address public_ip
-aws_eks_access_entry | always cluster_name principal_arn type | kept kubernetes_groups user_name
-    | defaults type=STANDARD
-aws_eks_access_policy_association | always access_scope cluster_name policy_arn principal_arn
-    | sets access_scope.namespaces
-aws_eks_addon | always addon_name cluster_name namespace_config | kept addon_version
+aws_eks_access_entry | tagged | always cluster_name principal_arn type | kept kubernetes_groups
+    user_name | defaults type=STANDARD
+aws_eks_access_policy_association | always access_scope cluster_name policy_arn principal_arn | sets
+    access_scope.namespaces
+aws_eks_addon | tagged | always addon_name cluster_name namespace_config | kept addon_version
     configuration_values namespace_config namespace_config.namespace
-aws_eks_cluster | unique | always access_config.bootstrap_cluster_creator_admin_permissions
+aws_eks_cluster | unique | tagged | always access_config.bootstrap_cluster_creator_admin_permissions
     bootstrap_self_managed_addons kubernetes_network_config.ip_family
     kubernetes_network_config.service_ipv4_cidr name outpost_config.control_plane_instance_type
     outpost_config.control_plane_placement role_arn | sometimes compute_config.node_role_arn
     encryption_config | kept access_config compute_config control_plane_scaling_config
     deletion_protection kubernetes_network_config kubernetes_network_config.ip_family
-    kubernetes_network_config.service_ipv4_cidr storage_config upgrade_policy version
-    | defaults bootstrap_self_managed_addons=true | sets encryption_config.resources | id name
-aws_eks_node_group | unique | always ami_type capacity_type cluster_name disk_size instance_types
-    launch_template.id launch_template.name node_group_name node_group_name_prefix node_role_arn
-    remote_access subnet_ids | kept ami_type capacity_type disk_size instance_types
+    kubernetes_network_config.service_ipv4_cidr storage_config upgrade_policy version | defaults
+    bootstrap_self_managed_addons=true | sets encryption_config.resources | id name
+aws_eks_node_group | unique | tagged | always ami_type capacity_type cluster_name disk_size
+    instance_types launch_template.id launch_template.name node_group_name node_group_name_prefix
+    node_role_arn remote_access subnet_ids | kept ami_type capacity_type disk_size instance_types
     launch_template.id launch_template.name node_group_name node_group_name_prefix
-    node_repair_config release_version update_config version
-    | sets remote_access.source_security_group_ids subnet_ids
-aws_elasticache_cluster | data | unique | always availability_zone cluster_id engine network_type
-    outpost_mode preferred_outpost_arn replication_group_id snapshot_arns snapshot_name
-    subnet_group_name transit_encryption_enabled | sometimes engine_version node_type port
-    | kept apply_immediately availability_zone az_mode engine engine_version ip_discovery
+    node_repair_config release_version update_config version | sets
+    remote_access.source_security_group_ids subnet_ids
+aws_elasticache_cluster | data | unique | tagged | always availability_zone cluster_id engine
+    network_type outpost_mode preferred_outpost_arn replication_group_id snapshot_arns snapshot_name
+    subnet_group_name transit_encryption_enabled | sometimes engine_version node_type port | kept
+    apply_immediately availability_zone az_mode engine engine_version ip_discovery
     maintenance_window network_type node_type num_cache_nodes parameter_group_name port
     preferred_outpost_arn replication_group_id security_group_ids snapshot_window subnet_group_name
     transit_encryption_enabled | defaults auto_minor_version_upgrade=true
-aws_elasticache_parameter_group | unique | always description family name | kept description
-aws_elasticache_replication_group | data | unique | always at_rest_encryption_enabled
+aws_elasticache_parameter_group | unique | tagged | always description family name | kept
+    description
+aws_elasticache_replication_group | data | unique | tagged | always at_rest_encryption_enabled
     data_tiering_enabled global_replication_group_id kms_key_id network_type replication_group_id
     security_group_names snapshot_arns snapshot_name subnet_group_name | sometimes engine
     engine_version node_group_configuration port transit_encryption_enabled | kept apply_immediately
@@ -10637,80 +10799,84 @@ aws_elasticache_replication_group | data | unique | always at_rest_encryption_en
     node_group_configuration.primary_outpost_arn node_group_configuration.replica_availability_zones
     node_group_configuration.replica_outpost_arns node_type num_cache_clusters num_node_groups
     parameter_group_name replicas_per_node_group security_group_ids security_group_names
-    snapshot_window subnet_group_name transit_encryption_enabled transit_encryption_mode
-    | sets node_group_configuration security_group_names snapshot_arns
-aws_elasticache_subnet_group | unique | always name | kept description
-aws_elasticsearch_domain | data | unique | always advanced_security_options.enabled domain_name
-    | sometimes elasticsearch_version encrypt_at_rest node_to_node_encryption vpc_options
-    | kept access_policies advanced_options advanced_security_options auto_tune_options
+    snapshot_window subnet_group_name transit_encryption_enabled transit_encryption_mode | sets
+    node_group_configuration security_group_names snapshot_arns
+aws_elasticache_serverless_cache | data | unique | tagged | always kms_key_id name
+    snapshot_arns_to_restore subnet_ids | sometimes engine major_engine_version | kept
+    daily_snapshot_time description major_engine_version security_group_ids snapshot_retention_limit
+    subnet_ids | sets subnet_ids
+aws_elasticache_subnet_group | unique | tagged | always name | kept description
+aws_elasticsearch_domain | data | unique | tagged | always advanced_security_options.enabled
+    domain_name | sometimes elasticsearch_version encrypt_at_rest node_to_node_encryption
+    vpc_options | kept access_policies advanced_options advanced_security_options auto_tune_options
     cluster_config domain_endpoint_options ebs_options encrypt_at_rest encrypt_at_rest.kms_key_id
-    node_to_node_encryption | defaults elasticsearch_version=1.5
-    | sets vpc_options.security_group_ids vpc_options.subnet_ids
-aws_elb | unique | always internal name name_prefix | sometimes subnets | kept availability_zones
-    health_check instances internal name name_prefix security_groups source_security_group subnets
-    | defaults connection_draining_timeout=300 cross_zone_load_balancing=true
-    desync_mitigation_mode=defensive idle_timeout=60 | sets subnets
-aws_flow_log | always deliver_cross_account_role destination_options eni_id iam_role_arn
+    node_to_node_encryption | defaults elasticsearch_version=1.5 | sets
+    vpc_options.security_group_ids vpc_options.subnet_ids
+aws_elb | unique | tagged | always internal name name_prefix | sometimes subnets | kept
+    availability_zones health_check instances internal name name_prefix security_groups
+    source_security_group subnets | defaults connection_draining_timeout=300
+    cross_zone_load_balancing=true desync_mitigation_mode=defensive idle_timeout=60 | sets subnets
+aws_flow_log | tagged | always deliver_cross_account_role destination_options eni_id iam_role_arn
     log_destination log_destination_type log_format max_aggregation_interval regional_nat_gateway_id
-    subnet_id traffic_type transit_gateway_attachment_id transit_gateway_id vpc_id
-    | kept log_destination log_format | defaults destination_options.file_format=plain-text
+    subnet_id traffic_type transit_gateway_attachment_id transit_gateway_id vpc_id | kept
+    log_destination log_format | defaults destination_options.file_format=plain-text
     log_destination_type=cloud-watch-logs max_aggregation_interval=600
-aws_fsx_lustre_file_system | data | always backup_id copy_tags_to_backups deployment_type
+aws_fsx_lustre_file_system | data | tagged | always backup_id copy_tags_to_backups deployment_type
     drive_cache_type efa_enabled export_path import_path imported_file_chunk_size kms_key_id
     security_group_ids storage_type subnet_ids | sometimes file_system_type_version
     metadata_configuration.iops storage_capacity | kept auto_import_policy
     automatic_backup_retention_days daily_automatic_backup_start_time efa_enabled export_path
     file_system_type_version imported_file_chunk_size kms_key_id log_configuration
-    metadata_configuration metadata_configuration.iops weekly_maintenance_start_time
-    | defaults data_compression_type=NONE deployment_type=SCRATCH_1 skip_final_backup=true
-    storage_type=SSD | sets security_group_ids
-aws_fsx_ontap_file_system | data | always deployment_type endpoint_ip_address_range kms_key_id
-    preferred_subnet_id security_group_ids storage_type subnet_ids | sometimes ha_pairs
+    metadata_configuration metadata_configuration.iops weekly_maintenance_start_time | defaults
+    data_compression_type=NONE deployment_type=SCRATCH_1 skip_final_backup=true storage_type=SSD
+    | sets security_group_ids
+aws_fsx_ontap_file_system | data | tagged | always deployment_type endpoint_ip_address_range
+    kms_key_id preferred_subnet_id security_group_ids storage_type subnet_ids | sometimes ha_pairs
     throughput_capacity_per_ha_pair | kept daily_automatic_backup_start_time disk_iops_configuration
     endpoint_ip_address_range ha_pairs kms_key_id route_table_ids throughput_capacity
-    throughput_capacity_per_ha_pair weekly_maintenance_start_time | defaults storage_type=SSD
-    | sets security_group_ids
-aws_fsx_openzfs_file_system | data | always backup_id deployment_type endpoint_ip_address_range
-    kms_key_id preferred_subnet_id root_volume_configuration.copy_tags_to_snapshots
-    security_group_ids storage_type subnet_ids | kept daily_automatic_backup_start_time
-    disk_iops_configuration endpoint_ip_address_range kms_key_id root_volume_configuration
-    route_table_ids weekly_maintenance_start_time | defaults storage_type=SSD
-    | sets security_group_ids
-aws_fsx_windows_file_system | data | always active_directory_id backup_id copy_tags_to_backups
-    deployment_type kms_key_id preferred_subnet_id security_group_ids storage_type subnet_ids
-    | kept audit_log_configuration daily_automatic_backup_start_time disk_iops_configuration
-    kms_key_id preferred_subnet_id storage_capacity weekly_maintenance_start_time
-    | defaults automatic_backup_retention_days=7 deployment_type=SINGLE_AZ_1 storage_type=SSD
-    | sets security_group_ids
-aws_glacier_vault | data | unique | always name
-aws_glue_catalog_database | unique | always catalog_id name | sometimes target_database
+    throughput_capacity_per_ha_pair weekly_maintenance_start_time | defaults storage_type=SSD | sets
+    security_group_ids
+aws_fsx_openzfs_file_system | data | tagged | always backup_id deployment_type
+    endpoint_ip_address_range kms_key_id preferred_subnet_id
+    root_volume_configuration.copy_tags_to_snapshots security_group_ids storage_type subnet_ids
+    | kept daily_automatic_backup_start_time disk_iops_configuration endpoint_ip_address_range
+    kms_key_id root_volume_configuration route_table_ids weekly_maintenance_start_time | defaults
+    storage_type=SSD | sets security_group_ids
+aws_fsx_windows_file_system | data | tagged | always active_directory_id backup_id
+    copy_tags_to_backups deployment_type kms_key_id preferred_subnet_id security_group_ids
+    storage_type subnet_ids | kept audit_log_configuration daily_automatic_backup_start_time
+    disk_iops_configuration kms_key_id preferred_subnet_id storage_capacity
+    weekly_maintenance_start_time | defaults automatic_backup_retention_days=7
+    deployment_type=SINGLE_AZ_1 storage_type=SSD | sets security_group_ids
+aws_glacier_vault | data | unique | tagged | always name
+aws_glue_catalog_database | unique | tagged | always catalog_id name | sometimes target_database
     | kept catalog_id create_table_default_permission location_uri
 aws_glue_catalog_table | unique | always catalog_id database_name name
     open_table_format_input.iceberg_input.metadata_operation
-    open_table_format_input.iceberg_input.version | sometimes partition_index target_table
-    | kept catalog_id parameters partition_index storage_descriptor table_type
-aws_glue_crawler | unique | always database_name name
+    open_table_format_input.iceberg_input.version | sometimes partition_index target_table | kept
+    catalog_id parameters partition_index storage_descriptor table_type
+aws_glue_crawler | unique | tagged | always database_name name
 aws_iam_access_key | always pgp_key user | defaults status=Active
 aws_iam_group | unique | defaults path=/
 aws_iam_group_policy_attachment | always group policy_arn
-aws_iam_instance_profile | unique | always name name_prefix path | kept name name_prefix
+aws_iam_instance_profile | unique | tagged | always name name_prefix path | kept name name_prefix
     | defaults path=/ | id name
-aws_iam_openid_connect_provider | sometimes url | kept thumbprint_list
-aws_iam_policy | unique | always description name name_prefix path | kept name name_prefix
+aws_iam_openid_connect_provider | tagged | sometimes url | kept thumbprint_list
+aws_iam_policy | unique | tagged | always description name name_prefix path | kept name name_prefix
     | defaults path=/
 aws_iam_policy_attachment | always name policy_arn
-aws_iam_role | unique | always name name_prefix path | kept inline_policy managed_policy_arns name
-    name_prefix | defaults max_session_duration=3600 path=/ | id name
+aws_iam_role | unique | tagged | always name name_prefix path | kept inline_policy
+    managed_policy_arns name name_prefix | defaults max_session_duration=3600 path=/ | id name
 aws_iam_role_policy | always name name_prefix role | kept name name_prefix
 aws_iam_role_policy_attachment | always policy_arn role
-aws_iam_service_linked_role | always aws_service_name | sometimes custom_suffix
-aws_iam_user | unique | defaults path=/
+aws_iam_service_linked_role | tagged | always aws_service_name | sometimes custom_suffix
+aws_iam_user | unique | tagged | defaults path=/
 aws_iam_user_policy | always name name_prefix user | kept name name_prefix
 aws_iam_user_policy_attachment | always policy_arn user
 aws_identitystore_group | always identity_store_id
 aws_identitystore_group_membership | always group_id identity_store_id member_id
 aws_identitystore_user | always identity_store_id user_name
-aws_instance | always ami associate_public_ip_address availability_zone ebs_optimized
+aws_instance | tagged | always ami associate_public_ip_address availability_zone ebs_optimized
     enclave_options hibernation host_id instance_market_options.market_type
     instance_market_options.spot_options.instance_interruption_behavior
     instance_market_options.spot_options.spot_instance_type
@@ -10719,10 +10885,10 @@ aws_instance | always ami associate_public_ip_address availability_zone ebs_opti
     placement_partition_number primary_network_interface private_ip root_block_device.encrypted
     root_block_device.kms_key_id secondary_network_interface security_groups subnet_id tenancy
     | sometimes cpu_options.amd_sev_snp ebs_block_device enable_primary_ipv6 ephemeral_block_device
-    instance_market_options.spot_options.max_price ipv6_addresses launch_template.version
-    | when user_data=user_data_replace_on_change user_data_base64=user_data_replace_on_change
-    | kept ami associate_public_ip_address availability_zone capacity_reservation_specification
-    cpu_options cpu_options.amd_sev_snp disable_api_stop disable_api_termination ebs_block_device
+    instance_market_options.spot_options.max_price ipv6_addresses launch_template.version | when
+    user_data=user_data_replace_on_change user_data_base64=user_data_replace_on_change | kept ami
+    associate_public_ip_address availability_zone capacity_reservation_specification cpu_options
+    cpu_options.amd_sev_snp disable_api_stop disable_api_termination ebs_block_device
     ebs_block_device.encrypted ebs_block_device.iops ebs_block_device.kms_key_id
     ebs_block_device.snapshot_id ebs_block_device.tags_all ebs_block_device.throughput
     ebs_block_device.volume_size ebs_block_device.volume_type ebs_optimized enable_primary_ipv6
@@ -10741,13 +10907,13 @@ aws_instance | always ami associate_public_ip_address availability_zone ebs_opti
     | defaults ebs_block_device.delete_on_termination=true launch_template.version=$Default
     secondary_network_interface.delete_on_termination=true
     secondary_network_interface.interface_type=secondary
-    secondary_network_interface.private_ip_address_count=1 source_dest_check=true
-    | sets ebs_block_device ephemeral_block_device network_interface secondary_network_interface
+    secondary_network_interface.private_ip_address_count=1 source_dest_check=true | sets
+    ebs_block_device ephemeral_block_device network_interface secondary_network_interface
     security_groups
-aws_internet_gateway | kept vpc_id
-aws_key_pair | unique | always key_name key_name_prefix public_key | kept key_name key_name_prefix
-    | id key_name
-aws_kinesis_firehose_delivery_stream | unique | always destination
+aws_internet_gateway | tagged | kept vpc_id
+aws_key_pair | unique | tagged | always key_name key_name_prefix public_key | kept key_name
+    key_name_prefix | id key_name
+aws_kinesis_firehose_delivery_stream | unique | tagged | always destination
     elasticsearch_configuration.s3_backup_mode elasticsearch_configuration.vpc_config
     extended_s3_configuration.dynamic_partitioning_configuration.enabled
     http_endpoint_configuration.secrets_manager_configuration.enabled
@@ -10757,8 +10923,8 @@ aws_kinesis_firehose_delivery_stream | unique | always destination
     opensearchserverless_configuration.vpc_config
     redshift_configuration.secrets_manager_configuration.enabled
     snowflake_configuration.secrets_manager_configuration.enabled
-    splunk_configuration.secrets_manager_configuration.enabled
-    | sometimes extended_s3_configuration.dynamic_partitioning_configuration.retry_duration
+    splunk_configuration.secrets_manager_configuration.enabled | sometimes
+    extended_s3_configuration.dynamic_partitioning_configuration.retry_duration
     iceberg_configuration.destination_table_configuration | kept arn destination_id
     http_endpoint_configuration.secrets_manager_configuration
     http_endpoint_configuration.secrets_manager_configuration.enabled
@@ -10767,41 +10933,41 @@ aws_kinesis_firehose_delivery_stream | unique | always destination
     snowflake_configuration.secrets_manager_configuration
     snowflake_configuration.secrets_manager_configuration.enabled
     splunk_configuration.secrets_manager_configuration
-    splunk_configuration.secrets_manager_configuration.enabled version_id
-    | defaults elasticsearch_configuration.s3_backup_mode=FailedDocumentsOnly
+    splunk_configuration.secrets_manager_configuration.enabled version_id | defaults
+    elasticsearch_configuration.s3_backup_mode=FailedDocumentsOnly
     extended_s3_configuration.dynamic_partitioning_configuration.retry_duration=300
     opensearch_configuration.s3_backup_mode=FailedDocumentsOnly
-    opensearchserverless_configuration.s3_backup_mode=FailedDocumentsOnly
-    | sets elasticsearch_configuration.vpc_config.security_group_ids
+    opensearchserverless_configuration.s3_backup_mode=FailedDocumentsOnly | sets
+    elasticsearch_configuration.vpc_config.security_group_ids
     elasticsearch_configuration.vpc_config.subnet_ids
     opensearch_configuration.vpc_config.security_group_ids
     opensearch_configuration.vpc_config.subnet_ids
     opensearchserverless_configuration.vpc_config.security_group_ids
     opensearchserverless_configuration.vpc_config.subnet_ids
-aws_kinesis_stream | data | unique | always name | kept arn max_record_size_in_kib
+aws_kinesis_stream | data | unique | tagged | always name | kept arn max_record_size_in_kib
     stream_mode_details | defaults encryption_type=NONE retention_period=24
 aws_kms_alias | unique | always name name_prefix | kept name name_prefix | id name
-aws_kms_key | data | always custom_key_store_id customer_master_key_spec key_usage multi_region
-    xks_key_id | kept description multi_region policy rotation_period_in_days
+aws_kms_key | data | tagged | always custom_key_store_id customer_master_key_spec key_usage
+    multi_region xks_key_id | kept description multi_region policy rotation_period_in_days
     | defaults customer_master_key_spec=SYMMETRIC_DEFAULT is_enabled=true key_usage=ENCRYPT_DECRYPT
+    multi_region=false
 aws_lambda_alias | unique | always name | sometimes function_name
-aws_lambda_event_source_mapping | always amazon_managed_kafka_event_source_config event_source_arn
-    queues self_managed_kafka_event_source_config starting_position starting_position_timestamp
-    topics | sometimes self_managed_event_source | kept amazon_managed_kafka_event_source_config
+aws_lambda_event_source_mapping | tagged | always amazon_managed_kafka_event_source_config
+    event_source_arn queues self_managed_kafka_event_source_config starting_position
+    starting_position_timestamp topics | sometimes self_managed_event_source | kept
+    amazon_managed_kafka_event_source_config
     amazon_managed_kafka_event_source_config.consumer_group_id maximum_record_age_in_seconds
     maximum_retry_attempts parallelization_factor self_managed_kafka_event_source_config
-    self_managed_kafka_event_source_config.consumer_group_id | defaults enabled=true
-    | sets amazon_managed_kafka_event_source_config.schema_registry_config.access_config
-    amazon_managed_kafka_event_source_config.schema_registry_config.schema_validation_config
-    self_managed_kafka_event_source_config.schema_registry_config.access_config
-    self_managed_kafka_event_source_config.schema_registry_config.schema_validation_config topics
-aws_lambda_function | unique | always function_name package_type | sometimes durable_config
+    self_managed_kafka_event_source_config.consumer_group_id | defaults enabled=true | sets
+    amazon_managed_kafka_event_source_config.schema_registry_config.access_config
+    self_managed_kafka_event_source_config.schema_registry_config.access_config topics
+aws_lambda_function | unique | tagged | always function_name package_type | sometimes durable_config
     tenancy_config | kept architectures code_sha256 ephemeral_storage logging_config
     source_code_hash tracing_config | defaults durable_config.retention_period=14 memory_size=128
     package_type=Zip reserved_concurrent_executions=-1 timeout=3 | id function_name
 aws_lambda_layer_version | always compatible_architectures compatible_runtimes description filename
-    layer_name license_info s3_bucket s3_key s3_object_version skip_destroy source_code_hash
-    | kept source_code_hash | sets compatible_architectures compatible_runtimes
+    layer_name license_info s3_bucket s3_key s3_object_version skip_destroy source_code_hash | kept
+    source_code_hash | sets compatible_architectures compatible_runtimes
 aws_lambda_permission | always action event_source_token function_name function_url_auth_type
     invoked_via_function_url principal principal_org_id qualifier source_account source_arn
     statement_id statement_id_prefix | kept statement_id statement_id_prefix
@@ -10818,17 +10984,17 @@ aws_launch_configuration | unique | always associate_public_ip_address ebs_block
     | defaults ebs_block_device.delete_on_termination=true enable_monitoring=true
     root_block_device.delete_on_termination=true | sets ebs_block_device ephemeral_block_device
     security_groups | id name
-aws_launch_template | unique | always name name_prefix | kept default_version metadata_options name
-    name_prefix | renews latest_version
-aws_lb | unique | always customer_owned_ipv4_pool internal load_balancer_type name name_prefix
-    | sometimes secondary_ips_auto_assigned_per_subnet security_groups subnet_mapping subnets
-    | kept enforce_security_group_inbound_rules_on_private_link_traffic internal ip_address_type
-    name name_prefix secondary_ips_auto_assigned_per_subnet security_groups subnet_mapping subnets
-    | defaults client_keep_alive=3600 desync_mitigation_mode=defensive
+aws_launch_template | unique | tagged | always name name_prefix | kept default_version
+    metadata_options name name_prefix | renews latest_version
+aws_lb | unique | tagged | always customer_owned_ipv4_pool internal load_balancer_type name
+    name_prefix | sometimes secondary_ips_auto_assigned_per_subnet security_groups subnet_mapping
+    subnets | kept enforce_security_group_inbound_rules_on_private_link_traffic internal
+    ip_address_type name name_prefix secondary_ips_auto_assigned_per_subnet security_groups
+    subnet_mapping subnets | defaults client_keep_alive=3600 desync_mitigation_mode=defensive
     dns_record_client_routing_policy=any_availability_zone enable_http2=true idle_timeout=60
     load_balancer_type=application xff_header_processing_mode=append | sets security_groups
     subnet_mapping subnets
-aws_lb_listener | always load_balancer_arn | kept mutual_authentication protocol
+aws_lb_listener | tagged | always load_balancer_arn | kept mutual_authentication protocol
     routing_http_request_x_amzn_mtls_clientcert_header_name
     routing_http_request_x_amzn_mtls_clientcert_issuer_header_name
     routing_http_request_x_amzn_mtls_clientcert_leaf_header_name
@@ -10848,227 +11014,229 @@ aws_lb_listener | always load_balancer_arn | kept mutual_authentication protocol
     routing_http_response_x_content_type_options_header_value
     routing_http_response_x_frame_options_header_value ssl_policy tcp_idle_timeout_seconds
 aws_lb_listener_certificate | always certificate_arn listener_arn
-aws_lb_listener_rule | always listener_arn | kept priority
-aws_lb_target_group | unique | always ip_address_type name name_prefix port protocol
-    target_control_port target_type vpc_id | sometimes protocol_version
-    | kept connection_termination health_check ip_address_type load_balancing_algorithm_type
+aws_lb_listener_rule | tagged | always listener_arn | kept priority
+aws_lb_target_group | unique | tagged | always ip_address_type name name_prefix port protocol
+    target_control_port target_type vpc_id | sometimes protocol_version | kept
+    connection_termination health_check ip_address_type load_balancing_algorithm_type
     load_balancing_anomaly_mitigation load_balancing_cross_zone_enabled name name_prefix
     preserve_client_ip protocol_version stickiness target_failover target_group_health
     target_health_state | defaults deregistration_delay=300 target_type=instance
 aws_lb_target_group_attachment | always availability_zone port quic_server_id target_group_arn
     target_id
-aws_memorydb_cluster | data | unique | always auto_minor_version_upgrade data_tiering kms_key_arn
-    multi_region_cluster_name name name_prefix network_type port snapshot_arns snapshot_name
-    subnet_group_name tls_enabled | kept description engine engine_version ip_discovery
-    maintenance_window name name_prefix network_type parameter_group_name port
-    snapshot_retention_limit snapshot_window subnet_group_name
-    | defaults auto_minor_version_upgrade=true num_replicas_per_shard=1 num_shards=1
-    tls_enabled=true
-aws_mq_broker | data | unique | always broker_name data_replication_primary_broker_arn
-    deployment_mode encryption_options engine_type publicly_accessible subnet_ids
-    | sometimes ldap_server_metadata | kept authentication_strategy configuration
-    data_replication_mode encryption_options.kms_key_id maintenance_window_start_time storage_type
-    subnet_ids | defaults deployment_mode=SINGLE_INSTANCE encryption_options.use_aws_owned_key=true
-    | sets subnet_ids
-aws_msk_cluster | data | unique | always broker_node_group_info.az_distribution
+aws_memorydb_cluster | data | unique | tagged | always auto_minor_version_upgrade data_tiering
+    kms_key_arn multi_region_cluster_name name name_prefix network_type port snapshot_arns
+    snapshot_name subnet_group_name tls_enabled | kept description engine engine_version
+    ip_discovery maintenance_window name name_prefix network_type parameter_group_name port
+    snapshot_retention_limit snapshot_window subnet_group_name | defaults
+    auto_minor_version_upgrade=true num_replicas_per_shard=1 num_shards=1 tls_enabled=true
+aws_mq_broker | data | unique | tagged | always broker_name data_replication_primary_broker_arn
+    deployment_mode encryption_options engine_type publicly_accessible subnet_ids | sometimes
+    ldap_server_metadata | kept authentication_strategy configuration data_replication_mode
+    encryption_options.kms_key_id maintenance_window_start_time storage_type subnet_ids | defaults
+    deployment_mode=SINGLE_INSTANCE encryption_options.use_aws_owned_key=true | sets subnet_ids
+aws_msk_cluster | data | unique | tagged | always broker_node_group_info.az_distribution
     broker_node_group_info.client_subnets broker_node_group_info.security_groups cluster_name
     encryption_info.encryption_at_rest_kms_key_arn encryption_info.encryption_in_transit.in_cluster
     | sometimes encryption_info.encryption_in_transit.client_broker kafka_version storage_mode
-    | kept encryption_info.encryption_at_rest_kms_key_arn rebalancing storage_mode
-    | defaults broker_node_group_info.az_distribution=DEFAULT
+    | kept encryption_info.encryption_at_rest_kms_key_arn rebalancing storage_mode | defaults
+    broker_node_group_info.az_distribution=DEFAULT
     encryption_info.encryption_in_transit.client_broker=TLS
-    encryption_info.encryption_in_transit.in_cluster=true enhanced_monitoring=DEFAULT
-    | sets broker_node_group_info.client_subnets broker_node_group_info.security_groups
-aws_nat_gateway | always allocation_id availability_mode connectivity_type private_ip subnet_id
-    vpc_id | sometimes availability_zone_address secondary_private_ip_address_count
-    | kept availability_mode availability_zone_address.availability_zone_id private_ip
+    encryption_info.encryption_in_transit.in_cluster=true enhanced_monitoring=DEFAULT | sets
+    broker_node_group_info.client_subnets broker_node_group_info.security_groups
+aws_nat_gateway | tagged | always allocation_id availability_mode connectivity_type private_ip
+    subnet_id vpc_id | sometimes availability_zone_address secondary_private_ip_address_count | kept
+    availability_mode availability_zone_address.availability_zone_id private_ip
     secondary_allocation_ids secondary_private_ip_address_count secondary_private_ip_addresses
     vpc_id | defaults connectivity_type=public | sets availability_zone_address
     availability_zone_address.allocation_ids
-aws_neptune_cluster | data | unique | always availability_zones cluster_identifier
+aws_neptune_cluster | data | unique | tagged | always availability_zones cluster_identifier
     cluster_identifier_prefix engine kms_key_arn neptune_subnet_group_name port storage_encrypted
     | sometimes snapshot_identifier | kept allow_major_version_upgrade apply_immediately
     availability_zones cluster_identifier cluster_identifier_prefix engine_version kms_key_arn
     neptune_cluster_parameter_group_name neptune_subnet_group_name preferred_backup_window
-    preferred_maintenance_window storage_type vpc_security_group_ids
-    | defaults backup_retention_period=1 engine=neptune port=8182 | sets availability_zones
-    | id cluster_identifier
-aws_network_acl | always vpc_id | kept egress ingress subnet_ids
+    preferred_maintenance_window storage_type vpc_security_group_ids | defaults
+    backup_retention_period=1 engine=neptune port=8182 | sets availability_zones | id
+    cluster_identifier
+aws_network_acl | tagged | always vpc_id | kept egress ingress subnet_ids
 aws_network_acl_rule | always cidr_block egress from_port icmp_code icmp_type ipv6_cidr_block
     network_acl_id rule_action rule_number to_port | sometimes protocol
-aws_network_interface | always interface_type subnet_id | sometimes enable_primary_ipv6
+aws_network_interface | tagged | always interface_type subnet_id | sometimes enable_primary_ipv6
     private_ip_list private_ips | kept attachment enable_primary_ipv6 interface_type
     ipv4_prefix_count ipv4_prefixes ipv6_address_count ipv6_address_list ipv6_addresses
     ipv6_prefix_count ipv6_prefixes private_ip private_ip_list private_ips private_ips_count
     security_groups | defaults source_dest_check=true | sets private_ips
-aws_networkfirewall_firewall | always name transit_gateway_id vpc_id
-    | kept availability_zone_mapping
-aws_networkfirewall_firewall_policy | always firewall_policy.stateless_custom_action.action_name
-    name | sometimes firewall_policy.stateless_custom_action.action_definition
-    | sets firewall_policy.stateless_custom_action
-    firewall_policy.stateless_custom_action.action_definition.publish_metric_action.dimension
-aws_networkfirewall_rule_group | always capacity name
-    rule_group.rules_source.stateless_rules_and_custom_actions.custom_action.action_name
-    | sometimes
-    rule_group.rules_source.stateless_rules_and_custom_actions.custom_action.action_definition
-    | kept rule_group
-    | sets rule_group.rules_source.stateless_rules_and_custom_actions.custom_action
-rule_group.rules_source.stateless_rules_and_custom_actions.custom_action.action_definition.publish_metric_action.dimension
-aws_opensearch_domain | data | unique | always domain_name
-    | sometimes advanced_security_options.enabled encrypt_at_rest engine_version ip_address_type
+aws_networkfirewall_firewall | tagged | always name transit_gateway_id vpc_id | kept
+    availability_zone_mapping
+aws_networkfirewall_firewall_policy | tagged | always
+    firewall_policy.stateless_custom_action.action_name name | sometimes
+    firewall_policy.stateful_engine_options.rule_order
+    firewall_policy.stateless_custom_action.action_definition | sets
+    firewall_policy.stateless_custom_action
+aws_networkfirewall_rule_group | tagged | always capacity name | sometimes
+    rule_group.rules_source.stateless_rules_and_custom_actions.custom_action
+    rule_group.stateful_rule_options | kept rule_group | sets
+    rule_group.rules_source.stateless_rules_and_custom_actions.custom_action
+aws_opensearch_domain | data | unique | tagged | always domain_name | sometimes
+    advanced_security_options.enabled encrypt_at_rest engine_version ip_address_type
     node_to_node_encryption vpc_options | kept access_policies advanced_options
     advanced_security_options aiml_options auto_tune_options cluster_config
     deployment_strategy_options domain_endpoint_options ebs_options encrypt_at_rest
     encrypt_at_rest.kms_key_id engine_version ip_address_type node_to_node_encryption
     off_peak_window_options software_update_options | sets vpc_options.security_group_ids
     vpc_options.subnet_ids
-aws_organizations_account | always email iam_user_access_to_billing role_name | kept parent_id
+aws_organizations_account | tagged | always email iam_user_access_to_billing role_name | kept
+    parent_id
 aws_organizations_organization | sometimes feature_set | defaults feature_set=ALL
-aws_organizations_organizational_unit | always parent_id
-aws_rds_cluster | data | unique | always availability_zones cluster_identifier
+aws_organizations_organizational_unit | tagged | always parent_id
+aws_rds_cluster | data | unique | tagged | always availability_zones cluster_identifier
     cluster_identifier_prefix cluster_scalability_type database_name db_subnet_group_name
     db_system_id engine kms_key_id master_username restore_to_point_in_time s3_import source_region
-    storage_encrypted | sometimes engine_mode snapshot_identifier storage_type
-    | kept allocated_storage apply_immediately availability_zones backup_retention_period
+    storage_encrypted | sometimes engine_mode snapshot_identifier storage_type | kept
+    allocated_storage apply_immediately availability_zones backup_retention_period
     ca_certificate_identifier cluster_identifier cluster_identifier_prefix cluster_members
     cluster_scalability_type database_insights_mode database_name db_cluster_parameter_group_name
     db_subnet_group_name db_system_id engine_lifecycle_support engine_version iam_roles kms_key_id
     master_user_secret_kms_key_id master_username monitoring_interval monitoring_role_arn
     network_type performance_insights_kms_key_id performance_insights_retention_period port
     preferred_backup_window preferred_maintenance_window storage_encrypted storage_type
-    vpc_security_group_ids | defaults delete_automated_backups=true engine_mode=provisioned
-    | sets availability_zones | id cluster_identifier
-aws_rds_cluster_instance | unique | always availability_zone cluster_identifier
-    custom_iam_instance_profile db_subnet_group_name engine identifier identifier_prefix
-    | kept apply_immediately availability_zone ca_cert_identifier db_parameter_group_name
+    vpc_security_group_ids | defaults delete_automated_backups=true engine_mode=provisioned | sets
+    availability_zones | id cluster_identifier
+aws_rds_cluster_instance | unique | tagged | always availability_zone cluster_identifier
+    custom_iam_instance_profile db_subnet_group_name engine identifier identifier_prefix | kept
+    apply_immediately availability_zone ca_cert_identifier db_parameter_group_name
     db_subnet_group_name engine_version identifier identifier_prefix monitoring_role_arn
     performance_insights_enabled performance_insights_kms_key_id
     performance_insights_retention_period preferred_backup_window preferred_maintenance_window
     publicly_accessible | defaults auto_minor_version_upgrade=true
-aws_rds_cluster_parameter_group | unique | always description family name name_prefix
+aws_rds_cluster_parameter_group | unique | tagged | always description family name name_prefix
     | kept description name name_prefix | id name
-aws_redshift_cluster | data | unique | always cluster_identifier cluster_subnet_group_name
-    master_username snapshot_arn snapshot_cluster_identifier snapshot_identifier
-    | kept aqua_configuration_status availability_zone cluster_parameter_group_name
+aws_redshift_cluster | data | unique | tagged | always cluster_identifier cluster_subnet_group_name
+    master_username snapshot_arn snapshot_cluster_identifier snapshot_identifier | kept
+    aqua_configuration_status availability_zone cluster_parameter_group_name
     cluster_subnet_group_name cluster_type database_name default_iam_role_arn enhanced_vpc_routing
     iam_roles kms_key_id master_password_secret_kms_key_id preferred_maintenance_window
     vpc_security_group_ids | defaults allow_version_upgrade=true
     automated_snapshot_retention_period=1 cluster_version=1.0 encrypted=true
     maintenance_track_name=current manual_snapshot_retention_period=-1 number_of_nodes=1 port=5439
     | id cluster_identifier
-aws_redshiftserverless_namespace | data | unique | always db_name namespace_name
-    | kept admin_password_secret_kms_key_id admin_username db_name iam_roles kms_key_id
+aws_redshiftserverless_namespace | data | unique | tagged | always db_name namespace_name | kept
+    admin_password_secret_kms_key_id admin_username db_name iam_roles kms_key_id
 aws_route | always destination_cidr_block destination_ipv6_cidr_block destination_prefix_list_id
     route_table_id | kept network_interface_id
-aws_route53_health_check | always measure_latency reference_name request_interval
+aws_route53_health_check | tagged | always measure_latency reference_name request_interval
     routing_control_arn type | kept enable_sni failure_threshold regions triggers
 aws_route53_record | always name type zone_id | kept allow_overwrite
-aws_route53_zone | always delegation_set_id name | kept comment enable_accelerated_recovery
+aws_route53_zone | tagged | always delegation_set_id name | kept comment enable_accelerated_recovery
 aws_route53_zone_association | always vpc_id vpc_region zone_id | kept vpc_region
-aws_route_table | always vpc_id | kept propagating_vgws route
+aws_route_table | tagged | always vpc_id | kept propagating_vgws route
 aws_route_table_association | always gateway_id subnet_id
-aws_s3_bucket | data | unique | always bucket bucket_namespace bucket_prefix
+aws_s3_bucket | data | unique | tagged | always bucket bucket_namespace bucket_prefix
     object_lock_configuration.object_lock_enabled object_lock_enabled | kept acceleration_status acl
     bucket bucket_namespace bucket_prefix cors_rule grant lifecycle_rule logging
     object_lock_configuration object_lock_enabled policy replication_configuration request_payer
-    server_side_encryption_configuration versioning website | id bucket
+    server_side_encryption_configuration versioning website | id bucket | defaults
+    object_lock_enabled=false
 aws_s3_bucket_acl | always bucket | sometimes expected_bucket_owner | kept access_control_policy
 aws_s3_bucket_cors_configuration | always bucket | sometimes expected_bucket_owner
 aws_s3_bucket_inventory | always bucket name | defaults enabled=true
-aws_s3_bucket_lifecycle_configuration | always bucket | sometimes expected_bucket_owner
-    | kept expected_bucket_owner
-    | defaults transition_default_minimum_object_size=all_storage_classes_128K
+aws_s3_bucket_lifecycle_configuration | always bucket | sometimes expected_bucket_owner | kept
+    expected_bucket_owner | defaults transition_default_minimum_object_size=all_storage_classes_128K
 aws_s3_bucket_logging | always bucket | sometimes expected_bucket_owner
 aws_s3_bucket_notification | always bucket
-aws_s3_bucket_object | always bucket key | kept bucket_key_enabled content_type etag kms_key_id
-    server_side_encryption storage_class | defaults acl=private
+aws_s3_bucket_object | tagged | always bucket key | kept bucket_key_enabled content_type etag
+    kms_key_id server_side_encryption storage_class | defaults acl=private
 aws_s3_bucket_ownership_controls | always bucket | id bucket
 aws_s3_bucket_policy | always bucket | id bucket
 aws_s3_bucket_public_access_block | always bucket | id bucket
 aws_s3_bucket_replication_configuration | always bucket
 aws_s3_bucket_server_side_encryption_configuration | always bucket | sometimes expected_bucket_owner
 aws_s3_bucket_versioning | always bucket | sometimes expected_bucket_owner
-aws_s3_bucket_website_configuration | always bucket | sometimes expected_bucket_owner
-    | kept routing_rule routing_rules
-aws_s3_object | always bucket key | kept acl bucket_key_enabled content_type etag kms_key_id
-    server_side_encryption storage_class
+aws_s3_bucket_website_configuration | always bucket | sometimes expected_bucket_owner | kept
+    routing_rule routing_rules
+aws_s3_object | tagged | always bucket key | kept acl bucket_key_enabled content_type etag
+    kms_key_id server_side_encryption storage_class
 aws_scheduler_schedule | unique | always group_name name name_prefix | kept action_after_completion
     group_name name name_prefix | defaults schedule_expression_timezone=UTC state=ENABLED
-aws_secretsmanager_secret | data | unique | always name name_prefix | kept name name_prefix policy
-    replica | defaults recovery_window_in_days=30
-aws_secretsmanager_secret_version | always secret_binary secret_id secret_string
-    | sometimes secret_string_wo secret_string_wo_version | kept version_stages
-aws_security_group | unique | always description name name_prefix vpc_id | kept description egress
-    ingress name name_prefix vpc_id
+aws_secretsmanager_secret | data | unique | tagged | always name name_prefix | kept name name_prefix
+    policy replica | defaults recovery_window_in_days=30
+aws_secretsmanager_secret_version | always secret_binary secret_id secret_string | sometimes
+    secret_string_wo secret_string_wo_version | kept secret_string version_stages
+aws_security_group | unique | tagged | always description name name_prefix vpc_id | kept description
+    egress ingress name name_prefix vpc_id
 aws_security_group_rule | always cidr_blocks from_port ipv6_cidr_blocks prefix_list_ids
-    security_group_id self source_security_group_id to_port type | sometimes protocol
-    | kept source_security_group_id
+    security_group_id self source_security_group_id to_port type | sometimes protocol | kept
+    source_security_group_id
 aws_ses_domain_dkim | always domain
 aws_ses_domain_identity | always domain
-aws_sfn_state_machine | unique | always name name_prefix type | kept encryption_configuration
-    logging_configuration name name_prefix tracing_configuration | defaults type=STANDARD
-aws_shield_protection | always name resource_arn
-aws_sns_topic | unique | always fifo_topic name name_prefix | kept fifo_throughput_scope name
-    name_prefix policy signature_version tracing_config
+aws_sfn_state_machine | unique | tagged | always name name_prefix type | kept
+    encryption_configuration logging_configuration name name_prefix tracing_configuration | defaults
+    type=STANDARD
+aws_shield_protection | tagged | always name resource_arn
+aws_sns_topic | unique | tagged | always fifo_topic name name_prefix | kept fifo_throughput_scope
+    name name_prefix policy signature_version tracing_config
 aws_sns_topic_policy | always arn
 aws_sns_topic_subscription | always endpoint protocol topic_arn | kept filter_policy_scope
     | defaults confirmation_timeout_in_minutes=1
-aws_sqs_queue | data | unique | always fifo_queue name name_prefix | kept deduplication_scope
-    fifo_throughput_limit kms_data_key_reuse_period_seconds name name_prefix policy
-    redrive_allow_policy redrive_policy sqs_managed_sse_enabled | defaults max_message_size=262144
-    message_retention_seconds=345600 visibility_timeout_seconds=30
+aws_sqs_queue | data | unique | tagged | always fifo_queue name name_prefix | kept
+    deduplication_scope fifo_throughput_limit kms_data_key_reuse_period_seconds name name_prefix
+    policy redrive_allow_policy redrive_policy sqs_managed_sse_enabled | defaults
+    max_message_size=262144 message_retention_seconds=345600 visibility_timeout_seconds=30
 aws_sqs_queue_policy | always queue_url
-aws_ssm_parameter | unique | always data_type name | sometimes tier | kept arn data_type
+aws_ssm_parameter | unique | tagged | always data_type name | sometimes tier | kept arn data_type
     insecure_value key_id tier value | id name
 aws_ssoadmin_account_assignment | always instance_arn permission_set_arn principal_id principal_type
     target_id target_type
 aws_ssoadmin_customer_managed_policy_attachment | always customer_managed_policy_reference
     instance_arn permission_set_arn | defaults customer_managed_policy_reference.path=/
 aws_ssoadmin_managed_policy_attachment | always instance_arn managed_policy_arn permission_set_arn
-aws_ssoadmin_permission_set | always instance_arn name | defaults session_duration=PT1H
+aws_ssoadmin_permission_set | tagged | always instance_arn name | defaults session_duration=PT1H
 aws_ssoadmin_permission_set_inline_policy | always instance_arn permission_set_arn
-aws_subnet | always availability_zone availability_zone_id cidr_block ipv4_ipam_pool_id
+aws_subnet | tagged | always availability_zone availability_zone_id cidr_block ipv4_ipam_pool_id
     ipv4_netmask_length ipv6_ipam_pool_id ipv6_native ipv6_netmask_length outpost_arn vpc_id
     | sometimes ipv6_cidr_block | kept availability_zone availability_zone_id cidr_block
     ipv6_cidr_block private_dns_hostname_type_on_launch
-aws_timestreamwrite_table | data | always database_name schema.composite_partition_key.name
+aws_timestreamwrite_table | data | tagged | always database_name schema.composite_partition_key.name
     schema.composite_partition_key.type table_name | kept magnetic_store_write_properties
     retention_properties schema schema.composite_partition_key
 aws_volume_attachment | always device_name instance_id volume_id
-aws_vpc | always cidr_block ipv4_ipam_pool_id ipv4_netmask_length | sometimes instance_tenancy
-    | kept cidr_block enable_dns_hostnames enable_network_address_usage_metrics ipv6_cidr_block
-    ipv6_cidr_block_network_border_group | defaults enable_dns_support=true instance_tenancy=default
-aws_vpc_endpoint | always dns_options.private_dns_preference
+aws_vpc | tagged | always cidr_block ipv4_ipam_pool_id ipv4_netmask_length | sometimes
+    instance_tenancy | kept cidr_block enable_dns_hostnames enable_network_address_usage_metrics
+    ipv6_cidr_block ipv6_cidr_block_network_border_group | defaults enable_dns_support=true
+    instance_tenancy=default
+aws_vpc_endpoint | tagged | always dns_options.private_dns_preference
     dns_options.private_dns_specified_domains resource_configuration_arn service_name
     service_network_arn service_region vpc_endpoint_type vpc_id | sometimes private_dns_enabled
     | kept dns_options dns_options.private_dns_preference dns_options.private_dns_specified_domains
     ip_address_type policy private_dns_enabled route_table_ids security_group_ids service_region
-    subnet_configuration subnet_ids | defaults vpc_endpoint_type=Gateway
-    | sets dns_options.private_dns_specified_domains
+    subnet_configuration subnet_ids | defaults vpc_endpoint_type=Gateway | sets
+    dns_options.private_dns_specified_domains
 aws_vpc_endpoint_route_table_association | always route_table_id vpc_endpoint_id
-aws_vpc_peering_connection | always peer_owner_id peer_region peer_vpc_id vpc_id | kept accepter
-    peer_owner_id peer_region requester
-aws_vpc_security_group_egress_rule | always security_group_id | sometimes cidr_ipv4 cidr_ipv6
-    prefix_list_id referenced_security_group_id
-aws_vpc_security_group_ingress_rule | always security_group_id | sometimes cidr_ipv4 cidr_ipv6
-    prefix_list_id referenced_security_group_id
-aws_vpn_connection | always enable_acceleration static_routes_only tunnel_bandwidth
+aws_vpc_peering_connection | tagged | always peer_owner_id peer_region peer_vpc_id vpc_id | kept
+    accepter peer_owner_id peer_region requester
+aws_vpc_security_group_egress_rule | tagged | always security_group_id | sometimes cidr_ipv4
+    cidr_ipv6 prefix_list_id referenced_security_group_id
+aws_vpc_security_group_ingress_rule | tagged | always security_group_id | sometimes cidr_ipv4
+    cidr_ipv6 prefix_list_id referenced_security_group_id
+aws_vpn_connection | tagged | always enable_acceleration static_routes_only tunnel_bandwidth
     tunnel_inside_ip_version type vpn_concentrator_id | kept enable_acceleration
     local_ipv4_network_cidr local_ipv6_network_cidr outside_ip_address_type preshared_key_storage
     remote_ipv4_network_cidr remote_ipv6_network_cidr static_routes_only tunnel1_inside_cidr
     tunnel1_inside_ipv6_cidr tunnel1_log_options tunnel1_preshared_key tunnel2_inside_cidr
     tunnel2_inside_ipv6_cidr tunnel2_log_options tunnel2_preshared_key tunnel_bandwidth
     tunnel_inside_ip_version
-aws_vpn_gateway | always amazon_side_asn availability_zone | kept amazon_side_asn vpc_id
+aws_vpn_gateway | tagged | always amazon_side_asn availability_zone | kept amazon_side_asn vpc_id
 aws_vpn_gateway_attachment | always vpc_id vpn_gateway_id
 aws_vpn_gateway_route_propagation | always route_table_id vpn_gateway_id
-aws_wafv2_ip_set | unique | always ip_address_version name name_prefix scope | kept name name_prefix
-aws_wafv2_regex_pattern_set | unique | always name name_prefix scope | kept name name_prefix
-aws_wafv2_rule_group | unique | always capacity name name_prefix scope | kept name name_prefix
-aws_wafv2_web_acl | unique | always name name_prefix scope | kept name name_prefix
+aws_wafv2_ip_set | unique | tagged | always ip_address_version name name_prefix scope | kept name
+    name_prefix
+aws_wafv2_regex_pattern_set | unique | tagged | always name name_prefix scope | kept name
+    name_prefix
+aws_wafv2_rule_group | unique | tagged | always capacity name name_prefix scope | kept name
+    name_prefix
+aws_wafv2_web_acl | unique | tagged | always name name_prefix scope | kept name name_prefix
 aws_wafv2_web_acl_association | always resource_arn web_acl_arn
-aws_wafv2_web_acl_logging_configuration | always log_destination_configs resource_arn
-    | sets log_destination_configs
+aws_wafv2_web_acl_logging_configuration | always log_destination_configs resource_arn | sets
+    log_destination_configs
 azurerm | version 4.74.0
 azurerm_api_management_api | unique | always api_management_name name resource_group_name revision
     | kept api_type display_name path protocols service_url subscription_key_parameter_names version
@@ -11081,8 +11249,8 @@ azurerm_api_management_api_operation | always api_management_name api_name opera
     resource_group_name | kept request
 azurerm_api_management_api_operation_policy | always api_management_name api_name operation_id
     resource_group_name | kept xml_content
-azurerm_api_management_api_policy | always api_management_name api_name resource_group_name
-    | kept xml_content
+azurerm_api_management_api_policy | always api_management_name api_name resource_group_name | kept
+    xml_content
 azurerm_api_management_certificate | unique | always api_management_name name resource_group_name
 azurerm_api_management_named_value | unique | always api_management_name name resource_group_name
 azurerm_api_management_product | always api_management_name product_id resource_group_name
@@ -11091,30 +11259,29 @@ azurerm_api_management_product_api | always api_management_name api_name product
     resource_group_name
 azurerm_api_management_product_policy | always api_management_name product_id resource_group_name
     | kept xml_content
-azurerm_application_gateway | unique | always location name resource_group_name zones
-    | kept enable_http2 http2_enabled ssl_policy | sets zones
+azurerm_application_gateway | unique | always location name resource_group_name zones | kept
+    enable_http2 http2_enabled ssl_policy | sets zones
 azurerm_application_insights | unique | always application_type location name resource_group_name
     | kept workspace_id | defaults daily_data_cap_in_gb=100 internet_ingestion_enabled=true
     internet_query_enabled=true retention_in_days=90 sampling_percentage=100
 azurerm_automation_schedule | unique | always automation_account_name name resource_group_name
     | kept expiry_time interval start_time | defaults timezone=Etc/UTC
 azurerm_cdn_frontdoor_custom_domain | unique | always cdn_frontdoor_profile_id host_name name
-azurerm_cdn_frontdoor_endpoint | unique | always cdn_frontdoor_profile_id name
-    | defaults enabled=true
+azurerm_cdn_frontdoor_endpoint | unique | always cdn_frontdoor_profile_id name | defaults
+    enabled=true
 azurerm_cdn_frontdoor_origin | unique | always cdn_frontdoor_origin_group_id name
     private_link.location | defaults enabled=true http_port=80 https_port=443 priority=1 weight=500
-azurerm_cdn_frontdoor_origin_group | unique | always cdn_frontdoor_profile_id name
-    | defaults restore_traffic_time_to_healed_or_new_endpoint_in_minutes=10
-    session_affinity_enabled=true
+azurerm_cdn_frontdoor_origin_group | unique | always cdn_frontdoor_profile_id name | defaults
+    restore_traffic_time_to_healed_or_new_endpoint_in_minutes=10 session_affinity_enabled=true
 azurerm_cdn_frontdoor_route | unique | always cdn_frontdoor_endpoint_id name | defaults enabled=true
     forwarding_protocol=MatchRequest https_redirect_enabled=true link_to_default_domain=true
-azurerm_cdn_frontdoor_rule | unique | always cdn_frontdoor_rule_set_id name
-    | defaults behavior_on_match=Continue
+azurerm_cdn_frontdoor_rule | unique | always cdn_frontdoor_rule_set_id name | defaults
+    behavior_on_match=Continue
 azurerm_container_app | unique | always container_app_environment_id name resource_group_name
 azurerm_container_app_environment | unique | always dapr_application_insights_connection_string
     infrastructure_subnet_id internal_load_balancer_enabled location name resource_group_name
-    zone_redundancy_enabled | sometimes infrastructure_resource_group_name workload_profile
-    | kept logs_destination public_network_access | sets workload_profile
+    zone_redundancy_enabled | sometimes infrastructure_resource_group_name workload_profile | kept
+    logs_destination public_network_access | sets workload_profile
 azurerm_container_registry | data | unique | always location name resource_group_name
     zone_redundancy_enabled | kept encryption network_rule_set | defaults export_policy_enabled=true
     network_rule_bypass_option=AzureServices public_network_access_enabled=true
@@ -11132,17 +11299,17 @@ azurerm_cosmosdb_mongo_collection | data | unique | always account_name database
 azurerm_cosmosdb_mongo_database | data | unique | always account_name name resource_group_name
     | kept throughput
 azurerm_cosmosdb_sql_container | data | unique | always account_name database_name name
-    partition_key_kind partition_key_paths resource_group_name unique_key
-    | sometimes analytical_storage_ttl partition_key_version | kept conflict_resolution_policy
-    indexing_policy throughput | defaults partition_key_kind=Hash | sets unique_key unique_key.paths
-azurerm_cosmosdb_sql_database | data | unique | always account_name name resource_group_name
-    | kept throughput
-azurerm_data_factory | unique | always location name resource_group_name
-    | sometimes managed_virtual_network_enabled | kept customer_managed_key_id
-    customer_managed_key_identity_id | defaults public_network_enabled=true
+    partition_key_kind partition_key_paths resource_group_name unique_key | sometimes
+    analytical_storage_ttl partition_key_version | kept conflict_resolution_policy indexing_policy
+    throughput | defaults partition_key_kind=Hash | sets unique_key unique_key.paths
+azurerm_cosmosdb_sql_database | data | unique | always account_name name resource_group_name | kept
+    throughput
+azurerm_data_factory | unique | always location name resource_group_name | sometimes
+    managed_virtual_network_enabled | kept customer_managed_key_id customer_managed_key_identity_id
+    | defaults public_network_enabled=true
 azurerm_data_factory_custom_dataset | unique | always data_factory_id name type
-azurerm_data_factory_linked_service_azure_blob_storage | unique | always data_factory_id name
-    | kept key_vault_sas_token sas_token_linked_key_vault_key
+azurerm_data_factory_linked_service_azure_blob_storage | unique | always data_factory_id name | kept
+    key_vault_sas_token sas_token_linked_key_vault_key
 azurerm_data_factory_linked_service_kusto | unique | always data_factory_id name
 azurerm_data_factory_pipeline | unique | always data_factory_id name
 azurerm_databricks_access_connector | unique | always location name resource_group_name
@@ -11156,19 +11323,19 @@ azurerm_databricks_workspace | unique | always custom_parameters.machine_learnin
     enhanced_security_compliance.compliance_security_profile_standards sku | kept custom_parameters
     custom_parameters.nat_gateway_name custom_parameters.public_ip_name
     custom_parameters.storage_account_name custom_parameters.vnet_address_prefix
-    managed_resource_group_name | defaults public_network_access_enabled=true
-    | sets enhanced_security_compliance.compliance_security_profile_standards
+    managed_resource_group_name | defaults public_network_access_enabled=true | sets
+    enhanced_security_compliance.compliance_security_profile_standards
 azurerm_disk_encryption_set | unique | always encryption_type location name resource_group_name
-    | sometimes identity.type | kept key_vault_key_id managed_hsm_key_id
-    | defaults encryption_type=EncryptionAtRestWithCustomerKey
+    | sometimes identity.type | kept key_vault_key_id managed_hsm_key_id | defaults
+    encryption_type=EncryptionAtRestWithCustomerKey
 azurerm_dns_a_record | unique | always name resource_group_name zone_name
 azurerm_dns_cname_record | unique | always name resource_group_name zone_name
 azurerm_dns_ns_record | unique | always name resource_group_name zone_name
 azurerm_dns_txt_record | unique | always name resource_group_name zone_name
 azurerm_dns_zone | unique | always name resource_group_name | kept soa_record
-azurerm_eventgrid_event_subscription | unique | always event_delivery_schema name scope
-    | kept eventhub_endpoint_id hybrid_connection_endpoint_id included_event_types retry_policy
-    | defaults event_delivery_schema=EventGridSchema
+azurerm_eventgrid_event_subscription | unique | always event_delivery_schema name scope | kept
+    eventhub_endpoint_id hybrid_connection_endpoint_id included_event_types retry_policy | defaults
+    event_delivery_schema=EventGridSchema
 azurerm_eventgrid_system_topic | unique | always location name resource_group_name
     source_arm_resource_id source_resource_id topic_type | kept source_arm_resource_id
     source_resource_id
@@ -11178,8 +11345,8 @@ azurerm_eventgrid_system_topic_event_subscription | unique | always event_delive
 azurerm_eventgrid_topic | unique | always input_mapping_default_values input_mapping_fields
     input_schema location name resource_group_name | defaults input_schema=EventGridSchema
     local_auth_enabled=true public_network_access_enabled=true
-azurerm_eventhub | data | unique | always name retention_description.cleanup_policy
-    | kept message_retention namespace_id namespace_name resource_group_name retention_description
+azurerm_eventhub | data | unique | always name retention_description.cleanup_policy | kept
+    message_retention namespace_id namespace_name resource_group_name retention_description
     | defaults status=Active
 azurerm_eventhub_authorization_rule | unique | always eventhub_name name namespace_name
     resource_group_name
@@ -11189,16 +11356,16 @@ azurerm_eventhub_namespace | unique | always dedicated_cluster_id location name 
 azurerm_federated_identity_credential | unique | always name parent_id user_assigned_identity_id
     | kept parent_id resource_group_name user_assigned_identity_id
 azurerm_firewall | unique | always ip_configuration.subnet_id location
-    management_ip_configuration.subnet_id name resource_group_name sku_name zones
-    | kept dns_proxy_enabled threat_intel_mode | sets zones
+    management_ip_configuration.subnet_id name resource_group_name sku_name zones | kept
+    dns_proxy_enabled threat_intel_mode | sets zones
 azurerm_firewall_application_rule_collection | unique | always azure_firewall_name name
     resource_group_name
 azurerm_firewall_network_rule_collection | unique | always azure_firewall_name name
     resource_group_name
 azurerm_ip_group | unique | always location name resource_group_name
 azurerm_key_vault | data | unique | always location name resource_group_name | kept access_policy
-    contact enable_rbac_authorization network_acls rbac_authorization_enabled
-    | defaults public_network_access_enabled=true soft_delete_retention_days=90
+    contact enable_rbac_authorization network_acls rbac_authorization_enabled | defaults
+    public_network_access_enabled=true soft_delete_retention_days=90
 azurerm_key_vault_access_policy | always application_id key_vault_id object_id tenant_id
 azurerm_key_vault_certificate | unique | always key_vault_id name | kept certificate_policy
 azurerm_key_vault_key | data | unique | always key_size key_type key_vault_id name | sometimes curve
@@ -11213,8 +11380,8 @@ azurerm_kubernetes_cluster | unique | always default_node_pool.capacity_reservat
     network_profile.ip_versions network_profile.load_balancer_sku network_profile.network_mode
     network_profile.service_cidr network_profile.service_cidrs node_resource_group
     private_cluster_enabled private_dns_zone_id resource_group_name
-    role_based_access_control_enabled windows_profile.admin_username
-    | sometimes api_server_access_profile.subnet_id default_node_pool.name
+    role_based_access_control_enabled windows_profile.admin_username | sometimes
+    api_server_access_profile.subnet_id default_node_pool.name
     default_node_pool.upgrade_settings.drain_timeout_in_minutes
     default_node_pool.upgrade_settings.undrainable_node_behavior network_profile.network_data_plane
     network_profile.network_plugin network_profile.network_plugin_mode
@@ -11225,36 +11392,36 @@ azurerm_kubernetes_cluster | unique | always default_node_pool.capacity_reservat
     network_profile.dns_service_ip network_profile.ip_versions network_profile.network_mode
     network_profile.network_policy network_profile.pod_cidr network_profile.pod_cidrs
     network_profile.service_cidr network_profile.service_cidrs node_provisioning_profile
-    node_resource_group oidc_issuer_enabled private_dns_zone_id windows_profile
-    | defaults default_node_pool.type=VirtualMachineScaleSets
-    network_profile.load_balancer_sku=standard network_profile.network_data_plane=azure
-    node_os_upgrade_channel=NodeImage role_based_access_control_enabled=true
-    run_command_enabled=true sku_tier=Free support_plan=KubernetesOfficial
+    node_resource_group oidc_issuer_enabled private_dns_zone_id windows_profile | defaults
+    default_node_pool.type=VirtualMachineScaleSets network_profile.load_balancer_sku=standard
+    network_profile.network_data_plane=azure node_os_upgrade_channel=NodeImage
+    role_based_access_control_enabled=true run_command_enabled=true sku_tier=Free
+    support_plan=KubernetesOfficial
 azurerm_kubernetes_cluster_node_pool | unique | always capacity_reservation_group_id eviction_policy
     gpu_driver gpu_instance host_group_id kubernetes_cluster_id name
     node_network_profile.node_public_ip_tags node_public_ip_prefix_id os_type priority
     proximity_placement_group_id spot_max_price windows_profile | sometimes os_sku
-    upgrade_settings.drain_timeout_in_minutes upgrade_settings.undrainable_node_behavior
-    | kept kubelet_disk_type max_pods node_count node_labels orchestrator_version os_disk_size_gb
-    os_sku vm_size | defaults mode=User os_disk_type=Managed os_type=Linux priority=Regular
+    upgrade_settings.drain_timeout_in_minutes upgrade_settings.undrainable_node_behavior | kept
+    kubelet_disk_type max_pods node_count node_labels orchestrator_version os_disk_size_gb os_sku
+    vm_size | defaults mode=User os_disk_type=Managed os_type=Linux priority=Regular
     scale_down_mode=Delete spot_max_price=-1 windows_profile.outbound_nat_enabled=true
-azurerm_lb | unique | always edge_zone location name resource_group_name sku sku_tier
-    | sometimes frontend_ip_configuration
-    | kept frontend_ip_configuration.gateway_load_balancer_frontend_ip_configuration_id
+azurerm_lb | unique | always edge_zone location name resource_group_name sku sku_tier | sometimes
+    frontend_ip_configuration | kept
+    frontend_ip_configuration.gateway_load_balancer_frontend_ip_configuration_id
     frontend_ip_configuration.private_ip_address
     frontend_ip_configuration.private_ip_address_allocation
     frontend_ip_configuration.private_ip_address_version
-    frontend_ip_configuration.public_ip_prefix_id public_ip_address_id subnet_id
-    | defaults sku=Standard sku_tier=Regional | sets frontend_ip_configuration.zones
+    frontend_ip_configuration.public_ip_prefix_id public_ip_address_id subnet_id | defaults
+    sku=Standard sku_tier=Regional | sets frontend_ip_configuration.zones
 azurerm_lb_backend_address_pool | unique | always loadbalancer_id name synchronous_mode
 azurerm_lb_probe | unique | always loadbalancer_id name | defaults interval_in_seconds=15
     number_of_probes=2 probe_threshold=1 protocol=Tcp
 azurerm_lb_rule | unique | always loadbalancer_id name | kept enable_floating_ip enable_tcp_reset
     floating_ip_enabled tcp_reset_enabled | defaults idle_timeout_in_minutes=4
     load_distribution=Default
-azurerm_linux_function_app | unique | always location name resource_group_name
-    | sometimes service_plan_id | kept key_vault_reference_identity_id zip_deploy_file
-    | defaults builtin_logging_enabled=true client_certificate_mode=Optional enabled=true
+azurerm_linux_function_app | unique | always location name resource_group_name | sometimes
+    service_plan_id | kept key_vault_reference_identity_id zip_deploy_file | defaults
+    builtin_logging_enabled=true client_certificate_mode=Optional enabled=true
     ftp_publish_basic_authentication_enabled=true functions_extension_version=~4
     public_network_access_enabled=true webdeploy_publish_basic_authentication_enabled=true
 azurerm_linux_virtual_machine | unique | always admin_password admin_ssh_key admin_username
@@ -11267,12 +11434,11 @@ azurerm_linux_virtual_machine | unique | always admin_password admin_ssh_key adm
     disable_password_authentication disk_controller_type os_disk.name os_disk.storage_account_type
     os_managed_disk_id patch_assessment_mode patch_mode provision_vm_agent termination_notification
     vm_agent_platform_updates_enabled | defaults extensions_time_budget=PT1H30M max_bid_price=-1
-    os_disk.diff_disk_settings.placement=CacheDisk platform_fault_domain=-1 priority=Regular
-    | sets admin_ssh_key
-azurerm_linux_web_app | unique | always location name resource_group_name
-    | kept key_vault_reference_identity_id zip_deploy_file
-    | defaults client_certificate_mode=Required enabled=true
-    ftp_publish_basic_authentication_enabled=true public_network_access_enabled=true
+    os_disk.diff_disk_settings.placement=CacheDisk platform_fault_domain=-1 priority=Regular | sets
+    admin_ssh_key
+azurerm_linux_web_app | unique | always location name resource_group_name | kept
+    key_vault_reference_identity_id zip_deploy_file | defaults client_certificate_mode=Required
+    enabled=true ftp_publish_basic_authentication_enabled=true public_network_access_enabled=true
     webdeploy_publish_basic_authentication_enabled=true
 azurerm_log_analytics_linked_storage_account | always data_source_type resource_group_name
     workspace_id workspace_resource_id | kept workspace_id workspace_resource_id
@@ -11285,55 +11451,55 @@ azurerm_managed_disk | data | unique | always create_option edge_zone gallery_im
     resource_group_name secure_vm_disk_encryption_set_id security_type source_resource_id source_uri
     storage_account_id trusted_launch_enabled upload_size_bytes zone | sometimes encryption_settings
     | kept disk_iops_read_only disk_iops_read_write disk_mbps_read_only disk_mbps_read_write
-    disk_size_gb logical_sector_size max_shares source_uri tier
-    | defaults network_access_policy=AllowAll public_network_access_enabled=true
+    disk_size_gb logical_sector_size max_shares source_uri tier | defaults
+    network_access_policy=AllowAll public_network_access_enabled=true
 azurerm_management_lock | unique | always lock_level name notes scope
-azurerm_monitor_action_group | unique | always location name resource_group_name
-    | defaults enabled=true location=global
-azurerm_monitor_data_collection_rule_association | always name target_resource_id
-    | defaults name=configurationAccessEndpoint
+azurerm_monitor_action_group | unique | always location name resource_group_name | defaults
+    enabled=true location=global
+azurerm_monitor_data_collection_rule_association | always name target_resource_id | defaults
+    name=configurationAccessEndpoint
 azurerm_monitor_diagnostic_setting | unique | always name target_resource_id | kept enabled_metric
     log_analytics_destination_type metric
-azurerm_monitor_metric_alert | unique | always name resource_group_name
-    | kept target_resource_location target_resource_type | defaults auto_mitigate=true enabled=true
+azurerm_monitor_metric_alert | unique | always name resource_group_name | kept
+    target_resource_location target_resource_type | defaults auto_mitigate=true enabled=true
     frequency=PT1M severity=3 window_size=PT5M
 azurerm_monitor_private_link_scoped_service | unique | always linked_resource_id name
     resource_group_name scope_name
 azurerm_monitor_scheduled_query_rules_alert_v2 | unique | always location name resource_group_name
     scopes | defaults enabled=true
 azurerm_mssql_database | data | unique | always collation create_mode creation_source_database_id
-    ledger_enabled name secondary_type server_id | sometimes enclave_type sku_name
-    | kept auto_pause_delay_in_minutes collation creation_source_database_id enclave_type
-    ledger_enabled license_type long_term_retention_policy maintenance_configuration_name
-    max_size_gb min_capacity read_replica_count read_scale restore_point_in_time sample_name
-    secondary_type short_term_retention_policy sku_name threat_detection_policy zone_redundant
-    | defaults create_mode=Default geo_backup_enabled=true storage_account_type=Geo
+    ledger_enabled name secondary_type server_id | sometimes enclave_type sku_name | kept
+    auto_pause_delay_in_minutes collation creation_source_database_id enclave_type ledger_enabled
+    license_type long_term_retention_policy maintenance_configuration_name max_size_gb min_capacity
+    read_replica_count read_scale restore_point_in_time sample_name secondary_type
+    short_term_retention_policy sku_name threat_detection_policy zone_redundant | defaults
+    create_mode=Default geo_backup_enabled=true storage_account_type=Geo
     transparent_data_encryption_enabled=true
 azurerm_mssql_firewall_rule | unique | always name server_id
 azurerm_mssql_managed_instance | data | unique | always administrator_login collation location name
-    resource_group_name timezone_id | sometimes database_format dns_zone_partner_id identity
-    | kept administrator_login proxy_override | defaults collation=SQL_Latin1_General_CP1_CI_AS
+    resource_group_name timezone_id | sometimes database_format dns_zone_partner_id identity | kept
+    administrator_login proxy_override | defaults collation=SQL_Latin1_General_CP1_CI_AS
     database_format=SQLServer2022 hybrid_secondary_usage=Active
     maintenance_configuration_name=SQL_Default minimum_tls_version=1.2 storage_account_type=GRS
     timezone_id=UTC | sets identity.identity_ids
 azurerm_mssql_server | data | unique | always administrator_login location name resource_group_name
-    version | kept administrator_login primary_user_assigned_identity_id
-    | defaults connection_policy=Default minimum_tls_version=1.2 public_network_access_enabled=true
+    version | kept administrator_login primary_user_assigned_identity_id | defaults
+    connection_policy=Default minimum_tls_version=1.2 public_network_access_enabled=true
 azurerm_mysql_flexible_database | data | unique | always charset collation name resource_group_name
     server_name
 azurerm_mysql_flexible_server | data | unique | always administrator_login create_mode
     delegated_subnet_id geo_redundant_backup_enabled location name point_in_time_restore_time_in_utc
-    private_dns_zone_id resource_group_name source_server_id | shrinks storage.size_gb
-    | kept administrator_login public_network_access replication_role sku_name storage
-    storage.size_gb version zone | defaults backup_retention_days=7
+    private_dns_zone_id resource_group_name source_server_id | shrinks storage.size_gb | kept
+    administrator_login public_network_access replication_role sku_name storage storage.size_gb
+    version zone | defaults backup_retention_days=7
 azurerm_nat_gateway | unique | always location name resource_group_name sku_name | sometimes zones
     | defaults idle_timeout_in_minutes=4 sku_name=Standard | sets zones
 azurerm_nat_gateway_public_ip_association | always nat_gateway_id public_ip_address_id
 azurerm_network_interface | unique | always edge_zone location name resource_group_name
 azurerm_network_interface_security_group_association | always network_interface_id
     network_security_group_id
-azurerm_network_security_group | unique | always location name resource_group_name
-    | kept security_rule
+azurerm_network_security_group | unique | always location name resource_group_name | kept
+    security_rule
 azurerm_network_security_rule | unique | always name network_security_group_name resource_group_name
 azurerm_postgresql_database | data | unique | always charset collation name resource_group_name
     server_name
@@ -11348,9 +11514,9 @@ azurerm_postgresql_flexible_server_database | data | unique | always charset col
     server_id | defaults charset=UTF8 collation=en_US.utf8
 azurerm_postgresql_flexible_server_firewall_rule | unique | always name server_id
 azurerm_postgresql_server | data | unique | always administrator_login geo_redundant_backup_enabled
-    infrastructure_encryption_enabled location name resource_group_name version
-    | sometimes create_mode sku_name | kept administrator_login backup_retention_days storage_mb
-    | defaults auto_grow_enabled=true create_mode=Default public_network_access_enabled=true
+    infrastructure_encryption_enabled location name resource_group_name version | sometimes
+    create_mode sku_name | kept administrator_login backup_retention_days storage_mb | defaults
+    auto_grow_enabled=true create_mode=Default public_network_access_enabled=true
     ssl_minimal_tls_version_enforced=TLS1_2
 azurerm_private_dns_a_record | unique | always name resource_group_name zone_name
 azurerm_private_dns_zone | unique | always name resource_group_name | kept soa_record
@@ -11360,23 +11526,23 @@ azurerm_private_endpoint | unique | always custom_network_interface_name ip_conf
     name private_service_connection.is_manual_connection private_service_connection.name
     private_service_connection.private_connection_resource_alias
     private_service_connection.private_connection_resource_id
-    private_service_connection.subresource_names resource_group_name subnet_id
-    | kept ip_configuration.member_name
+    private_service_connection.subresource_names resource_group_name subnet_id | kept
+    ip_configuration.member_name
 azurerm_public_ip | unique | always edge_zone ip_tags ip_version location name public_ip_prefix_id
-    resource_group_name sku sku_tier zones | sometimes domain_name_label_scope
-    | defaults ddos_protection_mode=VirtualNetworkInherited idle_timeout_in_minutes=4
-    ip_version=IPv4 sku=Standard sku_tier=Regional | sets zones
+    resource_group_name sku sku_tier zones | sometimes domain_name_label_scope | defaults
+    ddos_protection_mode=VirtualNetworkInherited idle_timeout_in_minutes=4 ip_version=IPv4
+    sku=Standard sku_tier=Regional | sets zones
 azurerm_public_ip_prefix | unique | always custom_ip_prefix_id ip_version location name
     prefix_length resource_group_name sku sku_tier zones | defaults ip_version=IPv4 prefix_length=28
     sku=Standard sku_tier=Regional | sets zones
 azurerm_recovery_services_vault | data | unique | always classic_vmware_replication_enabled location
-    name resource_group_name | sometimes cross_region_restore_enabled immutability
-    | kept immutability | defaults public_network_access_enabled=true soft_delete_enabled=true
+    name resource_group_name | sometimes cross_region_restore_enabled immutability | kept
+    immutability | defaults public_network_access_enabled=true soft_delete_enabled=true
     storage_mode_type=GeoRedundant
 azurerm_redis_cache | data | unique | always location name private_static_ip_address
     resource_group_name subnet_id zones | sometimes sku_name | kept private_static_ip_address
-    redis_configuration replicas_per_master replicas_per_primary
-    | defaults access_keys_authentication_enabled=true minimum_tls_version=1.2
+    redis_configuration replicas_per_master replicas_per_primary | defaults
+    access_keys_authentication_enabled=true minimum_tls_version=1.2
     public_network_access_enabled=true redis_version=6 | sets zones
 azurerm_resource_group | unique | always location name
 azurerm_role_assignment | always condition condition_version delegated_managed_identity_resource_id
@@ -11386,15 +11552,15 @@ azurerm_role_assignment | always condition condition_version delegated_managed_i
 azurerm_role_definition | always role_definition_id scope | kept assignable_scopes
     role_definition_id
 azurerm_route | unique | always name resource_group_name route_table_name
-azurerm_route_table | unique | always location name resource_group_name | kept route
-    | defaults bgp_route_propagation_enabled=true
-azurerm_service_plan | unique | always location name os_type resource_group_name
-    | sometimes zone_balancing_enabled | kept maximum_elastic_worker_count worker_count
-azurerm_servicebus_namespace | unique
-    | always customer_managed_key.infrastructure_encryption_enabled location name
+azurerm_route_table | unique | always location name resource_group_name | kept route | defaults
+    bgp_route_propagation_enabled=true
+azurerm_service_plan | unique | always location name os_type resource_group_name | sometimes
+    zone_balancing_enabled | kept maximum_elastic_worker_count worker_count
+azurerm_servicebus_namespace | unique | always
+    customer_managed_key.infrastructure_encryption_enabled location name
     premium_messaging_partitions resource_group_name | sometimes customer_managed_key.identity_id
-    customer_managed_key.key_vault_key_id sku | kept network_rule_set
-    | defaults local_auth_enabled=true minimum_tls_version=1.2 public_network_access_enabled=true
+    customer_managed_key.key_vault_key_id sku | kept network_rule_set | defaults
+    local_auth_enabled=true minimum_tls_version=1.2 public_network_access_enabled=true
 azurerm_servicebus_queue | data | unique | always name namespace_id partitioning_enabled
     requires_duplicate_detection requires_session | kept auto_delete_on_idle default_message_ttl
     max_message_size_in_kilobytes max_size_in_megabytes | defaults batched_operations_enabled=true
@@ -11423,29 +11589,30 @@ azurerm_storage_account | data | unique | always account_tier dns_endpoint_type 
     provisioned_billing_model_version queue_encryption_key_type resource_group_name
     table_encryption_key_type | sometimes account_kind account_replication_type immutability_policy
     large_file_share_enabled | kept access_tier blob_properties large_file_share_enabled
-    network_rules queue_properties routing share_properties static_website
-    | defaults account_kind=StorageV2 allow_nested_items_to_be_public=true
-    dns_endpoint_type=Standard https_traffic_only_enabled=true local_user_enabled=true
-    min_tls_version=TLS1_2 public_network_access_enabled=true queue_encryption_key_type=Service
+    network_rules queue_properties routing share_properties static_website | defaults
+    account_kind=StorageV2 allow_nested_items_to_be_public=true dns_endpoint_type=Standard
+    https_traffic_only_enabled=true local_user_enabled=true min_tls_version=TLS1_2
+    public_network_access_enabled=true queue_encryption_key_type=Service
     shared_access_key_enabled=true table_encryption_key_type=Service
 azurerm_storage_account_network_rules | always storage_account_id | kept bypass
 azurerm_storage_blob | unique | always content_md5 encryption_scope name parallelism size source
     source_content source_uri storage_account_name storage_container_name type | kept access_tier
     metadata | defaults content_type=application/octet-stream parallelism=8
 azurerm_storage_container | data | unique | always default_encryption_scope
-    encryption_scope_override_enabled name | sometimes storage_account_id storage_account_name
-    | kept default_encryption_scope metadata | defaults container_access_type=private
-    encryption_scope_override_enabled=true
+    encryption_scope_override_enabled name storage_account_id storage_account_name | kept
+    default_encryption_scope metadata storage_account_id storage_account_name | defaults
+    container_access_type=private encryption_scope_override_enabled=true
 azurerm_storage_data_lake_gen2_filesystem | data | unique | always default_encryption_scope name
     storage_account_id | kept ace default_encryption_scope group owner
 azurerm_storage_management_policy | always storage_account_id
-azurerm_storage_queue | data | unique | always name | sometimes storage_account_id
-    storage_account_name
-azurerm_storage_share | data | unique | always enabled_protocol name | sometimes storage_account_id
-    storage_account_name | kept access_tier metadata | defaults enabled_protocol=SMB
+azurerm_storage_queue | data | unique | always name storage_account_id storage_account_name | kept
+    storage_account_id storage_account_name
+azurerm_storage_share | data | unique | always enabled_protocol name storage_account_id
+    storage_account_name | kept access_tier metadata storage_account_id storage_account_name
+    | defaults enabled_protocol=SMB
 azurerm_storage_table | data | unique | always name storage_account_name
-azurerm_subnet | unique | always name resource_group_name virtual_network_name
-    | defaults default_outbound_access_enabled=true private_endpoint_network_policies=Disabled
+azurerm_subnet | unique | always name resource_group_name virtual_network_name | defaults
+    default_outbound_access_enabled=true private_endpoint_network_policies=Disabled
     private_link_service_network_policies_enabled=true
 azurerm_subnet_nat_gateway_association | always nat_gateway_id subnet_id
 azurerm_subnet_network_security_group_association | always network_security_group_id subnet_id
@@ -11454,8 +11621,8 @@ azurerm_user_assigned_identity | unique | always location name resource_group_na
 azurerm_virtual_machine | unique | always additional_capabilities availability_set_id location name
     os_profile.computer_name os_profile.custom_data os_profile_windows_config.timezone
     proximity_placement_group_id resource_group_name storage_image_reference
-    storage_os_disk.managed_disk_id storage_os_disk.vhd_uri zones
-    | sometimes os_profile.admin_password os_profile.admin_username
+    storage_os_disk.managed_disk_id storage_os_disk.vhd_uri zones | sometimes
+    os_profile.admin_password os_profile.admin_username
     os_profile_windows_config.additional_unattend_config
     os_profile_windows_config.enable_automatic_upgrades os_profile_windows_config.provision_vm_agent
     os_profile_windows_config.winrm | kept availability_set_id license_type os_profile.custom_data
@@ -11465,8 +11632,8 @@ azurerm_virtual_machine | unique | always additional_capabilities availability_s
 azurerm_virtual_machine_data_disk_attachment | always create_option lun managed_disk_id
     virtual_machine_id | defaults create_option=Attach
 azurerm_virtual_machine_extension | unique | always name publisher virtual_machine_id
-azurerm_virtual_network | unique | always edge_zone location name resource_group_name
-    | kept dns_servers subnet | defaults private_endpoint_vnet_policies=Disabled
+azurerm_virtual_network | unique | always edge_zone location name resource_group_name | kept
+    dns_servers subnet | defaults private_endpoint_vnet_policies=Disabled
 azurerm_virtual_network_peering | unique | always name only_ipv6_peering_enabled
     peer_complete_virtual_networks_enabled remote_virtual_network_id resource_group_name
     virtual_network_name | defaults allow_virtual_network_access=true
@@ -11478,46 +11645,44 @@ azurerm_windows_virtual_machine | unique | always additional_unattend_content ad
     os_disk.secure_vm_disk_encryption_set_id os_disk.security_encryption_type
     os_disk.storage_account_type os_managed_disk_id plan platform_fault_domain priority
     provision_vm_agent resource_group_name secure_boot_enabled source_image_id
-    source_image_reference timezone vtpm_enabled winrm_listener zone
-    | sometimes enable_automatic_updates | kept allow_extension_operations automatic_updates_enabled
+    source_image_reference timezone vtpm_enabled winrm_listener zone | sometimes
+    enable_automatic_updates | kept allow_extension_operations automatic_updates_enabled
     computer_name disk_controller_type enable_automatic_updates hotpatching_enabled os_disk.name
     os_disk.storage_account_type os_managed_disk_id patch_assessment_mode patch_mode
-    provision_vm_agent termination_notification vm_agent_platform_updates_enabled
-    | defaults extensions_time_budget=PT1H30M max_bid_price=-1
-    os_disk.diff_disk_settings.placement=CacheDisk platform_fault_domain=-1 priority=Regular
-    | sets winrm_listener
-azurerm_windows_web_app | unique | always location name resource_group_name
-    | kept key_vault_reference_identity_id virtual_network_image_pull_enabled zip_deploy_file
-    | defaults client_certificate_mode=Required enabled=true
-    ftp_publish_basic_authentication_enabled=true public_network_access_enabled=true
-    webdeploy_publish_basic_authentication_enabled=true
+    provision_vm_agent termination_notification vm_agent_platform_updates_enabled | defaults
+    extensions_time_budget=PT1H30M max_bid_price=-1 os_disk.diff_disk_settings.placement=CacheDisk
+    platform_fault_domain=-1 priority=Regular | sets winrm_listener
+azurerm_windows_web_app | unique | always location name resource_group_name | kept
+    key_vault_reference_identity_id virtual_network_image_pull_enabled zip_deploy_file | defaults
+    client_certificate_mode=Required enabled=true ftp_publish_basic_authentication_enabled=true
+    public_network_access_enabled=true webdeploy_publish_basic_authentication_enabled=true
 google | version 7.33.0
 google_access_context_manager_access_level | unique | always name parent | kept deletion_policy
 google_access_context_manager_access_policy | always parent scopes | kept deletion_policy
 google_access_context_manager_access_policy_iam_binding | unique | always condition name role
 google_access_context_manager_access_policy_iam_member | unique | always condition member name role
-google_access_context_manager_gcp_user_access_binding | always group_key organization_id
-    | kept deletion_policy
-google_access_context_manager_service_perimeter | unique | always name parent perimeter_type
-    | kept deletion_policy | defaults perimeter_type=PERIMETER_TYPE_REGULAR
+google_access_context_manager_gcp_user_access_binding | always group_key organization_id | kept
+    deletion_policy
+google_access_context_manager_service_perimeter | unique | always name parent perimeter_type | kept
+    deletion_policy | defaults perimeter_type=PERIMETER_TYPE_REGULAR
 google_access_context_manager_service_perimeter_dry_run_resource | always perimeter_name resource
     | kept deletion_policy
-google_access_context_manager_service_perimeter_resource | always perimeter_name resource
-    | kept deletion_policy
-google_alloydb_cluster | data | unique | always cluster_id encryption_config location project
-    restore_backup_source restore_backupdr_backup_source restore_backupdr_pitr_source
+google_access_context_manager_service_perimeter_resource | always perimeter_name resource | kept
+    deletion_policy
+google_alloydb_cluster | data | unique | tagged | always cluster_id encryption_config location
+    project restore_backup_source restore_backupdr_backup_source restore_backupdr_pitr_source
     restore_continuous_backup_source | kept automated_backup_policy continuous_backup_config
     database_version dataplex_config deletion_policy network_config project subscription_type
     | defaults cluster_type=PRIMARY deletion_protection=true skip_await_major_version_upgrade=true
 google_apigee_addons_config | always org | kept deletion_policy
-google_apigee_dns_zone | always description dns_zone_id domain org_id peering_config
-    | kept deletion_policy
+google_apigee_dns_zone | always description dns_zone_id domain org_id peering_config | kept
+    deletion_policy
 google_apigee_endpoint_attachment | always endpoint_attachment_id location org_id service_attachment
     | kept deletion_policy
 google_apigee_envgroup | unique | always name org_id | kept deletion_policy
 google_apigee_envgroup_attachment | always envgroup_id environment | kept deletion_policy
-google_apigee_environment | unique | always api_proxy_type deployment_type name org_id
-    | kept api_proxy_type deletion_policy deployment_type node_config type
+google_apigee_environment | unique | always api_proxy_type deployment_type name org_id | kept
+    api_proxy_type deletion_policy deployment_type node_config type
 google_apigee_environment_iam_binding | always condition env_id org_id role
 google_apigee_environment_iam_member | always condition env_id member org_id role
 google_apigee_instance | unique | always access_logging_config description disk_encryption_key_name
@@ -11531,47 +11696,47 @@ google_apigee_organization | always analytics_region api_consumer_data_encryptio
     | defaults retention=DELETION_RETENTION_UNSPECIFIED runtime_type=CLOUD
 google_apikeys_key | unique | always name project service_account_email | kept deletion_policy
     project
-google_artifact_registry_repository | data | unique | always format kms_key_name location
+google_artifact_registry_repository | data | unique | tagged | always format kms_key_name location
     maven_config mode project remote_repository_config.apt_repository
     remote_repository_config.common_repository remote_repository_config.description
     remote_repository_config.docker_repository remote_repository_config.maven_repository
     remote_repository_config.npm_repository remote_repository_config.python_repository
     remote_repository_config.upstream_credentials remote_repository_config.yum_repository
-    repository_id | sometimes remote_repository_config.disable_upstream_validation
-    | kept deletion_policy location project vulnerability_scanning_config
-    | defaults maven_config.version_policy=VERSION_POLICY_UNSPECIFIED mode=STANDARD_REPOSITORY
+    repository_id | sometimes remote_repository_config.disable_upstream_validation | kept
+    deletion_policy location project vulnerability_scanning_config | defaults
+    maven_config.version_policy=VERSION_POLICY_UNSPECIFIED mode=STANDARD_REPOSITORY
 google_artifact_registry_repository_iam_member | always condition location member project repository
     role | kept location project
 google_artifact_registry_repository_iam_policy | always location project repository | kept location
     project
-google_assured_workloads_workload | always billing_account compliance_regime
+google_assured_workloads_workload | tagged | always billing_account compliance_regime
     enable_sovereign_controls kms_settings location organization partner partner_permissions
     partner_services_billing_account provisioned_resources_parent resource_settings
     violation_notifications_enabled workload_options | kept deletion_policy
     violation_notifications_enabled
-google_bigquery_connection | always configuration.connector_id connection_id location project
-    | kept connection_id deletion_policy project
+google_bigquery_connection | always configuration.connector_id connection_id location project | kept
+    connection_id deletion_policy project
 google_bigquery_connection_iam_policy | always connection_id location project | kept location
     project
 google_bigquery_data_transfer_config | always data_source_id location project | sometimes params
     | kept deletion_policy project | defaults location=US
-google_bigquery_dataset | data | unique | always dataset_id external_dataset_reference location
-    project | kept access default_collation deletion_policy is_case_insensitive
+google_bigquery_dataset | data | unique | tagged | always dataset_id external_dataset_reference
+    location project | kept access default_collation deletion_policy is_case_insensitive
     max_time_travel_hours project storage_billing_model | defaults location=US
 google_bigquery_dataset_access | always condition dataset dataset_id project routine view
-    | sometimes domain group_by_email iam_member role special_group user_by_email
-    | kept deletion_policy project
+    | sometimes domain group_by_email iam_member role special_group user_by_email | kept
+    deletion_policy project
 google_bigquery_dataset_iam_binding | always condition dataset_id project role | kept project
 google_bigquery_dataset_iam_member | always condition dataset_id member project role | kept project
 google_bigquery_dataset_iam_policy | always dataset_id project | kept project
-google_bigquery_job | always copy extract job_id job_timeout_ms load location project query
+google_bigquery_job | tagged | always copy extract job_id job_timeout_ms load location project query
     | kept copy.destination_table.dataset_id copy.destination_table.project_id
     copy.source_tables.dataset_id copy.source_tables.project_id extract.destination_format
     extract.field_delimiter extract.source_table.dataset_id extract.source_table.project_id
     load.destination_table.dataset_id load.destination_table.project_id load.field_delimiter
     load.quote project query.default_dataset.project_id query.destination_table
-    query.destination_table.dataset_id query.destination_table.project_id
-    | defaults copy.create_disposition=CREATE_IF_NEEDED copy.write_disposition=WRITE_EMPTY
+    query.destination_table.dataset_id query.destination_table.project_id | defaults
+    copy.create_disposition=CREATE_IF_NEEDED copy.write_disposition=WRITE_EMPTY
     extract.compression=NONE extract.print_header=true load.create_disposition=CREATE_IF_NEEDED
     load.encoding=UTF-8 load.source_format=CSV load.write_disposition=WRITE_EMPTY location=US
     query.create_disposition=CREATE_IF_NEEDED query.priority=INTERACTIVE query.use_query_cache=true
@@ -11582,18 +11747,18 @@ google_bigquery_reservation_assignment | always assignee job_type location proje
     | kept deletion_policy location project
 google_bigquery_routine | always dataset_id project routine_id routine_type | kept deletion_policy
     project
-google_bigquery_table | data | unique | always biglake_configuration.file_format
+google_bigquery_table | data | unique | tagged | always biglake_configuration.file_format
     biglake_configuration.storage_uri biglake_configuration.table_format dataset_id
     materialized_view.allow_non_incremental_definition materialized_view.query project
-    range_partitioning.field table_id table_replication_info time_partitioning.field
-    | sometimes biglake_configuration.connection_id encryption_configuration
-    external_data_configuration.schema schema schema_foreign_type_info | kept deletion_policy
-    expiration_time external_data_configuration.schema max_staleness project schema
-    | defaults deletion_protection=true table_replication_info.replication_interval_ms=300000
-google_bigtable_instance | data | unique | always name project tags | sometimes cluster.cluster_id
-    cluster.kms_key_name cluster.node_scaling_factor cluster.storage_type cluster.zone
-    | kept cluster cluster.kms_key_name cluster.zone deletion_policy display_name project
-    | defaults cluster.node_scaling_factor=NodeScalingFactor1X cluster.storage_type=SSD
+    range_partitioning.field table_id table_replication_info time_partitioning.field | sometimes
+    biglake_configuration.connection_id encryption_configuration external_data_configuration.schema
+    schema schema_foreign_type_info | kept deletion_policy expiration_time
+    external_data_configuration.schema max_staleness project schema | defaults
+    deletion_protection=true table_replication_info.replication_interval_ms=300000
+google_bigtable_instance | data | unique | tagged | always name project tags | sometimes
+    cluster.cluster_id cluster.kms_key_name cluster.node_scaling_factor cluster.storage_type
+    cluster.zone | kept cluster cluster.kms_key_name cluster.zone deletion_policy display_name
+    project | defaults cluster.node_scaling_factor=NodeScalingFactor1X cluster.storage_type=SSD
     deletion_protection=true instance_type=PRODUCTION
 google_bigtable_table | data | unique | always name project split_keys | sometimes instance_name
     | kept automated_backup_policy change_stream_retention deletion_policy deletion_protection
@@ -11602,12 +11767,12 @@ google_billing_account_iam_binding | always billing_account_id condition role
 google_billing_account_iam_member | always billing_account_id condition member role
 google_billing_budget | always billing_account | kept budget_filter deletion_policy
 google_billing_project_info | always project | kept deletion_policy project
-google_certificate_manager_trust_config | unique | always location name project
-    | kept deletion_policy project
-google_chronicle_data_access_label | always data_access_label_id instance location project
-    | kept deletion_policy project
-google_chronicle_data_access_scope | always data_access_scope_id instance location project
-    | kept deletion_policy project
+google_certificate_manager_trust_config | unique | tagged | always location name project | kept
+    deletion_policy project
+google_chronicle_data_access_label | always data_access_label_id instance location project | kept
+    deletion_policy project
+google_chronicle_data_access_scope | always data_access_scope_id instance location project | kept
+    deletion_policy project
 google_chronicle_reference_list | always instance location project reference_list_id | kept project
 google_chronicle_rule | always instance location project | kept deletion_policy etag project rule_id
 google_chronicle_rule_deployment | always instance location project rule | kept project
@@ -11618,24 +11783,24 @@ google_cloud_asset_project_feed | always billing_project feed_id project | kept 
 google_cloud_quotas_quota_preference | always parent | kept dimensions name parent quota_id service
     | defaults ignore_safety_checks=QUOTA_SAFETY_CHECK_UNSPECIFIED
 google_cloud_run_service | unique | always location name project
-    template.spec.containers.working_dir | sometimes template.spec.containers.env_from
-    | kept deletion_policy metadata project template.spec template.spec.containers traffic
-google_cloud_run_service_iam_binding | always condition location project role service
-    | kept location project
-google_cloud_run_service_iam_member | always condition location member project role service
-    | kept location project
+    template.spec.containers.working_dir | sometimes template.spec.containers.env_from | kept
+    deletion_policy metadata project template.spec template.spec.containers traffic
+google_cloud_run_service_iam_binding | always condition location project role service | kept
+    location project
+google_cloud_run_service_iam_member | always condition location member project role service | kept
+    location project
 google_cloud_run_service_iam_policy | always location project service | kept location project
-google_cloud_run_v2_job | unique | always location name project | kept deletion_policy launch_stage
-    project | defaults deletion_protection=true
-google_cloud_run_v2_job_iam_binding | unique | always condition location name project role
-    | kept location project
-google_cloud_run_v2_service | unique | always location name project | kept deletion_policy ingress
-    launch_stage project scaling traffic | defaults deletion_protection=true
+google_cloud_run_v2_job | unique | tagged | always location name project | kept deletion_policy
+    launch_stage project | defaults deletion_protection=true
+google_cloud_run_v2_job_iam_binding | unique | always condition location name project role | kept
+    location project
+google_cloud_run_v2_service | unique | tagged | always location name project | kept deletion_policy
+    ingress launch_stage project scaling traffic | defaults deletion_protection=true
 google_cloud_run_v2_service_iam_binding | unique | always condition location name project role
     | kept location project
 google_cloud_run_v2_service_iam_policy | unique | always location name project | kept location
     project
-google_cloud_run_v2_worker_pool | unique | always location name project
+google_cloud_run_v2_worker_pool | unique | tagged | always location name project
     template.containers.depends_on | kept deletion_policy instance_splits launch_stage project
     scaling | defaults deletion_protection=true
 google_cloud_run_v2_worker_pool_iam_binding | unique | always condition location name project role
@@ -11644,71 +11809,71 @@ google_cloud_scheduler_job | unique | always name project region | kept deletion
     project region | defaults attempt_deadline=180s time_zone=Etc/UTC
 google_cloudbuild_worker_pool | unique | always location name network_config private_service_connect
     project | kept deletion_policy project worker_config
-google_cloudfunctions2_function | unique | always build_config.source.repo_source.project_id
-    location name project | kept deletion_policy project
-google_cloudfunctions_function | unique | always entry_point event_trigger.event_type name project
-    region service_account_email trigger_http | kept automatic_update_policy build_service_account
-    deletion_policy docker_registry event_trigger https_trigger_security_level https_trigger_url
-    max_instances project region service_account_email vpc_connector_egress_settings
-    | defaults available_memory_mb=256 ingress_settings=ALLOW_ALL timeout=60
-google_compute_address | unique | always address address_type description ipv6_endpoint_type name
-    network network_tier prefix_length project purpose region subnetwork | sometimes ip_collection
-    ip_version | kept address deletion_policy network_tier prefix_length project purpose region
-    subnetwork | defaults address_type=EXTERNAL
+google_cloudfunctions2_function | unique | tagged | always
+    build_config.source.repo_source.project_id location name project | kept deletion_policy project
+google_cloudfunctions_function | unique | tagged | always entry_point event_trigger.event_type name
+    project region service_account_email trigger_http | kept automatic_update_policy
+    build_service_account deletion_policy docker_registry event_trigger https_trigger_security_level
+    https_trigger_url max_instances project region service_account_email
+    vpc_connector_egress_settings | defaults available_memory_mb=256 ingress_settings=ALLOW_ALL
+    timeout=60
+google_compute_address | unique | tagged | always address address_type description
+    ipv6_endpoint_type name network network_tier prefix_length project purpose region subnetwork
+    | sometimes ip_collection ip_version | kept address deletion_policy network_tier prefix_length
+    project purpose region subnetwork | defaults address_type=EXTERNAL
 google_compute_backend_bucket | unique | always name params project | kept cdn_policy
     deletion_policy project
 google_compute_backend_service | unique | always name params project | kept cdn_policy
     deletion_policy iap log_config port_name project protocol session_affinity timeout_sec
     | defaults connection_draining_timeout_sec=300 load_balancing_scheme=EXTERNAL
-google_compute_disk | data | unique | always architecture async_primary_disk description
+google_compute_disk | data | unique | tagged | always architecture async_primary_disk description
     disk_encryption_key.kms_key_service_account disk_encryption_key.raw_key
     disk_encryption_key.rsa_encrypted_key enable_confidential_compute guest_os_features name params
     physical_block_size_bytes project source_image_encryption_key.kms_key_service_account
     source_image_encryption_key.raw_key source_snapshot_encryption_key.kms_key_service_account
-    source_snapshot_encryption_key.raw_key source_storage_object type zone
-    | sometimes disk_encryption_key.kms_key_self_link image licenses provisioned_iops snapshot
-    source_disk source_image_encryption_key.kms_key_self_link source_instant_snapshot
+    source_snapshot_encryption_key.raw_key source_storage_object type zone | sometimes
+    disk_encryption_key.kms_key_self_link image licenses provisioned_iops snapshot source_disk
+    source_image_encryption_key.kms_key_self_link source_instant_snapshot
     source_snapshot_encryption_key.kms_key_self_link storage_pool | shrinks size | kept access_mode
     deletion_policy enable_confidential_compute guest_os_features licenses physical_block_size_bytes
-    project provisioned_iops provisioned_throughput size zone | defaults type=pd-standard
-    | sets guest_os_features
-google_compute_disk_resource_policy_attachment | unique | always disk name project zone
-    | kept deletion_policy project zone
-google_compute_external_vpn_gateway | unique | always description interface name params project
-    redundancy_type | kept deletion_policy project
-google_compute_firewall | unique | always direction name project | sometimes params
-    | kept deletion_policy destination_ranges direction enable_logging project
-    | defaults priority=1000
+    project provisioned_iops provisioned_throughput size zone | defaults type=pd-standard | sets
+    guest_os_features
+google_compute_disk_resource_policy_attachment | unique | always disk name project zone | kept
+    deletion_policy project zone
+google_compute_external_vpn_gateway | unique | tagged | always description interface name params
+    project redundancy_type | kept deletion_policy project
+google_compute_firewall | unique | always direction name project | sometimes params | kept
+    deletion_policy destination_ranges direction enable_logging project | defaults priority=1000
 google_compute_firewall_policy | always parent short_name | kept deletion_policy
-google_compute_firewall_policy_association | unique | always attachment_target name
-    | kept deletion_policy
+google_compute_firewall_policy_association | unique | always attachment_target name | kept
+    deletion_policy
 google_compute_firewall_policy_rule | always firewall_policy priority | kept deletion_policy
-google_compute_forwarding_rule | unique | always all_ports backend_service description ip_protocol
-    ip_version is_mirroring_collector load_balancing_scheme name network network_tier
+google_compute_forwarding_rule | unique | tagged | always all_ports backend_service description
+    ip_protocol ip_version is_mirroring_collector load_balancing_scheme name network network_tier
     no_automate_dns_zone ports project region service_directory_registrations service_label
     source_ip_ranges subnetwork | sometimes allow_global_access ip_address ip_collection port_range
     target | kept deletion_policy ip_address ip_protocol ip_version network network_tier port_range
     project region service_directory_registrations service_directory_registrations.namespace
     subnetwork | defaults load_balancing_scheme=EXTERNAL | sets ports
-google_compute_global_address | unique | always address description name network prefix_length
-    project purpose | sometimes address_type ip_version | kept address deletion_policy prefix_length
-    project | defaults address_type=EXTERNAL
-google_compute_global_forwarding_rule | unique | always description ip_protocol ip_version
+google_compute_global_address | unique | tagged | always address description name network
+    prefix_length project purpose | sometimes address_type ip_version | kept address deletion_policy
+    prefix_length project | defaults address_type=EXTERNAL
+google_compute_global_forwarding_rule | unique | tagged | always description ip_protocol ip_version
     metadata_filters name network network_tier no_automate_dns_zone project
     service_directory_registrations source_ip_ranges subnetwork | sometimes ip_address port_range
     | kept deletion_policy ip_address ip_protocol network network_tier project
-    service_directory_registrations service_directory_registrations.namespace subnetwork
-    | defaults load_balancing_scheme=EXTERNAL
+    service_directory_registrations service_directory_registrations.namespace subnetwork | defaults
+    load_balancing_scheme=EXTERNAL
 google_compute_global_network_endpoint | always fqdn global_network_endpoint_group ip_address port
     project | kept deletion_policy project
 google_compute_global_network_endpoint_group | unique | always default_port description name
     network_endpoint_type project | kept deletion_policy project
-google_compute_ha_vpn_gateway | unique | always description gateway_ip_version name network params
-    project region stack_type vpn_interfaces | kept deletion_policy project region vpn_interfaces
-    | defaults gateway_ip_version=IPV4 stack_type=IPV4_ONLY
+google_compute_ha_vpn_gateway | unique | tagged | always description gateway_ip_version name network
+    params project region stack_type vpn_interfaces | kept deletion_policy project region
+    vpn_interfaces | defaults gateway_ip_version=IPV4 stack_type=IPV4_ONLY
 google_compute_health_check | unique | always name project | kept deletion_policy log_config project
     | defaults check_interval_sec=5 healthy_threshold=2 timeout_sec=5 unhealthy_threshold=2
-google_compute_instance | unique | always advanced_machine_features.enable_uefi_networking
+google_compute_instance | unique | tagged | always advanced_machine_features.enable_uefi_networking
     boot_disk.device_name boot_disk.disk_encryption_key_raw boot_disk.disk_encryption_key_rsa
     boot_disk.disk_encryption_service_account boot_disk.guest_os_features
     boot_disk.initialize_params.architecture boot_disk.initialize_params.enable_confidential_compute
@@ -11729,8 +11894,8 @@ google_compute_instance | unique | always advanced_machine_features.enable_uefi_
     network_interface.nic_type network_interface.queue_count network_interface.vlan
     network_performance_config project reservation_affinity scheduling.local_ssd_recovery_timeout
     scheduling.max_run_duration scheduling.on_instance_stop_action scheduling.preemptible
-    scheduling.provisioning_model scheduling.termination_time scratch_disk.size zone
-    | sometimes attached_disk.force_attach boot_disk.force_attach boot_disk.initialize_params.image
+    scheduling.provisioning_model scheduling.termination_time scratch_disk.size zone | sometimes
+    attached_disk.force_attach boot_disk.force_attach boot_disk.initialize_params.image
     boot_disk.initialize_params.source_image_encryption_key.kms_key_self_link
     boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_self_link
     instance_encryption_key.kms_key_self_link metadata_startup_script
@@ -11752,10 +11917,10 @@ google_compute_instance | unique | always advanced_machine_features.enable_uefi_
     network_interface.network_attachment network_interface.network_ip network_interface.subnetwork
     project reservation_affinity scheduling scheduling.provisioning_model scratch_disk.device_name
     shielded_instance_config zone | defaults boot_disk.mode=READ_WRITE scratch_disk.size=375
-google_compute_instance_group | unique | always description name network project zone
-    | kept deletion_policy instances network project zone
-google_compute_instance_template | unique
-    | always advanced_machine_features.enable_nested_virtualization
+google_compute_instance_group | unique | always description name network project zone | kept
+    deletion_policy instances network project zone
+google_compute_instance_template | unique | tagged | always
+    advanced_machine_features.enable_nested_virtualization
     advanced_machine_features.enable_uefi_networking
     advanced_machine_features.performance_monitoring_unit advanced_machine_features.threads_per_core
     advanced_machine_features.visible_core_count can_ip_forward confidential_instance_config
@@ -11776,8 +11941,8 @@ google_compute_instance_template | unique
     scheduling.instance_termination_action scheduling.local_ssd_recovery_timeout
     scheduling.max_run_duration scheduling.min_node_cpus scheduling.on_host_maintenance
     scheduling.on_instance_stop_action scheduling.preemptible scheduling.provisioning_model
-    scheduling.termination_time service_account shielded_instance_config tags
-    | sometimes advanced_machine_features.turbo_mode disk.source_image
+    scheduling.termination_time service_account shielded_instance_config tags | sometimes
+    advanced_machine_features.turbo_mode disk.source_image
     network_interface.alias_ip_range.ip_cidr_range network_interface.igmp_query
     network_interface.ipv6_address scheduling.node_affinities | kept confidential_instance_config
     disk.architecture disk.boot disk.device_name disk.disk_size_gb disk.disk_type disk.interface
@@ -11791,35 +11956,33 @@ google_compute_instance_template | unique
     scheduling.automatic_restart=true shielded_instance_config.enable_integrity_monitoring=true
     shielded_instance_config.enable_vtpm=true | sets scheduling.node_affinities
     scheduling.node_affinities.values service_account.scopes tags
-google_compute_interconnect_attachment | unique | always candidate_cloud_router_ip_address
+google_compute_interconnect_attachment | unique | tagged | always candidate_cloud_router_ip_address
     candidate_cloud_router_ipv6_address candidate_customer_router_ip_address
     candidate_customer_router_ipv6_address candidate_subnets edge_availability_domain encryption
     interconnect ipsec_internal_addresses name project router subnet_length type vlan_tag8021q
     | sometimes params | kept bandwidth deletion_policy edge_availability_domain mtu project region
     stack_type type vlan_tag8021q | defaults admin_enabled=true encryption=NONE
-google_compute_managed_ssl_certificate | always description managed name project type
-    | kept deletion_policy project | defaults type=MANAGED
+google_compute_managed_ssl_certificate | always description managed name project type | kept
+    deletion_policy project | defaults type=MANAGED
 google_compute_network | unique | always auto_create_subnetworks description internal_ipv6_range
     name network_profile params project | kept bgp_always_compare_med bgp_best_path_selection_mode
-    bgp_inter_region_cost deletion_policy internal_ipv6_range mtu project routing_mode
-    | defaults auto_create_subnetworks=true
-    network_firewall_policy_enforcement_order=AFTER_CLASSIC_FIREWALL
-google_compute_network_attachment | unique | always connection_preference name project region
-    | kept deletion_policy project region
+    bgp_inter_region_cost deletion_policy internal_ipv6_range mtu project routing_mode | defaults
+    auto_create_subnetworks=true network_firewall_policy_enforcement_order=AFTER_CLASSIC_FIREWALL
+google_compute_network_attachment | unique | always connection_preference name project region | kept
+    deletion_policy project region
 google_compute_network_firewall_policy_association | unique | always attachment_target
     firewall_policy name project | kept deletion_policy project
-google_compute_network_firewall_policy_rule | always firewall_policy priority project
-    | kept deletion_policy project
+google_compute_network_firewall_policy_rule | always firewall_policy priority project | kept
+    deletion_policy project
 google_compute_network_peering | unique | always export_subnet_routes_with_public_ip
-    import_subnet_routes_with_public_ip name network peer_network | kept deletion_policy
-    | defaults export_subnet_routes_with_public_ip=true stack_type=IPV4_ONLY
-    update_strategy=INDEPENDENT
-google_compute_network_peering_routes_config | always project
-    | kept export_subnet_routes_with_public_ip import_subnet_routes_with_public_ip project
+    import_subnet_routes_with_public_ip name network peer_network | kept deletion_policy | defaults
+    export_subnet_routes_with_public_ip=true stack_type=IPV4_ONLY update_strategy=INDEPENDENT
+google_compute_network_peering_routes_config | always project | kept
+    export_subnet_routes_with_public_ip import_subnet_routes_with_public_ip project
 google_compute_project_default_network_tier | always project | kept project
 google_compute_project_metadata | always project | kept deletion_policy project
 google_compute_project_metadata_item | always key project | kept deletion_policy project
-google_compute_region_disk | data | unique | always async_primary_disk description
+google_compute_region_disk | data | unique | tagged | always async_primary_disk description
     disk_encryption_key guest_os_features name physical_block_size_bytes project region
     source_image_encryption_key source_snapshot_encryption_key type | sometimes image licenses
     provisioned_iops replica_zones snapshot source_disk | shrinks size | kept access_mode
@@ -11827,8 +11990,8 @@ google_compute_region_disk | data | unique | always async_primary_disk descripti
     provisioned_throughput region size | defaults type=pd-standard | sets guest_os_features
 google_compute_region_network_endpoint_group | unique | always app_engine cloud_function cloud_run
     description name network network_endpoint_type project psc_data psc_target_service region
-    subnetwork | kept deletion_policy network project psc_data
-    | defaults network_endpoint_type=SERVERLESS
+    subnetwork | kept deletion_policy network project psc_data | defaults
+    network_endpoint_type=SERVERLESS
 google_compute_resource_policy | always disk_consistency_group_policy
     group_placement_policy.gpu_topology project region workload_policy | kept deletion_policy
     project region
@@ -11839,8 +12002,8 @@ google_compute_route | unique | always description dest_range name network next_
 google_compute_router | unique | always encrypted_interconnect_router name network project region
     | sometimes params | kept deletion_policy project region
 google_compute_router_interface | unique | always interconnect_attachment ip_range ip_version name
-    private_ip_address project redundant_interface region router subnetwork vpn_tunnel
-    | kept deletion_policy ip_range ip_version project redundant_interface region
+    private_ip_address project redundant_interface region router subnetwork vpn_tunnel | kept
+    deletion_policy ip_range ip_version project redundant_interface region
 google_compute_router_nat | unique | always endpoint_types initial_nat_ips name project region
     router type | kept auto_network_tier deletion_policy drain_nat_ips
     enable_dynamic_port_allocation enable_endpoint_independent_mapping endpoint_types
@@ -11849,10 +12012,10 @@ google_compute_router_nat | unique | always endpoint_types initial_nat_ips name 
     tcp_transitory_idle_timeout_sec=30 type=PUBLIC udp_idle_timeout_sec=30 | sets initial_nat_ips
 google_compute_router_peer | unique | always interface name project region router | kept bfd
     deletion_policy enable_ipv4 ip_address ipv4_nexthop_address ipv6_nexthop_address peer_ip_address
-    peer_ipv4_nexthop_address peer_ipv6_nexthop_address project region
-    | defaults advertise_mode=DEFAULT enable=true
-google_compute_service_attachment | unique | always domain_names name project region
-    | kept deletion_policy project propagated_connection_limit reconcile_connections region
+    peer_ipv4_nexthop_address peer_ipv6_nexthop_address project region | defaults
+    advertise_mode=DEFAULT enable=true
+google_compute_service_attachment | unique | always domain_names name project region | kept
+    deletion_policy project propagated_connection_limit reconcile_connections region
 google_compute_shared_vpc_host_project | always project | kept deletion_policy
 google_compute_shared_vpc_service_project | always host_project service_project
 google_compute_subnetwork | unique | always description external_ipv6_prefix name network params
@@ -11860,24 +12023,24 @@ google_compute_subnetwork | unique | always description external_ipv6_prefix nam
     ip_cidr_range | kept allow_subnet_cidr_routes_overlap deletion_policy external_ipv6_prefix
     internal_ipv6_prefix ip_cidr_range private_ip_google_access private_ipv6_google_access project
     purpose region secondary_ip_range stack_type
-google_compute_subnetwork_iam_binding | always condition project region role subnetwork
-    | kept project region
-google_compute_subnetwork_iam_member | always condition member project region role subnetwork
-    | kept project region
+google_compute_subnetwork_iam_binding | always condition project region role subnetwork | kept
+    project region
+google_compute_subnetwork_iam_member | always condition member project region role subnetwork | kept
+    project region
 google_compute_target_http_proxy | unique | always description http_keep_alive_timeout_sec name
     project proxy_bind | kept deletion_policy project proxy_bind
 google_compute_target_https_proxy | unique | always description http_keep_alive_timeout_sec name
     project proxy_bind tls_early_data | kept deletion_policy project proxy_bind tls_early_data
     | defaults quic_override=NONE
 google_compute_url_map | unique | always name project | kept deletion_policy project
-google_compute_vpn_tunnel | unique | always cipher_suite description ike_version
+google_compute_vpn_tunnel | unique | tagged | always cipher_suite description ike_version
     local_traffic_selector name params peer_external_gateway peer_external_gateway_interface
     peer_gcp_gateway peer_ip project region remote_traffic_selector router shared_secret
-    shared_secret_wo_version target_vpn_gateway vpn_gateway vpn_gateway_interface
-    | kept deletion_policy local_traffic_selector peer_ip project region remote_traffic_selector
-    | defaults ike_version=2 | sets local_traffic_selector remote_traffic_selector
-google_container_cluster | unique
-    | always cluster_autoscaling.auto_provisioning_defaults.boot_disk_kms_key cluster_ipv4_cidr
+    shared_secret_wo_version target_vpn_gateway vpn_gateway vpn_gateway_interface | kept
+    deletion_policy local_traffic_selector peer_ip project region remote_traffic_selector | defaults
+    ike_version=2 | sets local_traffic_selector remote_traffic_selector
+google_container_cluster | unique | tagged | always
+    cluster_autoscaling.auto_provisioning_defaults.boot_disk_kms_key cluster_ipv4_cidr
     confidential_nodes.enabled default_max_pods_per_node description enable_autopilot
     enable_kubernetes_alpha enable_tpu initial_node_count
     ip_allocation_policy.cluster_secondary_range_name
@@ -11912,8 +12075,8 @@ google_container_cluster | unique
     node_pool.placement_policy.policy_name node_pool.queued_provisioning
     private_cluster_config.master_ipv4_cidr_block project subnetwork
     user_managed_keys_config.aggregation_ca user_managed_keys_config.cluster_ca
-    user_managed_keys_config.etcd_api_ca user_managed_keys_config.etcd_peer_ca
-    | sometimes confidential_nodes.confidential_instance_type datapath_provider
+    user_managed_keys_config.etcd_api_ca user_managed_keys_config.etcd_peer_ca | sometimes
+    confidential_nodes.confidential_instance_type datapath_provider
     dns_config.additive_vpc_scope_dns_domain enable_fqdn_network_policy enable_k8s_beta_apis
     enable_l4_ilb_subsetting ip_allocation_policy.cluster_ipv4_cidr_block
     ip_allocation_policy.services_ipv4_cidr_block
@@ -11985,9 +12148,6 @@ google_container_cluster | unique
     node_pool.node_count node_pool.node_drain_config node_pool.node_locations
     node_pool.upgrade_settings node_pool.upgrade_settings.blue_green_settings
     node_pool.upgrade_settings.blue_green_settings.node_pool_soak_duration
-    node_pool.upgrade_settings.blue_green_settings.standard_rollout_policy.batch_node_count
-    node_pool.upgrade_settings.blue_green_settings.standard_rollout_policy.batch_percentage
-    node_pool.upgrade_settings.blue_green_settings.standard_rollout_policy.batch_soak_duration
     node_pool.upgrade_settings.max_surge node_pool.upgrade_settings.max_unavailable
     node_pool.version node_pool_auto_config node_pool_defaults node_version notification_config
     pod_autoscaling private_cluster_config private_cluster_config.master_ipv4_cidr_block
@@ -12016,12 +12176,11 @@ google_container_node_pool | unique | always cluster initial_node_count location
     node_config.min_cpu_platform node_config.node_group node_config.preemptible
     node_config.reservation_affinity node_config.secondary_boot_disks node_config.service_account
     node_config.shielded_instance_config node_config.sole_tenant_config.node_affinity
-    node_config.spot placement_policy.policy_name project queued_provisioning
-    | sometimes network_config.pod_ipv4_cidr_block
-    node_config.confidential_nodes.confidential_instance_type node_config.oauth_scopes
-    node_config.sandbox_config placement_policy.tpu_topology placement_policy.type
-    | kept deletion_policy initial_node_count location management max_pods_per_node name name_prefix
-    network_config network_config.additional_node_network_configs
+    node_config.spot placement_policy.policy_name project queued_provisioning | sometimes
+    network_config.pod_ipv4_cidr_block node_config.confidential_nodes.confidential_instance_type
+    node_config.oauth_scopes node_config.sandbox_config placement_policy.tpu_topology
+    placement_policy.type | kept deletion_policy initial_node_count location management
+    max_pods_per_node name name_prefix network_config network_config.additional_node_network_configs
     network_config.additional_node_network_configs.network
     network_config.additional_node_network_configs.subnetwork
     network_config.additional_pod_network_configs.max_pods_per_node
@@ -12030,45 +12189,45 @@ google_container_node_pool | unique | always cluster initial_node_count location
     node_config.guest_accelerator.gpu_driver_installation_config node_config.local_ssd_count
     node_config.metadata node_config.min_cpu_platform node_config.oauth_scopes
     node_config.service_account node_config.shielded_instance_config node_count node_drain_config
-    node_locations project upgrade_settings version
-    | defaults node_config.shielded_instance_config.enable_integrity_monitoring=true
-    | sets node_config.oauth_scopes node_config.reservation_affinity.values
+    node_locations project upgrade_settings version | defaults
+    node_config.shielded_instance_config.enable_integrity_monitoring=true | sets
+    node_config.oauth_scopes node_config.reservation_affinity.values
     node_config.sole_tenant_config.node_affinity
 google_data_catalog_policy_tag_iam_binding | always condition policy_tag role
-google_data_catalog_taxonomy_iam_binding | always condition project region role taxonomy
-    | kept project region
+google_data_catalog_taxonomy_iam_binding | always condition project region role taxonomy | kept
+    project region
 google_dataplex_aspect_type_iam_binding | always aspect_type_id condition location project role
     | kept location project
 google_discovery_engine_data_store | always content_config data_store_id industry_vertical location
     project solution_types | sometimes document_processing_config | kept advanced_site_search_config
     deletion_policy project | sets document_processing_config.parsing_config_overrides
 google_discovery_engine_search_engine | always app_type collection_id common_config engine_id
-    industry_vertical location project search_engine_config.required_subscription_tier
-    | kept deletion_policy features knowledge_graph_config project
+    industry_vertical location project search_engine_config.required_subscription_tier | kept
+    deletion_policy features knowledge_graph_config project
     search_engine_config.required_subscription_tier | defaults industry_vertical=GENERIC
-google_dns_managed_zone | unique | always dns_name name project visibility
-    | kept cloud_logging_config deletion_policy description dnssec_config project
-    | defaults visibility=public
+google_dns_managed_zone | unique | tagged | always dns_name name project visibility | kept
+    cloud_logging_config deletion_policy description dnssec_config project | defaults
+    visibility=public
 google_dns_policy | unique | always dns64_config name project | kept deletion_policy description
     dns64_config project
-google_dns_record_set | unique | always managed_zone name project routing_policy.health_check
-    | kept deletion_policy project
+google_dns_record_set | unique | always managed_zone name project routing_policy.health_check | kept
+    deletion_policy project
 google_essential_contacts_contact | always email parent | kept deletion_policy
-google_eventarc_trigger | unique | always channel location matching_criteria.attribute
-    matching_criteria.value name project transport | sometimes matching_criteria.operator
-    | kept deletion_policy event_data_content_type project transport | sets matching_criteria
-google_filestore_instance | data | always file_shares.name file_shares.source_backup
+google_eventarc_trigger | unique | tagged | always channel location matching_criteria.attribute
+    matching_criteria.value name project transport | sometimes matching_criteria.operator | kept
+    deletion_policy event_data_content_type project transport | sets matching_criteria
+google_filestore_instance | data | tagged | always file_shares.name file_shares.source_backup
     file_shares.source_backupdr_backup kms_key_name location networks.connect_mode networks.modes
-    networks.psc_config networks.reserved_ip_range project protocol tags tier zone
-    | sometimes initial_replication networks.network | kept deletion_policy location
-    networks.reserved_ip_range project zone | defaults desired_replica_state=READY
-    initial_replication.role=STANDBY networks.connect_mode=DIRECT_PEERING protocol=NFS_V3
+    networks.psc_config networks.reserved_ip_range project protocol tags tier zone | sometimes
+    initial_replication networks.network | kept deletion_policy location networks.reserved_ip_range
+    project zone | defaults desired_replica_state=READY initial_replication.role=STANDBY
+    networks.connect_mode=DIRECT_PEERING protocol=NFS_V3
 google_firestore_database | data | unique | always cmek_config database_edition
     firestore_data_access_mode location_id mongodb_compatible_data_access_mode name project
     realtime_updates_mode tags | kept app_engine_integration_mode concurrency_mode database_edition
     delete_protection_state deletion_policy firestore_data_access_mode
-    mongodb_compatible_data_access_mode project realtime_updates_mode
-    | defaults point_in_time_recovery_enablement=POINT_IN_TIME_RECOVERY_DISABLED
+    mongodb_compatible_data_access_mode project realtime_updates_mode | defaults
+    point_in_time_recovery_enablement=POINT_IN_TIME_RECOVERY_DISABLED
 google_folder | always tags | kept deletion_policy | defaults deletion_protection=true
 google_folder_iam_binding | always condition folder role
 google_folder_iam_member | always condition folder member role
@@ -12077,83 +12236,84 @@ google_iam_workload_identity_pool | always project workload_identity_pool_id | k
     mode project
 google_iam_workload_identity_pool_provider | always project workload_identity_pool_id
     workload_identity_pool_provider_id | kept deletion_policy project
-google_kms_crypto_key | data | unique | always crypto_key_backend destroy_scheduled_duration
-    import_only name purpose version_template.protection_level | sometimes key_ring
-    | kept crypto_key_backend deletion_policy destroy_scheduled_duration import_only
-    version_template | defaults purpose=ENCRYPT_DECRYPT version_template.protection_level=SOFTWARE
+google_kms_crypto_key | data | unique | tagged | always crypto_key_backend
+    destroy_scheduled_duration import_only name purpose version_template.protection_level
+    | sometimes key_ring | kept crypto_key_backend deletion_policy destroy_scheduled_duration
+    import_only version_template | defaults purpose=ENCRYPT_DECRYPT
+    version_template.protection_level=SOFTWARE
 google_kms_crypto_key_iam_binding | always condition crypto_key_id role
 google_kms_crypto_key_iam_member | always condition crypto_key_id member role
 google_kms_key_handle | unique | always location name project resource_type_selector | kept project
 google_kms_key_ring | unique | always location name project | kept project
 google_kms_key_ring_iam_binding | always condition key_ring_id role
-google_logging_linked_dataset | always bucket description link_id location parent
-    | kept bigquery_dataset deletion_policy location parent
+google_logging_linked_dataset | always bucket description link_id location parent | kept
+    bigquery_dataset deletion_policy location parent
 google_logging_log_view_iam_binding | unique | always bucket condition location name parent role
     | kept location
 google_logging_metric | always metric_descriptor.labels.key metric_descriptor.labels.value_type
     project | sometimes metric_descriptor.labels.description | kept deletion_policy
-    metric_descriptor project | defaults metric_descriptor.labels.value_type=STRING
-    | sets metric_descriptor.labels
+    metric_descriptor project | defaults metric_descriptor.labels.value_type=STRING | sets
+    metric_descriptor.labels
 google_logging_organization_sink | unique | always name | kept bigquery_options deletion_policy
-google_logging_project_bucket_config | data | always bucket_id location project
-    | kept deletion_policy description | defaults retention_days=30
+google_logging_project_bucket_config | data | always bucket_id location project | kept
+    deletion_policy description | defaults retention_days=30
 google_logging_project_exclusion | unique | always name project | kept project
 google_logging_project_sink | unique | always name project | kept bigquery_options deletion_policy
     project | defaults unique_writer_identity=true
-google_monitoring_alert_policy | always project | kept deletion_policy project
-    | defaults enabled=true
-google_monitoring_notification_channel | always project | kept deletion_policy project
-    | defaults enabled=true
-google_network_connectivity_spoke | unique | always group hub
+google_monitoring_alert_policy | always project | kept deletion_policy project | defaults
+    enabled=true
+google_monitoring_notification_channel | always project | kept deletion_policy project | defaults
+    enabled=true
+google_network_connectivity_spoke | unique | tagged | always group hub
     linked_interconnect_attachments.site_to_site_data_transfer linked_interconnect_attachments.uris
     linked_producer_vpc_network.network linked_producer_vpc_network.peering
     linked_router_appliance_instances.site_to_site_data_transfer linked_vpc_network.uri
     linked_vpn_tunnels.site_to_site_data_transfer linked_vpn_tunnels.uris location name project
     | kept deletion_policy group project
-google_network_security_security_profile | unique | always location name parent type
-    | kept deletion_policy | defaults location=global
+google_network_security_security_profile | unique | tagged | always location name parent type | kept
+    deletion_policy | defaults location=global
 google_network_security_tls_inspection_policy | always project | kept deletion_policy project
     | defaults min_tls_version=TLS_VERSION_UNSPECIFIED tls_feature_profile=PROFILE_UNSPECIFIED
 google_org_policy_policy | unique | always name parent | kept deletion_policy
 google_organization_iam_binding | always condition org_id role
 google_organization_iam_member | always condition member org_id role
-google_privateca_ca_pool_iam_binding | always ca_pool condition location project role
-    | kept location project
-google_privileged_access_manager_entitlement | always entitlement_id location parent
-    | sometimes approval_workflow | kept deletion_policy
-    | sets approval_workflow.manual_approvals.steps.approver_email_recipients
+google_privateca_ca_pool_iam_binding | always ca_pool condition location project role | kept
+    location project
+google_privileged_access_manager_entitlement | always entitlement_id location parent | sometimes
+    approval_workflow | kept deletion_policy | sets
+    approval_workflow.manual_approvals.steps.approver_email_recipients
     approval_workflow.manual_approvals.steps.approvers.principals
-google_project | data | always project_id tags | kept deletion_policy
-    | defaults auto_create_network=true
+google_project | data | tagged | always project_id tags | kept deletion_policy | defaults
+    auto_create_network=true
 google_project_iam_audit_config | always project
 google_project_iam_binding | always condition project role
-google_project_iam_custom_role | always project role_id | kept deletion_policy project
-    | defaults stage=GA
+google_project_iam_custom_role | always project role_id | kept deletion_policy project | defaults
+    stage=GA
 google_project_iam_member | always condition member project role
 google_project_service | always project service | kept deletion_policy project
-google_pubsub_subscription | unique | always enable_message_ordering filter name project tags topic
-    | kept ack_deadline_seconds deletion_policy expiration_policy project
-    | defaults message_retention_duration=604800s
+google_pubsub_subscription | unique | tagged | always enable_message_ordering filter name project
+    tags topic | kept ack_deadline_seconds deletion_policy expiration_policy project | defaults
+    message_retention_duration=604800s
 google_pubsub_subscription_iam_binding | always condition project role subscription | kept project
-google_pubsub_topic | unique | always name project tags | kept deletion_policy
+google_pubsub_topic | unique | tagged | always name project tags | kept deletion_policy
     message_storage_policy project
 google_pubsub_topic_iam_binding | always condition project role topic | kept project
 google_pubsub_topic_iam_member | always condition member project role topic | kept project
-google_redis_instance | data | unique | always alternative_location_id connect_mode
+google_redis_instance | data | unique | tagged | always alternative_location_id connect_mode
     customer_managed_key location_id name project region reserved_ip_range tier
-    transit_encryption_mode | sometimes authorized_network redis_version
-    | kept alternative_location_id authorized_network deletion_policy location_id
-    maintenance_version persistence_config project read_replicas_mode redis_version region
-    replica_count reserved_ip_range secondary_ip_range | defaults connect_mode=DIRECT_PEERING
-    tier=BASIC transit_encryption_mode=DISABLED
+    transit_encryption_mode | sometimes authorized_network redis_version | kept
+    alternative_location_id authorized_network deletion_policy location_id maintenance_version
+    persistence_config project read_replicas_mode redis_version region replica_count
+    reserved_ip_range secondary_ip_range | defaults connect_mode=DIRECT_PEERING tier=BASIC
+    transit_encryption_mode=DISABLED
 google_secret_manager_regional_secret_iam_binding | always condition location project role secret_id
     | kept location project
-google_secret_manager_secret | data | unique | always project
-    replication.user_managed.replicas.location secret_id tags | sometimes replication.auto
-    | kept deletion_policy expire_time project
+google_secret_manager_secret | data | unique | tagged | always project
+    replication.user_managed.replicas.location secret_id tags | sometimes replication.auto | kept
+    deletion_policy expire_time project
 google_secret_manager_secret_iam_binding | always condition project role secret_id | kept project
-google_secret_manager_secret_iam_member | always condition member project role secret_id
-    | kept project
+google_secret_manager_secret_iam_member | always condition member project role secret_id | kept
+    project
 google_secret_manager_secret_iam_policy | always project secret_id | kept project
 google_secret_manager_secret_version | always is_secret_data_base64 project secret secret_data
     secret_data_wo_version | kept deletion_policy project | defaults enabled=true
@@ -12162,19 +12322,19 @@ google_service_account_iam_binding | always condition role service_account_id
 google_service_account_iam_member | always condition member role service_account_id
 google_service_account_iam_policy | always service_account_id
 google_service_account_key | always keepers key_algorithm private_key_type public_key_data
-    public_key_type service_account_id | kept deletion_policy
-    | defaults key_algorithm=KEY_ALG_RSA_2048 private_key_type=TYPE_GOOGLE_CREDENTIALS_FILE
+    public_key_type service_account_id | kept deletion_policy | defaults
+    key_algorithm=KEY_ALG_RSA_2048 private_key_type=TYPE_GOOGLE_CREDENTIALS_FILE
     public_key_type=TYPE_X509_PEM_FILE
 google_service_networking_connection | always network service | kept deletion_policy
 google_sourcerepo_repository | unique | always name project | kept deletion_policy project
-google_sourcerepo_repository_iam_member | always condition member project role
-    | sometimes repository | kept project
+google_sourcerepo_repository_iam_member | always condition member project role | sometimes
+    repository | kept project
 google_spanner_database | data | unique | always database_dialect encryption_config.kms_key_name
     name project | sometimes ddl encryption_config.kms_key_names instance | kept database_dialect
-    deletion_policy encryption_config.kms_key_names project version_retention_period
-    | defaults deletion_protection=true
-google_spanner_instance | data | unique | always name project | sometimes config
-    | kept default_backup_schedule_type deletion_policy edition instance_type name num_nodes
+    deletion_policy encryption_config.kms_key_names project version_retention_period | defaults
+    deletion_protection=true
+google_spanner_instance | data | unique | tagged | always name project | sometimes config | kept
+    default_backup_schedule_type deletion_policy edition instance_type name num_nodes
     processing_units project
 google_sql_database | data | unique | always instance name project | kept charset collation
     deletion_policy project
@@ -12194,11 +12354,11 @@ google_sql_database_instance | data | unique | always encryption_key_name name p
 google_sql_ssl_cert | always common_name instance project | kept deletion_policy project
 google_sql_user | unique | always host instance project | sometimes name type | kept deletion_policy
     host project
-google_storage_bucket | data | unique | always custom_placement_config enable_object_retention
-    hierarchical_namespace location name project | sometimes retention_policy.is_locked
-    | kept deletion_policy project public_access_prevention rpo soft_delete_policy
-    uniform_bucket_level_access versioning website | defaults storage_class=STANDARD
-    | sets custom_placement_config.data_locations | id name
+google_storage_bucket | data | unique | tagged | always custom_placement_config
+    enable_object_retention hierarchical_namespace location name project | sometimes
+    retention_policy.is_locked | kept deletion_policy project public_access_prevention rpo
+    soft_delete_policy uniform_bucket_level_access versioning website | defaults
+    storage_class=STANDARD | sets custom_placement_config.data_locations | id name
 google_storage_bucket_acl | always bucket predefined_acl | kept deletion_policy role_entity
 google_storage_bucket_iam_binding | always bucket condition role
 google_storage_bucket_iam_member | always bucket condition member role
@@ -12206,15 +12366,15 @@ google_storage_bucket_iam_policy | always bucket
 google_storage_bucket_object | always bucket cache_control content_disposition content_encoding
     content_language content_type customer_encryption force_empty_content_type metadata name source
     storage_class | sometimes kms_key_name | kept content content_type deletion_policy
-    detect_md5hash kms_key_name storage_class
-    | defaults customer_encryption.encryption_algorithm=AES256
+    detect_md5hash kms_key_name storage_class | defaults
+    customer_encryption.encryption_algorithm=AES256
 google_storage_default_object_acl | always bucket | kept deletion_policy role_entity
 google_storage_managed_folder_iam_binding | always bucket condition managed_folder role
-google_tags_location_tag_binding | always location tag_value | sometimes parent
-    | kept deletion_policy
+google_tags_location_tag_binding | always location tag_value | sometimes parent | kept
+    deletion_policy
 google_tags_tag_binding | always parent tag_value | kept deletion_policy
-google_tags_tag_key | always purpose purpose_data short_name | sometimes parent
-    | kept deletion_policy
+google_tags_tag_key | always purpose purpose_data short_name | sometimes parent | kept
+    deletion_policy
 google_tags_tag_key_iam_binding | always condition role tag_key
 google_tags_tag_key_iam_member | always condition member role tag_key
 google_tags_tag_value | always parent short_name | kept deletion_policy
@@ -12224,14 +12384,15 @@ google_vpc_access_connector | unique | always ip_cidr_range max_throughput min_t
     network project region subnet | shrinks max_instances min_instances | kept deletion_policy
     max_instances max_throughput min_instances min_throughput network project region
     subnet.project_id | defaults machine_type=e2-micro
-google_workflows_workflow | always name name_prefix project region tags | kept deletion_policy
-    description name name_prefix project service_account | defaults deletion_protection=true
+google_workflows_workflow | tagged | always name name_prefix project region tags | kept
+    deletion_policy description name name_prefix project service_account | defaults
+    deletion_protection=true
 kubernetes_namespace | data | always metadata.name metadata.namespace | sometimes spec
 kubernetes_namespace_v1 | data | always metadata.name metadata.namespace | sometimes spec
 kubernetes_persistent_volume | data | always metadata.name metadata.namespace | sometimes spec
 kubernetes_persistent_volume_claim | data | always metadata.name metadata.namespace | sometimes spec
-kubernetes_persistent_volume_claim_v1 | data | always metadata.name metadata.namespace
-    | sometimes spec
+kubernetes_persistent_volume_claim_v1 | data | always metadata.name metadata.namespace | sometimes
+    spec
 kubernetes_persistent_volume_v1 | data | always metadata.name metadata.namespace | sometimes spec
 local | version 2.9.0
 local_file | always content content_base64 directory_permission file_permission filename
@@ -12257,7 +12418,8 @@ random_uuid4 | always keepers
 random_uuid7 | always keepers
 terraform_data | always triggers_replace | renews output
 time | version 0.14.0
-time_offset | always triggers | kept base_rfc3339
+time_offset | always triggers | kept base_rfc3339 | renews day hour minute month rfc3339 second unix
+    year
 time_rotating | always triggers | sometimes rfc3339 rotation_days rotation_hours rotation_minutes
     rotation_months rotation_rfc3339 rotation_years | kept rfc3339 rotation_rfc3339
 time_sleep | always triggers
@@ -12265,8 +12427,8 @@ time_static | always rfc3339 triggers | kept rfc3339
 tls | version 4.3.0
 tls_cert_request | always dns_names ip_addresses private_key_pem subject uris
 tls_locally_signed_cert | always allowed_uses ca_cert_pem ca_private_key_pem cert_request_pem
-    is_ca_certificate max_path_length set_subject_key_id validity_period_hours
-    | sometimes early_renewal_hours | kept max_path_length
+    is_ca_certificate max_path_length set_subject_key_id validity_period_hours | sometimes
+    early_renewal_hours | kept max_path_length
 tls_private_key | always algorithm ecdsa_curve rsa_bits | defaults ecdsa_curve=P224 rsa_bits=2048
 tls_self_signed_cert | always allowed_uses dns_names ip_addresses is_ca_certificate max_path_length
     private_key_pem set_authority_key_id set_subject_key_id subject uris validity_period_hours
@@ -14097,7 +14259,8 @@ class ArgumentRules(NamedTuple):
     def differences(self, path: Path, was: Value, becomes: Value) -> Iterator[Difference]:
         """Yield the smallest parts of a value that change, or may."""
         if path in self.ignored or value_symbol(was) == value_symbol(becomes) or (
-                becomes is None and self.field("kept", path)):
+                becomes is None and self.field("kept", path) and not (
+                    path[1:] and isinstance(path[-2], str))):
             return
         sides = [side for side in (was, becomes) if side is not None]
         is_exact = path and self.kind == "terraform_data" and not any(
@@ -14129,14 +14292,16 @@ class ArgumentRules(NamedTuple):
             value = becomes if was is None else was
             for default in self.field("defaults", path):
                 return how_different(default, value)
-            # The table has no defaults for what is updated in place inside a block.
-            is_open = self.field("kept", path) or not type_row(self.kind) or path[1:] and (
-                isinstance(path[-2], int) != bool(self.field("always", path)) and (
-                    isinstance(path[-2], int) or not value))
+            is_empty = value in ("", 0, "false", [], {})
+            is_open = not type_row(self.kind) or bool(self.field("kept", path))
+            if path[1:] and isinstance(path[-2], int):  # in a block, only these have known defaults
+                is_open |= not self.field("always", path)
+            elif path[1:]:  # a provider may drop an empty entry of a map
+                is_open = is_empty
             if is_open and not is_late(value):
                 return MAY_DIFFER
-            if value in ("", 0, "false", [], {}):
-                return SAME if not path[1:] or isinstance(path[-2], int) else MAY_DIFFER
+            if is_empty:
+                return SAME
         if isinstance(was, list) and isinstance(becomes, list) and self.field("sets", path) and (
                 not any(without_common(was, becomes))):
             return SAME
@@ -14214,7 +14379,8 @@ class ForecastInstance(ModuleInstance):
         """Return a value. One that fails here, say for want of a file, can still be compared."""
         try:
             return self.compute(tree_of(written), bound)
-        except InvalidValue:
+        except InvalidValue as error:
+            self.forecast.broken += filter(None, [error.origin])
             return unknown_from("opaque", [partial(self.ingredients, tree_of(written), bound)])
 
     def argument(self, block: Block, path: Path, key: Value = None) -> Value:
@@ -14371,6 +14537,9 @@ def written_forms(causes: Causes, root: ModuleInstance) -> dict[str, str]:
             given: Value = call.get(address.removeprefix("var."), ())
             if block.kind == "variable" and not scope.call:
                 given = value_symbol(root.value_of(block))
+            elif block.kind in RESOURCES:  # a provider without references is no node of the graph
+                home, provider = provider_block(scope, provider_of(block))
+                given = provider and home.config.blocks[provider].body
             found[prefix + address] = f"{shared} {block.body} {given!r}"
     return found
 
@@ -14381,6 +14550,7 @@ class Forecast:
     def __init__(self, old: Config, new: Config, inputs: Sequence[Inputs], tool: Tool,
                  has_new_data: bool = True) -> None:
         self.tool, self.moves = tool, indexed_moves(new)
+        self.broken: list[Origin] = []  # the data files that cannot be decoded
         self.old, self.new = roots = [*map(ForecastInstance, (old, new), inputs)]
         self.new.work.steps += self.old.work.steps
         self.old.work, self.old.forecast, self.new.forecast = self.new.work, self, self
@@ -14641,6 +14811,10 @@ HIDDEN = [  # learned from public stacks, where depends_on was often added after
            r"google_(?!service_account)\w+_iam_(member|binding)", "google_service_account",
            "google_compute_instance", waiter_says=r"startup.script\S* = ",
            needed_says=r"\A(?!.*role = roles/(logging|monitoring))"),
+    Hidden("The nodes would start without the permissions that Kubernetes Engine needs.",
+           "google_project_iam_(member|binding)", "google_service_account",
+           "google_container_(cluster|node_pool)",
+           needed_says=r"roles/container\.(defaultN|n)odeServiceAccount"),
     Hidden("Without these permissions, no node can join the cluster, and a destroy leaves network"
            " interfaces behind.", POLICY, ROLE, "aws_eks_(cluster|node_group)"),
     Hidden("Destroying the stack hangs if the role's permissions are deleted first.",
@@ -14799,6 +14973,9 @@ UNKNOWN_KIND = Hidden("Kubernetes does not know the manifest's kind until the ch
 # Maps the prefix of a Google resource type or service agent to its API ("" if it needs none).
 APIS = {
     "bigtable": "bigtableadmin", "cloudrun": "run", "gcfadminrobot": "cloudfunctions",
+    "containeranalysis": "containeranalysis", "containerregistry": "containerregistry",
+    "containerattached": "gkemulticloud", "containeraws": "gkemulticloud",
+    "containerazure": "gkemulticloud", "storagetransfer": "storagetransfer",
     "iampolicy": "", "identityplatform": "identitytoolkit", "kms": "cloudkms",
     "projectiamcustom": "iam", "scc": "securitycenter", "serverlessrobotprod": "run",
     "serviceaccount": "iam", "sql": "sqladmin", "vertexai": "aiplatform", "workbench": "notebooks"}
@@ -14815,6 +14992,7 @@ LOG_GROUPS = {  # maps a resource type to the log group that AWS creates for it 
     "aws_lambda_function": "/aws/lambda/{}"}
 WITH_NAMES = {  # maps a regex for a hard-coded ARN or IAM member to the attribute to use instead
     r"\w+_arn = arn:.*:([\w-]+)[:/]([^:/]+)": "arn",
+    r"(bucket) = (.+)\.s3\.amazonaws\.com": "bucket_domain_name",
     r"member = (serviceAccount):([^@]+)@.*": "member"}
 NO_USE = {"cidr_blocks", "count", "depends_on", "destination_cidr_block", "environment", "for_each",
           "lifecycle", "provisioner", "tags", "triggers"}  # Survey.uses skips these arguments
@@ -15048,10 +15226,14 @@ def everything_said(found: Found, *names: str) -> str:
 
     Both branches of a condition count, and an argument that is only a reference is named too.
     """
+    module, block = typical_instance(found.scope), found.block
+    return "\n".join(lines_said([(name, term_at(module, block, (name,)))
+                                 for name in names or block.body if name in block.body]))
+
+
+def lines_said(pending: list[tuple[str, Term]]) -> dict[str, None]:
+    """Return the lines of ``everything_said``. Those of a local or variable are made only once."""
     lines: dict[str, None] = {}
-    module, block, seen = typical_instance(found.scope), found.block, set()
-    pending = [(name, term_at(module, block, (name,))) for name in names or block.body
-               if name in block.body]
     while pending:
         name, term = pending.pop()
         node = term.node
@@ -15067,16 +15249,16 @@ def everything_said(found: Found, *names: str) -> str:
         elif node.kind == "reference":
             lines[f"{name} = ${{{node.value.text}}}"] = None
             for each in definitions_of(term) if node.value.root in ("var", "local") else ():
-                if (name, each.identity) not in seen and not (
-                        each.steps and each.node.kind == "written"):
-                    seen.add((name, each.identity))
-                    pending.append((name, each))
+                if not (each.steps and each.node.kind == "written"):
+                    each = each._replace(steps=()) if each.node.parts else each
+                    lines.update(as_map(each.module.work.remembered(
+                        each.identity, name, partial(lines_said, [(name, each)]))))
         else:
             if node.kind == "template":
                 lines[f"{name} = {comparable_text(term.part(node).value)}"] = None
             pending += [(name, term.part(part)) for part in node.parts
                         if node.kind != "template" or part.kind != "literal"]
-    return "\n".join(lines)
+    return lines
 
 
 def own_name(found: Found) -> tuple[str, str]:
@@ -15218,6 +15400,7 @@ def by_file(survey: Survey) -> Iterator[Missing]:
                 yield Missing(BY_FILE, waiter, needed)
 
 
+@cached_for_one_command
 def needs_api(name: str, api: str) -> bool:
     """Return whether a resource type or service agent, such as "pubsub_topic", needs ``api``."""
     words = re.sub("[_-]", "", name)
@@ -15254,8 +15437,11 @@ def by_api(survey: Survey) -> Iterator[Missing]:
         members = everything_said(found, "member", "members")
         # Find Google service agents, such as service-1@gcp-sa-pubsub.iam.gserviceaccount.com.
         agents = re.findall(r"@(?:gcp-sa-)?(?:cloud-)?([\w-]+)\.iam\.gservice", members)
+        # Of "bigquery" and "bigqueryconnection", the longer name is the one that a type means.
+        own = max(filter(partial(needs_api, found.kind[len("google_"):]), services), key=len,
+                  default="")
         for api, nodes in services.items():
-            row = API_OFF if needs_api(found.kind[len("google_"):], api) else NO_AGENT_YET
+            row = API_OFF if api == own else NO_AGENT_YET
             if row is API_OFF or any(needs_api(agent, api) for agent in agents):
                 for needed in nodes:
                     if needed not in pauses or needed not in reachable(survey.deps, waiter):
@@ -17568,10 +17754,10 @@ def blind_spots(forecast: Forecast, plan: RealPlan, lock: Body) -> Iterator[tupl
         call = moved_block(node, forecast.moves) if forecast.moves else node
         if call in new and (node in then.missing) != (call in now.missing):
             yield call, other_version, PLAN_SETTLES
-    for value in forecast.new.work.values.values():
-        if operation_of(value) == "limit":
-            yield "", f"{value.origin.name} {value.origin.reason}.", PLAN_SETTLES
-            break
+    limits = [each.origin for each in forecast.new.work.values.values()
+              if operation_of(each) == "limit"]
+    for origin in limits[:1] + forecast.broken:
+        yield "", f"It needs {origin.told}.", PLAN_SETTLES
     versions = {each.labels[0].rpartition("/")[2]: str(each.body.get("version"))
                 for each in nested_blocks(lock, "provider", 1)}
     for change in plan.changes:
@@ -20529,7 +20715,7 @@ def instances_remark(root: ModuleInstance, off: int, unknown: Sequence[Unknown])
         lines.append(f"Left out: {counted(off, 'block')} without instances, given {used}."
                      " Use -full to show all.")
     if unknown:
-        origins = Counter(f"{each.origin.name}, which {each.origin.reason}" for each in unknown)
+        origins = Counter(each.origin.told for each in unknown)
         example = "It needs" if len(unknown) == 1 else "For example, one needs"
         lines.append(f"(?) marks {counted(len(unknown), 'block')} whose instances are not known."
                      f" {example} {max(origins, key=origins.__getitem__)}.")
@@ -21597,7 +21783,7 @@ def doubt_lines(node: str, switch: Term, value: Unknown) -> list[str]:
              else f"The files do not tell which instances {node} has:"]
     lines += [f"  {term._replace(within=()).name} uses {term.node.value.text} ({term.place})"
               for term in way_to_origin(switch, origin)]
-    lines.append(f"  It needs {origin.name}, which {origin.reason}.")
+    lines.append(f"  It needs {origin.told}.")
     if delay:
         cause = Cause(delay.argument, delay.reference.text, delay.spot)
         lines.append(

@@ -1,0 +1,145 @@
+"""Stacks that are driven by data files: YAML as people write it, and where "not known" ends."""
+from __future__ import annotations
+
+import json
+import unittest
+from unittest import mock
+
+from stacks import Edited, Stacks, block
+from support import main
+
+
+def decoded(text):
+    """Return a YAML document as compact JSON, or what is wrong with it."""
+    try:
+        return main.shown_text(main.YamlReader(text).document(), most=999)
+    except main.BrokenData as error:
+        return f"{'broken' if error.is_sure else 'not read'} at line {error.line}"
+
+
+class Yaml(unittest.TestCase):
+    """The results are those of OpenTofu 1.11.5. A list after "<<" follows go-cty-yaml 1.2.0."""
+
+    def check(self, table):
+        self.assertEqual(table, {text: decoded(text) for text in table})
+
+    def test_text_may_be_wrapped_folded_or_kept(self):
+        self.check({
+            "a: one\n  two\n\n  three\nb: x": r'{"a":"one two\nthree","b":"x"}',
+            "- 'it''s\n  so'\n- \"a\\\n  b\\ c\\t\"": r'''["it's so","ab c\t"]''',
+            "a: >\n  one\n  two\n\n  three\n    deep\n": r'{"a":"one two\nthree\n  deep\n"}',
+            "- |\n  a\n\n- |-\n  b\n- |+\n  c\n\n- |2\n    d\n- |\n  e": r'["a\n","b","c\n\n","  d\n","e"]',
+            "a: |-\n  12\nb: |\n   \nc: 1": '{"a":"12","b":null,"c":1}',
+            "\ufeff---\r\na: b # c\r\n...\r\n": '{"a":"b"}'})
+
+    def test_collections_may_be_indented_or_in_brackets(self):
+        self.check({
+            "a:\n- b\n- - c\n-\nd:": '{"a":["b",["c"],null],"d":null}',
+            'a: [\n  b, # c\n  {"d":1, e: , f: [x y]},\n]': '{"a":["b",{"d":1,"e":null,"f":["x y"]}]}',
+            "on: 1\n80: 2": '{"true":1,"80":2}',
+            "---": "null"})
+
+    def test_an_alias_copies_and_the_later_key_of_a_merge_wins(self):
+        self.check({
+            "a: &x\n- 1\nb: *x\nc: [&y 2, *y]": '{"a":[1],"b":[1],"c":[2,2]}',
+            "- &x {a: 1, b: 1}\n- a: 0\n  <<: *x\n  b: 2": '[{"a":1,"b":1},{"a":1,"b":2}]',
+            "<<: [{a: 1}, {a: 2}]": '{"a":2}'})
+
+    def test_a_scalar_that_we_cannot_decide_is_unknown_by_itself(self):
+        self.check({
+            "[., e2, 0x1f, 0o17, 0755, 1e3, 1.10, 1.2.3, No, ~, !!str 1]": '[".","e2",31,15,755,1000,1.1,"1.2.3",false,null,"1"]',
+            "- 2024-02-29\n- 2024-01-02 03:04:05": '["2024-02-29T00:00:00Z","2024-01-02T03:04:05Z"]',
+            '[a, 1_000, .inf, 2024-1-2, "\\e", !!int x]': '["a"' + ",(not known)" * 5 + "]"})
+
+    def test_only_what_is_surely_broken_is_called_so(self):
+        self.check({
+            "a: 1\nb: c: d": "broken at line 2", "a:\n\tb: 1": "broken at line 2", "a: *none": "broken at line 1",
+            "a:\n    b: 1\n  c: 2": "broken at line 3", "a: 1\n---\nb: 2": "broken at line 2", "a: [1": "broken at line 1",
+            "# nothing": "broken at line 1", "<<: 1": "broken at line 1",
+            "? a\n: b": "not read at line 1", "a: [\n b: c\n]": "not read at line 2", "{a}": "not read at line 1",
+            "a: 1\nb: \x85": "not read at line 2", "1_0: a": "not read at line 1"})
+
+
+class WhatDecidesInstances(Stacks):
+
+    def keys(self, code, **files):
+        self.files({"main.tf": block("data.x_y.z") + block("x_y.a", f"for_each = {code}"), **files})
+        found = json.loads(self.done("order", "-json"))["instances"]["x_y.a"]
+        return found and " ".join(str(main.read_address(each).key) for each in found)
+
+    def told(self, code, **files):
+        self.assertIsNone(self.keys(code, **files))
+        return self.done("why", "x_y.a")
+
+    def test_it_is_computed(self):
+        for code, keys in {
+            'toset([pathexpand("a//b")])': "a//b", 'toset([pathexpand("~/b")])': None,
+            'toset([uuidv5("dns", "python.org")])': "886313e1-3b8a-5372-9b90-0c9aee199e5d",
+            '{ for a in ["10.1.2.3", "10.0.0.0/7", "11.0.0.1"] : a => 1 if cidrcontains("10.0.0.0/8", a) }': "10.1.2.3",
+            "{ for at, zone in slice(data.x_y.z.names, 1, 3) : at => zone }": "0 1",
+            "{ for at, zone in slice([1], 0, data.x_y.z.n) : at => zone }": None,
+            '{ for at, o in tolist(toset([{ p = 80 }, { p = 443 }])) : "${at}:${o.p}" => o }': "0:443 1:80",
+            '{ for at, m in tolist(toset([tomap({ b = true }), tomap({ a = false })])) : "${at}${keys(m)[0]}" => 1 }': "0a 1b",
+            'true ? { a = 1, b = ["x"] } : tomap({})': "a b", 'true ? { a = 1, b = ["x"] } : {}': None,
+            'try(yamldecode("# empty"), { fallback = 1 })': "fallback", 'try(yamldecode("? a"), {})': None,
+        }.items():
+            with self.subTest(code):
+                self.assertEqual(keys, self.keys(code))
+
+    def test_not_known_ends_at_a_file_and_a_line(self):
+        self.assertIn("line 2 of d, which is broken, so yamldecode() fails", self.told('yamldecode(file("d"))', d="a: 1\nb: c: d"))
+        self.assertIn("line 2 of d, which is broken, so jsondecode()", self.told('jsondecode(file("d"))', d='{"a": 1,\n2}'))
+        self.assertIn("It needs a value at main.tf:4, which", self.told('toset(["a${1 / 3}"])'))
+        self.assertIn("It needs uuid() at main.tf:4, which", self.told("toset([uuid()])"))
+
+    def test_aliases_count_against_the_size_of_a_value(self):
+        text = "k0: &k0 x\n" + "".join(f"k{n + 1}: &k{n + 1} [*k{n}, *k{n}]\n" for n in range(60))
+        self.assertIn("is too large", self.told('yamldecode(file("d"))', d=text))
+
+    def test_a_bug_of_ours_is_not_taken_for_an_unknown_value(self):
+        with mock.patch("main.negated", side_effect=TypeError), self.assertRaises(TypeError):
+            self.keys("!true ? {} : {}")
+
+    def test_an_argument_called_enabled_is_not_the_switch_of_its_block(self):
+        self.root(block("x_y.a", "count = x_y.b.enabled ? 1 : 0")
+                  + block("x_y.b", "enabled = false", block("lifecycle", "enabled = true")))
+        self.assertEqual({"x_y.a": [], "x_y.b": ["x_y.b"]}, json.loads(self.done("order", "-json"))["instances"])
+
+    def test_a_source_without_configuration_opens_no_directory_to_file(self):
+        self.files({"outside/name": "private", "repo/m.tf": block('module "m"', 'source = "../outside"')})
+        self.directory = self.path("repo")
+        self.assertIsNone(self.keys('toset([file("../outside/name")])'))
+
+
+class AnEditedDataFile(Edited):
+    STACK = block("aws_s3_bucket.each", 'for_each = yamldecode(file("all.yaml"))')
+
+    def test_a_key_that_leaves_it_is_destroyed(self):
+        self.assertEqual('delete each["b"]', self.forecast({"main.tf": self.STACK, "all.yaml": "a: 1\n«b: 2¦»"}))
+
+    def test_one_that_the_edit_breaks_is_called_broken(self):
+        self.assertIn("line 1 of all.yaml, which is broken", self.left_out({"main.tf": self.STACK, "all.yaml": "a: 1«¦: 2»"}))
+
+
+class SecondInputsOfTheRaceRules(Stacks):
+
+    def needs(self, *blocks):
+        self.root("".join(blocks))
+        return [each["needs"] for each in json.loads(self.run_main("review", "-json").out)["findings"]]
+
+    def test_a_type_needs_the_api_with_the_longest_name(self):
+        self.assertEqual(["google_project_service.bigqueryconnection"], self.needs(block("google_bigquery_connection.c"), *(
+            block(f"google_project_service.{api}", f'service = "{api}.googleapis.com"')
+            for api in ("bigquery", "bigqueryconnection"))))
+
+    def test_nodes_need_the_role_of_their_identity(self):
+        self.assertEqual(["google_project_iam_member.m"], self.needs(
+            block("google_service_account.a"),
+            block("google_project_iam_member.m", 'role = "roles/container.defaultNodeServiceAccount"',
+                  "member = google_service_account.a.member"),
+            block("google_container_node_pool.p", block("node_config", "service_account = google_service_account.a.email"))))
+
+    def test_the_name_of_a_bucket_may_stand_in_its_domain(self):
+        self.assertEqual(["aws_s3_bucket.b"], self.needs(
+            block("aws_s3_bucket.b", 'bucket = "visits"'),
+            block("aws_cloudfront_distribution.d", block("logging_config", 'bucket = "visits.s3.amazonaws.com"'))))
