@@ -40,13 +40,13 @@ Contents (search for the name of a section; each uses only what stands above it)
         checking values · the change of one object · planning · the apply graph
   RUN   the walk · providers · the state file and its lock · the journal · what the first release
         wrote · recovery · applying
-  ASK   plans of real stacks · plan files · the steps of a real plan · the table of types · what is
-        dangerous in a plan · moved blocks · what a change destroys · what a plan changes · where a
-        changed value comes from · which edits explain a plan · how two values differ · the
-        forecast · hidden dependencies · what exists together · findings · reviewing directories ·
-        Terragrunt units · files in git · the order of many stacks · two revisions · the stacks
-        that a change touches · comparing two snapshots · the log of an apply · what decided how
-        long an apply took · what a failed apply left
+  ASK   plans of real stacks · plan files · the text of a plan · the steps of a real plan · the
+        table of types · what is dangerous in a plan · moved blocks · what a change destroys · what
+        a plan changes · where a changed value comes from · which edits explain a plan · how two
+        values differ · the forecast · hidden dependencies · what exists together · findings ·
+        reviewing directories · Terragrunt units · files in git · the order of many stacks · two
+        revisions · the stacks that a change touches · comparing two snapshots · the log of an
+        apply · what decided how long an apply took · what a failed apply left
   SHOW  states and plans as JSON · values as text · plans and states as text · errors and warnings
         · reviews and changes as text · progress · showing timings
   CALL  what a command works with · making and saving plans · commands that show something ·
@@ -2450,10 +2450,32 @@ HIDDEN_VALUE = "(sensitive value)"
 MOST_SHOWN = 60  # values with more characters than this are truncated
 
 
+def without_logins(text: str) -> str:
+    """Return a text without the user and password of any URL in it."""
+    return re.sub(r"://(?:[^/\s\"]*|[^/:\s\"]+:(?!\d+/)[^\s\"@<]{1,200})@", "://(hidden)@", text)
+
+
 def without_credentials(text: str) -> str:
-    """Return a text without the user and password of any URL in it, and without ?token=..."""
-    text = re.sub(r"(?<=://)[^/\s\"]*@", "(hidden)@", text)
-    return re.sub(r"(?i)((?:password|secret|token|sig|key)=)[^&\s\"]+", r"\1(hidden)", text)
+    """Return a text without the login of any URL in it, and without ?token=..."""
+    return re.sub(r"(?i)((?:password|secret|token|sig|key)=)[^&\s\"]+", r"\1(hidden)",
+                  without_logins(text))
+
+
+def secret_entries(value: Value) -> list[Value]:
+    """Return each x in a value that stands as in { name = "DB_PASSWORD", value = x }."""
+    found, pending = [], [value]
+    for item in pending:  # the list grows in the loop
+        if isinstance(item, str) and item.lstrip().startswith(("[", "{")):
+            with suppress(ValueError):
+                item = json.loads(item)
+        if isinstance(item, dict):
+            pending += item.values()
+            entry = dict(zip(map(str.lower, item), item.values()))
+            if entry.get("value") and SECRET_NAME.search(str(entry.get("name", entry.get("key")))):
+                found.append(entry["value"])
+        elif isinstance(item, list):
+            pending += item
+    return found
 
 
 def shown_text(value: Value, name: str = "", most: int = MOST_SHOWN) -> str:
@@ -2461,8 +2483,8 @@ def shown_text(value: Value, name: str = "", most: int = MOST_SHOWN) -> str:
 
     It is hidden if it is marked as sensitive, or if it is text under a name such as "password".
     """
-    if isinstance(value, Sensitive) or SECRET_NAME.search(name) and value and (
-            isinstance(value, (str, dict, list))):
+    if isinstance(value, Sensitive) or secret_entries(value) or (
+            SECRET_NAME.search(name) and value and isinstance(value, (str, dict, list))):
         return HIDDEN_VALUE
     if isinstance(value, Unknown):
         return "(known after apply)" if value.origin.resource else "(not known)"
@@ -5806,6 +5828,13 @@ class Cause(NamedTuple):
     text: str
     spot: Optional[Spot]
     explicit: bool = False  # whether the edge exists only because of depends_on
+    is_whole: bool = True  # whether ``text`` is all that the argument says
+
+
+def cause_from(use: Use) -> Cause:
+    """Return a reference as the cause of an edge."""
+    is_whole = bare_text(written_part(use.block.body, use.path)[0]) == use.reference.text
+    return Cause(use.argument, use.reference.text, use.spot, use.explicit, is_whole)
 
 
 # A reference in one of these arguments of a module call makes the whole module wait.
@@ -5865,7 +5894,7 @@ class Causes:
         if edge in self.between_stacks:
             return self.between_stacks[edge]
         if use:
-            return Cause(use.argument, use.reference.text, use.spot, use.explicit)
+            return cause_from(use)
         node, need = edge
         text = "the module contains it"
         if node in self.missing:
@@ -6130,7 +6159,7 @@ def loop_shown(loop: list[str], config: Config, causes: Causes, cuts: list[str])
 def cause_text(cause: Cause, config: Config) -> str:
     """Return a cause in one line: security_groups = aws_security_group.b.id (main.tf:12)."""
     line = config.line_of(cause.spot) if cause.spot else ""
-    argument = f"{cause.argument} = " if cause.argument else ""
+    argument = cause.argument and f"{cause.argument} {'=' if cause.is_whole else 'uses'} "
     return f"{argument}{cause.text}" + (f" ({line})" if line else "")
 
 
@@ -6254,8 +6283,10 @@ def matching(name: str, deps: Deps) -> set[str]:
         return found
     endings = tuple(f"{sign}{name}" for sign in "._/")
     ends = sorted(node for node in deps if node.endswith(endings)) or sorted(
-        node for node in deps if node.removesuffix(" (destroy)").endswith(endings))
-    if len(ends) == 1:
+        node for node in deps if node.removesuffix(" (destroy)").endswith(endings)) or sorted(
+        node for node in deps
+        if f".{without_keys(node)}".removesuffix(" (destroy)").endswith(endings))
+    if len({without_keys(node).partition(" (")[0] for node in ends}) == 1:
         return set(ends)
     if ends:
         raise ConfigError(f'"{name}" is ambiguous',
@@ -9726,14 +9757,15 @@ FLAG_UNKNOWN = ('The output of "show -json" does not say which removed objects h
                 " create_before_destroy; this order assumes that none had it.")
 NO_CONFIGURATION = ("This plan comes without its configuration, so dependencies and causes may be"
                     ' missing. Pass the complete output of "show -json".')
-HOW_TO_PLAN = ("Use a saved plan or its JSON form. These commands make them:\n"
+HOW_TO_PLAN = ("Use the text of a plan, a saved plan or its JSON form. These commands make them:\n"
                "  terraform plan -out=plan.out\n  terraform show -json plan.out > plan.json")
 NOT_PLANS = {  # files often mistaken for a plan, each with a regex that recognizes it
     "an empty file": r"\s*\Z",
     'a link to a cloud plan, which "show -json" can fetch': r'\s*\{\s*"remote_plan_format"',
     "a state": r'(?s)\s*\{.{0,500}"(serial|lineage)"',
-    'the log of "plan -json" or "apply -json"': r'(?s).{0,500}\{"@level"',
-    "the text of a plan": r"(?s).*(will perform the following|Plan: \d+ to |No changes\.)",
+    "a JSON log without a plan": r'(?s).{0,500}\{"@level"',
+    'a piece of a plan without the lines "# ADDRESS will be ..."': (
+        r'(?s).*( -> \(known after|[-+~] resource "|the following actions)'),
     'the log of an apply (try "minigraph timings")': r"(?s).*(Apply complete!|: Creating\.\.\.)"}
 
 
@@ -9822,6 +9854,9 @@ def without_habits(change: Planned, drift: Optional[Planned]) -> Planned:
     for name, (own, _) in ADDED_TAGS.items():
         if drift and drift.before.get(name) and drift.before[name] == drift.after.get(name):
             before[own] = drift.before.get(own)
+        elif not change.provider and as_map(before.get(own)):  # a text does not show that drift
+            added = as_map(change.after.get(name)).keys() - as_map(change.after.get(own))
+            before[own] = {key: tag for key, tag in before[own].items() if key not in added}
     evened = {name: was if name in change.forced else evened_out(was, change.after.get(name))
               for name, was in before.items()}
     return change._replace(before=before if evened == change.after else evened)
@@ -10220,14 +10255,246 @@ def members_of(data: bytes, name: str) -> dict[str, bytes]:
     return {name: data}
 
 
+# --- the text of a plan ---------------------------------------------------------------
+# "# aws_vpc.a must be replaced" and the lines below it  ->  Planned("aws_vpc.a", "delete, create")
+
+PLANNED_NAME = r'(?<!\S)((?:[^\s:"]|"(?:[^"\\\n]|\\.)*")+)'  # such as aws_vpc.a["two words"]
+PLAN_HEADING = lazy_pattern(
+    rf"# {PLANNED_NAME}(?: \(deposed object (\w+)\))? ((?:will|must|has|is tainted,) .*)")
+# What the words of a heading and of the remarks below it mean (jsonformat/plan.go of both tools).
+# A later row wins.
+HEADING_WORDS = """
+    action | be created                 | create
+    action | be updated                 | update
+    action | has changed                | update
+    action | has been changed           | update
+    action | will be destroyed          | delete
+    action | has been deleted           | delete
+    action | be read                    | read
+    action | be replaced                | delete, create
+    action | +/- resource               | create, delete
+    action | no longer be managed       | forget
+    action | be removed from the        | forget
+    action | older instance will not    | forget, create
+    action | has moved to               | no-op
+    reason | is tainted                 | replace_because_tainted
+    reason | as requested               | replace_by_request
+    reason | in replace_triggered_by    | replace_by_triggers
+    reason | with changes pending       | read_because_dependency_pending
+    reason | is not in configuration    | delete_because_no_resource_config
+    reason | (because resource          | delete_because_wrong_repetition
+    reason | (because index             | delete_because_count_index
+    reason | (because key               | delete_because_each_key
+    reason | (because enabled           | delete_because_enabled_false"""
+PLAN_STRING = r'"(?:[^"\\]|\\.)*"'
+PLAN_LINE = lazy_pattern(  # the sign, the name of an argument or of a block, and the value
+    rf"\s*(?:([-+~!]|-/\+|\+/-|<=)\s+)?(?:({PLAN_STRING}|[^\s\"=]+) += |({NAME}) (?=\{{))?(.*)")
+REACH = 1000  # how many characters of context to read on each side of a log event
+NOT_SHOWN = "..."  # stands for what the text of a plan leaves out, because it does not change
+TEXT_LACKS = ("The text of a plan has neither the state nor the variables, so these come from the"
+              " files here. What a deleted block depended on is known only with -since.")
+STREAM_LACKS = 'The output of "plan -json" has no values, so it does not show what was edited.'
+INCOMPLETE = 'The plan is incomplete: its changes do not add up to a "Plan:" line.'
+TERMINAL = (  # matches ANSI color codes (even without the ESC character) and hidden CI markers
+    r"(?:\x1b|\^\[|\\{1,4}(?:u001[bB]|x1[bB]|033|e))\[[\d;?]*[A-Za-z]"
+    r"|\x1b[_\]][^\x07\x1b\r\n]*\x07?|\[\d\d?(?:;\d\d?)*m(?!\d)")
+
+
+def unit_lines(text: str) -> str:
+    """Convert the JSON log of Terragrunt to its usual form, with the unit's name in each line."""
+    def converted(line: "re.Match[str]") -> str:
+        with suppress(RecursionError, *DAMAGE):
+            found = json.loads(line[0])
+            start = f"{found['time']} [{found['working-dir']}] " if "working-dir" in found else ""
+            return "\n".join(start + part for part in found["msg"].splitlines())
+        return line[0]
+    return re.sub(r'\{"time":.*', converted, text) if '"working-dir"' in text else text
+
+
+def decoded_log(data: bytes, name: str) -> str:
+    """Decode a log in UTF-8, in UTF-16 (PowerShell) or in cp1252 (old Windows programs)."""
+    members = members_of(data, name)  # some CI systems zip their logs
+    if len(members) != 1:
+        raise MinigraphError(f"{name} holds {counted(len(members), 'file')}",
+                             f"Unpack this archive and pass a single log: {some([*members], 20)}."
+                             if members else "Name a file that holds the log of an apply.")
+    data, = members.values()
+    text = data.decode(encoding_of(data), "replace").removeprefix("\ufeff").replace("\u00a0", " ")
+    if "\ufffd" in text and data.decode("utf-8", "ignore").isascii():
+        return data.decode("cp1252", "replace")  # the non-ASCII bytes are not UTF-8
+    return text
+
+
+def plan_lines(text: str) -> list[str]:
+    """Return the lines of a plan without colors, and without what a CI system puts before them."""
+    text = re.sub(TERMINAL, "", unit_lines(text)).replace("\u00a0", " ")
+    lines = re.split(r"\r*\n|\r", text)
+    prefix = next((line[:found.start()] for line in lines if (found := PLAN_HEADING.search(line))),
+                  "").rstrip(" \t-+~!")
+    form = re.compile(re.sub(r"\d+", r"\\d+", re.escape(prefix[:REACH])))  # its times differ
+    return [(line[found.end():] if (found := form.match(line)) else line).rstrip()
+            for line in lines]
+
+
+def printed_value(text: str) -> Value:
+    """Return a value that the text of a plan has on one line."""
+    with suppress(ValueError):
+        return json.loads(text, strict=False)
+    return LATER if text == "(known after apply)" else text
+
+
+def printed_sides(lines: Iterator[str], is_list: bool, marks: Deps,
+                  argument: str = "") -> list[Value]:
+    """Read lines up to a closing bracket. Return the old and the new value, and that last line.
+
+    ``marks`` collects the arguments that force a replacement or hold a secret.
+    """
+    sides: list[Value] = [[], []] if is_list else [{}, {}]
+    blocks: set[str] = set()
+    values: list[Value]
+    for line in lines:
+        parts = PLAN_LINE.match(line)
+        assert parts
+        sign, key, block, text = parts.groups()
+        name, end = str(printed_value(key or block or "")), ""
+        text = text.removesuffix(" # forces replacement").removesuffix(" # whitespace changes")
+        if text.startswith(("}", "]", ")")):
+            return [*sides, line]
+        if text[:1] in "#":
+            for side in sides if "hidden)" in text else ():  # so no position is taken for sure
+                for each in [side] if is_list else filter(None, map(side.get, blocks)):
+                    each.append(NOT_SHOWN)
+            continue
+        if text.endswith(("{", "[", "(")):
+            *values, end = printed_sides(lines, text[-1] != "{", marks, argument or name)
+            values = [[*each, None][0] for each in values] if text[-1] == "(" else values
+        elif text.startswith("<<"):
+            *values, end = printed_heredoc(lines, parts.start(2 if key else 4))
+        else:
+            both = re.fullmatch(rf"({PLAN_STRING}|[^\"]*) -> (.*?),?", text)
+            values = [*map(printed_value, both.groups() if both else [text.rstrip(",")] * 2)]
+        if "-> (known after apply)" in end:
+            values[1] = LATER
+        if "# forces replacement" in line[-20:] + end:
+            marks["forced"].add(argument or name)
+        elif sign == "-" and values in ([{}, None], [[], None]):
+            continue  # providers store an unset collection as an empty one
+        if text.startswith("(sensitive"):
+            marks["secret"].add(argument or name)
+            values = [HIDDEN_VALUE, f"{HIDDEN_VALUE} " if sign else HIDDEN_VALUE]
+        for side, value, absent in zip(sides, values, "+-"):
+            if sign == absent and not (sign == "-" and value is LATER):
+                continue
+            if is_list:
+                side.append(value)
+            elif block:
+                side[name] = [*(side.get(name, ()) if name in blocks else ()), value]
+            elif key and name not in blocks:
+                side[name] = value
+        blocks.update([name] if block else ())
+    return [*sides, ""]
+
+
+def printed_heredoc(lines: Iterator[str], column: int) -> list[Value]:
+    """Read the lines after <<-EOT. Return the old and the new text, and the last line."""
+    found, line = [], ""
+    for line in lines:
+        if line[:column + 3].lstrip() == "EOT" or line[:column + 4].lstrip().startswith("EOT "):
+            break
+        found.append((line[:column + 4].strip(), line[column + 4:]))
+    return [*("".join(f"{text}\n" for sign, text in found if sign != absent) for absent in "+-"),
+            line]
+
+
+def printed_change(heading: "re.Match[str]", lines: Iterator[str]) -> Planned:
+    """Return the change that a heading begins."""
+    address, deposed, said = heading.groups("")
+    for line in lines:
+        said += "\n" + " ".join(line.split())
+        if line.endswith(("{", "}")):
+            break
+    marks: Deps = {"forced": set(), "secret": set()}
+    before, after, _ = printed_sides(lines if said[-1] == "{" else iter(()), False, marks)
+    told = {"action": "no-op"}
+    for field, words, meaning in table_rows(HEADING_WORDS):
+        if words in re.sub(PLAN_STRING, "", said):
+            told[field] = meaning
+    previous = "".join(re.findall(r"\(moved from (.*)\)", said))
+    if said.startswith("has moved to "):
+        address, previous = heading[3][len("has moved to "):], address
+    return Planned(address, told["action"], deposed, previous, "", before, after,
+                   told.get("reason", ""), tuple(sorted(marks["forced"])),
+                   frozenset(marks["secret"]))
+
+
+@cached_for_one_command
+def table_rows(table: str) -> list[list[str]]:
+    """Return the cells of a table that is written as text, with "|" between them."""
+    return [[cell.strip() for cell in line.split("|")] for line in table.strip().split("\n")]
+
+
+def streamed_change(event: Document) -> Planned:
+    """Return the change in a line of "plan -json"."""
+    change = event["change"]
+    action = {"replace": "delete, create", "remove": "forget", "noop": "no-op", "move": "no-op",
+              "import": "no-op"}.get(change["action"], change["action"])
+    end = change.get("reason", "none").replace("requested", "request").replace(
+        "replace_triggered_by", "triggers")
+    return Planned(str(change["resource"]["addr"]), str(action),
+                   previous=str(change.get("previous_resource", {}).get("addr", "")),
+                   reason=next((each for each in PLAN_REASONS if each.endswith(end)), ""))
+
+
+def read_plan_text(text: str, name: str) -> Optional[RealPlan]:
+    """Return the plan that "plan" has printed, with -json or without, or None if there is none."""
+    plan = RealPlan([], {}, {}, [], [TEXT_LACKS], tool=tool_of(text), is_stateless=True)
+    drift: list[Planned] = []
+    lines, around = iter(plan_lines(text)), []
+    for line in lines:
+        around.append(line)
+        if '{"@level"' in line:
+            plan.notes[1:] = [STREAM_LACKS]
+            with suppress(LookupError, *DAMAGE):  # most lines are no changes
+                event = json.loads(line[line.index('{"@level"'):])
+                {"planned_change": plan.changes,
+                 "resource_drift": drift}[event["type"]].append(streamed_change(event))
+        elif (heading := PLAN_HEADING.search(line)) and "." in heading[1]:
+            is_drift = heading[3].startswith(("has changed", "has been"))
+            (drift if is_drift else plan.changes).append(printed_change(heading, lines))
+    rest = "\n".join(around)
+    sums = set(re.findall(r"Plan: (?:\d+ to import, )?(\d+) to add, (\d+) to change, (\d+) to d",
+                          rest))
+    is_quiet = re.search(r"No changes\. |without\s.{0,99}\s?changing", rest)
+    starts = re.findall(r"the following actions|No changes\. |\"operation\":\"plan", rest)
+    if not (plan.changes or drift or sums or is_quiet):
+        return None
+    is_repeated = len({(each.address, each.deposed) for each in plan.changes}) < len(plan.changes)
+    if len(sums) > 1 or starts[1:] and plan.changes or is_repeated and (
+            STREAM_LACKS not in plan.notes):  # a stream does not say which object is deposed
+        raise MinigraphError(f"{name} holds several plans", "Cut the text so that it has only one,"
+                             " and ask in the directory of that stack.")
+    counts = tuple(str(sum(word in each.action for each in plan.changes))
+                   for word in ("create", "update", "delete"))
+    if re.search(r"then encountered a problem|Planning failed|\"@level\":\"error", rest):
+        plan.notes.append(CUT_SHORT)
+    elif sums != {counts} and (sums or plan.changes or not is_quiet):
+        plan.notes.append(INCOMPLETE)
+    for address, known in re.findall(rf"{PLANNED_NAME}: Refreshing state... \[id=(.*)\]", rest):
+        plan.objects[address] = Recorded(attributes={"id": known})
+    return understood(plan._replace(drift=drift))
+
+
 def read_real_plan(data: bytes, name: str) -> RealPlan:
-    """Parse a plan saved by ``plan -out`` or printed by ``show -json``."""
+    """Parse a plan saved by ``plan -out``, or printed by ``plan`` or ``show -json``."""
     members = members_of(data, name)
     inner = [each for each in members if members[each].startswith((b"PK", b"\x1f\x8b"))]
     if "tfplan" not in members and inner:
         return read_real_plan(members[inner[0]], f"{inner[0]} in {name}")
     if len(members) == 1:
-        return read_shown_plan(members.popitem()[1], name)
+        text = decoded_log(data, name)
+        is_json = re.search(r'"(planned_values|resource_changes)"\s*:', text)
+        return not is_json and read_plan_text(text, name) or read_shown_plan(
+            members.popitem()[1], name)
     try:
         return read_plan_members(members)
     except Exception as error:
@@ -13295,8 +13562,9 @@ class PlanFacts:
         values += [(module.value_of(block), ()) for root in filter(None, (self.root, self.old))
                    for module in root.inwards() for block in module.config.of_kind("variable")
                    if is_set(block, "sensitive")]
+        entries = secret_entries([[each.before, each.after] for each in self.objects.values()])
         return {text for value, rest in values if not rest for text in leaves_of(value)
-                if isinstance(text, str) and len(text) > 4}
+                if isinstance(text, str) and len(text) > 4}.union(map(str, leaves_of(entries)))
 
     @functools.cached_property
     def unchanged(self) -> set[Path]:
@@ -13308,7 +13576,9 @@ class PlanFacts:
             if body is None:
                 continue
             for name in body.block.body.keys() - ignored_arguments(body.block.body):
-                if change.before.get(name) and change.before[name] == change.after.get(name):
+                hidden = name not in META_ARGUMENTS and change.before.get(NOT_SHOWN)
+                was, becomes = (side.get(name, hidden) for side in (change.before, change.after))
+                if was and was == becomes:
                     pending.append(body.member(name))
             if "count" in body.block.body and all(each.before and each.after for each in changes):
                 pending.append(body.member("count"))
@@ -13421,12 +13691,12 @@ def changed_arguments(facts: PlanFacts, change: Planned, body: Term) -> list[Beh
         elif name in names:
             found.append(lead)
         elif is_known(becomes) and not is_data(change.address):
-            is_removed = not becomes or facts.old and name in getattr(
-                getattr(term_of(facts.old, change.address), "block", None), "body", ())
+            former = facts.old and term_of(facts.old, change.address)
+            is_removed = name in argument_names(former.block.body) if former else not becomes
             what = "is no longer set" if is_removed else "gets another value from the provider"
             is_cause = name in change.forced or change.action == "update" and is_removed
             (found if is_cause else unwritten).append(edit_in(body, f"{body.name}.{name}", what))
-    return found or unwritten
+    return found if found or change.reason == "replace_by_triggers" else unwritten
 
 
 def is_set_back(change: Planned, drift: Planned, path: Path) -> bool:
@@ -13508,8 +13778,9 @@ def lead_name(lead: Lead) -> str:
 
 
 # --- where a changed value comes from -------------------------------------------------
-# name = "${local.app}-db" was "shop-db" and becomes "bank-db"  ->  local.app was "shop"
+# name = local.app was "shop" and becomes "bank"  ->  local.app was "shop"
 
+OWN_KEYS = ("count.index", "each.key")  # these cannot change within an object
 IMPURE = ("timestamp", "plantimestamp", "uuid", "bcrypt")
 
 
@@ -13573,13 +13844,15 @@ def changed_objects(facts: PlanFacts, lead: Lead, block: Block) -> list[Behind]:
     for key, steps in instances_named(lead.term, block):
         address, body = module.address_of(block, key), term_at(module, block, (), key)
         change = facts.objects.get(address)
-        if change is None and block.kind == "data" and facts.plan.is_shown:  # it has no old result
+        if change is None and block.kind == "data" and (  # these plans lack the old result
+                facts.plan.is_shown or TEXT_LACKS in facts.plan.notes):
             found.append(edit_in(body, body.name, DOUBTED, SUSPECTED))
-            found += [lead.to(body)] if lead.rank == SETTLED else (
-                changed_operands(lead, [body]) or [lead.suspect(body)])
+            found.append(lead.to(body) if lead.rank == SETTLED else lead.suspect(body))
         if change is None or change.action == "no-op":
             continue
         was, becomes = (written_part(side, steps)[0] for side in (change.before, change.after))
+        if steps and was is change.before and becomes is change.after and NOT_SHOWN in was:
+            continue
         if not (steps and change.before and change.after):
             found.append(address)
         elif was != becomes and steps[0] in block.body:
@@ -13609,6 +13882,8 @@ def argument_of(cause: Behind) -> str:
 def copied_from(lead: Lead, sources: Sources) -> list[Behind]:
     """Follow a value that was passed on. If the old one is still there, the choice has changed."""
     term, (source,), choosers = lead.term, sources.inputs, sources.choosers
+    if choosers and choosers[0].node.text in OWN_KEYS:
+        choosers = []
     onward = lead.to(source)
     suspects: list[Behind] = [lead.suspect(each)
                               for each in choosers if each.node.kind != "literal"]
@@ -13663,11 +13938,13 @@ def computed_from(lead: Lead, sources: Sources) -> list[Behind]:
                    if unmarked(each.value) is not (not now)]
         return [each._replace(rank=SUSPECTED) if flipped[1:] else each for each in flipped]
     if term.calls(UNSHOWN) and len(inputs) == 1 and not term.steps and (
-            not isinstance(unmarked(inputs[0].value), str)):
+            not isinstance(unmarked(inputs[0].value), str) or inputs[0].value == lead.becomes):
         return [lead.to(inputs[0])]
+    if kind == "template" and isinstance(lead.was, str) and not term.steps:
+        if len(inputs) < MOST_ROUNDS and (found := changed_holes(lead, inputs)) is not None:
+            return found
     inputs = [each for each in [*inputs, *choosers] if each.node.kind != "literal"]
-    found = changed_operands(lead, inputs)
-    if found is not None:
+    if found := changed_lists(lead, inputs):
         return found
     if term.calls("merge") and term.steps:  # a key is gone, and any argument may have had it
         return [lead.to(each)._replace(rank=SUSPECTED) for each in inputs]
@@ -13686,51 +13963,38 @@ def read_files_of(lead: Lead, rank: int) -> list[Behind]:
                  None, rank)]
 
 
-def changed_operands(lead: Lead, inputs: list[Term]) -> Optional[list[Behind]]:
-    """Return the inputs that hold what is new in a text or a list, or None if we cannot tell."""
+def changed_lists(lead: Lead, inputs: list[Term]) -> list[Behind]:
+    """Return the inputs that hold what is new in a list."""
     was, becomes = lead.was, lead.becomes
-    if was is UNSEEN:
-        return None
-    if isinstance(was, list) and isinstance(becomes, list):
-        added = set(map(essence_of, becomes)) - set(map(essence_of, was))
-        values = [(each, compared_part(lead, each)) for each in inputs]
-        return [lead.to(each) if essence_of(value) == essence_of(becomes)
-                else lead.to(each, UNSEEN, value)._replace(is_keys=lead.is_keys)
-                for each, value in values if isinstance(value, list) and (
-                    added.intersection(map(essence_of, value))
-                    or value and essence_of(value) == essence_of(becomes))] or None
-    if not (isinstance(was, str) and isinstance(becomes, str)):
-        return None
-    fitting: list[Behind] = []
-    new: list[Behind] = []
-    is_complete, pending = lead.term.node.kind == "template", list(inputs)
-    for term in itertools.islice(pending, MOST_ROUNDS):  # the list grows in the loop
-        value = unmarked(term.value)
-        if isinstance(value, (dict, list)):
-            pending += [term._replace(steps=(*term.steps, key)) for key, _ in pairs_of(value)]
-        text = convert(value, STRING) if type(value) in TYPES else ""
-        is_complete = is_complete and bool(text)
-        old = replaced_piece(was, becomes, text)
-        if old is not None:
-            fitting.append(lead.to(term, int(old) if type(value) is int and re.fullmatch(
-                "[0-9]{1,18}", old) else old, value))
-        elif len(text) > 2 and text in becomes and text not in was:
-            new.append(lead.to(term, UNSEEN, value))
-    return fitting or new or ([] if is_complete else None)
+    if not (isinstance(was, list) and isinstance(becomes, list)):
+        return []
+    added = set(map(essence_of, becomes)) - set(map(essence_of, was))
+    values = [(each, compared_part(lead, each)) for each in inputs]
+    return [lead.to(each) if essence_of(value) == essence_of(becomes)
+            else lead.to(each, UNSEEN, value)._replace(is_keys=lead.is_keys)
+            for each, value in values if isinstance(value, list) and (
+                added.intersection(map(essence_of, value))
+                or value and essence_of(value) == essence_of(becomes))]
 
 
-def replaced_piece(was: str, becomes: str, piece: str) -> Optional[str]:
-    """Return what stood in place of a piece of text, if that alone explains the difference."""
-    around = becomes.split(piece) if piece else []
-    choices = [around] if around[1:] else []
-    choices += [[piece.join(around[:at]), piece.join(around[at:])]
-                for at in range(1, min(len(around), MOST_ROUNDS))]
-    for texts in choices:
-        size = (len(was) - sum(map(len, texts))) // (len(texts) - 1)
-        old = was[len(texts[0]):][:size]
-        if size > 0 and old.join(texts) == was and ("\n" in old) == ("\n" in piece):
-            return old
-    return None
+def changed_holes(lead: Lead, parts: list[Term]) -> Optional[list[Behind]]:
+    """Lay a template over its old result. Return the one input that is enough to explain it.
+
+    The list is empty if no inputs could make the template give that result. None means doubt.
+    """
+    def around(*holes: str) -> str:
+        return "".join(WILDCARD if each.node.text in holes else name_pattern(each.value)
+                       for each in parts)
+    inputs = {each.node.text: each for each in parts
+              if each.node.kind != "literal" and each.node.text not in OWN_KEYS}
+    if not may_be_same(around(*inputs), lead.was):
+        return []
+    fitting = [text for text in inputs if may_be_same(around(text), lead.was)]
+    if len(fitting) != 1:
+        return None
+    hole, (start, *middle, end) = inputs[fitting[0]], around(*fitting).split(WILDCARD)
+    old = UNSEEN if middle else lead.was.removeprefix(start).removesuffix(end)
+    return [lead.to(hole, old, hole.value)]
 
 
 def made_blocks(body: Term) -> tuple[list[Term], list[Term]]:
@@ -13933,7 +14197,7 @@ def whole_cause(way: WayBack) -> Optional[Edit]:
     if len(changes) > 1 and all(map(is_data, plan.objects)) and not plan.drift and all(
             each.action == "create" for each in changes):
         return Edit("the stack", "has no objects yet")
-    if plan.is_shown and changes and all(
+    if (plan.is_shown or TEXT_LACKS in plan.notes) and changes and all(
             each.action == "delete" and not each.reason for each in changes):
         return Edit("the plan", "destroys every object and gives no reason, as with -destroy")
     return None
@@ -13974,7 +14238,8 @@ def explain(way: WayBack) -> list[tuple[Edit, list[Planned]]]:
         spot, name = edit_place(edits[node])
         places = [(spot, name[:end.start()]) for end in re.finditer(r"[.\[]|\Z", name)]
         outer = next(each for place in places
-                     if (each := way.names.get((place, edits[node].rank), "")) in explains)
+                     if (each := way.names.get((place, edits[node].rank), "")) in explains
+                     and (each == node or not getattr(edits[each].lead, "is_keys", False)))
         explains[outer] = explains.pop(node) | explains.get(outer, set())
         for place in places:
             sure.setdefault(place, outer)
@@ -14024,8 +14289,8 @@ def old_and_new(way: WayBack, lead: Lead, is_secret: bool, sign: str = "") -> st
     name = steps_text((*term.path, *term.within, *term.steps)) if (
         term.block.kind in ("module", *RESOURCES)) else module_of(lead_name(lead))[1]
     is_secret = is_secret or holds_secret(sides) or any(
-        secret in text for text in leaves_of(sides) if isinstance(text, str)
-        for secret in way.facts.secrets)
+        secret == text or len(secret) > 4 and secret in text
+        for text in map(str, leaves_of(sides)) for secret in way.facts.secrets)
     if any(HIDDEN_VALUE in shown_text(Sensitive(side) if is_secret else side, name)
            for side in sides):
         return "gets another sensitive value" if sign else "another sensitive value"
@@ -14065,7 +14330,14 @@ def edit_sentence(way: WayBack, edit: Edit, changed: str = ":") -> str:
         texts = [placed_text(each, f"{each.name} {each.what or 'may have been edited'}")
                  for each in (edit, *edit.rivals)]
         more = f", or one of {len(texts) - 4} more" if texts[4:] else ""
-        return ", or ".join(texts[:4]) + more
+        told, lead = ", or ".join(texts[:4]) + more, edit.lead
+        if lead and lead.start and not edit.what and type(lead.start.was) is str and (
+                not lead.is_secret):
+            is_secret = any(HIDDEN_VALUE in shown_text(each.lead.term.value, each.name)
+                            for each in (edit, *edit.rivals) if each.lead)
+            return (f"{lead_name(lead.start)}{changed} {old_and_new(way, lead.start, is_secret)},"
+                    f" so {told}")
+        return told
     leads = [each.lead for each in way.edits[way.names[edit_place(edit), edit.rank]] if each.lead]
     lead = min(leads, key=lambda each: (each.is_secret, each.sounds_secret, each.was is UNSEEN))
     is_secret = lead.is_secret or any(
@@ -14112,13 +14384,13 @@ def chain_of(way: WayBack, address: str, config: Config) -> tuple[list[str], str
                 subject = f"{node} returns something else"
         elif isinstance(cause, Delay):
             use = cause.use
-            reason = cause_text(Cause(use.argument, use.reference.text, use.spot), config)
+            reason = cause_text(cause_from(use), config)
             lines.append(f"{subject}: {reason}")
             late = f"; {subject}, because of {reason}"
         elif isinstance(cause, Lead) and cause.term.node.kind == "reference":
             path = cause.term.path[:1] if cause.is_secret else cause.term.path
             use = Use(cause.term.node.value, cause.term.block, path)
-            reason = cause_text(Cause(use.argument, use.reference.text, use.spot), config)
+            reason = cause_text(cause_from(use), config)
             lines.append(f"{subject or lead_name(cause)}: {reason}")
             subject = ""
     lines.append(edit_sentence(way, edit))
@@ -14690,6 +14962,7 @@ class Forecast:
             becomes = {**was, **{name: becomes.get(name)
                                  for name in sorted(changed | names - body.block.body.keys())}}
         return change._replace(
+            previous=former.module.address_of(former.block, former.key) if former else "",
             before=as_planned(was), after=as_planned(becomes),
             secret=frozenset(name for side in sides for name in side if holds_secret(side[name])))
 
@@ -14718,11 +14991,8 @@ class Forecast:
         bodies = {address: body for block in self.blocks if self.affected
                   for address, body in bodies_of(self.new, block).items()
                   if body.block.kind in ("resource", "module") or block in self.affected}
-        was_late, is_late_now = (created_first(*graph) for graph in self.graphs)
         changes, drift = {}, []
         for (address, body), change in zip(bodies.items(), [*map(self.change, bodies)]):
-            if change.action == "delete, create" and address.block in is_late_now:
-                change = change._replace(action="create, delete")
             is_read = body.block.kind == "data" and change.action == "no-op"
             change = self.with_attributes(
                 change, term_of(self.old, address) if is_read else self.former(address), body)
@@ -14731,15 +15001,8 @@ class Forecast:
             elif change.before != change.after:
                 drift.append(change._replace(action="read"))
         changes.update((each.address, each) for each in self.removals())
-        # A state records what an object needed, and a refresh adds what it needs now.
-        changing = {each.block for each in changes.values() if each.action != "no-op"}
-        then, now = (contract(certain(*graph), changing) if changing else {}
-                     for graph in self.graphs)
-        objects = {str(self.kept(start) or end): Recorded(
-            (*then.get(start.block, ()), *now.get(end.block, ())), start.block in was_late)
-            for start, end in self.moved.items()}
-        return RealPlan([*changes.values()], objects, {}, [], [], drift=drift, tool=self.tool,
-                        is_stateless=True)
+        return with_state_from_files(RealPlan([*changes.values()], {}, {}, [], [], drift=drift,
+                                              tool=self.tool), self.graphs, True)
 
 
 def arguments_of(body: Term) -> Document:
@@ -14758,6 +15021,47 @@ def created_first(deps: Deps, causes: Causes) -> set[str]:
               for block in scope.config.of_kind("resource")
               if has_lifecycle_flag(block, "create_before_destroy")}
     return asking | reachable(deps, *asking)
+
+
+def with_state_from_files(plan: RealPlan, graphs: Sequence[tuple[Deps, Causes]],
+                          lacks_order: bool) -> RealPlan:
+    """Add what a state would record to a plan, from the graphs of the old and the new files.
+
+    A state has what an object needed, and a refresh adds what it needs now. If the plan
+    ``lacks_order``, the files also tell which replacements create first.
+    """
+    changing = {each.block for each in plan.changes if each.action != "no-op"}
+    then, now = (contract(certain(*graph), changing) if changing else {} for graph in graphs)
+    was_first, is_first = (created_first(*graph) for graph in graphs)
+    objects = {}
+    for at, change in enumerate(plan.changes):
+        former = without_keys(change.previous or change.address)
+        if lacks_order and change.action == "delete, create" and change.block in is_first:
+            plan.changes[at] = change._replace(action="create, delete")
+        if change.action != "create":
+            objects[change.address] = Recorded((*then.get(former, ()), *now.get(change.block, ())),
+                                               former in was_first)
+    return plan._replace(objects=objects, is_stateless=True)
+
+
+def completed_text(plan: RealPlan, config: Config, old: Optional[Config]) -> RealPlan:
+    """Add to the text of a plan what it leaves out: the objects that stay, and their state."""
+    listed, rest = {each.address for each in plan.changes}, {NOT_SHOWN: True}
+    changes = plan.changes + [
+        Planned(address, "no-op", before=known, after=known)
+        for found in instances_of(root_instance(config)).values() if isinstance(found, list)
+        for address in found for known in [plan.objects.get(address, Recorded()).attributes]
+        if address not in listed and is_resource(address) and not is_data(address)]
+    graphs = [config_graph(each) for each in (old or config, config)]
+    lacking = [each.address for each in plan.changes
+               if each.action not in ("delete", "forget") and each.block not in graphs[1][0]]
+    if lacking:
+        plan.notes.append(f"The files here lack {some(lacking, 3)}, so dependencies and causes are"
+                          " missing. Ask in the directory of the plan, after init.")
+    return with_state_from_files(plan._replace(changes=[each._replace(
+        before={} if each.action in ("create", "read") else {**each.before, **rest},
+        after={} if each.action in ("delete", "forget") else {**each.after, **rest})
+        for each in changes]), graphs, STREAM_LACKS in plan.notes)
 
 
 def as_planned(value: Value) -> Value:
@@ -15823,6 +16127,7 @@ def written_twice(survey: Survey) -> Iterator[Located]:
 
 def delayed_reads(survey: Survey) -> Iterator[Located]:
     """Report each depends_on that can delay reading a data source. Skip unused data sources."""
+    needed_by = functools.cache(lambda: invert(contract(survey.deps, survey.uses)))
     for prefix, scope in survey.causes.scopes.items():
         for block in scope.config.of_kind("data", "module"):
             needs = [*map(bare_text, block.body.get("depends_on") or ())]
@@ -15830,7 +16135,8 @@ def delayed_reads(survey: Survey) -> Iterator[Located]:
             late = [name for name, found in survey.found.items() if needs
                     and found.block.kind == "data" and f"{name}.".startswith(f"{node}.")
                     and survey.may_exist(name)]
-            unknown = sorted({user for name in late for user in survey.used_by[name]} - {*late})
+            unknown = sorted({user for name in late for user in needed_by()[name]
+                              if (user, name) not in survey.causes.explicit} - {*late})
             if unknown:
                 yield block.spot, Finding(
                     "delayed-read", "note", node, prefix + needs[0],
@@ -15890,7 +16196,7 @@ def blocked_finding(node: str, switch: Term, value: Unknown) -> Located:
         advice = "Let a boolean of its own decide"
     if delay:
         told += (f". That is not read until apply, because {delay.block.address} has"
-                 f" {delay.argument} = {delay.reference.text}")
+                 f" {delay.reference.text} in its {delay.argument}")
         advice = "Pass the values in instead of looking them up"
         if delay.explicit:
             advice = f"Remove depends_on from {delay.block.address}"
@@ -16053,7 +16359,7 @@ def change_findings(way: WayBack, imports: Sequence[Block] = ()) -> list[Located
         # A deleted block cannot have a comment, so a check that has to pass points at its user.
         spot = nearest_spot(facts.root, read_address(finding.address if block else finding.needs))
         found.append((spot if block or facts.old else Spot(""), finding))
-    return found if whole_cause(way) and not plan.dormant else [
+    return found if whole_cause(way) and not plan.is_stateless else [
         *found, *facts.losses.findings(imports)]
 
 
@@ -17974,12 +18280,8 @@ QUOTED = (
     r"\((?:\w+-exec|ansible|chef|file|habitat|puppet|salt-masterless)\): "
     r"""|\s=\s+\\*["']|[^\W\d]\Z(?<!\\[nrt])""")
 QUOTED_STEP = rf"""{QUOTED}|│|\\u2502|Error: |Warning: |[\w*]\[\\*"+[^"]*\Z"""
-TERMINAL = (  # matches ANSI color codes (even without the ESC character) and hidden CI markers
-    r"(?:\x1b|\^\[|\\{1,4}(?:u001[bB]|x1[bB]|033|e))\[[\d;?]*[A-Za-z]"
-    r"|\x1b[_\]][^\x07\x1b\r\n]*\x07?|\[\d\d?(?:;\d\d?)*m(?!\d)")
 TIME = r"(?<!\d)(\d\d):(\d\d):(\d\d(?:[.,]\d+)?)"
 STAMP = rf"\d{{4}}[-/]\d\d[-/]\d\dT?|{TIME}(?:Z|[+-]\d\d:?\d\d| [AP]M)?"
-REACH = 1000  # how many characters of context to read on each side of a log event
 DAY = 86400.0
 ROUNDING = 2.0  # the margin of error, in seconds, for times in a log without time stamps
 
@@ -18038,20 +18340,6 @@ class LoggedApply(NamedTuple):
     masked: bool  # whether the log hides how long steps took
 
 
-def decoded_log(data: bytes, name: str) -> str:
-    """Decode a log in UTF-8, in UTF-16 (PowerShell) or in cp1252 (old Windows programs)."""
-    members = members_of(data, name)  # some CI systems zip their logs
-    if len(members) != 1:
-        raise MinigraphError(f"{name} holds {counted(len(members), 'file')}",
-                             f"Unpack this archive and pass a single log: {some([*members], 20)}."
-                             if members else "Name a file that holds the log of an apply.")
-    data, = members.values()
-    text = data.decode(encoding_of(data), "replace").removeprefix("\ufeff").replace("\u00a0", " ")
-    if "\ufffd" in text and data.decode("utf-8", "ignore").isascii():
-        return data.decode("cp1252", "replace")  # the non-ASCII bytes are not UTF-8
-    return text
-
-
 def logged_applies(text: str) -> list[LoggedApply]:
     """Return each apply in a log, oldest first. Ignore data sources read during planning."""
     text = unit_lines(text)
@@ -18070,17 +18358,6 @@ def logged_applies(text: str) -> list[LoggedApply]:
         if mark.address or run:
             run.append(mark)
     return [timed_apply(unit, run) for unit, run in runs if run]
-
-
-def unit_lines(text: str) -> str:
-    """Convert the JSON log of Terragrunt to its usual form, with the unit's name in each line."""
-    def converted(line: "re.Match[str]") -> str:
-        with suppress(RecursionError, *DAMAGE):
-            found = json.loads(line[0])
-            start = f"{found['time']} [{found['working-dir']}] " if "working-dir" in found else ""
-            return "\n".join(start + part for part in found["msg"].splitlines())
-        return line[0]
-    return re.sub(r'\{"time":.*', converted, text) if '"working-dir"' in text else text
 
 
 def with_action_steps(text: str) -> str:
@@ -18290,8 +18567,8 @@ def timed_apply(unit: str, marks: Sequence[Mark]) -> LoggedApply:
             errors.append((mark.text, ""))
         elif mark.kind == "blamed" and errors:
             errors[-1] = (errors[-1][0], mark.text)
-    failed = {step.address for step in steps if step.failed}
-    ids = {mark.address: found for mark in marks if mark.address in failed
+    failed = {step.address for step in steps if step.failed or step.running}
+    ids = {mark.address: found for mark in marks if mark.address in failed and mark.kind == "start"
            for found in re.findall(r"^\[id=([^\],]+)", mark.text)}
     errors = [(text, address or owner_of_error(text, ids)) for text, address in errors]
     return LoggedApply(
@@ -18588,7 +18865,7 @@ def elapsed_text(seconds: int) -> str:
 
 def length_text(seconds: float) -> str:
     """Return a duration as text: 0.25s, 41s, 12m5s."""
-    return f"{seconds:.2g}s" if seconds < 9.95 else elapsed_text(round(seconds))
+    return f"{round(seconds, 3):.2g}s" if seconds < 9.95 else elapsed_text(round(seconds))
 
 
 def seconds_number(time: Optional[float]) -> Optional[Decimal]:
@@ -18599,7 +18876,6 @@ def seconds_number(time: Optional[float]) -> Optional[Decimal]:
 # --- what a failed apply left ---------------------------------------------------------
 # Work out which steps finished, which failed and why, and which never started.
 
-PLANNED_NAME = r'(?<!\S)((?:[^\s:"]|"(?:[^"\\\n]|\\.)*")+)'  # such as aws_vpc.a["two words"]
 LISTED = lazy_pattern(  # matches a planned change, such as "# aws_vpc.a will be created"
     rf"(?m)# {PLANNED_NAME} (?:will|must) be (created|updated|destroyed|replaced)"
     rf"|# {PLANNED_NAME} is tainted, so must be (replaced)"
@@ -19387,7 +19663,7 @@ RULES_TOLD = {
     "data-loss": "An object that holds data is destroyed or replaced.",
     "index-shift": "The elements of a list under count shift, so the wrong objects change.",
     "between-stacks": "Stacks form a loop, a dependency is not there, or a unit cannot be read.",
-    "failed-plan": "Planning stopped with an error, so the plan is incomplete.",
+    "failed-plan": "The plan is incomplete, because planning failed or its text is cut off.",
     "invalid": "The change brings an error that validate finds.",
     "prevent-destroy": "prevent_destroy will stop the plan.",
     "loop": "Resources or moved blocks form a circle, so no order exists.",
@@ -19630,6 +19906,7 @@ class View:
 
     def __init__(self, log: bool = False) -> None:
         self.log, self.color = log, not os.environ.get("NO_COLOR")
+        self.hidden: Callable[[str], str] = str  # takes out what must not be printed
         self.compact = False  # show only the first line of each warning
         self.steps: list[tuple[float, str]] = []  # time and text of each log line about a step
         self.broken = self.busy = False  # ``busy`` is True once doing() has scheduled a SIGALRM
@@ -19644,6 +19921,7 @@ class View:
 
     def write_raw(self, text: str) -> None:
         """Write a text to stdout as it is, without escaping its control characters."""
+        text = self.hidden(text)
         if self.busy:
             signal.alarm(0)
             self.busy = False
@@ -19684,7 +19962,7 @@ class View:
 
     def note(self, text: str) -> None:
         """Write a text to stderr, in colors if that is a terminal."""
-        text = visible(text)
+        text = visible(self.hidden(text))
         with suppress(OSError):
             sys.stderr.write(painted(text) if self.color and sys.stderr.isatty() else text)
             sys.stderr.flush()
@@ -20003,7 +20281,8 @@ def render_timings(timings: Timings, remarks: Sequence[str] = (),
         lines += ending_lines(ending)
     elif chain:
         counts = [f"{count}: {length_text(times[count])}" for count in times if count <= enough]
-        told = f"With -parallelism {', '.join(counts)}. More would gain nothing."
+        told = (f"With -parallelism {', '.join(counts)}. More would gain nothing. This assumes that"
+                " steps do not slow each other.")
         lines += [LEGEND, "", wrapped(told)]
     return text_of(lines)
 
@@ -20558,15 +20837,21 @@ def read_planned(context: Setting) -> AskedChange:
         plan = read_shown_plan(compact_json(plan_document(own)).encode(), name)._replace(notes=[])
         config = own.stack.config
     else:
-        with open(context.path(name), "rb") as file:  # not read_bytes, because it rejects pipes
-            plan = read_real_plan(file.read(), name)
-        config = planned_config(context, plan)
+        if name == "-":
+            plan = read_real_plan(sys.stdin.buffer.read(), "The input")
+        else:
+            with open(context.path(name), "rb") as file:  # read_bytes would reject a pipe
+                plan = read_real_plan(file.read(), name)
+        config = configuration(in_module(context)) if plan.is_stateless else (
+            planned_config(context, plan))
     if since:
         files = {each.source for each in config.inputs.variables.values() if each.file}
         change = context.comparison(since, WORK_TREE, [
             ("var-file", each) for each in sorted(files)
             if VARIABLE_FILE.fullmatch(each) and not READ_ALWAYS.fullmatch(each)])
         old = change.old.load(change.former(change.new.top) or change.old.top, "", config)
+    if plan.is_stateless:
+        plan = completed_text(plan, config, old)
     return AskedChange(plan, planned_configuration(config, plan.tool), old)
 
 
@@ -21469,6 +21754,8 @@ def plan_failures(plan: RealPlan, loops: list[Diagnostic],
     for loop in loops:
         edges, _, advice = loop.detail.partition("\n\n")
         yield Finding("loop", "error", loop.address, "", f"{loop.summary}. {edges}", advice)
+    if INCOMPLETE in plan.notes:
+        yield Finding("failed-plan", "error", "", "", INCOMPLETE, "Pass its whole text.")
     if CUT_SHORT in plan.notes:
         planned = {change.block for change in plan.changes}
         causes = [each for each in others
@@ -21491,7 +21778,7 @@ def review_plan(context: Setting) -> ReviewAnswer:
     if old:
         found = new_findings(found, review_config(old).findings, change.config)
     context.view.note(text_of(wrapped(f"Note: {note}") for note in plan.notes
-                              if note not in (CUT_SHORT, FLAG_UNKNOWN)))
+                              if note not in (CUT_SHORT, INCOMPLETE, FLAG_UNKNOWN)))
     found = sorted([*plan_failures(plan, step_loops(real_graph(plan, planned), planned), found),
                     *found], key=lambda each: (each.rule != "data-loss", LEVELS.index(each.level)))
     if context.options["format"] == "sarif":
@@ -21785,7 +22072,7 @@ def doubt_lines(node: str, switch: Term, value: Unknown) -> list[str]:
               for term in way_to_origin(switch, origin)]
     lines.append(f"  It needs {origin.told}.")
     if delay:
-        cause = Cause(delay.argument, delay.reference.text, delay.spot)
+        cause = cause_from(delay)
         lines.append(
             f"  {delay.block.address} delays it: {cause_text(cause, switch.module.config)}")
     return lines
@@ -22073,7 +22360,7 @@ OPTIONS = {
     "no-color": Option("", "Print without colors", *SWITCH),
     "out": Option("=FILE", "Save the plan, for apply to carry out"),
     "parallelism": Option("=N", "At most N steps at once; 10 by default", 0, whole_number),
-    "plan": Option("=FILE", "Answer for a saved plan instead of the configuration"),
+    "plan": Option("=FILE", "Answer for a plan: saved, JSON or text; - is stdin"),
     "raw": Option("", "Print the text itself, without quotes or line break", *SWITCH),
     "refresh": Option(
         "=false", "Trust the state, without checking the real objects", *SWITCHED_ON),
@@ -22223,6 +22510,8 @@ def read_options(name: str, words: Sequence[str]) -> tuple[Document, list[str]]:
         if option not in options:
             hint = did_you_mean(f"-{option}", [f"-{other}" for other in options])
             raise MinigraphError(f"minigraph {name} has no option -{option}.{hint}", advice)
+        if option == "plan" and options[option]:
+            raise MinigraphError("-plan is given twice", "Ask about one plan at a time.")
         default, read = known[option].default, known[option].read
         try:
             if not equals:  # the next word is the value, unless the option is a boolean flag
@@ -22292,6 +22581,8 @@ def run_command(argv: Sequence[str]) -> int:
         if "ADDRESS" in COMMANDS[name].arguments:
             arguments = [address.removeprefix("resource.") for address in arguments]
         view.color = view.color and not options["no-color"]
+        if "var" in options or name == "timings":  # a key in any address may be a URL
+            view.hidden = without_logins
         view.compact = options.get("compact-warnings", False)
         if directory and not os.path.isdir(directory):
             advice = "This is a file. Name its directory." if os.path.exists(directory) else (

@@ -4,7 +4,7 @@
     python3 code/tests/fuzz.py --count 20000 --seed 7      the long form, on all processors
     python3 code/tests/fuzz.py --only 7/1234               one input again, with what it printed
 
-An input is a directory in which one file was damaged: configuration in either spelling, state, journal or saved plan;
+An input is a directory in which one file was damaged: configuration in either spelling, YAML, state, journal or plan;
 cut off, bits flipped, pieces lost, doubled or swapped, not UTF-8, wrong types, huge, nested deeply, keys renamed or
 repeated, words and signs of the native syntax exchanged. One command runs on it, in this process, through
 ``main.main([...])``. Then:
@@ -129,6 +129,8 @@ def samples() -> dict[str, Files]:
     """Return, for each kind of damaged file, a sound directory that holds one, made by minigraph itself."""
     made: dict[str, Files] = {"expressions": {
         "scope.tf": random_expressions.SCOPE.encode(), NATIVE: b"".join(b'resource "x_y" "r%d" {}\n' % n for n in range(3))}}
+    teams = {path.name: path.read_bytes() for path in (CODE / "tests" / "fixtures" / "teams").iterdir()}
+    made["yaml"] = made["plan text"] = teams
     with tempfile.TemporaryDirectory(prefix="minigraph-fuzz-") as name:
         directory = Path(name)
         (directory / CONFIG).write_text(json.dumps(STACK, indent=2, ensure_ascii=False))
@@ -152,9 +154,11 @@ def samples() -> dict[str, Files]:
 
 
 DAMAGED = {"config": CONFIG, "native": NATIVE, "any stack": NATIVE, "state": STATE, "journal": JOURNAL, "plan": PLAN,
-           "expressions": NATIVE}
+           "expressions": NATIVE, "yaml": "teams.yaml", "plan text": "plan.txt"}
 COMMANDS: dict[str, list[list[str]]] = {
     "expressions": [["order"], ["order", "-json"], ["review"], ["why", "x_y.r0"], ["why", "x_y.r1"], ["why", "x_y.r2"]],
+    "yaml": [["order"], ["review"], ["why", "terraform_data.team"]],
+    "plan text": [[command, "-plan=plan.txt"] for command in ("order", "why", "review")],
     "config": [["validate"], ["validate", "-json"], ["order"], ["graph"], ["graph", "-draw-cycles"], ["plan"],
                ["plan", "-json"], ["apply"], ["plan", "-out=new.out"]],
     "native": [["validate"], ["plan"], ["plan", "-json"], ["apply"], ["graph", "-type=plan"], ["plan", "-out=new.out"]],

@@ -55,7 +55,8 @@ FORMS = {
         merge(@M, @M) ¦ merge([@M, null]...) ¦ tomap(@M) ¦ zipmap(@L, @L) ¦ transpose({ a = @L }) ¦ (@B ? @M : @M)
         (@B ? @M : {}) ¦ jsondecode(jsonencode(@M))''',
     "A": '@S ¦ @N ¦ @B ¦ @L ¦ @M ¦ (@L)[@N] ¦ (@M)[@S] ¦ try(@A, @A) ¦ uuidv5("url", @S) ¦ pathexpand(@S)'
-         ' ¦ cidrcontains("10.0.0.0/15", "10.${@N}.0.1") ¦ [for x in setproduct(toset(@L), @L) : x] ¦ yamldecode("k: ${@S}\\nl:\\n- [${@A}]")'}
+         ' ¦ cidrcontains("10.0.0.0/15", "10.${@N}.0.1") ¦ [for x in setproduct(toset(@L), @L) : x]'
+         ' ¦ yamldecode("k: ${@S}\\nl:\\n- [${@A}]")'}
 
 
 def expression(chance: random.Random, kind: str = "", depth: int = 3) -> str:

@@ -211,7 +211,8 @@ resource "x_app" "b" {
         self.assertEqual(causes(text, change("x_y.a", "update", {"net": "net-a"}, {"net": "net-b"})),
                          'x_y.a.net: "net-a" is now "net-b" (main.tf:7)\n  updates 1: x_y.a')
         self.assertEqual(causes(text, change("x_y.a", "update", {"size": "small"}, {"size": "large"})),
-                         "var.env may have been edited (main.tf:1)\n  updates 1: x_y.a")
+                         'x_y.a.size: "small" is now "large", so var.env may have been edited (main.tf:1)\n'
+                             "  updates 1: x_y.a")
 
     def test_what_chooses_a_value_is_suspected_where_the_old_value_still_stands(self) -> None:
         text = ('variable "env" { default = "prod" }\nlocals {\n  sizes = { dev = "small", prod = "large" }\n'
@@ -219,7 +220,8 @@ resource "x_app" "b" {
         resized = change("x_y.z", "update", {"size": "small"}, {"size": "large"})
         for value in ("local.sizes[var.env]", "lookup(local.sizes, var.env)",
                       'var.env == "prod" ? local.big : local.little'):
-            self.assertEqual("var.env may have been edited (main.tf:1)\n  updates 1: x_y.z",
+            self.assertEqual('x_y.z.size: "small" is now "large", so var.env may have been edited (main.tf:1)\n'
+                             "  updates 1: x_y.z",
                              causes(text % value, resized), value)
         edited = change("x_y.z", "update", {"size": "medium"}, {"size": "large"})
         self.assertEqual('x_y.z.size: "medium" is now "large", from local.sizes.prod (main.tf:3)\n  updates 1: x_y.z',
@@ -235,7 +237,7 @@ resource "x_app" "b" {
 
     def test_of_equally_suspect_parts_of_a_value_the_whole_is_named(self) -> None:
         text = 'locals { hosts = ["a", "b"] }\nresource "x_y" "z" { hash = md5(join(",", local.hosts)) }'
-        self.assertEqual("local.hosts may have been edited (main.tf:1)\n  updates 1: x_y.z",
+        self.assertEqual('x_y.z.hash: "17" is now "4f", so local.hosts may have been edited (main.tf:1)\n  updates 1: x_y.z',
                          causes(text, change("x_y.z", "update", {"hash": "17"}, {"hash": "4f"})))
 
     def test_every_variable_in_a_text_that_was_edited_is_named(self) -> None:
@@ -243,8 +245,8 @@ resource "x_app" "b" {
                 'resource "x_y" "a" {\n  name = "${var.app}-${var.env}"\n}')
         found = causes(text, change("x_y.a", "update", {"name": "bank-dev"}, {"name": "shop-prod"}))
         self.assertEqual(sorted(line for line in found.splitlines() if "now" in line),
-                         ['x_y.a.name: "bank-dev" is now "shop-prod", from var.app (main.tf:2)',
-                          'x_y.a.name: "bank-dev" is now "shop-prod", from var.env (main.tf:1)'])
+                         ['x_y.a.name: "bank-dev" is now "shop-prod", so var.app may have been edited (main.tf:2),'
+                          " or var.env may have been edited (main.tf:1)"])
 
     def test_depends_on_passes_changes_on_through_what_stays(self) -> None:
         text = ('resource "x_y" "server" {\n  size = 2\n}\nresource "x_y" "policy" {\n  depends_on = [x_y.server]\n}\n'
@@ -440,7 +442,7 @@ class LookalikesDoNotMislead(unittest.TestCase):
         for value, key, old, new in (('"${local.m[each.key]}-${local.m[local.k]}"', "b", "mid-one", "mid-two"),
                                      ('lookup(local.m, each.key, "small")', "a", "big", "small")):
             self.assertRegex(causes(text % value, change(f'x_y.a["{key}"]', "update", {"v": old}, {"v": new})),
-                             r"(\A|from )local.m")
+                             r"(\A|from |so )local.m")
 
     def test_lookup_leads_to_the_own_key_although_another_has_the_same_value(self) -> None:
         text = 'locals { m = { a = "large", b = "large" } }\nresource "x_y" "z" { v = lookup(local.m, each.key, "") }'
@@ -502,7 +504,7 @@ class TheSentenceForAReview(unittest.TestCase):
 class ADataSourceThatIsReadLate(unittest.TestCase):
     def test_leads_through_depends_on_to_what_was_edited(self) -> None:
         self.assertEqual(chain(LATE, "module.access.aws_entry.admin", *LATE_CHANGES, modules=LATE_MODULES), [
-            "module.access.aws_entry.admin is replaced: arn = data.aws_me.me.id (access/main.tf:2)",
+            "module.access.aws_entry.admin is replaced: arn uses data.aws_me.me.id (access/main.tf:2)",
             "module.access.data.aws_me.me is read during apply: depends_on = module.logs (main.tf:7)",
             "module.logs.aws_log.this is updated: days = var.days (logs/main.tf:2)",
             "module.logs.aws_log.this.days: 7 is now 30, from module.logs.days (main.tf:3)",

@@ -134,7 +134,8 @@ class AReplacementSpreads(Tabled):
             AROUND + block("locals", "v = «1¦2»") + user("[for a in var.open : local.v]"): "replace? user",
             AROUND + block("aws_vpc.v", "count = var.open", 'cidr_block = "«a¦b»"') + user("aws_vpc.v[0].id"):
                 "replace? v[0], replace? user",
-            AROUND + block("aws_s3_bucket.b", "for_each = var.open", "bucket = each.key", "tags = { a = «1¦2» }"): "update? b[*]"})
+            AROUND + block("aws_s3_bucket.b", "for_each = var.open", "bucket = each.key", "tags = { a = «1¦2» }"):
+                "update? b[*]"})
 
     def test_through_modules(self):
         for code, changes in (("module.m.id", "replace"), ("module.m[var.open]", "replace?")):
@@ -157,7 +158,8 @@ class AReplacementSpreads(Tabled):
                     block("terraform_data.first", "count = «0¦1»") + watcher(""): "create first[0]"})
 
     def test_along_a_chain_that_is_deeper_than_pythons_stack(self):
-        chain = "".join(block(f"terraform_data.n{at:03}", f"triggers_replace = terraform_data.n{at + 1:03}.id") for at in range(150))
+        chain = "".join(block(f"terraform_data.n{at:03}", f"triggers_replace = terraform_data.n{at + 1:03}.id")
+                        for at in range(150))
         self.assertEqual(151, self.forecast(chain + REPLACED.replace("first", "n150")).count("replace "))
 
 

@@ -79,8 +79,8 @@ class Plans(InStack):
 
     def test_anything_else_is_named_with_the_command_that_makes_a_plan(self) -> None:
         for content, name in (
-                ("", "an empty file"), ("\nTerraform will perform the following actions:\n", "the text of a plan"),
-                ('{"@level":"info","@message":"Plan: 1 to add"}', 'the log of "plan -json"'),
+                ("", "an empty file"), ("\nTerraform will perform the following actions:\n", "a piece of a plan"),
+                ('{"@level":"info","@message":"Plan: 1 to add"}', "a JSON log without a plan"),
                 ('{"version": 4, "terraform_version": "1.5.0", "serial": 1, "lineage": "x"}', "a state"),
                 ('{"remote_plan_format":1,"run_id":"run-x","hostname":"example.com"}', "a cloud plan"),
                 ("a_b.c: Creating...\n", "the log of an apply"), ("hello", "of unknown type")):

@@ -28,7 +28,7 @@ class Loops(Stacks):
 
     def test_each_edge_has_its_argument_its_text_and_its_line(self) -> None:
         self.assertEqual(("Cycle: a -> b -> a", [
-            "a needs b: input.rules[1] = b.output.id (main.tf:2)",
+            "a needs b: input.rules[1] uses b.output.id (main.tf:2)",
             "b needs a: triggers_replace = a (main.tf:5)",
         ]), self.loop("""resource "terraform_data" "a" {
   input = { rules = [1, "x-${terraform_data.b.output.id}"] }

@@ -44,7 +44,8 @@ The longest other steps:
     35s       █████············· acme_vm.web
 █ runs  ░ waits for a worker  · time to spare, given enough workers
 
-With -parallelism 1: 4m9s, 2: 2m58s, 4: 2m50s. More would gain nothing.
+With -parallelism 1: 4m9s, 2: 2m58s, 4: 2m50s. More would gain nothing. This
+assumes that steps do not slow each other.
 """
 FORMS = {  # how CI systems and wrappers print a line
     "plain": "{line}",

@@ -46,7 +46,7 @@ class APathIsNamedEdgeByEdge(Shop):
         self.assertEqual(self.done("why", "cloud_machine.shop", "var.region"), (
             "cloud_machine.shop needs cloud_network.shop: network = cloud_network.shop.id (main.tf:19)\n"
             "cloud_network.shop needs local.place: zone = local.place (main.tf:11)\n"
-            "local.place needs var.region: place = var.region (main.tf:7)\n"))
+            "local.place needs var.region: place uses var.region (main.tf:7)\n"))
 
     def test_all_shows_the_longer_ones_behind_it(self) -> None:
         paths = self.done("why", "-all", "machine.shop", "network.shop").strip().split("\n\n")
