@@ -48,7 +48,8 @@ Contents (search for the name of a section; each uses only what stands above it)
         revisions · the stacks that a change touches · comparing two snapshots · the log of an
         apply · what decided how long an apply took · what a failed apply left
   SHOW  states and plans as JSON · values as text · plans and states as text · errors and warnings
-        · reviews and changes as text · progress · showing timings
+        · the order as text · reviews and changes as text · a comment for a pull request · a page
+        to click on · progress · showing timings
   CALL  what a command works with · making and saving plans · commands that show something ·
         commands that change something · commands that answer questions · the command line
 """
@@ -111,6 +112,7 @@ MAX_STACK_FILES = 20  # levels of terragrunt.stack.hcl files inside each other
 MAX_MADE_UNITS = 10_000  # units that one terragrunt.stack.hcl generates
 MAX_STEPS = 1_000_000  # steps of evaluation in one stack; each character of its files adds one
 STEPS_FOR_AN_OBJECT = 1000  # further steps for each object that a plan or a forecast changes
+MAX_COMMENT = 65_000  # bytes of Markdown; the rest of GitHub's 65,536 is for headings and a note
 MAX_BACKTRACKING = 200_000_000  # the ways in which a regular expression could split up a text
 
 
@@ -6272,6 +6274,19 @@ def near_nodes(deps: Deps, nodes: Iterable[str], depth: int) -> set[str]:
     return found
 
 
+def places(named: set[str], deps: Deps, found: list[list[str]]) -> list[Document]:
+    """Return the wave number, all dependencies and all dependents of each node in ``named``."""
+    result: list[Document] = []
+    needed_by = invert(deps)
+    wave = {node: number for number, nodes in enumerate(found, 1) for node in nodes}
+    rank = {node: number for number, node in enumerate(sorted(wave, key=sort_key))}
+    for node in sorted(named, key=sort_key):
+        before, after = (sorted(reachable(graph, node).intersection(rank) - {node},
+                                key=rank.__getitem__) for graph in (deps, needed_by))
+        result.append({"address": node, "wave": wave[node], "before": before, "after": after})
+    return result
+
+
 def matching(name: str, deps: Deps) -> set[str]:
     """Return the nodes that match ``name``: an address, a module, or a suffix of an address."""
     typed, name = name, name.rstrip("/")  # shells complete the name of a directory with a slash
@@ -6350,6 +6365,8 @@ class Drawn(NamedTuple):
     facts: Document = {}  # further keys of a JSON answer
     likely: AbstractSet[Edge] = frozenset()
     left_out: AbstractSet[str] = frozenset()  # the blocks that have no instances
+    rules: dict[str, Deps] = {}  # the edges that each rule of a plan has made
+    written: Optional[tuple[Config, Deps, Causes]] = None  # the files, with their graph
 
 
 MOST_BOXES = 80  # a picture with more boxes is too hard to read
@@ -6525,15 +6542,17 @@ class Picture:
         return f"M{start} {before} H{edge} C{bend} {before} {bend} {after} {end} {after}"
 
 
-def render_svg(drawn: Drawn) -> str:
+def render_svg(drawn: Drawn, is_in_page: bool = False) -> str:
     """Return the graph as a picture that every browser shows, in light and in dark mode."""
     picture = Picture(drawn)
+    number = dict(zip(picture.column, itertools.count()))
+    link = ' data-link="{} {} {}"' if is_in_page else ""  # the left box, the column, the right box
     legend, critical = legend_of(drawn), set(zip(drawn.critical, drawn.critical[1:]))
     width = round(max(picture.left[-1], len(legend) * LETTER + 40))
     height = round(picture.height) + ROW
     lines = [f'<svg xmlns="http://www.w3.org/2000/svg" id="whole" width="{width}"'
              f' height="{height}" viewBox="0 0 {width} {height}">',
-             f"<style>{PICTURE_STYLE}{FIT.format(width, height)}</style>",
+             "" if is_in_page else f"<style>{PICTURE_STYLE}{FIT.format(width, height)}</style>",
              ARROW_HEAD.format(12 if drawn.weights else 7), *frames_drawn(picture)]
     loads: dict[tuple[str, int], int] = Counter()  # lane -> total weight of the edges in it
     passed: dict[tuple[str, int], set[str]] = {}  # lane -> CSS classes of the edges in it
@@ -6547,12 +6566,13 @@ def render_svg(drawn: Drawn) -> str:
         ends = ' marker-end="url(#need)"' if right in drawn.deps.get(left, ()) else ""
         if left in drawn.deps.get(right, ()) and picture.column[left] == last:
             ends += ' marker-start="url(#need)"'
-        ends += thickness(weight)
+        ends += thickness(weight) + link.format(number[left], last, number[right])
         lines.append(f'<path class="{mark}" d="{picture.curve(left, last, right)}"{ends}/>')
     for (node, column), marks in passed.items():
         mark = "loop" if "loop" in marks else max(sorted(marks),
                                                   key=lambda each: "critical" in each)
         ends = ' marker-start="url(#need)"' if column == picture.column[node] else ""
+        ends += link.format(number[node], column, -1)
         line = f"{picture.curve(node, column, node)} h{picture.widths[column + 1]:.0f}"
         lines.append(f'<path class="{mark}" d="{line}"{ends}{thickness(loads[node, column])}/>')
     lines += [box_drawn(picture, node) for node in picture.column]
@@ -13373,7 +13393,7 @@ class Losses:
     def advice(self, address: Address, imports: Sequence[Block]) -> str:
         """Return how to accept the loss of an object, and how to keep the object."""
         accept = ('If you mean it and have a backup, write "# minigraph:ignore REASON" above the'
-                  " block, or give the comment there a new reason.")
+                  " block.\nA comment that is there already needs a new reason.")
         if address in self.replaced:
             return accept
         keep = ("To keep the object, take it out of the state first:\n"
@@ -19509,6 +19529,153 @@ def diagnostic_document(diagnostic: Diagnostic) -> Document:
     return document
 
 
+# --- the order as text ----------------------------------------------------------------
+# [["a", "b"], ["c"]]  ->  "wave 1: a, b", "wave 2: c"
+
+AFTER_INIT = 'Run "terraform init" to see which part waits for which.'
+SMALL = 24  # graphs with at most this many nodes are printed with one line per wave
+WIDEST_WAVE = 160  # maximum width, in characters, of a wave shown on one line
+MOST_LINES = 4  # maximum lines per module in each wave, when output is shortened
+WAVE_LINES = 6  # target number of lines per wave, when output is shortened
+LONG_TEXT = 60  # shorten the output if the waves take more lines than this
+
+
+def order_lines(found: list[list[str]], path: list[str], noun: str, whole: bool) -> list[str]:
+    """Return the waves and the critical path as lines. With ``whole``, show every name."""
+    total, steps = sum(map(len, found)), counted(len(path), "step")
+    if total <= SMALL and max(len(", ".join(wave)) for wave in found) <= WIDEST_WAVE:
+        lines = [f"wave {number}: {', '.join(wave)}" for number, wave in enumerate(found, 1)]
+        return [*lines, f"critical path ({steps}): {' -> '.join(path)}"]
+    found = [sorted(wave, key=sort_key) for wave in found]
+    shown = full = [wave_lines(wave, True) for wave in found]
+    if sum(map(len, shown)) > LONG_TEXT and not whole:
+        shown = [wave_lines(wave, False) for wave in found]
+    if sum(map(len, shown)) > LONG_TEXT and not whole:
+        shown = [short_wave(wave) for wave in found]
+    lines = [f"{counted(total, noun)} in {counted(len(found), 'wave')}"]
+    for number, (wave, text) in enumerate(zip(found, shown), 1):
+        lines += ["", f"wave {number} ({len(wave)}):", *text]
+    lines += ["", f"critical path ({steps}):"]
+    lines += [f"  {number:2} {name}" for number, name in enumerate(path, 1)]
+    return lines if shown == full else [*lines, "", "Use -all to show every name."]
+
+
+def wave_lines(wave: list[str], whole: bool) -> list[str]:
+    """Return lines with the names in a sorted wave, grouped by module."""
+    return [line for module, nodes in frames(wave)
+            for line in module_lines(module, [*nodes], whole)]
+
+
+def short_wave(wave: list[str]) -> list[str]:
+    """Shorten a wave by folding modules to a name and a node count, such as "module.a (7)"."""
+    lines = wave_lines(wave, False)
+    boxes = foldings(wave)
+    while len(lines) > WAVE_LINES and (box := next(boxes, None)):
+        sizes = Counter(box.values())
+        names = [name if name in box else f"{name} ({size})" for name, size in sizes.items()]
+        lines = wave_lines(sorted(names, key=lambda name: module_of(name)[0]), False)
+    return lines
+
+
+def module_lines(module: str, nodes: list[str], whole: bool) -> list[str]:
+    """List one module's nodes as wrapped lines. Truncate a long list unless ``whole`` is true."""
+    import textwrap
+    names, before = [], ""
+    for node in nodes:
+        name = module_of(node)[1] or node
+        kind, dot, label = name.partition(" ")[0].rpartition(".")
+        # Omit a repeated resource type, as in "aws_subnet.a, .b, .c".
+        names.append(name[len(kind):] if dot and kind == before else name)
+        before = "" if kind == "module" else kind
+    indent = "    " if module else "  "
+    lines = textwrap.wrap(", ".join(name.replace(" ", "\0") for name in names), WIDTH,
+                          initial_indent=indent, subsequent_indent=indent,
+                          break_long_words=False, break_on_hyphens=False)
+    if len(lines) > MOST_LINES and not whole:
+        kept = "\n".join(lines[:MOST_LINES]).rstrip(",")
+        if len(kept.rpartition("\n")[2]) > WIDTH - len(" and 1000 more"):
+            kept = kept.rpartition(",")[0]
+        hidden = [re.findall(r" \((\d+)\)$", name) for name in names[kept.count(",") + 1:]]
+        more = sum(int(count[0]) if count else 1 for count in hidden)  # module.a (7) counts as 7
+        lines = f"{kept} and {more} more".split("\n")
+    return ([f"  {module}:"] if module else []) + [line.replace("\0", " ") for line in lines]
+
+
+def place_lines(name: str, found: list[Document], total: int) -> list[str]:
+    """Format the result of ``places`` as lines of text. ``total`` is the number of waves."""
+    names, numbers = ([place[key] for place in found] for key in ("address", "wave"))
+    lines = [f"{names[0]} is in wave {numbers[0]} of {total}."]
+    if len(found) > 1:
+        reach = f"{min(numbers)} to {max(numbers)} of {total}"
+        noun = "stack" if names[0].startswith(f"{name.rstrip('/')}/") else "step"
+        lines = [f"{name} has {counted(len(found), noun)}, in waves {reach}."]
+    for title, side in (("Before it", "before"), ("After it", "after")):
+        others = {other for place in found for other in place[side]}.difference(names)
+        shown = wave_lines(sorted(others, key=sort_key), True) or ["  nothing"]
+        lines += ["", f"{title} ({len(others)}):", *shown]
+    return lines
+
+
+class OrderAnswer(NamedTuple):
+    """The waves and the critical path of a graph. Each loop is one node, listed in ``knots``."""
+
+    drawn: Drawn
+    waves: list[list[str]]
+    path: list[str]
+    knots: dict[str, list[str]]
+
+    def document(self) -> Document:
+        """Return the answer as JSON."""
+        knots = self.knots
+        return {"waves": [sorted(name for node in wave for name in knots.get(node, [node]))
+                          for wave in self.waves],
+                "critical_path": [knots.get(node, [node])[0] for node in self.path],
+                "steps": len(self.path), **present(refer_to_each_other=list(knots.values())),
+                **self.drawn.facts}
+
+    def text(self, whole: bool) -> str:
+        """Return the answer as text. With ``whole``, it has every name."""
+        drawn = self.drawn
+        noun = "step" if drawn.actions else drawn.noun
+        *marked, path = ([node + drawn.marks.get(node, "") for node in nodes]
+                         for nodes in (*self.waves, self.path))
+        lines = order_lines(marked, path, noun, whole or noun == "stack") if path else [
+            "nothing to order"]
+        lines += ["", drawn.remark] if drawn.remark else []
+        if self.knots and noun != "stack":
+            lines += ["", wrapped(f'Parts joined by "<->" refer to each other. {AFTER_INIT}')]
+        return text_of(lines + ["\n" + wrapped(f"Note: {note}") for note in drawn.notes])
+
+
+def order_answer(drawn: Drawn) -> OrderAnswer:
+    """Return the order of a graph that may have loops."""
+    deps, knots = condensed(drawn.deps)
+    return OrderAnswer(drawn, waves(deps), critical_path(deps), knots)
+
+
+def step_action(step: Step) -> str:
+    """Return a step's action: "create", "update", "destroy", "invoke" or "unknown"."""
+    if step.destroys:
+        return "destroy"
+    action = step.change.verb if isinstance(step.change, Change) else step.change.action
+    if action in ("update", "invoke"):
+        return str(action)
+    return "create" if action in (*KNOWN_ACTIONS, "replace") else "unknown"
+
+
+def graph_document(drawn: Drawn) -> Document:
+    """Return a graph as JSON: its nodes with their waves, and its edges."""
+    column = columns_of(drawn.deps)
+    order = sorted(column, key=sort_key)
+    return {
+        "nodes": [
+            {"address": node, "wave": column[node] + 1, **present(action=drawn.actions.get(node))}
+            for node in order],
+        "edges": [{"address": node, "needs": need, "explicit": (node, need) in drawn.explicit,
+                   **present(likely=(node, need) in drawn.likely)}
+                  for node in order for need in sorted(drawn.deps.get(node, ()))], **drawn.facts}
+
+
 # --- reviews and changes as text ------------------------------------------------------
 # ToldChange("aws_s3_bucket.a", "delete", ...)  ->  "  - aws_s3_bucket.a: no longer in main.tf"
 
@@ -19586,11 +19753,15 @@ def inputs_text(change: ToldChange) -> str:
     return where + (change.var_file and f" with {change.var_file}")
 
 
+def danger_of(change: ToldChange) -> tuple[int, bool]:
+    """Return the key by which sure replacements are listed first."""
+    return [*ACTION_SIGNS].index(change.action), not change.sure
+
+
 def signed_lines(changes: Iterable[ToldChange]) -> list[str]:
     """Return a line for each change, the most dangerous first."""
     return [f"{ACTION_SIGNS[each.action]} {each.address}{'' if each.sure else ' (may)'}"
-            + (each.cause and f": {each.cause}") for each in sorted(
-                changes, key=lambda each: ([*ACTION_SIGNS].index(each.action), not each.sure))]
+            + (each.cause and f": {each.cause}") for each in sorted(changes, key=danger_of)]
 
 
 def left_out_text(item: NotCompared) -> str:
@@ -19783,6 +19954,385 @@ def causes_text(causes: Sequence[Document]) -> str:
             names = [name + marks.get(name, "") for name in cause[outcome]]
             lines.append(f"  {outcome} {len(names)}: {some(names, 3)}")
     return text_of(lines)
+
+
+# --- a comment for a pull request -----------------------------------------------------
+# ReviewAnswer(...)  ->  "**minigraph: 1 finding in 12 resources; 1 object destroyed.**" and so on
+
+MOST_STEPS_DRAWN = 20
+FOLDED = "\n<details><summary>{}</summary>\n\n"
+
+
+def in_backticks(text: str, least: int = 1, gap: str = " ") -> str:
+    """Return a text between more backticks than it has in a row, so that it stays text."""
+    fence = "`" * max([least, *(len(row) + 1 for row in re.findall("`+", text))])
+    return gap.join([fence, text, fence])
+
+
+def markdown_text(text: str) -> str:
+    """Return a text on one line. All but plain words are code, so none is markup or a mention."""
+    words = re.findall(rf"((?:{PLAN_STRING}|\S)+?)([.,:;]?)(?!\S)", " ".join(text.split()))
+    return " ".join((word if re.fullmatch(r"[^\W_]+('s)?", word) else in_backticks(
+        word, gap=" " if "`" in word else "")) + end for word, end in words)
+
+
+def steps_pictured(stack: str, way: WayBack) -> Iterator[str]:
+    """Yield a small picture of the first steps of a plan, if it surely replaces something."""
+    if way.facts.losses.replaced:
+        graph = real_graph(way.facts.plan, way.config)
+        names = sorted((name for name, step in graph.steps.items() if not step.change.doubt),
+                       key=lambda name: graph.steps[name].change.action not in DESTROYING[1:])
+        deps = reduced_around(contract(graph.deps, names[:MOST_STEPS_DRAWN]))
+        yield (f"\n{len(deps)} of {len(graph.steps)} steps in {stack}:\n\n"
+               f"```mermaid\n{render_mermaid(Drawn(deps))}```\n")
+
+
+def render_markdown(answer: ReviewAnswer, whole: bool) -> str:
+    """Return a review for GitHub. The sections stand by importance, and the last are cut first."""
+    changes = answer.changes or []
+    names = {stack: markdown_text("this stack" if stack == "." else stack) for stack in answer.ways}
+    findings = sorted(answer.shown(whole),
+                      key=lambda each: (each.rule != "data-loss", LEVELS.index(each.level)))
+    sums = Counter((each.stack, each.action if each.sure else "") for each in changes)
+    sections: list[tuple[str, Iterable[str], str]] = [
+        ("", (f"\n**{each.rule}** ({each.level}) "
+              + markdown_text(f"{each.file}:{each.line or ''} {each.message}".lstrip(":"))
+              + "\n\n" + in_backticks(each.fix, 3, "\n") + "\n" for each in findings), ""),
+        ("\n| stack, in order | replace | delete | update | create | not sure |\n"
+         "|---|--:|--:|--:|--:|--:|\n",
+         ("| " + names[stack].replace("|", r"\|") + " |"
+          + "".join(f" {sums[stack, action]} |" for action in (*ACTION_SIGNS, "")) + "\n"
+          for stack in answer.ways), ""),
+        ("\n**Not compared**\n\n", (f"- {markdown_text(f'{left_out_text(each)} {each.fix}')}\n"
+                                    for each in answer.not_compared), ""),
+        (FOLDED.format(counted(len(changes), "change")),
+         (f"- {'' if each.sure else 'may '}{each.action} "
+          + markdown_text(f"{each.address}{inputs_text(each)}: {each.cause}".rstrip(": ")) + "\n"
+          for each in sorted(changes, key=danger_of)), "\n</details>\n"),
+        ("", (picture for stack, ways in answer.ways.items() for way in ways
+              for picture in steps_pictured(names[stack], way)), "")]
+    text, left_out = f"**minigraph: {answer.verdict(whole)}**\n", 0
+    for start, items, end in sections:
+        kept, room = "", MAX_COMMENT - len(text.encode())
+        for item in items:
+            item = visible(without_logins(item)).encode("utf-8", "backslashreplace").decode()
+            if len(item.encode()) > room:
+                left_out += 1
+            else:
+                kept, room = kept + item, room - len(item.encode())
+        text += kept and start + kept + end
+    if left_out:
+        text += (f"\nLeft out to fit into a comment: {counted(left_out, 'item')}."
+                 " `minigraph review -json` has everything.\n")
+    return text
+
+
+# --- a page to click on ---------------------------------------------------------------
+# Drawn(...)  ->  one HTML file, with a picture of the whole graph and one of each folded module
+
+PAGE = """<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta http-equiv="Content-Security-Policy"
+      content="default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'">
+<title>minigraph</title>
+<style>@STYLE@
+:root { color-scheme: light dark; --back: #fff; --faint: #5a6778; --needs: #1660c8;
+        --users: #a23bb5 }
+@media (prefers-color-scheme: dark) {
+  :root { --back: #15191f; --faint: #a3b0c2; --needs: #79b0ff; --users: #e19bf0 } }
+body { margin: 0; height: 100vh; display: grid; background: var(--back);
+       grid-template: auto minmax(0, 1fr) / minmax(0, 1fr) min(30rem, 42vw);
+       font: 14px/1.45 system-ui, sans-serif }
+nav, form, aside { padding: .5rem .8rem; border: 0 solid #8886; overflow-wrap: anywhere }
+nav, form { border-bottom-width: 1px } form, aside { border-left-width: 1px }
+aside { overflow: auto } input { width: 100%; box-sizing: border-box; font: inherit }
+main { overflow: clip; cursor: grab; touch-action: none; user-select: none; min-width: 0 }
+svg { transform-origin: 0 0 } g { cursor: pointer } .folded text { font-weight: bold }
+.dim { opacity: .18 } g.needs rect, path.needs { stroke: var(--needs); stroke-width: 2 }
+g.users rect, path.users { stroke: var(--users); stroke-width: 2 }
+g.chosen rect { stroke: currentColor; stroke-width: 3 }
+h2 { font-size: 1rem; margin: .3rem 0 } h3 { font-size: .9rem; margin: 1rem 0 0 }
+h3.needs { color: var(--needs) } h3.users { color: var(--users) } p { margin: .3rem 0 }
+aside a { display: block; margin-top: .5rem; color: inherit }
+code { display: block; margin-left: 1.6rem; text-indent: -1rem; font-size: 12px;
+       color: var(--faint) }
+</style>
+<nav><button id="back">Back</button> <button id="fit">Fit</button>
+  <button id="smaller" aria-label="Zoom out">-</button>
+  <button id="larger" aria-label="Zoom in">+</button> <span id="where"></span></nav>
+<form><input type="search" aria-label="Search" placeholder="Search for an address or a type"></form>
+<main tabindex="0" aria-label="The graph"></main>
+<aside aria-live="polite"></aside>
+@PICTURES@
+<script type="application/json" id="data">@DATA@</script>
+<script>
+"use strict";
+const find = selector => document.querySelector(selector);
+const data = JSON.parse(find("#data").textContent);
+const stage = find("main"), panel = find("aside"), search = find("input");
+const nodes = new Map(Object.entries(data.nodes));
+const asGraph = edges => new Map(Object.entries(edges).map(
+  ([name, ends]) => [name, new Map(Object.entries(ends))]));
+
+// These graphs also have what is not drawn, such as locals. Each edge carries its reason.
+const written = asGraph(data.written), needs = data.steps ? asGraph(data.steps) : written;
+const users = new Map();
+for (const [name, ends] of needs) {
+  for (const [end, reason] of ends) users.set(end, (users.get(end) || new Map()).set(name, reason));
+}
+
+const pictures = new Map(), homes = new Map();  // a home is the picture that has a box for a name
+const nameOf = box => box.firstChild.textContent;
+document.querySelectorAll("template").forEach((template, number) => {
+  const module = data.pictures[number];
+  pictures.set(module, template.content.firstElementChild);
+  for (const box of template.content.querySelectorAll("g")) homes.set(nameOf(box), module);
+});
+let opened = null, boxes = [], x = 0, y = 0, scale = 1, dragged = 0;
+
+// Map all that a name leads to, to the node before it on a shortest way.
+function reach(graph, start, stopsAt = () => false) {
+  const found = new Map([[start, null]]);
+  for (const name of found.keys()) {
+    if (name !== start && stopsAt(name)) continue;
+    for (const next of graph.get(name)?.keys() || []) if (!found.has(next)) found.set(next, name);
+  }
+  found.delete(start);
+  return found;
+}
+
+function reasonsTo(end, graph, ways) {
+  const reasons = [];
+  for (let name = end; ways.has(name); name = ways.get(name)) {
+    reasons.push(graph.get(ways.get(name)).get(name));
+  }
+  return (graph === users ? reasons : reasons.reverse()).filter(Boolean);
+}
+
+// Two steps of a plan wait because one of their blocks refers to the other.
+function argumentsBetween(...names) {
+  const [one, other] = names.map(name => nodes.get(name).block);
+  const forward = reasonsTo(other, written, reach(written, one));
+  return forward.length ? forward : reasonsTo(one, written, reach(written, other));
+}
+
+function write(tag, text, more) {
+  if (text) panel.append(Object.assign(document.createElement(tag), {textContent: text}, more));
+}
+const link = name => write("a", name, {href: "#" + encodeURIComponent(name)});
+
+function describe(name) {
+  const node = nodes.get(name);
+  panel.replaceChildren();
+  panel.scrollTop = 0;
+  if (!node) {
+    write("p", "Click a box to see what it waits for, and why. A bold box is a module that opens.");
+    write("p", "Drag or use the arrow keys to move, and the wheel, + or - to zoom. Press / to"
+      + " search, Tab and Enter to choose, and Escape to go back.");
+    return data.notes.forEach(note => write("p", note));
+  }
+  write("h2", name);
+  write("p", [node.place, `wave ${node.wave}`, node.action].filter(Boolean).join(" · "));
+  write("p", node.cause && `Cause: ${node.cause}`);
+  write("p", node.instances && `Instances: ${node.instances === name ? 1 : node.instances}`);
+  for (const [className, title, graph] of [["needs", "Needs", needs],
+                                           ["users", "Needed by", users]]) {
+    const isDrawn = each => nodes.has(each), ways = reach(graph, name, isDrawn);
+    const direct = [...ways.keys()].filter(isDrawn).sort();
+    const all = [...reach(graph, name).keys()].filter(isDrawn);
+    const amount = all.length ? `${direct.length} directly, ${all.length} in all` : "nothing";
+    write("h3", `${title} ${amount}`, {className});
+    for (const end of direct) {
+      link(end);
+      const reasons = reasonsTo(end, graph, ways);
+      if (data.steps) reasons.push(...argumentsBetween(name, end));
+      reasons.forEach(reason => write("code", reason));
+    }
+  }
+}
+
+function light(name) {
+  const isChosen = nodes.has(name);
+  const sides = {chosen: [name], needs: [...reach(needs, name).keys()],
+                 users: [...reach(users, name).keys()]};
+  for (const [side, names] of Object.entries(sides)) {
+    const lit = new Set(isChosen ? names.filter(each => nodes.has(each)) : []);
+    for (const each of lit) lit.add(homes.get(each));  // a module lights up with what is in it
+    for (const box of boxes) box.classList.toggle(side, lit.has(nameOf(box)));
+    // Edges share the lanes of their left box. The lanes come after all edges, with no right box.
+    const farthest = new Map(), isLit = number => boxes[number].matches(`.chosen, .${side}`);
+    for (const path of stage.querySelectorAll("[data-link]")) {
+      const [left, column, right] = path.dataset.link.split(" ").map(Number);
+      const isOn = right < 0 ? column < farthest.get(left) : isLit(left) && isLit(right);
+      if (isOn) farthest.set(left, Math.max(column, farthest.get(left) || 0));
+      path.classList.toggle(side, isOn);
+    }
+  }
+  for (const each of stage.querySelectorAll("g, [data-link]")) {
+    each.classList.toggle("dim", isChosen && !each.matches(".chosen, .needs, .users"));
+  }
+}
+
+function pan(right, down) {
+  x += right;
+  y += down;
+  stage.firstChild.style.transform = `translate(${x}px, ${y}px) scale(${scale})`;
+}
+
+function zoom(factor, atX = stage.clientWidth / 2, atY = stage.clientHeight / 2) {
+  scale *= factor;
+  pan((x - atX) * (factor - 1), (y - atY) * (factor - 1));
+}
+
+function fit() {
+  const {width, height} = stage.firstChild.viewBox.baseVal;
+  scale = Math.min(1.25, stage.clientWidth / width, stage.clientHeight / height);
+  pan(-x, -y);
+}
+
+// Bring a box into the middle at a readable size, unless it can be read where it is.
+function reveal(box) {
+  const at = box.getBoundingClientRect(), room = stage.getBoundingClientRect(), own = box.getBBox();
+  if (scale > 0.8 && at.left >= room.left && at.right <= room.right && at.top >= room.top
+      && at.bottom <= room.bottom) return;
+  scale = Math.max(scale, 1);
+  const whole = stage.firstChild.viewBox.baseVal;
+  const offset = (side, middle) => Math.min(0, Math.max(  // it stops at the edges of the picture
+    room[side] / 2 - middle * scale, room[side] - whole[side] * scale));
+  pan(offset("width", own.x + own.width / 2) - x, offset("height", own.y) - y);
+}
+
+function chosen() {
+  try { return decodeURIComponent(location.hash.slice(1)); } catch { return ""; }
+}
+
+function show() {
+  const name = chosen(), module = pictures.has(name) ? name : homes.get(name) || "";
+  if (module !== opened) {
+    opened = module;
+    stage.replaceChildren(pictures.get(module));
+    boxes = [...stage.querySelectorAll("g")];
+    for (const box of boxes) {
+      box.tabIndex = 0;
+      box.setAttribute("role", "button");
+      box.classList.toggle("folded", pictures.has(nameOf(box)));
+    }
+    fit();
+  }
+  find("#where").textContent = module;
+  find("#back").disabled = !name;
+  light(name);
+  describe(name);
+  boxes.filter(box => nameOf(box) === name).forEach(reveal);
+}
+
+function choose(name) {
+  location.hash = encodeURIComponent(name);
+  show();
+}
+
+const back = () => choose(homes.get(opened) || "");
+search.oninput = () => {
+  const words = search.value.toLowerCase().split(" ");
+  const found = [...nodes.keys()].filter(
+    name => words.every(word => name.toLowerCase().includes(word)));
+  panel.replaceChildren();
+  write("h2", `${found.length} found`);
+  found.sort((one, other) => one.length - other.length).forEach(link);
+};
+find("form").onsubmit = event => {
+  event.preventDefault();
+  search.oninput();
+  panel.querySelector("a")?.click();
+  stage.focus();
+};
+panel.onclick = event => { if (event.target.href) choose(event.target.textContent); };
+stage.onpointerdown = () => { dragged = 0; };
+stage.onpointermove = event => {
+  if (!event.buttons) return;
+  dragged += Math.hypot(event.movementX, event.movementY);
+  pan(event.movementX, event.movementY);
+};
+stage.onclick = event => {
+  const box = event.target.closest("g");
+  if (dragged < 5) choose(box ? nameOf(box) : opened);
+};
+stage.onwheel = event => {
+  event.preventDefault();
+  zoom(2 ** (-event.deltaY / 400), event.clientX, event.clientY - stage.offsetTop);
+};
+stage.onkeyup = event => {
+  if (event.key === "Tab" && event.target.matches("g")) reveal(event.target);
+};
+const keys = {
+  "/": () => search.select(), "+": () => zoom(1.25), "-": () => zoom(0.8), "0": fit, Escape: back,
+  ArrowLeft: () => pan(80, 0), ArrowRight: () => pan(-80, 0), ArrowUp: () => pan(0, 80),
+  ArrowDown: () => pan(0, -80)};
+document.onkeydown = event => {
+  if (event.ctrlKey || event.metaKey || event.altKey) return;
+  if (event.target === search) {
+    if (event.key === "ArrowDown") panel.querySelector("a")?.focus();
+  } else if (event.key === "Enter" && event.target.matches("g")) {
+    choose(nameOf(event.target));
+  } else if (keys[event.key]) {
+    event.preventDefault();
+    keys[event.key]();
+  }
+};
+find("#back").onclick = back;
+find("#fit").onclick = fit;
+find("#larger").onclick = keys["+"];
+find("#smaller").onclick = keys["-"];
+window.onhashchange = show;
+show();
+</script>
+</html>
+"""
+
+
+def module_pictures(drawn: Drawn, whole: bool) -> dict[str, str]:
+    """Return the picture of a graph under "", and that of each module which a picture folds."""
+    found, pending = {}, [("", set(drawn.deps))]
+    for module, nodes in pending:  # the list grows in the loop
+        part = drawn._replace(deps=within(drawn.deps, nodes))
+        part = part if whole else folded(part, [nodes])
+        found[module] = render_svg(
+            part._replace(deps=reduced_around(part.deps)) if part.sizes else part, True)
+        pending += [(name, {node for node in nodes if node.startswith(f"{name}.")})
+                    for name in sorted(part.sizes)]
+    return found
+
+
+def render_page(drawn: Drawn, order: Deps, changes: list[ToldChange], whole: bool) -> str:
+    """Return a graph as a page. ``order`` is the graph before -focus, which decides the waves."""
+    config, deps, causes = drawn.written or (Config({}), {}, Causes())
+    told = {each.address: each for each in changes}
+    nodes = {}
+    for number, wave in enumerate(order_answer(Drawn(order)).document()["waves"], 1):
+        for node in wave:
+            address = re.sub(r" \([\w ]+\)\Z", "", node)  # without "(destroy)" and the like
+            block, change = causes.block_of(without_keys(address)), told.get(address)
+            instances = drawn.facts.get("instances", {}).get(node, [])
+            nodes[node] = present(
+                wave=number, block=drawn.actions and without_keys(address),
+                place=block and config.line_of(block.spot), cause=change and change.cause,
+                action=change.action if change else drawn.actions.get(node),
+                instances="not known" if instances is None else some(instances))
+    rules = {(node, need): rule for rule, graph in reversed(drawn.rules.items())
+             for node, found in graph.items() for need in found}
+
+    def with_reasons(graph: Deps, reason: Callable[[Edge], Value]) -> Document:
+        return {node: {need: reason((node, need)) for need in sorted(found)}
+                for node, found in sorted(graph.items()) if found}
+    pictures = module_pictures(drawn, whole)
+    data = {"nodes": nodes, "pictures": [*pictures], "notes": [*drawn.notes, drawn.remark],
+            "written": with_reasons(deps, lambda edge: cause_text(causes[edge], config)),
+            "steps": with_reasons(drawn.whole or order, rules.get) if drawn.actions else None}
+    parts = {"STYLE": PICTURE_STYLE, "DATA": json.dumps(data).replace("<", r"\u003c"),
+             "PICTURES": "".join(map("<template>{}</template>\n".format, pictures.values()))}
+    return re.sub("@([A-Z]+)@", lambda name: parts[name[1]], PAGE)
 
 
 # --- progress -------------------------------------------------------------------------
@@ -20885,16 +21435,6 @@ def forecast_here(context: Setting) -> AskedChange:
                        facts.old.config if facts.old else None)
 
 
-def step_action(step: Step) -> str:
-    """Return a step's action: "create", "update", "destroy", "invoke" or "unknown"."""
-    if step.destroys:
-        return "destroy"
-    action = step.change.verb if isinstance(step.change, Change) else step.change.action
-    if action in ("update", "invoke"):
-        return str(action)
-    return "create" if action in (*KNOWN_ACTIONS, "replace") else "unknown"
-
-
 def missing_note(missing: Collection[str]) -> str:
     """Return a paragraph about the modules whose files are missing."""
     return wrapped(
@@ -20919,7 +21459,7 @@ def asked_graph(context: Setting, data: bool, needed: bool = True,
         unsure = sorted(name for name, step in steps.steps.items()
                         if getattr(step.change, "doubt", ""))
         return Drawn(deps, red=red, actions=actions, notes=steps.notes, whole=steps.deps,
-                     marks=dict.fromkeys(unsure, " (?)"),
+                     marks=dict.fromkeys(unsure, " (?)"), rules=steps.rules,
                      facts=present(notes=steps.notes, not_sure=unsure)), 1 if red else 0
     below = stacks_below(context.directory, context.variables)
     if below:
@@ -20935,24 +21475,24 @@ def asked_graph(context: Setting, data: bool, needed: bool = True,
     found += input_problems(root) if running else []
     context.view.diagnostics(found)
     status = 1 if errors_among(found) else 0
+    drawn = Drawn(whole, causes.explicit, written=(config, whole, causes))
     if cycle:
-        return Drawn(whole, causes.explicit, loop_edges(whole)), status
+        return drawn._replace(red=loop_edges(whole)), status
     if causes.missing:
         context.view.note(missing_note(causes.missing) + "\n")
-    facts = open_facts(causes)
+    drawn = drawn._replace(facts=open_facts(causes))
     if context.options["type"] == "plan":
-        return Drawn(whole, causes.explicit, facts=facts), status
+        return drawn, status
     turned = of_destroy(context.options)
     shown = {node for node in whole if is_resource(node) or node in causes.missing
-             if data and not turned or not is_data(node)}
-    drawn = Drawn({}, facts=facts)
+             if data and not turned and context.options["format"] != "html" or not is_data(node)}
     if running:
         drawn = what_runs(context, root, shown, drawn)
     shown -= drawn.left_out
     # A variable, local or output that is asked about stays, to show what it reaches.
     shown.update(name for name in context.arguments if name in whole and not is_resource(name)
                  and not module_of(name)[1].startswith("module."))
-    drawn = drawn._replace(deps=whole, notes=[HIDES] if status else [])
+    drawn = drawn._replace(notes=[HIDES] if status else [])
     if turned:
         drawn, shown = turned_round(drawn), set(map(destroy_node, shown))
     if not data:
@@ -21045,6 +21585,7 @@ def asked_stacks(context: Setting, below: StackOrder) -> tuple[Drawn, int]:
     note_on_stacks(context, below.causes.open, {**below.notes, EXCLUDED: sorted(off)})
     drawn = Drawn(contract(below.deps, below.deps.keys() - off), red=loop_edges(below.deps),
                   noun="stack", likely=below.causes.likely,
+                  written=(below.files, below.deps, below.causes),
                   facts={**open_facts(below.causes), **present(excluded=below.notes[EXCLUDED])})
     if of_destroy(context.options):
         drawn = turned_round(drawn)
@@ -21060,75 +21601,6 @@ def unchecked(causes: Causes) -> list[str]:
         types = counted(len(others), "resource type")
         notes.append(wrapped(f"Not checked: the arguments of {types} (no provider schemas)."))
     return [*notes, missing_note(causes.missing)] if causes.missing else notes
-
-
-AFTER_INIT = 'Run "terraform init" to see which part waits for which.'
-SMALL = 24  # graphs with at most this many nodes are printed with one line per wave
-WIDEST_WAVE = 160  # maximum width, in characters, of a wave shown on one line
-MOST_LINES = 4  # maximum lines per module in each wave, when output is shortened
-WAVE_LINES = 6  # target number of lines per wave, when output is shortened
-LONG_TEXT = 60  # shorten the output if the waves take more lines than this
-
-
-def order_lines(found: list[list[str]], path: list[str], noun: str, whole: bool) -> list[str]:
-    """Return the waves and the critical path as lines. With ``whole``, show every name."""
-    total, steps = sum(map(len, found)), counted(len(path), "step")
-    if total <= SMALL and max(len(", ".join(wave)) for wave in found) <= WIDEST_WAVE:
-        lines = [f"wave {number}: {', '.join(wave)}" for number, wave in enumerate(found, 1)]
-        return [*lines, f"critical path ({steps}): {' -> '.join(path)}"]
-    found = [sorted(wave, key=sort_key) for wave in found]
-    shown = full = [wave_lines(wave, True) for wave in found]
-    if sum(map(len, shown)) > LONG_TEXT and not whole:
-        shown = [wave_lines(wave, False) for wave in found]
-    if sum(map(len, shown)) > LONG_TEXT and not whole:
-        shown = [short_wave(wave) for wave in found]
-    lines = [f"{counted(total, noun)} in {counted(len(found), 'wave')}"]
-    for number, (wave, text) in enumerate(zip(found, shown), 1):
-        lines += ["", f"wave {number} ({len(wave)}):", *text]
-    lines += ["", f"critical path ({steps}):"]
-    lines += [f"  {number:2} {name}" for number, name in enumerate(path, 1)]
-    return lines if shown == full else [*lines, "", "Use -all to show every name."]
-
-
-def wave_lines(wave: list[str], whole: bool) -> list[str]:
-    """Return lines with the names in a sorted wave, grouped by module."""
-    return [line for module, nodes in frames(wave)
-            for line in module_lines(module, [*nodes], whole)]
-
-
-def short_wave(wave: list[str]) -> list[str]:
-    """Shorten a wave by folding modules to a name and a node count, such as "module.a (7)"."""
-    lines = wave_lines(wave, False)
-    boxes = foldings(wave)
-    while len(lines) > WAVE_LINES and (box := next(boxes, None)):
-        sizes = Counter(box.values())
-        names = [name if name in box else f"{name} ({size})" for name, size in sizes.items()]
-        lines = wave_lines(sorted(names, key=lambda name: module_of(name)[0]), False)
-    return lines
-
-
-def module_lines(module: str, nodes: list[str], whole: bool) -> list[str]:
-    """List one module's nodes as wrapped lines. Truncate a long list unless ``whole`` is true."""
-    import textwrap
-    names, before = [], ""
-    for node in nodes:
-        name = module_of(node)[1] or node
-        kind, dot, label = name.partition(" ")[0].rpartition(".")
-        # Omit a repeated resource type, as in "aws_subnet.a, .b, .c".
-        names.append(name[len(kind):] if dot and kind == before else name)
-        before = "" if kind == "module" else kind
-    indent = "    " if module else "  "
-    lines = textwrap.wrap(", ".join(name.replace(" ", "\0") for name in names), WIDTH,
-                          initial_indent=indent, subsequent_indent=indent,
-                          break_long_words=False, break_on_hyphens=False)
-    if len(lines) > MOST_LINES and not whole:
-        kept = "\n".join(lines[:MOST_LINES]).rstrip(",")
-        if len(kept.rpartition("\n")[2]) > WIDTH - len(" and 1000 more"):
-            kept = kept.rpartition(",")[0]
-        hidden = [re.findall(r" \((\d+)\)$", name) for name in names[kept.count(",") + 1:]]
-        more = sum(int(count[0]) if count else 1 for count in hidden)  # module.a (7) counts as 7
-        lines = f"{kept} and {more} more".split("\n")
-    return ([f"  {module}:"] if module else []) + [line.replace("\0", " ") for line in lines]
 
 
 def named_nodes(name: str, deps: Deps) -> set[str]:
@@ -21150,34 +21622,6 @@ def asked_nodes(context: Setting, name: str, deps: Deps) -> set[str]:
             raise ConfigError(f"The {what} does not change {name}", f"Omit the -{option} option to"
                               " query the whole configuration.") from None
         raise
-
-
-def places(named: set[str], deps: Deps, found: list[list[str]]) -> list[Document]:
-    """Return the wave number, all dependencies and all dependents of each node in ``named``."""
-    result: list[Document] = []
-    needed_by = invert(deps)
-    wave = {node: number for number, nodes in enumerate(found, 1) for node in nodes}
-    rank = {node: number for number, node in enumerate(sorted(wave, key=sort_key))}
-    for node in sorted(named, key=sort_key):
-        before, after = (sorted(reachable(graph, node).intersection(rank) - {node},
-                                key=rank.__getitem__) for graph in (deps, needed_by))
-        result.append({"address": node, "wave": wave[node], "before": before, "after": after})
-    return result
-
-
-def place_lines(name: str, found: list[Document], total: int) -> list[str]:
-    """Format the result of ``places`` as lines of text. ``total`` is the number of waves."""
-    names, numbers = ([place[key] for place in found] for key in ("address", "wave"))
-    lines = [f"{names[0]} is in wave {numbers[0]} of {total}."]
-    if len(found) > 1:
-        reach = f"{min(numbers)} to {max(numbers)} of {total}"
-        noun = "stack" if names[0].startswith(f"{name.rstrip('/')}/") else "step"
-        lines = [f"{name} has {counted(len(found), noun)}, in waves {reach}."]
-    for title, side in (("Before it", "before"), ("After it", "after")):
-        others = {other for place in found for other in place[side]}.difference(names)
-        shown = wave_lines(sorted(others, key=sort_key), True) or ["  nothing"]
-        lines += ["", f"{title} ({len(others)}):", *shown]
-    return lines
 
 
 def show_place(context: Setting, drawn: Drawn, found: list[list[str]], name: str) -> None:
@@ -21227,43 +21671,6 @@ def note_on_touched(context: Setting, change: Comparison) -> int:
     return 1 if errors_among(found) else 0
 
 
-class OrderAnswer(NamedTuple):
-    """The waves and the critical path of a graph. Each loop is one node, listed in ``knots``."""
-
-    drawn: Drawn
-    waves: list[list[str]]
-    path: list[str]
-    knots: dict[str, list[str]]
-
-    def document(self) -> Document:
-        """Return the answer as JSON."""
-        knots = self.knots
-        return {"waves": [sorted(name for node in wave for name in knots.get(node, [node]))
-                          for wave in self.waves],
-                "critical_path": [knots.get(node, [node])[0] for node in self.path],
-                "steps": len(self.path), **present(refer_to_each_other=list(knots.values())),
-                **self.drawn.facts}
-
-    def text(self, whole: bool) -> str:
-        """Return the answer as text. With ``whole``, it has every name."""
-        drawn = self.drawn
-        noun = "step" if drawn.actions else drawn.noun
-        *marked, path = ([node + drawn.marks.get(node, "") for node in nodes]
-                         for nodes in (*self.waves, self.path))
-        lines = order_lines(marked, path, noun, whole or noun == "stack") if path else [
-            "nothing to order"]
-        lines += ["", drawn.remark] if drawn.remark else []
-        if self.knots and noun != "stack":
-            lines += ["", wrapped(f'Parts joined by "<->" refer to each other. {AFTER_INIT}')]
-        return text_of(lines + ["\n" + wrapped(f"Note: {note}") for note in drawn.notes])
-
-
-def order_answer(drawn: Drawn) -> OrderAnswer:
-    """Return the order of a graph that may have loops."""
-    deps, knots = condensed(drawn.deps)
-    return OrderAnswer(drawn, waves(deps), critical_path(deps), knots)
-
-
 def cmd_order(context: Setting) -> int:
     """Show the waves and the critical path, or the position of one ADDRESS."""
     options = context.options
@@ -21293,23 +21700,33 @@ FORMATS: dict[str, Callable[[Drawn], str]] = {
 
 
 def cmd_graph(context: Setting) -> int:
-    """Print the graph of the dependencies: as DOT, SVG, Mermaid or JSON."""
+    """Print the graph of the dependencies: as DOT, SVG, HTML, Mermaid or JSON."""
     options = context.options
-    known = [] if options["type"] or context.is_about_change else objects_in_state(context)
-    drawn, status = asked_graph(context, data=True, needed=not known,
-                                running=options["format"] in ("svg", "mermaid"))
+    is_page, is_picture = options["format"] == "html", options["format"] not in ("", "dot", "json")
+    known = [] if options["type"] or context.is_about_change or is_page else (
+        objects_in_state(context))
+    drawn, status = asked_graph(context, data=True, needed=not known, running=is_picture)
     deps = {**dict.fromkeys(set(known) - drawn.left_out, set()), **drawn.deps}
     context.view.note(text_of(filter(None, [drawn.remark, *(
         wrapped(f"Note: {note}") for note in drawn.facts.get("notes", ()))])))
     if not options["full"] and not drawn.red:
         deps = reduced_around(deps)
-    if options["format"] in ("svg", "mermaid"):
+    if is_picture:
         drawn = drawn._replace(critical=critical_nodes(drawn._replace(deps=deps)))
     focus = [matching(name, {**dict.fromkeys(drawn.left_out, set()), **deps}) - drawn.left_out
              for name in options["focus"]]
     if focus:
         deps = within(deps, near_nodes(deps, set().union(*focus), options["depth"] or len(deps)))
-    if options["format"] in ("svg", "mermaid") and not options["full"]:
+    if is_page:
+        changes = []
+        if context.is_about_change:
+            change = asked_change(context)
+            changes = told_changes(WayBack(*change))
+            drawn = drawn._replace(written=(change.config, *config_graph(change.config)))
+        context.view.write(render_page(drawn._replace(deps=deps), drawn.deps, changes,
+                                       options["full"]))
+        return status
+    if is_picture and not options["full"]:
         small = folded(drawn._replace(deps=deps), focus)
         if len(small.deps) < len(deps):
             context.view.note(folding_note(deps, small))
@@ -21333,19 +21750,6 @@ def folding_note(whole: Deps, small: Drawn) -> str:
     hidden += [f"{counted(sources, 'data source')} left out"] if sources else []
     return (f"{len(whole)} nodes are drawn as {len(small.deps)}, with {' and '.join(hidden)}."
             " Use -focus=ADDRESS to draw one part, or -full to draw everything.\n")
-
-
-def graph_document(drawn: Drawn) -> Document:
-    """Return a graph as JSON: its nodes with their waves, and its edges."""
-    column = columns_of(drawn.deps)
-    order = sorted(column, key=sort_key)
-    return {
-        "nodes": [
-            {"address": node, "wave": column[node] + 1, **present(action=drawn.actions.get(node))}
-            for node in order],
-        "edges": [{"address": node, "needs": need, "explicit": (node, need) in drawn.explicit,
-                   **present(likely=(node, need) in drawn.likely)}
-                  for node in order for need in sorted(drawn.deps.get(node, ()))], **drawn.facts}
 
 
 def objects_in_state(context: Setting) -> list[str]:
@@ -21877,6 +22281,8 @@ def cmd_review(context: Setting) -> int:
     if options["format"] == "sarif":
         context.view.note(text_of(left_out_lines(answer.not_compared)))
         context.view.document(sarif_document(answer.shown(whole)))
+    elif options["format"] == "markdown":
+        context.view.write(render_markdown(answer, whole))
     else:
         context.answer(answer.document(whole), answer.text(whole))
     if errors_among(answer.result.problems):
@@ -22344,7 +22750,7 @@ OPTIONS = {
     "backup": Option("=FILE", "Where to keep the old state; - for no backup"),
     "compact-warnings": Option("", "Show only the first line of each warning", *SWITCH),
     "depth": Option("=N", "With -focus: at most N arrows away; all by default", 0, whole_number),
-    "destroy": Option("", "Destroy all objects ('why' and 'order' only preview)", *SWITCH),
+    "destroy": Option("", "Plan to destroy all objects", *SWITCH),
     "detailed-exitcode": Option("", "Exit with 2 if there are changes", *SWITCH),
     "draw-cycles": Option("", "Draw a graph even if it has loops, with their edges red", *SWITCH),
     "dry-run": Option("", "Only show what would be removed from the state", *SWITCH),
@@ -22401,7 +22807,8 @@ COMMANDS = {
     "timings": Command(cmd_timings, "[LOG]", "json trace"),
     "version": Command(cmd_version, "", "json")}
 FORMATS_OF = {  # the values of -format
-    **dict.fromkeys(COMMANDS, ["json"]), "graph": [*FORMATS], "review": ["json", "sarif"]}
+    **dict.fromkeys(COMMANDS, ["json"]), "graph": [*FORMATS, "html"],
+    "review": ["json", "sarif", "markdown"]}
 LOGGING = ("plan", "apply", "destroy")  # with -json, these print a log of JSON lines
 INSTEAD = {  # advice for each terraform command that minigraph does not have
     "init": 'minigraph installs nothing. To download remote modules, run "terraform init".',
@@ -22418,11 +22825,11 @@ Any Terraform or OpenTofu stack, from its files alone:
   In what order do I apply stacks?    minigraph -chdir=ABOVE_THEM order
   Why does A wait for B?              minigraph why instance.app role.app
   Why does my plan change this?       minigraph why -plan=FILE [ADDRESS]
-  Which dependency is missing?        minigraph review
-  How does my change alter the order? minigraph diff main...
+  What will or may go wrong?          minigraph review [-since=main...]
+  What will my change replace?        minigraph diff main...
   Is it valid, and what makes a loop? minigraph validate
   Where did an apply spend its time?  minigraph timings apply.log
-  What does it look like?             minigraph graph -format=svg > graph.svg
+  What does it look like?             minigraph graph -format=html > graph.html
 Stacks of {", ".join(SCHEMAS)}, to learn on:
   What would change?                  minigraph plan
   Do it, one step at a time           minigraph apply -parallelism=1
@@ -22454,7 +22861,10 @@ def options_of(name: str) -> dict[str, Option]:
     names = f"{COMMANDS[name].options} no-color".split()
     if "json" in names:
         names.insert(names.index("json"), "format")
-    return {option: OPTIONS[option] for option in names}
+    found = {option: OPTIONS[option] for option in names}
+    if name in ("order", "why"):
+        found["destroy"] = Option("", "Answer for a destroy; nothing is destroyed", *SWITCH)
+    return found
 
 
 def settle_format(name: str, options: Document) -> None:

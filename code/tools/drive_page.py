@@ -1,0 +1,101 @@
+#!/usr/bin/env python3
+"""Drive the page of "graph -format=html" in headless Chromium. It needs chromium on PATH and the package playwright."""
+from __future__ import annotations
+
+import json
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+from urllib.parse import quote
+
+from playwright.sync_api import sync_playwright
+
+CODE = Path(__file__).resolve().parent.parent
+FLAGS = ["--disable-gpu", "--disable-quic", "--disable-background-networking", "--disable-component-update", "--disable-sync"]
+
+
+class ThePage(unittest.TestCase):
+
+    @classmethod
+    def setUpClass(cls):
+        driver = sync_playwright().start()
+        cls.addClassCleanup(driver.stop)
+        cls.browser = driver.chromium.launch(executable_path=shutil.which("chromium"), args=FLAGS)
+
+    def setUp(self):
+        self.scratch = self.stack = Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, self.scratch)
+        self.page, faults = self.browser.new_page(), []
+        self.page.on("pageerror", lambda error: faults.append(error))
+        self.page.on("request", lambda request: request.is_navigation_request() or faults.append(request.url))
+        self.addCleanup(self.assertEqual, [], faults)
+
+    def ask(self, *words):
+        return subprocess.run([sys.executable, CODE / "main.py", *words], cwd=self.stack, check=True, text=True,
+                              capture_output=True).stdout
+
+    def open(self, *words, node=""):
+        file = self.scratch / "page.html"
+        file.write_text(self.ask("graph", "-format=html", *words))
+        self.page.goto("about:blank")
+        self.page.goto(f"{file.as_uri()}#{quote(node)}")
+
+    def boxes(self, selector=""):
+        return self.page.locator(f"main g{selector} > title").all_text_contents()
+
+    def click(self, name):
+        self.page.click("#fit")
+        self.page.locator("main g").nth(self.boxes().index(name)).click()
+
+    def test_a_click_lights_up_what_order_answers_and_dims_the_rest(self):
+        for stack, *words in (["release"], ["shop"], ["platform"], ["release", "-plan=new-domain.tfplan"]):
+            self.stack = CODE / "fixtures" / stack
+            self.open(*words)
+            for name in self.boxes():
+                self.click(name)
+                place, = json.loads(self.ask("order", "-json", name, *words))["places"]
+                self.assertCountEqual(place["before"], self.boxes(".needs"))
+                self.assertCountEqual(place["after"], self.boxes(".users"))
+                self.assertCountEqual([name, *place["before"], *place["after"]], self.boxes(":not(.dim)"))
+                self.assertIn(f"wave {place['wave']}", self.page.inner_text("aside"))
+
+    def test_a_link_names_a_node_and_the_panel_has_its_cause_and_its_arguments(self):
+        self.stack = CODE / "fixtures" / "release"
+        self.open("-plan=new-domain.tfplan", node="aws_lb_listener.https")
+        self.assertRegex(self.page.inner_text("aside"),
+                         r"(?s)main.tf:\d+ · wave 3 · update.*var.domain.*certificate_arn = aws_acm_certificate.site.arn")
+
+    def test_a_folded_module_opens_and_the_keyboard_finds_what_is_in_it(self):
+        (self.scratch / "m").mkdir()
+        (self.scratch / "m" / "main.tf").write_text("".join(f'resource "x_y" "n{at}" {{}}\n' for at in range(50)))
+        (self.scratch / "main.tf").write_text("".join(f'module "{name}" {{ source = "./m" }}\n' for name in "ab"))
+        self.open()
+        self.click("module.a")
+        self.assertIn("module.a.x_y.n7", self.boxes())
+        self.page.click("#back")
+        self.assertEqual(["module.a", "module.b"], self.boxes())
+        self.page.focus("main")
+        self.page.keyboard.type("/b.x_y.n42\n")
+        self.assertEqual(["module.b.x_y.n42"], self.boxes(".chosen"))
+        for key in ("+", "ArrowLeft"):
+            before = self.page.locator("g.chosen").bounding_box()
+            self.page.keyboard.press(key)
+            self.assertNotEqual(before, self.page.locator("g.chosen").bounding_box())
+        for key in ("Escape", "Tab", "Enter"):
+            self.page.keyboard.press(key)
+        self.assertEqual("module.a", self.page.inner_text("#where"))
+
+    def test_a_key_stays_text(self):
+        name = 'x_y.a["</script></template><img src=x> @DATA@ 100%"]'
+        (self.scratch / "plan.txt").write_text(f'  # {name} will be created\n  + resource "x_y" "a" {{}}\n')
+        self.open("-plan=plan.txt")
+        self.page.fill("input", "</script>")
+        self.page.click("aside a")
+        self.assertEqual(([name], name, 0), (self.boxes(".chosen"), self.page.inner_text("h2"), self.page.locator("img").count()))
+
+
+if __name__ == "__main__":
+    unittest.main()
