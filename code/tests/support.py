@@ -13,12 +13,12 @@ from pathlib import Path
 from typing import Any, Callable, Iterator, NamedTuple, Optional
 from unittest import mock
 
-import cases
-
 CODE = Path(__file__).resolve().parent.parent
 FIXTURES = CODE / "tests" / "fixtures"
-sys.path.insert(0, str(CODE))
+RECORDED = CODE / "tests" / "recorded"
+sys.path[:0] = [str(CODE), str(CODE / "tools")]
 
+import cases  # noqa: E402
 import main  # noqa: E402
 
 

@@ -1,0 +1,371 @@
+"""The order of many stacks: which directories are applied on their own, what each needs, what is not known."""
+from __future__ import annotations
+
+import json
+import os
+import shutil
+
+from stacks import Stacks, drawing
+from support import FIXTURES, InStack, run, write
+import main
+
+
+def keeps(key: str, more: str = "") -> str:
+    """Return a configuration that keeps its state under a key."""
+    return f'terraform {{\n  backend "s3" {{\n    bucket = "states"\n    key    = "{key}"\n  }}\n}}\n{more}'
+
+
+def reads(key: str, bucket: str = '"states"', name: str = "other", more: str = "") -> str:
+    """Return a data source that reads the state under a key, an expression."""
+    return (f'data "terraform_remote_state" "{name}" {{\n  {more}\n  backend = "s3"\n'
+            f'  config = {{\n    bucket = {bucket}\n    key = {key}\n  }}\n}}\n')
+
+
+class Many(Stacks):
+    """A directory without configuration of its own, above those of a spec."""
+
+    def drawn(self, texts: dict[str, object]) -> str:
+        """Return the arrows between the stacks that these files make: "app>vpc"."""
+        self.files(dict(texts))
+        return drawing(self.done("graph", "-full"))
+
+    def stacks(self) -> str:
+        """Return the names of all stacks."""
+        return " ".join(sorted(getattr(main.stacks_below(self.directory), "deps", {})))
+
+
+class Fixture(Stacks):
+
+    def setUp(self) -> None:
+        super().setUp()
+        shutil.copytree(FIXTURES / "platform", self.directory, dirs_exist_ok=True)
+
+    def test_waves_hold_directories(self) -> None:
+        self.assertEqual("""\
+wave 1: dns, network
+wave 2: cluster
+wave 3: live/database, live/queue
+wave 4: live/shop
+critical path (4 steps): network -> cluster -> live/database -> live/shop
+""", self.done("order"))
+
+    def test_a_path_between_two_names_each_argument_with_file_and_line(self) -> None:
+        self.assertEqual("""\
+live/shop needs cluster: data.terraform_remote_state.cluster.key = cluster.tfstate (modules/service/main.tf:9)
+cluster needs network: data.terraform_remote_state.network.key = network.tfstate (cluster/main.tf:12)
+""", self.done("why", "shop", "network"))
+
+    def test_a_directory_above_some_means_them_all(self) -> None:
+        self.assertTrue(self.done("order", "live/").startswith("live/ has 3 stacks, in waves 3 to 4 of 4.\n"))
+        self.assertIn("live/database needs cluster", self.done("why", "live", "cluster"))
+
+    def test_two_that_nothing_connects_may_still_look_each_other_up(self) -> None:
+        self.assertIn("apply that one last", self.run_main("why", "dns", "network").out)
+
+    def test_the_exit_status_of_why_is_the_answer(self) -> None:
+        self.assertEqual([0, 1, 1, 2], [self.run_main("why", *names.split()).status for names in (
+            "cluster network", "network cluster", "dns network", "network nowhere")])
+
+    def test_every_format_draws_them(self) -> None:
+        arrow = {"dot": '"cluster" -> "network";', "mermaid": 'n0["cluster"]', "svg": "<title>cluster</title>",
+                 "json": '"needs": "network"'}
+        for name, text in arrow.items():
+            with self.subTest(name):
+                self.assertIn(text, self.done("graph", f"-format={name}"))
+
+    def test_a_destroy_goes_the_other_way_round(self) -> None:
+        self.assertIn("wave 1: dns (destroy), live/shop (destroy)\n", self.done("order", "-destroy"))
+
+    def test_validate_and_review_go_through_all(self) -> None:
+        self.assertEqual("Success! All 6 configurations are valid.\n", self.done("validate"))
+        self.assertEqual("No findings in 5 resources and 2 data sources of 6 stacks.\n", self.done("review"))
+        self.files({"dns/more.tf": 'output "a" {\n  value = local.b\n}\n'})
+        ran = self.run_main("validate")
+        self.assertEqual((1, "1 of 6 configurations have errors.\n"), (ran.status, ran.out))
+        self.assertIn("dns/more.tf line 2:", ran.err)
+
+    def test_in_a_unit_the_questions_are_about_its_module(self) -> None:
+        self.directory = self.path("live/shop")
+        self.assertIn("aws_ecs_service.main", self.done("order"))
+        self.refused("plan")
+
+
+class KeysTell(Many):
+
+    def test_the_same_key_makes_an_edge(self) -> None:
+        self.assertEqual("app>vpc", self.drawn({"vpc/a.tf": keeps("v"), "app/a.tf": reads('"v"')}))
+
+    def test_another_bucket_is_another_state(self) -> None:
+        self.assertEqual("", self.drawn({"vpc/a.tf": keeps("v"), "app/a.tf": reads('"v"', '"others"')}))
+
+    def test_a_bucket_that_is_not_known_rules_out_nothing(self) -> None:
+        self.assertEqual("app>vpc", self.drawn({"vpc/a.tf": keeps("v"), "app/a.tf": reads('"v"', "var.b")}))
+
+    def test_locals_defaults_and_variable_files_are_put_in(self) -> None:
+        texts = {"vpc/a.tf": keeps("prod/v")}
+        for number, (key, more) in enumerate({
+                '"${local.env}/v"': {"a.tf": 'locals {\n  env = "prod"\n}\n'},
+                '"${var.env}/v"': {"a.tf": 'variable "env" {\n  default = "prod"\n}\n'},
+                'format("%s/v", var.env)': {"terraform.tfvars": 'env = "prod"\n'},
+                'join("/", [var.env, "v"])': {"x.auto.tfvars": 'env = "prod"\n'}}.items()):
+            texts[f"app{number}/main.tf"] = reads(key)
+            texts.update({f"app{number}/{name}": text for name, text in more.items()})
+        self.assertEqual("app0>vpc, app1>vpc, app2>vpc, app3>vpc", self.drawn(texts))
+
+    def test_a_file_for_the_whole_environment_gives_what_nothing_else_does(self) -> None:
+        self.assertEqual("prod/app>prod/vpc", self.drawn({
+            "prod/settings/all.tfvars": 'env = "prod"\n', "test/settings/all.tfvars": 'env = "test"\n',
+            "prod/vpc/a.tf": keeps("prod/v"), "test/vpc/a.tf": keeps("test/v"),
+            "prod/app/a.tf": reads('"${var.env}/v"')}))
+
+    def test_each_element_of_for_each_reads_a_state(self) -> None:
+        networks = 'locals {\n  all = {\n    a = { key = "a" }\n    b = { key = "b" }\n  }\n}\n'
+        texts = {"a/a.tf": keeps("a"), "b/a.tf": keeps("b")}
+        for name, elements in {"every": "local.all", "perhaps": "var.on ? local.all : {}"}.items():
+            texts[f"{name}/a.tf"] = networks + reads('lookup(each.value, "key")', more=f"for_each = {elements}")
+        self.assertEqual("every>a b, perhaps>a b", self.drawn(texts))
+
+    def test_an_unknown_for_each_has_unknown_keys_so_its_edge_is_only_likely(self) -> None:
+        self.files({"vpc/a.tf": keeps("vpc"), "app/a.tf": reads('"vpc${each.key}"', more="for_each = var.regions")})
+        self.assertEqual([True], [edge["likely"] for edge in json.loads(self.done("graph", "-json"))["edges"]])
+        self.assertEqual(2, self.run_main("why", "app", "vpc").status)
+
+    def test_what_a_module_reads_counts_for_each_stack_that_calls_it(self) -> None:
+        call = 'module "m" {{\n  source = "../modules/m"\n  env = "{}"\n}}\n'
+        self.assertEqual("one>a, two>b", self.drawn({
+            "a/a.tf": keeps("a/v"), "b/a.tf": keeps("b/v"), "modules/m/a.tf": 'variable "env" {}\n' + reads('"${var.env}/v"'),
+            "one/a.tf": call.format("a"), "two/a.tf": call.format("b")}))
+
+    def test_a_local_state_is_found_by_its_path(self) -> None:
+        self.assertEqual("app>vpc", self.drawn({
+            "vpc/a.tf": 'output "a" {\n  value = 1\n}\n',
+            "app/a.tf": 'data "terraform_remote_state" "v" {\n  backend = "local"\n'
+                        '  config = { path = "../vpc/terraform.tfstate" }\n}\n'}))
+
+    def test_a_workspace_is_found_by_its_name_or_prefix(self) -> None:
+        cloud = 'terraform {{\n  cloud {{\n    workspaces {{\n      {}\n    }}\n  }}\n}}\n'
+        self.assertEqual("app>db vpc", self.drawn({
+            "vpc/a.tf": cloud.format('name = "vpc"'),
+            "db/a.tf": cloud.format('prefix = "db-"').replace("cloud {", 'backend "remote" {'),
+            "app/a.tf": 'data "tfe_outputs" "v" {\n  organization = "o"\n  workspace = "vpc"\n}\n'
+                        'data "terraform_remote_state" "d" {\n  backend = "remote"\n'
+                        '  config = { workspaces = { name = "db-prod" } }\n}\n'}))
+
+    def test_the_state_of_a_workspace_is_that_of_its_stack(self) -> None:
+        self.assertEqual("app>vpc", self.drawn({
+            "vpc/a.tf": keeps("v"), "app/a.tf": reads('"env:/${terraform.workspace}/v"')}))
+        self.assertIn("These stacks appear once, not once per workspace or variable file:\n    app\n",
+                      self.run_main("order").err)
+
+    def test_who_reads_its_own_state_does_not_wait_for_itself(self) -> None:
+        self.assertEqual("", self.drawn({"vpc/a.tf": keeps("v", reads('"v"'))}))
+
+
+class NoGuessMakesAnEdge(Many):
+
+    def said(self, texts: dict[str, str]) -> str:
+        """Return what is said beside an order without edges."""
+        self.files(dict(texts))
+        ran = self.run_main("order")
+        self.assertIn("critical path (1 step)", ran.out)
+        return ran.err
+
+    def test_a_state_of_another_repository_is_named(self) -> None:
+        self.assertEqual("""\
+These stacks read a state that no stack here writes, so edges may be missing:
+    app: data.terraform_remote_state.other.key = far (app/a.tf:6)
+
+""", self.said({"vpc/a.tf": keeps("v"), "app/a.tf": reads('"far"')}))
+
+    def test_a_key_from_the_command_line_is_named(self) -> None:
+        self.assertEqual("""\
+These stacks have a dependency that cannot be determined from the files:
+    app: data.terraform_remote_state.other.key = ${var.key} (app/a.tf:6)
+
+""", self.said({"vpc/a.tf": keeps("v"), "app/a.tf": reads("var.key")}))
+
+    def test_a_key_that_two_may_mean_is_neither(self) -> None:
+        self.assertIn("cannot be determined from the files", self.said({
+            "a/a.tf": keeps("v"), "b/a.tf": keeps("v").replace("states", "others"), "app/a.tf": reads('"v"', "var.b")}))
+
+    def test_variable_files_that_disagree_give_no_value(self) -> None:
+        self.assertIn("cannot be determined from the files", self.said({
+            "a/a.tf": keeps("a"), "app/a.tf": reads("var.key"), "app/x.tfvars": 'key = "a"\n', "app/y.tfvars": 'key = "b"\n'}))
+
+
+class Loops(Many):
+
+    def test_a_loop_is_refused_with_each_argument_and_line(self) -> None:
+        self.files({"a/a.tf": keeps("a", reads('"b"')), "b/a.tf": keeps("b", reads('"a"'))})
+        said = self.refused("order")
+        self.assertIn("Error: Cycle: a -> b -> a\n", said)
+        self.assertIn("\na needs b: data.terraform_remote_state.other.key = b (a/a.tf:12)\n", said)
+        self.assertIn("\nb needs a: data.terraform_remote_state.other.key = a (b/a.tf:12)\n", said)
+        self.assertEqual(2, self.run_main("why", "a", "b").status)
+
+    def test_the_order_of_the_others_is_shown_all_the_same(self) -> None:
+        self.files({"a/a.tf": keeps("a", reads('"b"')), "b/a.tf": keeps("b", reads('"a"')),
+                    "c/a.tf": keeps("c"), "d/a.tf": keeps("d", reads('"c"'))})
+        ran = self.run_main("order")
+        self.assertEqual((1, "wave 1: a <-> b, c\nwave 2: d\ncritical path (2 steps): c -> d\n"), (ran.status, ran.out))
+
+
+class WhatIsAStack(Many):
+
+    def test_data_that_they_share_does_not_make_the_directory_above_one(self) -> None:
+        self.files({"shared.tf": reads('"v"'), "vpc/a.tf": keeps("v"), "app/a.tf": keeps("a", reads('"v"'))})
+        self.assertEqual("wave 1: vpc\nwave 2: app\ncritical path (2 steps): vpc -> app\n", self.done("order"))
+
+    def test_a_module_that_another_calls_is_none_unless_it_has_a_backend(self) -> None:
+        self.files({"app/a.tf": 'module "a" {\n  source = "../part"\n}\nmodule "b" {\n  source = "../vpc"\n}\n',
+                    "part/a.tf": 'resource "x_y" "z" {}\n', "vpc/a.tf": keeps("v")})
+        self.assertEqual("app vpc", self.stacks())
+
+    def test_examples_tests_and_fetched_modules_are_none(self) -> None:
+        self.files({f"{name}/a.tf": keeps(name) for name in ("app", "examples/b", "m/tests/c", "app/.terraform/modules/d")})
+        self.assertEqual("app", self.stacks())
+
+    def test_settings_alone_do_not_make_the_directory_above_one(self) -> None:
+        self.files({"provider.tf": 'provider "aws" {}\n', "app/a.tf": keeps("v")})
+        self.assertEqual("app", self.stacks())
+
+    def test_both_spellings_count(self) -> None:
+        state = {"backend": "s3", "config": {"key": "v"}}
+        self.assertEqual("app>vpc", self.drawn({
+            "vpc/a.tf.json": {"terraform": {"backend": {"s3": {"key": "v"}}}},
+            "app/a.tf.json": json.dumps({"data": {"terraform_remote_state": {"v": state}}})}))
+
+    def test_a_directory_with_configuration_is_one_stack_as_before(self) -> None:
+        self.files({"main.tf": 'resource "terraform_data" "a" {}\n', "app/a.tf": keeps("v")})
+        self.assertEqual("wave 1: terraform_data.a\ncritical path (1 step): terraform_data.a\n", self.done("order"))
+
+
+class Units(Many):
+
+    def test_dependency_and_dependencies_make_edges(self) -> None:
+        self.assertEqual("app>db vpc, db>vpc", self.drawn({
+            "vpc/terragrunt.hcl": "", "db/terragrunt.hcl": 'dependency "vpc" {\n  config_path = "../vpc"\n}\n',
+            "app/terragrunt.hcl": 'dependencies {\n  paths = ["../db", "${get_terragrunt_dir()}/../vpc"]\n}\n'}))
+
+    def test_hidden_directories_hold_units_too_but_not_those_of_tools(self) -> None:
+        self.assertEqual("app>.base/vpc", self.drawn({
+            ".base/vpc/terragrunt.hcl": "", ".terragrunt-cache/x/terragrunt.hcl": "", ".off/a.tf": keeps("x"),
+            "app/terragrunt.hcl": 'dependencies {\n  paths = ["../.base/vpc"]\n}\n'}))
+
+    def test_what_a_unit_includes_counts_as_its_own_unless_it_is_not_merged(self) -> None:
+        include = 'include "{0}" {{\n  path = find_in_parent_folders("{0}.hcl")\n  merge_strategy = "{1}"\n}}\n'
+        self.assertEqual("live/app>vpc", self.drawn({
+            "vpc/terragrunt.hcl": "", "dns/terragrunt.hcl": "",
+            "live/root.hcl": 'dependencies {\n  paths = ["${get_repo_root()}/vpc"]\n}\n',
+            "live/env.hcl": 'dependencies {\n  paths = ["../../dns"]\n}\n',
+            "live/app/terragrunt.hcl": include.format("root", "deep") + include.format("env", "no_merge")}))
+
+    def test_a_path_can_come_from_the_locals_of_a_file_that_is_read_or_exposed(self) -> None:
+        self.assertEqual("app>vpc, db>vpc", self.drawn({
+            "vpc/terragrunt.hcl": "", "env.hcl": 'locals {\n  net = get_env("NOBODY_SETS_THIS", "vpc")\n}\n',
+            "app/terragrunt.hcl": 'locals {\n  env = read_terragrunt_config("../env.hcl")\n}\n'
+                                  'dependencies {\n  paths = ["../${local.env.locals.net}"]\n}\n',
+            "db/terragrunt.hcl": 'include "env" {\n  path = "../env.hcl"\n  expose = true\n}\n'
+                                 'dependencies {\n  paths = ["../${include.env.locals.net}"]\n}\n'}))
+
+    def test_a_file_that_others_include_is_no_unit(self) -> None:
+        self.files({"terragrunt.hcl": "", "a/terragrunt.hcl": "include {\n  path = find_in_parent_folders()\n}\n"})
+        self.assertEqual("a", self.stacks())
+
+    def test_the_state_of_a_unit_is_found_by_its_path(self) -> None:
+        self.assertEqual("app>live/vpc", self.drawn({
+            "live/root.hcl": 'remote_state {\n  backend = "s3"\n'
+                             '  config = { key = "${path_relative_to_include()}/s" }\n}\n',
+            "live/vpc/terragrunt.hcl": 'include {\n  path = find_in_parent_folders("root.hcl")\n}\n',
+            "app/a.tf": reads('"vpc/s"')}))
+
+    def test_a_stack_file_makes_units(self) -> None:
+        self.assertEqual("live/app>live/vpc", self.drawn({
+            "live/terragrunt.stack.hcl": 'unit "vpc" {\n  source = "../units/vpc"\n  path = "vpc"\n}\nunit "app" {\n'
+                                         '  source = "../units/app"\n  path = "app"\n  values = { vpc = "../vpc" }\n}\n',
+            "units/vpc/terragrunt.hcl": "",
+            "units/app/terragrunt.hcl": 'dependency "vpc" {\n  config_path = values.vpc\n}\n'}))
+        self.assertEqual("live/app live/vpc", self.stacks())
+
+    def test_a_file_that_cannot_be_read_is_an_error_with_its_line(self) -> None:
+        self.files({"vpc/terragrunt.hcl": "", "app/terragrunt.hcl": 'inputs = {}\ndependency "vpc" {\n  config_path\n}\n'})
+        ran = self.run_main("order")
+        self.assertEqual((1, "wave 1: app, vpc\ncritical path (1 step): app\n"), (ran.status, ran.out))
+        self.assertIn("on app/terragrunt.hcl line 3:", ran.err)
+        self.assertEqual(2, self.run_main("why", "app", "vpc").status)
+
+    def test_a_unit_is_validated_from_a_directory_above_it(self) -> None:
+        self.files({"live/app/terragrunt.hcl": 'terraform {\n  source = "../../modules/app"\n}\n',
+                    "modules/app/a.tf": 'output "a" { value = 1 }'})
+        self.assertIn("Success!", run(os.path.relpath(self.path("live/app")), "validate").out)
+
+    def test_a_module_that_a_condition_may_choose_is_no_stack(self) -> None:
+        self.files({"live/terragrunt.hcl": 'terraform {\n  source = local.released ? "git::x" : "../aws//app"\n}\n',
+                    "aws/app/a.tf": 'output "a" { value = 1 }'})
+        self.assertEqual("live", self.stacks())
+        self.files({"aws/app/a.tf": 'output "a" { value = var.typo }'})
+        self.assertIn("var.typo", self.refused("validate"))
+
+    def test_an_answer_warns_that_generated_files_are_not_read(self) -> None:
+        self.files({"root.hcl": 'generate "provider" {\n  path = "p.tf"\n}\n', "app/a.tf": 'resource "x_y" "a" {}',
+                    "app/terragrunt.hcl": 'include {\n  path = "../root.hcl"\n}\n'})
+        for place, words in (("app", "order"), ("app", "why x_y.a"), ("app", "review a.tf a.tf"), ("", "validate")):
+            self.assertEqual(1, run(self.path(place), *words.split()).err.count("Terragrunt generates"), words)
+        self.files({"plain/terragrunt.hcl": "", "plain/a.tf": 'resource "x_y" "a" {}'})
+        self.assertEqual("", run(self.path("plain"), "order").err)
+
+    def test_a_unit_whose_module_is_elsewhere_says_so(self) -> None:
+        self.files({"terragrunt.hcl": 'terraform {\n  source = "git::https://example.com/m.git"\n}\n'})
+        self.assertIn("This is a Terragrunt unit without .tf files.", self.refused("order"))
+
+
+class WhatIsNotKnownTravelsAlong(Many):
+
+    def test_why_never_says_no_to_a_read_that_is_open(self) -> None:
+        self.files({"vpc/a.tf": keeps("v"), "dns/a.tf": keeps("d"), "app/a.tf": reads("var.key")})
+        self.assertEqual([2, 1], [self.run_main("why", name, "vpc").status for name in ("app", "dns")])
+        for command in ("order", "graph", "review", "validate"):
+            self.assertEqual("app", json.loads(self.run_main(command, "-json").out)["not_known"][0]["address"])
+
+    def test_a_likely_edge_makes_no_loop(self) -> None:
+        self.assertEqual("vpc>app", self.drawn({"vpc/a.tf": keeps("vpc-prod", reads('"a"')),
+                                                "app/a.tf": keeps("a", reads('"vpc-${var.env}"'))}))
+
+    def test_a_backend_may_be_in_a_file_of_settings_or_generated(self) -> None:
+        self.assertEqual("app>db vpc", self.drawn({
+            "vpc/a.tf": 'terraform {\n  backend "s3" {}\n}', "vpc/prod.tfbackend": 'key = "v"',
+            "db/terragrunt.hcl": f'generate "b" {{\n  path = "b.tf"\n  contents = <<E\n{keeps("d")}E\n}}',
+            "app/a.tf": reads('"v"') + reads('"d"', name="db")}))
+
+    def test_validate_reports_loops_and_paths_that_lead_nowhere(self) -> None:
+        self.files({"a/a.tf": keeps("a", reads('"b"')), "b/a.tf": keeps("b", reads('"a"')),
+                    "c/terragrunt.hcl": 'dependency "x" { config_path = "../nett" }'})
+        self.assertRegex(self.refused("validate"), r"(?s)Cycle: a -> b -> a.*c depends on \.\./nett")
+
+
+class Stability(Many):
+
+    def test_a_file_in_another_encoding_is_named_with_its_stack(self) -> None:
+        self.files({"vpc/a.tf": keeps("v"), "app/a.tf": reads('"v"').encode("utf-16")})
+        self.assertIn("on app/a.tf line 1:", self.refused("order"))
+
+    def test_the_name_of_a_stack_wins_over_that_of_a_directory_above_others(self) -> None:
+        self.files({"live/db/a.tf": keeps("d"), "db/tools/a.tf": keeps("t"), "app/a.tf": reads('"d"')})
+        self.assertIn("app needs live/db", self.done("why", "app", "db"))
+        self.assertIn("db/tools is in wave 1", self.done("order", "db/"))
+
+    def test_a_name_may_be_the_end_of_a_path_as_a_shell_completes_it(self) -> None:
+        self.files({"live/vpc/a.tf": keeps("v"), "live/app/a.tf": reads('"v"')})
+        self.assertEqual(0, self.run_main("why", "app/", os.path.join("live", "vpc")).status)
+
+
+class TheLogOfManyUnits(InStack):
+    def test_it_tells_which_unit_waited_for_which(self) -> None:
+        for name, text in (("vpc", ""), ("shop", 'dependency "vpc" {\n  config_path = "../vpc"\n}\n')):
+            os.makedirs(self.path(f"live/{name}"))
+            write(self.path(f"live/{name}"), "terragrunt.hcl", text)
+        write(self.directory, "log", "".join(
+            f"10:00:{second:02}.000 STDOUT [live/{unit}] terraform: a_b.{unit}: {what}\n" for second, unit, what in (
+                (1, "vpc", "Creating..."), (9, "vpc", "Creation complete after 8s [id=1]"),
+                (11, "shop", "Creating..."), (15, "shop", "Creation complete after 4s [id=2]"))))
+        self.assertIn("These had to run in this order: live/vpc -> live/shop", self.done("timings", "log"))

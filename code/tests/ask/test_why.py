@@ -1,0 +1,118 @@
+"""why: what decides the order between two things, as an answer for people and for scripts."""
+import json
+import os
+
+from support import FIXTURES, InStack, deps, main, write
+
+SHOP = """
+variable "region" {
+  default = "north"
+}
+
+locals {
+  place = "${var.region}-1"
+}
+
+resource "cloud_network" "shop" {
+  zone = local.place
+}
+
+resource "cloud_address" "shop" {
+  network = cloud_network.shop.id
+}
+
+resource "cloud_machine" "shop" {
+  network = cloud_network.shop.id
+  address = cloud_address.shop.ip
+}
+
+resource "cloud_bucket" "logs" {
+  depends_on = [cloud_address.shop]
+}
+"""
+
+
+class Shop(InStack):
+    """A small stack in native syntax."""
+
+    def setUp(self) -> None:
+        super().setUp()
+        write(self.directory, "main.tf", SHOP)
+
+
+class APathIsNamedEdgeByEdge(Shop):
+    def test_the_shortest_one_with_argument_text_and_place(self) -> None:
+        self.assertEqual(self.done("why", "cloud_machine.shop", "var.region"), (
+            "cloud_machine.shop needs cloud_network.shop: network = cloud_network.shop.id (main.tf:19)\n"
+            "cloud_network.shop needs local.place: zone = local.place (main.tf:11)\n"
+            "local.place needs var.region: place uses var.region (main.tf:7)\n"))
+
+    def test_all_shows_the_longer_ones_behind_it(self) -> None:
+        paths = self.done("why", "-all", "machine.shop", "network.shop").strip().split("\n\n")
+        self.assertEqual([len(path.splitlines()) for path in paths], [1, 2])
+
+    def test_through_the_arguments_and_outputs_of_a_module(self) -> None:
+        write(self.directory, "more.tf", 'module "web" {\n  source = "./web"\n  net = cloud_network.shop.id\n}\n'
+                                         'resource "cloud_alarm" "web" {\n  on = module.web.page\n}\n')
+        os.mkdir(self.path("web"))
+        write(self.path("web"), "main.tf", 'variable "net" {}\nresource "cloud_page" "a" {\n  net = var.net\n}\n'
+                                           'output "page" {\n  value = cloud_page.a.id\n}\n')
+        steps = [line.split(": ")[0] for line in self.done("why", "cloud_alarm.web", "cloud_network.shop").splitlines()]
+        self.assertEqual(steps, [
+            "cloud_alarm.web needs module.web.output.page", "module.web.output.page needs module.web.cloud_page.a",
+            "module.web.cloud_page.a needs module.web.var.net", "module.web.var.net needs cloud_network.shop"])
+
+    def test_paths_come_shortest_first_and_no_more_than_asked_for(self) -> None:
+        graph = deps("a>b c d, b>e, c>b, d>e, e>f")
+        self.assertEqual(main.shortest_paths(graph, {"a"}, {"f"}, 2), [["a", "b", "e", "f"], ["a", "d", "e", "f"]])
+
+    def test_a_hundred_thousand_steps_are_no_trouble(self) -> None:
+        chain = {str(number): {str(number + 1)} for number in range(100_000)}
+        chain["100000"] = set()
+        self.assertEqual(len(main.shortest_paths(chain, {"0"}, {"100000"}, 1)[0]), 100_001)
+
+
+class TheStatusIsTheAnswer(Shop):
+    def test_0_where_the_first_waits_for_the_second(self) -> None:
+        self.assertEqual(self.run_main("why", "cloud_bucket.logs", "cloud_address.shop").status, 0)
+
+    def test_1_where_neither_waits(self) -> None:
+        ran = self.run_main("why", "cloud_bucket.logs", "cloud_machine.shop")
+        self.assertEqual((ran.status, ran.out), (1, "neither waits for the other: they can run at the same time\n"))
+
+    def test_1_where_it_is_the_other_way_round(self) -> None:
+        ran = self.run_main("why", "cloud_address.shop", "cloud_bucket.logs")
+        self.assertEqual((ran.status, ran.out.splitlines()[0]), (1, "It is the other way round:"))
+
+    def test_2_for_a_name_that_is_not_there_with_the_nearest_one(self) -> None:
+        ran = self.run_main("why", "cloud_machine.shop", "cloud_adress.shop")
+        self.assertEqual((ran.status, ran.err.split()[-1]), (2, '"cloud_address.shop"?'))
+
+    def test_2_for_a_file_that_cannot_be_read(self) -> None:
+        write(self.directory, "broken.tf", 'resource "cloud_bucket" "x" {')
+        self.assertEqual(self.run_main("why", "cloud_machine.shop", "cloud_network.shop").status, 2)
+
+    def test_2_for_words_that_make_no_question(self) -> None:
+        self.assertEqual([self.run_main("why").status, self.run_main("why", "a", "b", "-what").status], [2, 2])
+
+
+class OtherQuestions(Shop):
+    def test_one_name_shows_what_it_needs_and_what_needs_it(self) -> None:
+        self.assertEqual(self.done("why", "address.shop"), (
+            "cloud_address.shop needs cloud_network.shop: network = cloud_network.shop.id (main.tf:15)\n\n"
+            "cloud_bucket.logs needs cloud_address.shop: depends_on = cloud_address.shop (main.tf:24)\n"
+            "cloud_machine.shop needs cloud_address.shop: address = cloud_address.shop.ip (main.tf:20)\n"))
+
+    def test_a_destroy_goes_the_other_way(self) -> None:
+        self.assertEqual(self.done("why", "-destroy", "cloud_network.shop", "cloud_address.shop"),
+                         "cloud_network.shop waits for cloud_address.shop: network = cloud_network.shop.id (main.tf:15)\n")
+
+    def test_json_has_the_answer_and_its_edges(self) -> None:
+        self.assertEqual(json.loads(self.done("why", "-json", "cloud_address.shop", "cloud_network.shop")), {
+            "answer": "waits", "paths": [[{
+                "address": "cloud_address.shop", "needs": "cloud_network.shop",
+                "cause": "network = cloud_network.shop.id (main.tf:15)"}]]})
+
+    def test_nothing_waits_for_the_attachment_of_the_lesson(self) -> None:
+        self.directory = str(FIXTURES / "lesson-aws")
+        self.assertEqual(self.run_main("why", "instance.app", "role_policy_attachment.read_releases").status, 1)

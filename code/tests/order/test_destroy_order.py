@@ -1,0 +1,40 @@
+"""In what order a destroy goes, for every object in a state and for stacks that have none here."""
+from __future__ import annotations
+
+import json
+from typing import Any
+
+from stacks import Stacks
+
+import main
+
+
+def state(**needs: str) -> str:
+    """Return a state file with these objects: aws_b="aws_a" for aws_b.x, which was made with the help of aws_a.x."""
+    resources = []
+    for kind, others in needs.items():
+        recorded: dict[str, Any] = {"schema_version": 0, "attributes": {"id": kind}, "sensitive_attributes": []}
+        if others:
+            recorded["dependencies"] = [f"{other}.x" for other in others.split()]
+        provider = "terraform.io/builtin/terraform" if kind == "terraform_data" else "registry.terraform.io/hashicorp/aws"
+        resources.append({"mode": "managed", "type": kind, "name": "x", "provider": f'provider["{provider}"]',
+                          "instances": [recorded]})
+    return json.dumps({"version": 4, "terraform_version": "1.11.4", "serial": 1, "lineage": "l", "outputs": {},
+                       "resources": resources})
+
+
+class Destroying(Stacks):
+
+    def test_every_object_in_the_state_goes_after_those_that_need_it(self) -> None:
+        self.files({"main.tf": "", "terraform.tfstate": state(aws_vpc="", aws_subnet="aws_vpc", terraform_data="aws_subnet")})
+        found = json.loads(self.done("order", "-destroy", "-json"))
+        self.assertEqual([["terraform_data.x (destroy)"], ["aws_subnet.x (destroy)"], ["aws_vpc.x (destroy)"]], found["waves"])
+        drawing = self.done("graph", "-type=plan-destroy")
+        self.assertIn('"aws_vpc.x (destroy)" -> "aws_subnet.x (destroy)"', drawing)
+
+    def test_without_a_state_it_is_the_order_of_the_configuration_turned_round(self) -> None:
+        self.root('resource "aws_vpc" "x" {}\nresource "aws_subnet" "x" { vpc_id = aws_vpc.x.id }\n'
+                  'data "aws_ami" "x" { owner = aws_subnet.x.id }\n')
+        shown = self.done("order", "-destroy")
+        self.assertIn("wave 1: aws_subnet.x (destroy)\nwave 2: aws_vpc.x (destroy)\n", shown)
+        self.assertIn(main.NO_STATE.split(",")[0], shown)

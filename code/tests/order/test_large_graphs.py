@@ -1,0 +1,42 @@
+"""Large inputs: joining nodes instead of all pairs, limits, and pictures that stay readable."""
+from __future__ import annotations
+
+import gzip
+import random
+import unittest
+from unittest import mock
+
+from support import deps, main
+
+
+class JoiningNodes(unittest.TestCase):
+
+    def test_the_deciding_edges_give_the_same_order_as_all_pairs(self):
+        for seed in range(200):
+            chance = random.Random(seed)
+            names = chance.sample("abcdefghijkl", 12)
+            graph = {name: {need for need in names[:at] if chance.random() < 0.3} for at, name in enumerate(names)}
+            keep = set(chance.sample(names, 7))
+            few, every = main.deciding_edges(graph, keep), main.contract(graph, keep)
+            self.assertEqual((main.waves(every), main.critical_path(every)), (main.waves(few), main.critical_path(few)))
+            self.assertLess(sum(map(len, few.values())), len(keep))
+
+
+class PackedFiles(unittest.TestCase):
+
+    def test_one_beyond_the_limit_is_refused_as_too_large(self):
+        with mock.patch.object(main, "MAX_UNPACKED", 10):
+            self.assertEqual({"f": bytes(10)}, main.members_of(gzip.compress(bytes(10)), "f"))
+            self.assertRaisesRegex(main.LimitReached, "too large", main.members_of, gzip.compress(bytes(11)), "f")
+
+
+class Pictures(unittest.TestCase):
+
+    def test_the_critical_path_is_marked_and_the_legend_says_so(self):
+        drawn = main.Drawn(deps("c>b d, b>a"))
+        picture = main.render_svg(drawn._replace(critical=main.critical_nodes(drawn)))
+        self.assertEqual((3, 2), (picture.count('class="critical"'), picture.count('class="plain critical"')))
+        self.assertIn(">arrow: needs, orange: critical path<", picture)
+
+    def test_unconnected_nodes_share_several_columns(self):
+        self.assertEqual({0, 1, 2}, set(main.packed_columns({f"n{number}": set() for number in range(40)}).values()))

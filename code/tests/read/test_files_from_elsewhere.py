@@ -1,0 +1,171 @@
+"""Files as editors, wrappers and other programs save them, and what leaves the program for others to read."""
+from __future__ import annotations
+
+import gzip
+import io
+import json
+import os
+import subprocess
+import unittest
+import zipfile
+from typing import Any
+
+from support import FIXTURES, InStack, main, write
+
+STACK = 'resource "terraform_data" "a" {\n  input = "K\u00f6ln"\n}\n'
+PLAN = {"format_version": "1.2", "planned_values": {}, "resource_changes": [
+    {"address": "a_b.c", "provider_name": "example/a", "change": {"actions": ["create"], "before": None, "after": {}}}]}
+
+
+class Configurations(InStack):
+    """Another encoding is named with its cure, and an invisible character with its place."""
+
+    def said(self, content: Any, name: str = "main.tf") -> str:
+        """Return the error on a file."""
+        write(self.directory, name, content)
+        return " ".join(self.refused("validate").split())
+
+    def test_one_byte_order_mark_and_windows_line_ends_are_fine(self) -> None:
+        write(self.directory, "main.tf", "\ufeff" + STACK.replace("\n", "\r\n"))
+        self.done("validate")
+
+    def test_utf_16(self) -> None:
+        for encoding in ("utf-16", "utf-16-le", "utf-16-be"):
+            self.assertIn("Error: The file is UTF-16 on main.tf line 1: 1: resource", self.said(STACK.encode(encoding)))
+
+    def test_the_byte_of_another_code_page(self) -> None:
+        self.assertIn("on main.tf line 2: 2: input =", self.said(STACK.encode("cp1252")))
+        self.assertIn("0xf6", self.said(STACK.encode("cp1252")))
+
+    def test_old_mac_line_ends(self) -> None:
+        self.assertIn("Old Mac line endings", self.said(STACK.replace("\n", "\r")))
+
+    def test_invisible_characters_in_code(self) -> None:
+        for sign, name in (("\u00a0", "no-break space (U+00A0)"), ("\u200b", "zero width space (U+200B)"),
+                           ("\ufeff", "zero width no-break space (U+FEFF)")):
+            self.assertIn(f"on main.tf line 2: 2: {sign}".replace("\u00a0", "").rstrip(), self.said(
+                STACK.replace("  input", f"{sign} input")).replace("\u00a0", ""))
+            self.assertIn(name, self.said(STACK.replace("  input", f"{sign} input")))
+
+    def test_but_not_in_texts_and_comments(self) -> None:
+        write(self.directory, "main.tf", f'locals {{ # \u00a0\n  a = "\u200b"\n  b = <<EOT\n\u00a0"\nEOT\n}} // \u200b\n{STACK}')
+        self.done("validate")
+
+
+class Plans(InStack):
+    """A plan is taken out of what surrounds it; whatever else is given gets its name."""
+
+    def order(self, content: Any) -> str:
+        """Return the waves of a plan in a file."""
+        write(self.directory, "plan", content)
+        return self.done("order", "-plan=plan").split("\n")[0]
+
+    def test_lines_around_it_prefixes_and_packing_do_not_matter(self) -> None:
+        text = json.dumps(PLAN)
+        for content in (f"[command]/bin/terraform show -json x\n{text}\n::debug::done\n", f"[/live/shop] {text}\n",
+                        f"make[1]: Entering directory\n{json.dumps(PLAN, indent=2)}\n", text.encode("utf-16"),
+                        b"\xef\xbb\xbf" + text.encode(), gzip.compress(text.encode())):
+            self.assertEqual(self.order(content), "wave 1: a_b.c")
+
+    def test_a_plan_file_in_an_archive(self) -> None:
+        packed = io.BytesIO()
+        with zipfile.ZipFile(packed, "w") as archive:
+            archive.write(FIXTURES / "release" / "new-domain.tfplan", "out/new-domain.tfplan")
+        self.assertEqual(self.order(packed.getvalue()), "wave 1: aws_acm_certificate.site (destroy)")
+
+    def test_two_plans_are_too_many(self) -> None:
+        write(self.directory, "plan", json.dumps(PLAN) + "\n" + json.dumps(PLAN))
+        self.assertIn("plan holds 2 plans", self.refused("order", "-plan=plan"))
+
+    def test_anything_else_is_named_with_the_command_that_makes_a_plan(self) -> None:
+        for content, name in (
+                ("", "an empty file"), ("\nTerraform will perform the following actions:\n", "a piece of a plan"),
+                ('{"@level":"info","@message":"Plan: 1 to add"}', "a JSON log without a plan"),
+                ('{"version": 4, "terraform_version": "1.5.0", "serial": 1, "lineage": "x"}', "a state"),
+                ('{"remote_plan_format":1,"run_id":"run-x","hostname":"example.com"}', "a cloud plan"),
+                ("a_b.c: Creating...\n", "the log of an apply"), ("hello", "of unknown type")):
+            with self.subTest(name):
+                write(self.directory, "plan", content)
+                error = " ".join(self.refused("order", "-plan=plan").split())
+                self.assertIn(name, error)
+                self.assertIn("terraform show -json plan.out > plan.json", error)
+
+
+def number(value: int) -> bytes:
+    """Return a number as protocol buffers pack it."""
+    return bytes([value]) if value < 128 else bytes([value & 127 | 128]) + number(value >> 7)
+
+
+def field(key: int, value: Any) -> bytes:
+    """Return a field: a number, or bytes with their length."""
+    if isinstance(value, int):
+        return number(key << 3) + number(value)
+    return number(key << 3 | 2) + number(len(value)) + value
+
+
+class PlansOfOtherReleases(unittest.TestCase):
+    def planned(self, change: bytes, action: int, tool: str = "terraform") -> Any:
+        """Return the only change of a plan file with these fields."""
+        packed = field(3, change + field(8, b"p") + field(9, field(1, action) if action else b""))
+        plan = main.read_plan_members({"tfplan": packed, "tfstate": b'{"resources": []}',
+                                       ".terraform.lock.hcl": f'# maintained by "{tool} init".'.encode()})
+        return plan.changes[0]
+
+    def test_terraform_1_0_has_addresses_in_parts(self) -> None:
+        parts = field(1, b"module.m") + field(3, b"a_b") + field(4, b"c") + field(5, b"k")
+        self.assertEqual(self.planned(parts, 1).address, 'module.m.a_b.c["k"]')
+        self.assertEqual(self.planned(field(2, 1) + field(3, b"a_b") + field(4, b"c") + field(6, 7), 2).address, "data.a_b.c[7]")
+
+    def test_opentofu_opens_what_terraform_forgets(self) -> None:
+        self.assertEqual(self.planned(field(13, b"a_b.c"), 9).action, "create, forget")
+        self.assertEqual(self.planned(field(13, b"a_b.c"), 9, "tofu").action, "no-op")
+        self.assertEqual(self.planned(field(13, b"a_b.c"), 10, "tofu").action, "forget, create")
+
+
+class States(InStack):
+    """What another tool wrote is read, and written back."""
+
+    def test_a_provider_in_each_instance_and_a_deprecated_output(self) -> None:
+        self.stack({"terraform_data": {"a": {}}}, output={"old": {"value": 1}})
+        entry = {"mode": "managed", "type": "cloud_lamp", "name": "l", "instances": [
+            {"index_key": "x", "provider": 'provider["example/cloud"].b["x"]', "attributes": {"id": "1"}}]}
+        write(self.directory, "terraform.tfstate", {
+            "version": 4, "serial": 1, "lineage": "l", "resources": [entry],
+            "outputs": {"old": {"value": 1, "type": "number", "deprecated": "use new"}}})
+        self.done("order", "-destroy")
+        self.done("apply")
+        self.assertIn(entry, self.state()["resources"])
+        self.assertEqual(self.state()["outputs"]["old"]["deprecated"], "use new")
+
+
+class ForOthers(InStack):
+    """What leaves the program is right for its reader."""
+
+    def test_a_terminal_gets_no_control_characters_of_a_file_or_log(self) -> None:
+        write(self.directory, "main.tf", 'resource "a_b" "c" {\n  x = \x1b]0;title\x07 y\n}\n')
+        self.assertIn("\\x1b]0;title\\x07", self.refused("validate"))
+        write(self.directory, "main.tf", "")
+        write(self.directory, "log", 'a_b.c["\x1b]0;title\x07 \x08"]: Creating...\n')
+        ran = self.run_main("timings", "log")
+        self.assertEqual([], [sign for sign in ran.out + ran.err if not sign.isprintable() and sign != "\n"])
+
+    def test_mermaid_takes_any_key_also_in_a_module_path(self) -> None:
+        drawn = main.render_mermaid(main.Drawn({'module.m["a"].x_y.z["<b>"]': set()}))
+        self.assertIn('subgraph "module.m[#34;a#34;]"', drawn)
+        self.assertIn('["x_y.z[#34;#60;b#62;#34;]"]', drawn)
+
+    def test_a_diagram_beyond_githubs_limit_says_so(self) -> None:
+        write(self.directory, "main.tf", "".join(
+            f'resource "a_b" "r{i}" {{\n  needs = [{", ".join(f"a_b.l{j}" for j in range(30))}]\n}}\n' for i in range(17))
+            + "".join(f'resource "a_b" "l{j}" {{}}\n' for j in range(30)))
+        self.assertIn("500 arrows", self.run_main("graph", "-format=mermaid").err)
+
+    def test_sarif_has_paths_from_the_top_of_the_repository(self) -> None:
+        subprocess.run(["git", "init", "-q", self.directory], check=True)
+        os.makedirs(self.path("live/shop"))
+        write(self.path("live/shop"), "main.tf", "resource \"a_b\" \"c\" {\n  d = a_b.d.id\n}\n"
+                                                 "resource \"a_b\" \"d\" {\n  c = a_b.c.id\n}\n")
+        run = json.loads(self.run_main("review", "-format=sarif", "live/shop").out)["runs"][0]
+        place = run["results"][0]["locations"][0]["physicalLocation"]
+        self.assertEqual(place["artifactLocation"]["uri"], "live/shop/main.tf")
+        self.assertEqual({*run["tool"]["driver"]["rules"][0]}, {"id", "shortDescription", "fullDescription", "help"})

@@ -1,0 +1,362 @@
+"""What plan, show and output print for people: values, their changes, blocks, counts."""
+from __future__ import annotations
+
+import time
+import unittest
+from decimal import Decimal
+from types import SimpleNamespace
+from typing import Any, Optional
+
+from support import main
+
+from main import UNKNOWN, Change, Instance, Map, OutputChange, OutputValue, Typed
+
+
+def change(address: str, verb: str, before: Optional[dict[str, Any]],
+           after: Optional[dict[str, Any]], **rest: Any) -> Change:
+    """Return a change of one object."""
+    return Change(address, address.split(".")[0], verb, "", before, after, **rest)
+
+
+def plan(*changes: Change, mode: str = "normal", **rest: Any) -> Any:
+    """Return what plan_text looks at."""
+    parts: dict[str, Any] = {"drift": [], "outputs": [], "errors": [], "notes": []}
+    changed = [item for item in changes if item.verb != "noop"]
+    return SimpleNamespace(mode=mode, changes=list(changes), changed=lambda: changed,
+                           **{**parts, **rest})
+
+
+def lines_of(item: Change) -> list[str]:
+    """Return the lines between the braces of a block."""
+    return main.change_text(item).split("\n")[2:-2]
+
+
+def edit(before: Any, after: Any) -> str:
+    """Return the lines that show how one value becomes another, as an output of the name o."""
+    return "\n".join(main.output_changes([OutputChange("o", "update", before, after)]))
+
+
+class Case(unittest.TestCase):
+    """A case whose texts are compared whole."""
+
+    maxDiff = None
+
+
+class Blocks(Case):
+    """One block for each change, with a heading that says what happens and why."""
+
+    def test_a_new_object_shows_every_attribute_that_is_set(self) -> None:
+        pet = change("random_pet.name", "create", None, {
+            "id": UNKNOWN, "keepers": Map(k="v1", long="w"), "length": 2, "prefix": None,
+            "separator": "-"})
+        self.assertEqual(main.change_text(pet), "\n".join((
+            "  # random_pet.name will be created",
+            '  + resource "random_pet" "name" {',
+            "      + id        = (known after apply)",
+            "      + keepers   = {",
+            '            k = "v1"',
+            '            long = "w"',
+            "        }",
+            "      + length    = 2",
+            '      + separator = "-"',
+            "    }", "")))
+
+    def test_an_object_that_goes_shows_null_behind_every_attribute(self) -> None:
+        sleep = change("time_sleep.s", "delete", {
+            "create_duration": "2s", "destroy_duration": None, "id": "x", "triggers": Map(a="1")},
+            None)
+        self.assertEqual(main.change_text(sleep), "\n".join((
+            "  # time_sleep.s will be destroyed",
+            '  - resource "time_sleep" "s" {',
+            '      - create_duration = "2s" -> null',
+            '      - id              = "x" -> null',
+            "      - triggers        = {",
+            '            a = "1"',
+            "        } -> null",
+            "    }", "")))
+
+    def test_an_update_counts_what_it_hides_and_always_shows_the_id(self) -> None:
+        data = change("terraform_data.id2", "update",
+                      {"id": "692f", "input": "keep", "output": "keep",
+                       "triggers_replace": ["keep"]},
+                      {"id": "692f", "input": "keep2", "output": UNKNOWN,
+                       "triggers_replace": ["keep"]})
+        self.assertEqual(lines_of(data), [
+            '        id     = "692f"',
+            '      ~ input  = "keep" -> "keep2"',
+            '      ~ output = "keep" -> (known after apply)',
+            "        # (1 unchanged attribute hidden)"])
+
+    def test_a_replacement_says_which_attributes_force_it(self) -> None:
+        pet = change("random_pet.name", "replace",
+                     {"id": "evolved-ant", "keepers": Map(k="v1"), "length": 2, "prefix": "x",
+                      "separator": "-"},
+                     {"id": UNKNOWN, "keepers": Map(k="v2", n="new"), "length": 3,
+                      "separator": "-"},
+                     forced=("keepers", "length", "prefix"))
+        self.assertEqual(main.change_text(pet), "\n".join((
+            "  # random_pet.name must be replaced",
+            '-/+ resource "random_pet" "name" {',
+            '      ~ id      = "evolved-ant" -> (known after apply)',
+            "      ~ keepers = { # forces replacement",
+            '          - k = "v1"',
+            '          + k = "v2"',
+            '          + n = "new"',
+            "        }",
+            "      ~ length  = 2 -> 3 # forces replacement",
+            '      - prefix  = "x" -> null # forces replacement',
+            "        # (1 unchanged attribute hidden)",
+            "    }", "")))
+
+    def test_the_heading_gives_the_reason(self) -> None:
+        def heading(verb: str, reason: str = "", **rest: Any) -> str:
+            shown = change("random_pet.c", verb, {"x": 1}, {"x": 1}, action_reason=reason, **rest)
+            return main.change_text(shown).split(' resource "')[0]
+        self.assertEqual(heading("replace", "replace_because_tainted"),
+                         "  # random_pet.c is tainted, so it must be replaced\n-/+")
+        self.assertEqual(heading("replace", "replace_by_request", create_before_destroy=True),
+                         "  # random_pet.c will be replaced, as requested\n+/-")
+        self.assertEqual(heading("replace", "replace_by_triggers"),
+                         "  # random_pet.c will be replaced due to changes in replace_triggered_by\n-/+")
+        self.assertEqual(heading("create", "replace_by_triggers"), "  # random_pet.c will be created\n  +")
+        self.assertEqual(heading("replace", "replace_because_cannot_update"),
+                         "  # random_pet.c must be replaced\n-/+")
+        self.assertEqual(heading("delete", "delete_because_no_resource_config"),
+                         "  # random_pet.c will be destroyed\n"
+                         "  # (because random_pet.c is not in configuration)\n  -")
+        self.assertEqual(heading("delete", deposed="805acf2b"),
+                         "  # random_pet.c (deposed object 805acf2b) will be destroyed\n"
+                         "  # (left over from a partially-failed replacement of this instance)"
+                         "\n  -")
+
+    def test_sensitive_values_are_not_shown_whether_they_stay_change_or_go(self) -> None:
+        before = {"filename": "f", "sensitive_content": "secret"}
+        file = change("local_file.s", "replace", before, {**before, "sensitive_content": "other"},
+                      forced=["sensitive_content"])
+        self.assertEqual(lines_of(file),
+                         ["      ~ sensitive_content = (sensitive value) # forces replacement",
+                                          "        # (1 unchanged attribute hidden)"])
+        self.assertIn("      - sensitive_content = (sensitive value) -> null",
+                      lines_of(change("local_file.s", "delete", before, None)))
+
+    def test_a_value_with_something_sensitive_inside_is_hidden_and_so_is_its_copy(self) -> None:
+        data = change("terraform_data.s", "create", None,
+                      {"input": {"a": "xyzzy"}, "output": {"a": "xyzzy"}},
+                      after_sensitive=(("input", "a"),))
+        self.assertEqual(lines_of(data),
+                         ["      + input  = (sensitive value)",
+                          "      + output = (sensitive value)"])
+
+
+class Values(Case):
+    """How a value, and what becomes of it, is written: the same in plans, in show and in output."""
+
+    def test_texts_are_quoted_and_what_cannot_be_printed_is_escaped(self) -> None:
+        self.assertEqual(main.value_lines('${x} "q" \\ tab\t é\x1b[1m'),
+                         ['"${x} \\"q\\" \\\\ tab\\t é\\u001b[1m"'])
+
+    def test_numbers_are_plain_decimals_and_10_is_10_point_0(self) -> None:
+        self.assertEqual(edit(Decimal("1e30"), Decimal("1.50")), f"  ~ o = 1{'0' * 30} -> 1.5")
+        self.assertEqual(edit(10, Decimal("10.0")), "    o = 10")
+
+    def test_each_part_of_a_collection_has_its_line(self) -> None:
+        self.assertEqual(main.value_lines({"b": [1, {}, None], "a b": {"c": True}}), [
+            "{", '    "a b" = {', "        c = true", "    }", "    b = [", "        1,",
+            "        {},", "        null,",
+            "    ]", "}"])
+
+    def test_a_list_of_the_real_tool_is_compared_as_a_list(self) -> None:
+        self.assertEqual(edit(main.Typed(["a"], ["list", "string"]), ["a", "b"]), edit(["a"], ["a", "b"]))
+
+    def test_a_change_of_type_shows_both_values_whole(self) -> None:
+        self.assertEqual(edit(42, "42"), '  ~ o = 42 -> "42"')
+        self.assertEqual(edit({}, ["now"]), '  ~ o = {} -> [\n        "now",\n    ]')
+        self.assertEqual(edit(["a"], UNKNOWN),
+                         '  ~ o = [\n        "a",\n    ] -> (known after apply)')
+
+    def test_inside_a_collection_the_lines_that_go_and_come_are_marked(self) -> None:
+        before = {"a": "1", "b": {"c": [1, {"d": True}]}, "zed": "2"}
+        after = {"a": "1", "b": {"c": [1, {"d": False}]}, "zed": "2", "q": None}
+        self.assertEqual(edit(before, after), "\n".join((
+            "  ~ o = {",
+            '        a = "1"',
+            "        b = {",
+            "            c = [",
+            "                1,",
+            "                {",
+            "      -             d = true",
+            "      +             d = false",
+            "                },",
+            "            ]",
+            "        }",
+            "      + q = null",
+            '        zed = "2"',
+            "    }")))
+
+    def test_of_many_unchanged_lines_two_stand_on_either_side_of_a_change(self) -> None:
+        self.assertEqual(edit(list("abcdefgh"), list("abcdefgX")), "\n".join((
+            "  ~ o = [", '        "a",', '        "b",', "        # (3 unchanged lines hidden)",
+            '        "f",', '        "g",',
+            '      - "h",', '      + "X",', "    ]")))
+
+    def test_a_text_of_many_lines_is_compared_line_by_line(self) -> None:
+        self.assertEqual(edit("a1\na2\na3\n", "b1\na3\n"), "\n".join((
+            "  ~ o = <<-EOT", "      - a1", "      - a2", "      + b1", "        a3", "    EOT")))
+
+    def test_a_line_break_at_the_end_is_not_passed_over(self) -> None:
+        self.assertEqual(edit("single\nline\n", "single\nline"),
+                         '  ~ o = "single\\nline\\n" -> "single\\nline"')
+
+    def test_large_values_are_compared_in_a_moment(self) -> None:
+        numbers, start = [str(number) for number in range(5000)], time.process_time()
+        edit(numbers, numbers[::-1])
+        edit(["x"] * 5000 + numbers, [*numbers, "y"] + ["x"] * 5000)
+        self.assertLess(time.process_time() - start, 4)
+
+
+class Frame(Case):
+    """What stands around the blocks."""
+
+    CREATE = change("terraform_data.t", "create", None,
+                    {"id": UNKNOWN, "input": "x", "output": UNKNOWN})
+
+    def test_legend_heading_and_counts(self) -> None:
+        """Only the symbols in use are explained; a replacement counts twice; no-ops are skipped."""
+        noop = change("terraform_data.n", "noop", {"id": "n"}, {"id": "n"})
+        old = change("terraform_data.z", "replace", {"id": "z"}, {"id": UNKNOWN},
+                     create_before_destroy=True)
+        self.assertEqual(main.plan_text(plan(self.CREATE, noop, old)), "\n".join((
+            "",
+            "Resource actions are indicated with the following symbols:",
+            "  + create",
+            "+/- create replacement and then destroy",
+            "",
+            "minigraph will perform the following actions:",
+            "",
+            "  # terraform_data.t will be created",
+            '  + resource "terraform_data" "t" {',
+            "      + id     = (known after apply)",
+            '      + input  = "x"',
+            "      + output = (known after apply)",
+            "    }",
+            "",
+            "  # terraform_data.z must be replaced",
+            '+/- resource "terraform_data" "z" {',
+            '      ~ id = "z" -> (known after apply)',
+            "    }",
+            "",
+            "Plan: 2 to add, 0 to change, 1 to destroy.",
+            "")))
+
+    def test_waits_that_gave_way_are_noted_behind_the_counts(self) -> None:
+        note = ("terraform_data.a does not wait for terraform_data.b (destroy): that would close a"
+                " loop. Usually, x.")
+        self.assertTrue(main.plan_text(plan(self.CREATE, notes=[note])).endswith(
+            "Plan: 1 to add, 0 to change, 0 to destroy.\n\n"
+            "Note: terraform_data.a does not wait for terraform_data.b (destroy): that\n"
+            "would close a loop. Usually, x.\n"))
+
+    def test_a_plan_with_errors_says_so(self) -> None:
+        errors = [main.Diagnostic("x")]
+        self.assertIn("\nminigraph planned the following actions, but then encountered a problem:",
+                      main.plan_text(plan(self.CREATE, errors=errors)))
+        self.assertEqual(main.plan_text(plan(errors=errors)), "\nPlanning failed.\n")
+
+    def test_no_changes(self) -> None:
+        for mode, sentence in (("normal", "Your infrastructure matches the configuration."),
+                               ("destroy", "No objects need to be destroyed."),
+                               ("refresh-only",
+                                "Your infrastructure still matches the configuration.")):
+            self.assertEqual(main.plan_text(plan(mode=mode)), f"\nNo changes. {sentence}\n")
+
+    def test_what_changed_outside_is_named_first(self) -> None:
+        gone = change("local_file.a", "delete", {"id": "f572"}, None)
+        note = ("\nNote: Objects have changed outside of minigraph\n"
+                "  # local_file.a has been deleted\n")
+        self.assertTrue(main.plan_text(plan(self.CREATE,
+                                            drift=[gone])).startswith(f"{note}\nResource actions"))
+        self.assertEqual(main.plan_text(plan(mode="refresh-only", drift=[gone])), note)
+
+    def test_100000_changes_are_shown_in_seconds(self) -> None:
+        """A tenth of them here, in a tenth of the time."""
+        file = {"content": "x", "source": None, "filename": "f", "id": UNKNOWN,
+                "file_permission": "0777"}
+        changes = [change(f"local_file.f{n}", "create", None, file) for n in range(10_000)]
+        start = time.process_time()
+        self.assertEqual(main.plan_text(plan(*changes)).count("\n"), 7 + 8 * 10_000)
+        self.assertLess(time.process_time() - start, 2)
+
+
+class Outputs(Case):
+    def test_changes_are_aligned_to_the_longest_name(self) -> None:
+        self.assertEqual(main.output_changes([
+            OutputChange("gone", "delete", [1], None),
+            OutputChange("not_changed", "noop", 1, 1),
+            OutputChange("pet", "update", "ant", UNKNOWN),
+            OutputChange("s", "update", "p", "q", True, True)]), [
+                "  - gone = [", "        1,", "    ] -> null",
+                '  ~ pet  = "ant" -> (known after apply)',
+                "  ~ s    = (sensitive value)"])
+
+    def test_a_plan_of_outputs_alone_has_neither_legend_nor_counts(self) -> None:
+        self.assertEqual(main.plan_text(plan(outputs=[OutputChange("z", "create", None, "new")])),
+                         '\nChanges to Outputs:\n  + z = "new"\n')
+
+    def test_values_are_written_as_in_plans(self) -> None:
+        self.assertEqual(main.outputs_text({
+            "whole": OutputValue({"id": "3f", "big": 12345678901234567890}),
+            "ml": OutputValue("a\nb\n"),
+            "secret": OutputValue("x", True), "set": OutputValue(Typed(["k"], ["set", "string"]))}),
+            "\n".join((
+                "ml = <<-EOT", "    a", "    b", "EOT", "secret = (sensitive value)", "set = [",
+                '    "k",', "]",
+                "whole = {", "    big = 12345678901234567890", '    id = "3f"', "}", "")))
+
+
+class States(Case):
+    def test_objects_come_by_address_the_deposed_behind_the_current_one(self) -> None:
+        data = Instance("terraform_data",
+                        {"id": "d", "input": {"A": "z", "a b": Decimal("1.5")}, "output": "x"})
+        pet = Instance("random_pet", {"id": "p", "keepers": Map(x=""), "prefix": None},
+                       tainted=True)
+        state = main.State()
+        state.objects = {"terraform_data.n": data, "random_pet.p": pet}
+        state.deposed = {"random_pet.p": {"0badcafe": pet._replace(tainted=False)}}
+        state.outputs = {"t": OutputValue([1])}
+        self.assertEqual(main.state_shown(state), "\n".join((
+            "# random_pet.p: (tainted)",
+            'resource "random_pet" "p" {',
+            '    id      = "p"',
+            "    keepers = {",
+            '        x = ""',
+            "    }",
+            "}",
+            "",
+            "# random_pet.p: (deposed object 0badcafe)",
+            'resource "random_pet" "p" {',
+            '    id      = "p"',
+            "    keepers = {",
+            '        x = ""',
+            "    }",
+            "}",
+            "",
+            "# terraform_data.n:",
+            'resource "terraform_data" "n" {',
+            '    id     = "d"',
+            "    input  = {",
+            '        A = "z"',
+            '        "a b" = 1.5',
+            "    }",
+            '    output = "x"',
+            "}",
+            "",
+            "Outputs:",
+            "",
+            "t = [",
+            "    1,",
+            "]",
+            "")))
+
+    def test_an_empty_state_says_so(self) -> None:
+        self.assertEqual(main.state_shown(main.State()),
+                         "The state file is empty. No resources are represented.\n")

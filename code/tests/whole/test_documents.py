@@ -1,0 +1,340 @@
+"""README.md, code/README.md and outputs/ say what is true: their commands run in order, their links lead somewhere.
+
+    PYTHONPATH=code/tests python3 -m whole.test_documents --write     put present output and pictures in place
+
+The blocks of a document are one session in a shell, in a clone of its own whose pauses are short:
+
+    ```console             a line that begins with "$ " is a command; its output follows, "..." stands for lines left out
+    ```sh                  commands to copy: they have to end well (what starts other tools is not run)
+    ```hcl /tmp/X/FILE     is written to that file; so for every language
+"""
+from __future__ import annotations
+
+import os
+import py_compile
+import re
+import shlex
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+from typing import Any, NamedTuple, Sequence
+
+import cases
+import support
+from support import CODE, FIXTURES, main
+
+TOP = CODE.parent
+README = TOP / "README.md"
+GUIDE = CODE / "README.md"
+DOCUMENTS = [README, GUIDE, *sorted((TOP / "outputs").glob("*.md"))]
+PICTURES = {TOP / "outputs" / "release.svg": ["-chdir=release", "graph", "-format=svg"]}
+ELLIPSIS = "..."
+END_OF_COMMAND = re.compile(r"== ended with (\d+) ==\n")
+OTHER_TOOLS = re.compile(r"(tofu|terraform|git|pip|bash|ruff|mypy|python3 (-m|code/tools/))\b")
+KNOWN_SITES = ("https://pre-commit.com", "https://graphviz.org")
+ADJECTIVES = set(main.PET_ADJECTIVES.split())
+PROGRESS = re.compile(r"\w+\.\w+( \(deposed object KEY\))?: (Refreshing|Creat|Modif|Destr|Still)")
+
+# --- blocks and the session -----------------------------------------------------------
+
+
+class Block(NamedTuple):
+    """A fenced block: its language, the word behind it, its text, and where the text stands."""
+
+    language: str
+    name: str
+    text: str
+    start: int
+    end: int
+
+
+class Typed(NamedTuple):
+    """A command of a document: its block, what the document shows behind it, what it printed, how it ended."""
+
+    block: Block
+    command: str
+    shown: str
+    real: str = ""
+    status: int = 0
+
+
+def blocks(document: str) -> list[Block]:
+    """Return the fenced blocks in order."""
+    found = re.finditer(r"^```(\w+) ?(\S*)\n(.*?)^```$", document, re.MULTILINE | re.DOTALL)
+    return [Block(*match.group(1, 2, 3), match.start(3), match.end(3)) for match in found]
+
+
+def typed_in(block: Block) -> list[Typed]:
+    """Return the commands of a block."""
+    if block.language == "sh":
+        return [Typed(block, line, "") for line in block.text.splitlines() if not OTHER_TOOLS.match(line)]
+    if block.language != "console":
+        return []
+    parts = re.split(r"^\$ (.*)\n", block.text, flags=re.MULTILINE)
+    return [Typed(block, command, shown) for command, shown in zip(parts[1::2], parts[2::2])]
+
+
+def clone(directory: Path, short: bool) -> dict[str, str]:
+    """Lay out a clone with an empty home directory and short pauses; return the environment of its shell."""
+    for name in ("code/tests", "home", "bin", "tmp"):
+        (directory / name).mkdir(parents=True)
+    (directory / "code" / "main.py").symlink_to(CODE / "main.py")
+    compiled = shlex.join(cases.program().command)
+    (directory / "bin" / "minigraph").write_text(f'#!/bin/sh\nexec {compiled} "$@"\n')  # as pip installs it
+    (directory / "bin" / "minigraph").chmod(0o755)
+    shutil.copytree(FIXTURES, directory / "code" / "tests" / "fixtures")
+    (directory / "code" / "fixtures").symlink_to("tests/fixtures")
+    if short:
+        demo = directory / "code" / "fixtures" / "demo" / "main.tf.json"
+        demo.write_text(demo.read_text().replace('"1s"', '"1ms"'))
+    kept = {name: value for name, value in os.environ.items() if not name.startswith("TF_")}
+    path = os.pathsep.join([str(directory / "bin"), kept.get("PATH", "")])
+    return {**kept, "HOME": str(directory / "home"), "PATH": path, "CHECKPOINT_DISABLE": "1"}
+
+
+def played(path: Path, short: bool = True) -> list[Typed]:
+    """Run the commands of a document as one session of bash and return them with what they printed."""
+    document = path.read_text(encoding="utf-8")
+    typed = [item for block in blocks(document) for item in typed_in(block)]
+    with tempfile.TemporaryDirectory(prefix="minigraph-test-") as name:
+        directory = Path(name).resolve()
+        environment = clone(directory, short)
+        for block in blocks(document):
+            if "/" in block.name:
+                file = directory / block.name.lstrip("/")
+                file.parent.mkdir(exist_ok=True)
+                file.write_text(block.text, encoding="utf-8")
+        script = "".join(f'{item.command}\necho "== ended with $? =="\n' for item in typed)
+        script = script.replace(" /tmp/", f" {directory}/tmp/").replace("=/tmp/", f"={directory}/tmp/")
+        script = script.replace("/path/to/your/stack", "code/fixtures/release")
+        done = subprocess.run(["bash"], input=script, cwd=name, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                              env=environment, universal_newlines=True, encoding="utf-8")
+    parts = END_OF_COMMAND.split(done.stdout.replace(f"{directory}/tmp/", "/tmp/"))
+    return [item._replace(real=real, status=int(status)) for item, real, status in zip(typed, parts[::2], parts[1::2])]
+
+
+# --- comparing ------------------------------------------------------------------------
+
+
+def same_every_run(text: str) -> str:
+    """Return a text without what differs from run to run: ids, keys, hashes, pets, times, and the order of a log."""
+    text = re.sub(r"\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b", "UUID", text)
+    text = re.sub(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ", "TIME", text)
+    text = re.sub(r"\(deposed object [0-9a-f]{8}\)", "(deposed object KEY)", text)
+    text = re.sub(r"\b[0-9a-f]{40}\b", "SHA1", text)
+    text = re.sub(r"\b([a-z]+)-([a-z]+)\b", lambda pet: "PET" if pet[1] in ADJECTIVES else pet[0], text)
+    text = re.sub(r"after \d+s", "after 0s", text).replace('"1ms"', '"1s"')
+    return in_one_order(text.strip("\n").split("\n"))
+
+
+def in_one_order(lines: Sequence[str]) -> str:
+    """Return the lines with each log in alphabetical order, unless the log is that of a replacement, a chain of steps."""
+    result: list[str] = []
+    log: list[str] = []
+    for line in [*lines, ""]:
+        if PROGRESS.match(line):
+            log.append(line)
+            continue
+        result += log if any("deposed" in item for item in log) else sorted(log)
+        result.append(line)
+        log = []
+    return "\n".join(result[:-1])
+
+
+def agrees(shown: str, real: str) -> bool:
+    """Return whether a document shows what was printed; an ellipsis takes any lines."""
+    pattern = "".join(r"(?:[^\n]*\n)*?" if line == ELLIPSIS else re.escape(line) + "\n"
+                      for line in same_every_run(shown).split("\n"))
+    return re.fullmatch(pattern, same_every_run(real) + "\n") is not None
+
+
+def written_anew(path: Path) -> str:
+    """Return a document with the present output where all of it is shown."""
+    document = path.read_text(encoding="utf-8")
+    texts: dict[Block, str] = {}
+    for item in played(path, short=False):
+        keeps = agrees(item.shown, item.real) or f"{ELLIPSIS}\n" in item.shown
+        output = item.shown if keeps else item.real.strip("\n") + "\n" * bool(item.real.strip("\n"))
+        texts[item.block] = texts.get(item.block, "") + f"$ {item.command}\n{output}"
+    for block in sorted(texts, key=lambda found: -found.start):
+        if block.language == "console":
+            document = document[:block.start] + texts[block] + document[block.end:]
+    return document
+
+
+def drawn_anew(arguments: Sequence[str]) -> str:
+    """Return the picture that a command draws beside the fixtures."""
+    return subprocess.run([*cases.program().command, *arguments], cwd=str(FIXTURES), stdout=subprocess.PIPE,
+                          universal_newlines=True, encoding="utf-8").stdout
+
+
+# --- specs ----------------------------------------------------------------------------
+
+
+def load_tests(loader: unittest.TestLoader, tests: unittest.TestSuite, pattern: Any) -> unittest.TestSuite:
+    """Run beside the other files' specs."""
+    return support.beside(tests)
+
+
+class CommandsAndOutput(unittest.TestCase):
+    """What a document tells its reader to type works, and prints what the document shows."""
+
+    maxDiff = None
+
+    def check(self, path: Path) -> None:
+        """Play a document and compare."""
+        for item in played(path):
+            with self.subTest(item.command):
+                if item.block.language == "sh":
+                    self.assertEqual(item.status, 0, item.real)
+                elif not agrees(item.shown, item.real):
+                    self.assertEqual(same_every_run(item.shown), same_every_run(item.real))
+
+    def test_readme(self) -> None:
+        self.check(README)
+
+    def test_every_block_of_the_readme_starts_at_the_top_of_the_clone(self) -> None:
+        commands = [item.command for block in blocks(README.read_text(encoding="utf-8")) for item in typed_in(block)]
+        self.assertEqual([command for command in commands if re.search(r"\bcd ", command)], [])
+
+    def test_guide_for_developers(self) -> None:
+        self.check(GUIDE)
+
+    def test_walk(self) -> None:
+        self.check(TOP / "outputs" / "walk.md")
+
+    def test_runbook(self) -> None:
+        self.check(TOP / "outputs" / "skill-iac-dependency-review.md")
+
+    def test_prompt(self) -> None:
+        self.check(TOP / "outputs" / "prompt-explain-tofu-graph.md")
+
+    def test_every_picture_is_the_one_that_is_drawn_now(self) -> None:
+        for path, arguments in PICTURES.items():
+            self.assertEqual(path.read_text(encoding="utf-8"), drawn_anew(arguments),
+                             "run: PYTHONPATH=code/tests python3 -m whole.test_documents --write")
+
+
+class Names(unittest.TestCase):
+    """Whatever a document names is there."""
+
+    def test_every_link_leads_somewhere(self) -> None:
+        for path in DOCUMENTS:
+            document = path.read_text(encoding="utf-8")
+            for link in re.findall(r"\]\(([^)]+)\)", document):
+                with self.subTest(link, document=path.name):
+                    target, _, heading = link.partition("#")
+                    if link.startswith("https:"):
+                        self.assertIn(link, KNOWN_SITES)
+                        continue
+                    self.assertTrue((path.parent / target).exists())
+                    if heading:
+                        self.assertIn(heading, headings(path.parent / target if target else path))
+
+    def test_every_option_and_command_in_the_text_is_there(self) -> None:
+        for path in DOCUMENTS:
+            for words in map(str.split, code_spans(path)):
+                words = words[1:] if words[0] == "minigraph" else words
+                words = words[1:] if words and words[0].startswith("-chdir") else words
+                if not words or words[0] not in main.COMMANDS:
+                    continue
+                options = [re.match(r"-+([a-z-]+)", word) for word in words[1:]]
+                for option in filter(None, options):
+                    with self.subTest(" ".join(words), document=path.name):
+                        self.assertIn(option[1], [*main.options_of(words[0]), "help"])
+
+    def test_every_file_it_names_is_there(self) -> None:
+        for path in DOCUMENTS:
+            for span in code_spans(path):
+                for name in re.findall(r"(?:^| )((?:code|outputs|\.ci)/[\w./-]+)", span):
+                    self.assertTrue((TOP / name).exists(), f"{name} in {path.name}")
+
+    def test_the_hooks_of_the_readme_are_those_of_the_repository(self) -> None:
+        used, offered = [re.findall(r"- id: (\S+)", path.read_text(encoding="utf-8"))
+                         for path in (README, TOP / ".pre-commit-hooks.yaml")]
+        self.assertEqual(used, offered)
+
+    def test_every_name_of_the_source_in_the_guide_is_there(self) -> None:
+        known = {name for space in (main, main.Provider, main.Hidden, support) for name in dir(space)}
+        known.update(main.COMMANDS, ("runtime", "tofu", "terraform", "init"))
+        names = [span for span in code_spans(GUIDE) if re.fullmatch("[A-Za-z]+(_[A-Za-z]+)*", span)]
+        self.assertGreater(len(names), 10)
+        self.assertEqual([name for name in names if name not in known], [])
+
+
+def headings(path: Path) -> list[str]:
+    """Return the names by which links reach the headings of a document."""
+    found = re.findall(r"^#+ (.*)$", path.read_text(encoding="utf-8"), re.MULTILINE)
+    return [re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in found]
+
+
+def code_spans(path: Path) -> list[str]:
+    """Return what a document has in backquotes, its blocks left out."""
+    text = re.sub(r"^```.*?^```$", "", path.read_text(encoding="utf-8"), flags=re.MULTILINE | re.DOTALL)
+    return [span for span in re.findall(r"`([^`\n]+)`", text) if span.strip()]
+
+
+class Additions(unittest.TestCase):
+    """The blocks of the guide are all that a new resource type and a new rule of `review` take."""
+
+    grown: str
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        holder = support.temporary_directory()
+        cls.addClassCleanup(holder.cleanup)
+        source = (CODE / "main.py").read_text(encoding="utf-8")
+        for block in blocks(GUIDE.read_text(encoding="utf-8")):
+            if block.language == "python":
+                line = next(line for line in source.split("\n") if re.match(rf"{block.name}\b.* = [\[{{]", line))
+                before, after = ("", block.text) if block.text.startswith(" ") else (block.text, "")
+                source = source.replace(f"{line}\n", f"{before}{line}\n{after}")
+        written = os.path.join(holder.name, "grown.py")
+        Path(written).write_text(source, encoding="utf-8")
+        cls.grown = py_compile.compile(written, written + "c", doraise=True) or ""
+
+    def said(self, directory: str, *words: str) -> str:
+        """Return what the grown program prints."""
+        return subprocess.run([sys.executable, "-S", self.grown, *words], cwd=directory, stdout=subprocess.PIPE,
+                              universal_newlines=True, encoding="utf-8").stdout
+
+    def test_the_new_type_is_applied(self) -> None:
+        with support.temporary_directory() as name:
+            support.write(name, "main.tf", 'resource "null_resource" "a" {\n  triggers = { x = "1" }\n}\n'
+                          'resource "terraform_data" "b" {\n  input = null_resource.a.id\n}\n')
+            self.assertIn("Resources: 2 added", self.said(name, "apply"))
+            self.assertIn("No changes.", self.said(name, "plan"))
+            self.assertIn("Resources: 2 destroyed", self.said(name, "destroy"))
+
+    def test_the_new_rule_finds_its_pair(self) -> None:
+        with support.temporary_directory() as name:
+            support.write(name, "main.tf", 'resource "aws_efs_file_system" "a" {}\nresource "aws_efs_mount_target" "a" {\n'
+                          '  file_system_id = aws_efs_file_system.a.id\n}\nresource "aws_ecs_service" "a" {\n'
+                          '  task_definition = aws_ecs_task_definition.a.arn\n}\nresource "aws_ecs_task_definition" "a" {\n'
+                          '  volume {\n    file_system_id = aws_efs_file_system.a.id\n  }\n}\n')
+            self.assertIn("aws_ecs_service.a can run before aws_efs_mount_target.a", self.said(name, "review"))
+
+
+class TheComparisonItself(unittest.TestCase):
+    def test_an_ellipsis_takes_any_lines_and_nothing_else_does(self) -> None:
+        self.assertTrue(agrees("a\n...\nd\n", "a\nb\nc\nd\n"))
+        self.assertTrue(agrees("a\n...\nd\n", "a\nd\n"))
+        self.assertFalse(agrees("a\nd\n", "a\nb\nd\n"))
+
+    def test_only_what_is_random_may_differ(self) -> None:
+        line = "random_pet.name: Creation complete after {}s [id={}]\n"
+        self.assertTrue(agrees(line.format(0, "loyal-collie"), line.format(1, "happy-koala")))
+        self.assertFalse(agrees(line.format(0, "not-a-pet"), line.format(0, "happy-koala")))
+
+
+if __name__ == "__main__":
+    if sys.argv[1:] == ["--write"]:
+        for written in DOCUMENTS:
+            written.write_text(written_anew(written), encoding="utf-8")
+        for picture, words in PICTURES.items():
+            picture.write_text(drawn_anew(words), encoding="utf-8")
+    else:
+        unittest.main()

@@ -1,0 +1,141 @@
+"""How main.py is laid out: the contents list, the direction of use, what it imports, what it says of itself."""
+from __future__ import annotations
+
+import ast
+import re
+import sys
+import unittest
+from typing import Iterator
+
+from support import CODE
+
+SOURCE = (CODE / "main.py").read_text(encoding="utf-8")
+TREE = ast.parse(SOURCE)
+RULES = {"=": "part", "-": "section"}
+
+
+def banners() -> list[tuple[str, str, int]]:
+    """Return ("part" or "section", its name, its line) for every banner, in the order of the file."""
+    found = [re.fullmatch(r"# ([-=])\1{2} (.+?) \1+", line) for line in SOURCE.splitlines()]
+    return [(RULES[banner[1]], banner[2], number) for number, banner in enumerate(found, 1) if banner]
+
+
+BANNERS = banners()
+STARTS = [(at, name) for kind, name, at in BANNERS if kind == "section"]
+
+
+def contents() -> list[tuple[str, str]]:
+    """Return ("part" or "section", name) for every entry of the contents list in the docstring."""
+    text = (ast.get_docstring(TREE) or "").partition("Contents")[2].partition("\n\n")[2]
+    found = []
+    for part, names in re.findall(r"^ *([A-Z]+) ((?:.+\n?(?!^ *[A-Z]+ ))+)", text, re.MULTILINE):
+        found.append(("part", part))
+        found += [("section", " ".join(name.split())) for name in names.split("·")]
+    return found
+
+
+def section_at(line: int) -> str:
+    """Return the section that a line of the file stands in, "" above the first."""
+    return max((start for start in STARTS if start[0] <= line), default=(0, ""))[1]
+
+
+def defined() -> dict[str, str]:
+    """Return every name that the module defines at its top level, with its section."""
+    found: dict[str, str] = {}
+    for node in TREE.body:
+        if isinstance(node, (ast.FunctionDef, ast.ClassDef)):
+            found[node.name] = section_at(node.lineno)
+        for target in node.targets if isinstance(node, ast.Assign) else [node.target] if isinstance(node, ast.AnnAssign) else []:
+            found.update({name.id: section_at(node.lineno) for name in ast.walk(target) if isinstance(name, ast.Name)})
+    return found
+
+
+def names_used(node: ast.AST) -> set[str]:
+    """Return the names of others that a piece of code uses; annotations, which nothing evaluates, are left out."""
+    used: set[str] = set()
+    own: set[str] = set()  # its variables and parameters
+    pending: list[ast.AST] = [node]
+    while pending:
+        item = pending.pop()
+        if isinstance(item, ast.Name):
+            (used if isinstance(item.ctx, ast.Load) else own).add(item.id)
+            continue
+        if isinstance(item, ast.arg):
+            own.add(item.arg)
+        for name in item._fields:
+            value = getattr(item, name, None)
+            if name not in ("annotation", "returns"):
+                pending += [child for child in (value if isinstance(value, list) else [value]) if isinstance(child, ast.AST)]
+    return used - own
+
+
+def public(body: list[ast.stmt], prefix: str = "") -> Iterator[tuple[str, ast.AST]]:
+    """Yield the public functions, classes and methods with their names."""
+    for node in body:
+        if isinstance(node, (ast.FunctionDef, ast.ClassDef)) and not node.name.startswith("_"):
+            yield prefix + node.name, node
+            if isinstance(node, ast.ClassDef):
+                yield from public(node.body, f"{node.name}.")
+
+
+class Contents(unittest.TestCase):
+
+    def test_the_contents_list_names_every_part_and_section_in_order(self) -> None:
+        self.assertEqual([(kind, name) for kind, name, _ in BANNERS], contents())
+
+    def test_an_example_stands_under_every_section_banner(self) -> None:
+        lines = SOURCE.splitlines()
+        bare = [name for kind, name, at in BANNERS if kind == "section" and not re.match("# [^-]", lines[at])]
+        self.assertEqual([], bare)
+
+    def test_blank_lines_stand_before_every_banner(self) -> None:
+        lines = SOURCE.splitlines()
+        self.assertEqual([], [name for _, name, at in BANNERS if lines[at - 2] != ""])
+
+    def test_a_banner_can_be_found_by_one_search(self) -> None:
+        names = [name for _, name, _ in BANNERS]
+        self.assertEqual(len(names), len(set(names)))
+
+
+class OneDirection(unittest.TestCase):
+
+    def test_a_section_uses_only_names_from_itself_and_above(self) -> None:
+        order = [""] + [name for _, name in STARTS]
+        where, wrong = defined(), []
+        for node in TREE.body:
+            here = order.index(section_at(node.lineno))
+            wrong += [f"line {node.lineno} ({order[here]}) uses {name} of {where[name]}" for name in sorted(names_used(node))
+                      if name in where and order.index(where[name]) > here]
+        self.assertEqual([], wrong)
+
+    def test_every_name_is_defined_once(self) -> None:
+        found = [node.name for node in TREE.body if isinstance(node, (ast.FunctionDef, ast.ClassDef))]
+        found += [target.id for node in TREE.body if isinstance(node, ast.Assign)
+                  for target in node.targets if isinstance(target, ast.Name)]
+        self.assertEqual([], sorted({name for name in found if found.count(name) > 1}))
+
+    def test_main_comes_last_with_the_command_that_calls_it(self) -> None:
+        functions = [node.name for node in TREE.body if isinstance(node, ast.FunctionDef)]
+        self.assertEqual(["main", "command"], functions[-2:])
+
+
+class OneFile(unittest.TestCase):
+
+    def test_only_the_standard_library_is_imported(self) -> None:
+        nodes = [node for node in ast.walk(TREE) if isinstance(node, (ast.Import, ast.ImportFrom))]
+        imported = {name.name for node in nodes if isinstance(node, ast.Import) for name in node.names}
+        imported |= {node.module or "" for node in nodes if isinstance(node, ast.ImportFrom)}
+        known = getattr(sys, "stdlib_module_names", None)  # Python 3.10
+        if known is None:
+            self.skipTest("this Python does not list its standard library")
+        self.assertEqual([], sorted(name for name in imported if name.partition(".")[0] not in known))
+
+    def test_every_public_function_class_and_method_says_what_it_is(self) -> None:
+        silent = [name for name, node in public(TREE.body)
+                  if not ast.get_docstring(node)]  # type: ignore[arg-type]
+        self.assertEqual([], silent)
+
+    def test_the_first_line_of_a_docstring_is_a_sentence(self) -> None:
+        texts = {name: (ast.get_docstring(node) or "").partition("\n\n")[0]  # type: ignore[arg-type]
+                 for name, node in public(TREE.body)}
+        self.assertEqual([], [name for name, text in texts.items() if text[-1:] not in (".", "?", "'", '"', ":")])

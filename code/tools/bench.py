@@ -1,0 +1,626 @@
+#!/usr/bin/env python3
+"""Measure the installed minigraph on big stacks, as whole processes, and print tables.
+
+    python3 code/tools/bench.py                            every shape at 1,000 and 10,000, with ratios to tofu
+    python3 code/tools/bench.py --sizes 10000,100000 --shapes random,chain --runs 1
+    python3 code/tools/bench.py --questions --startup      these parts alone; --help lists the others
+
+Stacks hold ``terraform_data`` only and refer to each other by ``id``, whose length does not grow along a chain.
+A number is the median of the runs; every run starts in an empty directory. "growth" compares with the size before
+it in the same table; beside "cpu" one sees how busy the machine was with other things. Where tofu or terraform is on
+PATH it runs on the same stacks, up to --terraform-limit resources.
+The targets are those of the project; each one missed is named at the end, and the exit status is then 1.
+"""
+from __future__ import annotations
+
+import argparse
+import functools
+import json
+import os
+import random
+import shutil
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from typing import Any, Callable, Iterator, NamedTuple, Optional, Sequence
+
+CODE = Path(__file__).resolve().parent.parent
+MAIN = CODE / "main.py"
+DEMO = CODE / "tests" / "fixtures" / "demo"
+
+Deps = dict[str, set[str]]
+COMMANDS = ("validate", "order", "graph", "plan", "apply", "plan again", "destroy")
+SPEEDUPS = {"graph": 5.0, "plan": 20.0, "apply": 15.0, "destroy": 25.0}  # random stack of 1,000, times tofu
+SECONDS = {10_000: 4.0, 100_000: 45.0}  # random stack, every command
+MEBIBYTES = {100_000: 1024.0}
+GROWTH = 13.0  # every shape, for ten times the resources
+WALK_MICROSECONDS = 60.0
+SLEEP_EXCESS = 0.03
+STARTUP_RATIO = 2.0  # of the installed program; Python keeps no bytecode of a script
+
+# --- stacks ---------------------------------------------------------------------------
+# diamond_ladder(4)  ->  {"r0": set(), "r1": {"r0"}, "r2": {"r0"}, "r3": {"r1", "r2"}}
+
+
+def wide(size: int) -> Deps:
+    """Return a stack in which nothing needs anything."""
+    return {f"r{i}": set() for i in range(size)}
+
+
+def chain(size: int) -> Deps:
+    """Return a stack in which every resource needs the one before it."""
+    return {f"r{i}": {f"r{i - 1}"} if i else set() for i in range(size)}
+
+
+def random_stack(size: int) -> Deps:
+    """Return a stack whose resources each need 0 to 3 of the 200 before them; the same one for the same size."""
+    draw = random.Random(size)
+    return {f"r{i}": {f"r{draw.randrange(max(0, i - 200), i)}" for _ in range(draw.randint(0, 3))} if i else set()
+            for i in range(size)}
+
+
+def layered(size: int) -> Deps:
+    """Return layers of 100 (of 20 below 400 resources); each resource needs 20 of the layer before it."""
+    draw, width = random.Random(size), 100 if size >= 400 else 20
+    deps: Deps = {}
+    for i in range(size):
+        start = (i // width - 1) * width
+        deps[f"r{i}"] = {f"r{start + n}" for n in draw.sample(range(width), 20)} if start >= 0 else set()
+    return deps
+
+
+def diamond_ladder(size: int) -> Deps:
+    """Return diamonds that stand on each other: two to the power of size/3 different paths lead through them."""
+    return {f"r{i}": ({f"r{i - 2}", f"r{i - 1}"} if i % 3 == 0 else {f"r{i - i % 3}"}) if i else set()
+            for i in range(size)}
+
+
+SHAPES: dict[str, Callable[[int], Deps]] = {
+    "wide": wide, "chain": chain, "random": random_stack, "layered": layered, "ladder": diamond_ladder}
+
+
+def configuration(deps: Deps) -> dict[str, Any]:
+    """Return the graph as a configuration of terraform_data resources."""
+    return {"resource": {"terraform_data": {
+        name: {"input": " ".join([name] + [f"${{terraform_data.{need}.id}}" for need in sorted(needs)])}
+        for name, needs in deps.items()}}}
+
+
+def write_stack(directory: Path, shape: str, size: int) -> None:
+    """Write a stack from a child process: its memory must not count as that of a command started later."""
+    child = os.fork()
+    if child == 0:
+        status = 1
+        try:
+            (directory / "main.tf.json").write_text(json.dumps(configuration(SHAPES[shape](size)), indent=1))
+            status = 0
+        finally:
+            os._exit(status)
+    if os.waitpid(child, 0)[1]:
+        raise SystemExit(f"could not write the {shape} stack of {size}")
+
+
+# --- whole processes ------------------------------------------------------------------
+# measure([python3, main.py, "order"], directory)  ->  Cost(seconds=0.11, processor=0.1, mebibytes=21.0)
+
+
+class Cost(NamedTuple):
+    """What one process took: wall-clock seconds, processor seconds of all its threads, peak resident memory."""
+
+    seconds: float
+    processor: float
+    mebibytes: float
+
+
+def environment() -> dict[str, str]:
+    """Return the environment for the commands: no version check, no settings of the user."""
+    kept = {k: v for k, v in os.environ.items() if not k.startswith(("TF_", "PYTHONHASHSEED"))}
+    return {**kept, "CHECKPOINT_DISABLE": "1", "TF_IN_AUTOMATION": "1", "NO_COLOR": "1"}
+
+
+def measure(command: Sequence[str], directory: Path, allowed: tuple[int, ...] = (0,)) -> Cost:
+    """Run a command with its output in a file, as a redirected run would, and return what it took."""
+    log = directory / "log.txt"
+    with open(log, "wb") as output, open(os.devnull, "rb") as nothing:
+        redirect = [(os.POSIX_SPAWN_DUP2, nothing.fileno(), 0), (os.POSIX_SPAWN_DUP2, output.fileno(), 1),
+                    (os.POSIX_SPAWN_DUP2, output.fileno(), 2)]
+        started = time.perf_counter()
+        process = os.posix_spawn(command[0], list(command), environment(), file_actions=redirect)
+        _, raw_status, usage = os.wait4(process, 0)
+        seconds = time.perf_counter() - started
+    status = os.WEXITSTATUS(raw_status) if os.WIFEXITED(raw_status) else -os.WTERMSIG(raw_status)
+    if status not in allowed:
+        tail = log.read_text(errors="replace")[-1500:]
+        raise SystemExit(f"\n{' '.join(command)}\nended with status {status}; its last words:\n{tail}")
+    unit = 1 << 20 if sys.platform == "darwin" else 1 << 10  # ru_maxrss: bytes there, KiB elsewhere
+    return Cost(seconds, usage.ru_utime + usage.ru_stime, usage.ru_maxrss / unit)
+
+
+@functools.lru_cache(maxsize=None)
+def installed() -> tempfile.TemporaryDirectory[str]:
+    """Return a directory that holds the program as pip leaves it: as a module, with its bytecode."""
+    holder = tempfile.TemporaryDirectory(prefix="minigraph-bench-")
+    # Another process compiles it, because our own peak of memory would count for each child.
+    subprocess.run([sys.executable, "-m", "py_compile", shutil.copy(MAIN, f"{holder.name}/minigraph.py")], check=True)
+    return holder
+
+
+def minigraph_command(directory: Path, name: str) -> list[str]:
+    """Return the command line of the installed program for one row of the table."""
+    start = f"import sys; sys.path.insert(0, {installed().name!r}); import minigraph; minigraph.command()"
+    return [sys.executable, "-c", start, f"-chdir={directory}", *name.replace("again", "").split()]
+
+
+def terraform_command(tool: str, directory: Path, name: str) -> list[str]:
+    """Return the command of the real tool for one row of the table."""
+    flags = {"apply": ["-auto-approve", "-no-color"], "destroy": ["-auto-approve", "-no-color"],
+             "graph": [], "validate": ["-no-color"]}
+    word = name.split()[0]
+    return [tool, f"-chdir={directory}", word, *flags.get(word, ["-no-color"])]
+
+
+def medians(costs: list[dict[str, Cost]]) -> dict[str, Cost]:
+    """Return, for each command, the median seconds and the highest memory of several runs."""
+    return {name: Cost(statistics.median(run[name].seconds for run in costs),
+                       statistics.median(run[name].processor for run in costs),
+                       max(run[name].mebibytes for run in costs)) for name in costs[0]}
+
+
+def run_all(shape: str, size: int, runs: int, commands: Sequence[str],
+            line: Callable[[Path, str], list[str]]) -> dict[str, Cost]:
+    """Run the commands in order, each run in a directory of its own, and return the medians."""
+    costs = []
+    for _ in range(runs):
+        with tempfile.TemporaryDirectory(prefix="minigraph-bench-") as name:
+            directory = Path(name)
+            write_stack(directory, shape, size)
+            costs.append({command: measure(line(directory, command), directory) for command in commands})
+    return medians(costs)
+
+
+# --- the table of commands ------------------------------------------------------------
+# random 1,000 | plan 0.31 s  48 MiB | growth - | terraform 2.50 s, 8.1 times as long
+
+
+def print_table(header: Sequence[str], rows: Sequence[Sequence[str]]) -> None:
+    """Print rows under a header: the first column to the left, all others to the right."""
+    widths = [max(len(row[i]) for row in [header, *rows]) for i in range(len(header))]
+    for row in [header, ["-" * width for width in widths], *rows]:
+        cells = [cell.ljust(width) if i == 0 else cell.rjust(width)
+                 for i, (cell, width) in enumerate(zip(row, widths))]
+        print("  ".join(cells).rstrip(), flush=True)
+
+
+def bench_commands(options: argparse.Namespace) -> list[str]:
+    """Print one table for each shape and size and return the targets that were missed."""
+    tool = None if options.no_terraform else shutil.which("tofu") or shutil.which("terraform")
+    missed: list[str] = []
+    for shape in options.shapes:
+        before: dict[str, Cost] = {}
+        size_before = 0
+        for size in options.sizes:
+            ours = run_all(shape, size, options.runs, COMMANDS, minigraph_command)
+            theirs = real_costs(tool, shape, size, options)
+            print(f"\n{shape}, {size:,} resources (median of {options.runs})")
+            print_table(("command", "seconds", "cpu", "MiB", "growth", "real tool", "ratio"),
+                        [row(name, ours[name], before.get(name), theirs.get(name)) for name in COMMANDS])
+            missed += missed_targets(shape, size, ours, before, size_before, theirs)
+            before, size_before = ours, size
+    return missed
+
+
+def real_costs(tool: Optional[str], shape: str, size: int, options: argparse.Namespace) -> dict[str, Cost]:
+    """Return what the real tool takes on the same stack, or nothing where it is absent or the stack too big."""
+    if tool is None or size > options.terraform_limit:
+        return {}
+    commands = [name for name in COMMANDS if name != "order"]
+    return run_all(shape, size, options.terraform_runs, commands,
+                   lambda directory, name: terraform_command(tool, directory, name))
+
+
+def row(name: str, ours: Cost, before: Optional[Cost], theirs: Optional[Cost]) -> tuple[str, ...]:
+    """Return one line of the table."""
+    return (name, f"{ours.seconds:.2f}", f"{ours.processor:.2f}", f"{ours.mebibytes:.0f}",
+            f"{ours.seconds / before.seconds:.1f}" if before else "-",
+            f"{theirs.seconds:.2f}" if theirs else "-",
+            f"{theirs.seconds / ours.seconds:.1f}" if theirs else "-")
+
+
+def missed_targets(shape: str, size: int, ours: dict[str, Cost], before: dict[str, Cost], size_before: int,
+                   theirs: dict[str, Cost]) -> list[str]:
+    """Return a sentence for each target that these figures miss."""
+    found = []
+    for name, cost in ours.items():
+        what = f"{shape} {size:,} {name}"
+        if shape == "random" and cost.seconds > SECONDS.get(size, cost.seconds):
+            found.append(f"{what}: {cost.seconds:.1f} s, the target is {SECONDS[size]:.0f} s")
+        if shape == "random" and cost.mebibytes > MEBIBYTES.get(size, cost.mebibytes):
+            found.append(f"{what}: {cost.mebibytes:.0f} MiB, the target is {MEBIBYTES[size]:.0f} MiB")
+        if name in before and size_before >= 10_000:  # below that the start of the interpreter hides the growth
+            growth = cost.seconds / before[name].seconds
+            if growth > GROWTH * size / size_before / 10:
+                found.append(f"{what}: {growth:.1f} times {size_before:,}, the target is {GROWTH:.0f} for tenfold")
+        if shape == "random" and size == 1000 and name in SPEEDUPS and name in theirs:
+            ratio = theirs[name].seconds / cost.seconds
+            if ratio < SPEEDUPS[name]:
+                found.append(f"{what}: {ratio:.1f} times faster, the target is {SPEEDUPS[name]:.0f}")
+    return found
+
+
+# --- parts alone ----------------------------------------------------------------------
+# the walk, the reduction, sleeps, the start of the program
+
+
+def load_main() -> Any:
+    """Return code/main.py as a module."""
+    sys.path.insert(0, str(CODE))
+    import main
+    return main
+
+
+def timed(work: Callable[[], Any], runs: int) -> float:
+    """Return the median seconds of a call."""
+    return statistics.median(_timings(work, runs))
+
+
+def _timings(work: Callable[[], Any], runs: int) -> Iterator[float]:
+    for _ in range(runs):
+        started = time.perf_counter()
+        work()
+        yield time.perf_counter() - started
+
+
+def bench_walk(options: argparse.Namespace) -> list[str]:
+    """Print what the walk adds to a bare pool of threads that runs as many calls, and return missed targets."""
+    main, missed, rows = load_main(), [], []
+    size = options.sizes[-1] if options.sizes_given else 20_000
+
+    def visit(node: str) -> None:
+        """Do nothing, as a node without work."""
+
+    def bare() -> None:
+        with ThreadPoolExecutor(10) as pool:
+            for future in [pool.submit(visit, node) for node in nodes]:
+                future.result()
+
+    for shape, build in SHAPES.items():
+        deps = build(size)
+        nodes = list(deps)
+        walked = timed(lambda deps=deps: main.walk(deps, visit, parallelism=10), options.runs)
+        pool = timed(bare, options.runs)
+        added = (walked - pool) / size * 1e6
+        rows.append((shape, f"{size / walked:,.0f}", f"{size / pool:,.0f}", f"{added:.1f}"))
+        if added > WALK_MICROSECONDS:
+            missed.append(f"walk, {shape}: adds {added:.0f} µs a node, the target is {WALK_MICROSECONDS:.0f}")
+    print(f"\nthe walk, {size:,} nodes without work, 10 workers (median of {options.runs})")
+    print_table(("shape", "nodes/s", "bare pool/s", "added µs/node"), rows)
+    return missed
+
+
+def bench_reduction(options: argparse.Namespace) -> list[str]:
+    """Print the transitive reduction beside networkx where that is installed and the graph small enough."""
+    main, rows = load_main(), []
+    try:
+        import networkx
+    except ImportError:
+        networkx = None
+        print("\n(networkx is not installed: the reduction alone, without a comparison)")
+    for shape, build in SHAPES.items():
+        for size in options.sizes:
+            deps = build(size)
+            ours = timed(lambda deps=deps: main.transitive_reduction(deps), options.runs)
+            theirs = None
+            if networkx is not None and size <= options.networkx_limit:
+                graph = networkx.DiGraph((node, need) for node, needs in deps.items() for need in needs)
+                theirs = timed(lambda graph=graph: networkx.transitive_reduction(graph), 1)
+                edges = {(node, need) for node, needs in main.transitive_reduction(deps).items() for need in needs}
+                assert edges == set(networkx.transitive_reduction(graph).edges), f"{shape} {size}: other edges"
+            rows.append((f"{shape} {size:,}", f"{ours:.3f}", f"{theirs:.3f}" if theirs else "-",
+                         f"{theirs / ours:.0f}" if theirs else "-"))
+    print(f"\ntransitive reduction, seconds (median of {options.runs}; same edges where both ran)")
+    print_table(("graph", "minigraph", "networkx", "ratio"), rows)
+    return []
+
+
+def sleep_stack(count: int) -> tuple[dict[str, Any], Deps, dict[str, float]]:
+    """Return a random stack of sleeps of 50 to 500 ms, its graph, and the seconds of each."""
+    draw, deps = random.Random(200), random_stack(count)
+    seconds = {name: draw.randint(50, 500) / 1000 for name in deps}
+    body = {name: {"create_duration": f"{round(seconds[name] * 1000)}ms",
+                   "depends_on": [f"time_sleep.{need}" for need in sorted(needs)]} for name, needs in deps.items()}
+    return {"resource": {"time_sleep": body}}, deps, seconds
+
+
+def longest_chain(deps: Deps, seconds: dict[str, float]) -> float:
+    """Return the longest sum of seconds along a path; the nodes stand in an order of the graph already."""
+    ends: dict[str, float] = {}
+    for node, needs in deps.items():
+        ends[node] = seconds[node] + max((ends[need] for need in needs), default=0.0)
+    return max(ends.values())
+
+
+def bench_sleeps(options: argparse.Namespace) -> list[str]:
+    """Print how close a whole apply of 200 sleeps comes to the least possible time, at four sizes of the pool."""
+    stack, deps, seconds = sleep_stack(200)
+    chain_seconds, missed, rows = longest_chain(deps, seconds), [], []
+    for workers in (64, 10, 4, 1):
+        bound = max(chain_seconds, sum(seconds.values()) / workers)
+        with tempfile.TemporaryDirectory(prefix="minigraph-bench-") as name:
+            directory = Path(name)
+            (directory / "main.tf.json").write_text(json.dumps(stack))
+            start = statistics.median(measure(minigraph_command(directory, "validate"), directory).seconds for _ in range(5))
+            took = measure(minigraph_command(directory, f"apply -parallelism={workers}"), directory).seconds
+        rows.append((str(workers), f"{bound:.2f}", f"{took:.2f}", f"{(took / bound - 1) * 100:.1f} %", f"{start:.2f}",
+                     f"{((took - start) / bound - 1) * 100:.1f} %"))
+        if took > bound * (1 + SLEEP_EXCESS):
+            missed.append(f"200 sleeps, {workers} workers: {(took / bound - 1) * 100:.1f} % over the bound, "
+                          f"the target is {SLEEP_EXCESS * 100:.0f} %")
+    print(f"\n200 sleeps of 50 to 500 ms; longest chain {chain_seconds:.2f} s, work {sum(seconds.values()):.2f} s")
+    print_table(("workers", "least s", "apply s", "over", "of it start-up s", "over without it"), rows)
+    return missed
+
+
+SERVICE = """
+resource "aws_security_group" "s{0}" {{
+  name   = "${{local.prefix}}-{0}"
+  vpc_id = aws_vpc.main.id
+}}
+
+resource "aws_iam_role" "s{0}" {{
+  name_prefix        = var.name
+  assume_role_policy = jsonencode({{ Version = "2012-10-17", Statement = [{{ Action = "sts:AssumeRole" }}] }})
+}}
+
+resource "aws_iam_role_policy_attachment" "s{0}" {{
+  role       = aws_iam_role.s{0}.name
+  policy_arn = "arn:aws:iam::aws:policy/ReadOnlyAccess"
+}}
+
+resource "aws_instance" "s{0}" {{
+  ami                    = data.aws_ami.base.id
+  iam_instance_profile   = aws_iam_role.s{0}.name
+  vpc_security_group_ids = [aws_security_group.s{0}.id, aws_security_group.s{1}.id]
+  tags                   = merge(local.tags, {{ Name = "service {0}" }})
+  depends_on             = [aws_iam_role_policy_attachment.s{0}]
+}}
+"""
+SHARED = """variable "name" {}
+locals {
+  prefix = "${var.name}-x"
+  tags   = { Owner = var.name }
+}
+data "aws_ami" "base" { most_recent = true }
+resource "aws_vpc" "main" { cidr_block = "10.0.0.0/16" }
+"""
+
+
+def write_services(directory: Path, size: int) -> None:
+    """Write a stack of so many resources in native syntax: services of four resources each."""
+    services = "".join(SERVICE.format(i, i // 2) for i in range(size // 4))
+    (directory / "main.tf").write_text(SHARED + services)
+
+
+def write_plan(directory: Path, size: int) -> None:
+    """Write what show -json and plan print for a plan that replaces those services."""
+    names = [f"{kind}.s{i}" for i in range(size // 4) for kind in (
+        "aws_security_group", "aws_iam_role", "aws_iam_role_policy_attachment", "aws_instance")]
+    changes = [{"address": name, "provider_name": "registry.terraform.io/hashicorp/aws",
+                "change": {"actions": ["delete", "create"], "before": {"name": "old", "id": name}, "after": {"name": name},
+                           "after_unknown": {"id": True}, "replace_paths": [["name"]]}} for name in names]
+    (directory / "plan.json").write_text(json.dumps({"format_version": "1.2", "resource_changes": changes}))
+    (directory / "plan.txt").write_text("".join(
+        f'  # {name} must be replaced\n-/+ resource "x" "y" {{\n      ~ id   = "{name}" -> (known after apply)\n'
+        f'      ~ name = "old" -> "{name}" # forces replacement\n        # (9 unchanged attributes hidden)\n    }}\n\n'
+        for name in names) + f"Plan: {len(names)} to add, 0 to change, {len(names)} to destroy.\n")
+
+
+def write_log(directory: Path, size: int) -> None:
+    """Write the log of an apply with so many steps, one a second, ten at once."""
+    lines = []
+    for i in range(size):
+        at = f"2026-03-01T{i // 3600:02}:{i // 60 % 60:02}:{i % 60:02}.000Z "
+        lines.append(f"{at}aws_instance.s{i}: Creating...")
+        if i >= 9:
+            lines.append(f"{at}aws_instance.s{i - 9}: Creation complete after 9s [id=i-{i}]")
+    (directory / "apply.log").write_text("\n".join(lines) + "\n")
+
+
+QUESTIONS = (  # command, resources, the seconds that it may take beyond start-up
+    ("validate", 500, 0.3), ("order", 500, 0.3), ("graph", 500, 0.3), ("review", 500, 0.5),
+    ("review", 2500, 2.0), ("order -plan=plan.json", 2000, 1.5),
+    ("why -plan=plan.json", 2000, 1.0), ("timings apply.log", 10_000, 2.0),
+    ("order -plan=plan.txt", 2000, 2.0), ("why -plan=plan.txt", 2000, 2.0), ("review -plan=plan.txt", 2000, 2.0),
+    ("validate", 2000, 6.0), ("order", 2000, 6.0), ("validate", 20_000, 6.0), ("order", 20_000, 6.0))
+
+
+def bench_questions(options: argparse.Namespace) -> list[str]:
+    """Print what questions about stacks in native syntax, plans and logs take beyond start-up."""
+    missed, rows = [], []
+    with tempfile.TemporaryDirectory(prefix="minigraph-bench-") as name:
+        directory = Path(name)
+        start = fastest(minigraph_command(directory, "-version"), directory, 7)
+        for command, size, limit in QUESTIONS:
+            for write in (write_services, write_plan, write_log):
+                write(directory, size)
+            took = fastest(minigraph_command(directory, command), directory, options.runs) - start
+            rows.append((command, f"{size:,}", f"{took:.2f}", f"{limit:.1f}"))
+            if took > limit:
+                missed.append(f"{command}, {size:,}: {took:.2f} s beyond start-up, the target is {limit:.1f}")
+    print(f"\nquestions, processor seconds beyond start-up (fastest of {options.runs})")
+    print_table(("command", "resources", "seconds", "target"), rows)
+    return missed
+
+
+def write_joined(directory: Path, size: int) -> None:
+    """Write two modules of so many resources, one waiting for the other, and a plan of two resources of so many instances."""
+    (directory / "m").mkdir(exist_ok=True)
+    (directory / "m" / "main.tf").write_text("".join(f'resource "x_y" "r{i}" {{}}\n' for i in range(size)))
+    (directory / "main.tf").write_text(
+        'module "a" { source = "./m" }\nmodule "b" {\n  source = "./m"\n  depends_on = [module.a]\n}\n')
+    blocks = [{"mode": "managed", "type": "x_y", "name": name, "depends_on": needs}
+              for name, needs in (("a", []), ("b", ["x_y.a"]))]
+    changes = [{"address": f"x_y.{name}[{i}]", "change": {"actions": ["delete", "create"]}} for name in "ab" for i in range(size)]
+    (directory / "plan.json").write_text(json.dumps(
+        {"format_version": "1.2", "resource_changes": changes, "configuration": {"root_module": {"resources": blocks}}}))
+
+
+def bench_joins(options: argparse.Namespace) -> list[str]:
+    """Print how the cost grows where one large group waits for another."""
+    missed, rows = [], []
+    with tempfile.TemporaryDirectory(prefix="minigraph-bench-") as name:
+        for command in ("order", "order -plan=plan.json"):
+            costs = []
+            for size in (1500, 15_000):
+                write_joined(Path(name), size)
+                runs = [measure(minigraph_command(Path(name), command), Path(name)) for _ in range(options.runs)]
+                costs.append(min(runs, key=lambda cost: cost.processor))
+                rows.append((command, f"2 x {size:,}", f"{costs[-1].processor:.2f}", f"{costs[-1].mebibytes:.0f}"))
+            small, large = costs
+            if small.mebibytes > 143 or large.processor > 12 * small.processor or large.mebibytes > 12 * small.mebibytes:
+                missed.append(f"{command}: a join takes over 150 MB, or ten times its size costs over twelve times as much")
+    print("\none group that waits for another")
+    print_table(("command", "size", "seconds", "MiB"), rows)
+    return missed
+
+
+def bench_stacks(options: argparse.Namespace) -> list[str]:
+    """Print what 500 stacks take, half of them Terragrunt units, before and after a change to their common module."""
+    files = {"modules/app/main.tf": SHARED, "root.hcl": 'remote_state {\n  backend = "s3"\n'
+             '  config = { bucket = "b", key = path_relative_to_include() }\n}\n'}
+    for i in range(250):
+        files[f"u{i}/terragrunt.hcl"] = (
+            'include { path = find_in_parent_folders("root.hcl") }\nterraform { source = "../modules/app" }\n'
+            f'dependency "up" {{ config_path = "../u{i // 2}" }}\n')
+        files[f"s{i}/main.tf"] = (
+            'module "app" { source = "../modules/app" }\ndata "terraform_remote_state" "up" {\n  backend = "s3"\n'
+            f'  config = {{ bucket = "b", key = "u{i}" }}\n}}\n')
+    with tempfile.TemporaryDirectory(prefix="minigraph-bench-") as name:
+        directory = Path(name)
+        for path, text in files.items():
+            (directory / path).parent.mkdir(parents=True, exist_ok=True)
+            (directory / path).write_text(text)
+        commit_all(directory)
+        (directory / "modules/app/main.tf").write_text(SHARED + "\n")
+        took = {command: fastest(minigraph_command(directory, command), directory, options.runs)
+                for command in ("order", "order -since=HEAD")}
+        commit_all(directory)
+        (directory / "s7/more.tf").write_text('resource "aws_s3_bucket" "new" {}\n')
+        for command in ("order -since=HEAD", "review -since=HEAD"):
+            took[f"{command}, one touched"] = fastest(minigraph_command(directory, command), directory, options.runs)
+    print("\n500 stacks, processor time")
+    print_table(("command", "seconds"), [(command, f"{seconds:.2f}") for command, seconds in took.items()])
+    whole, since, order, review = took.values()
+    missed = ["500 stacks take over 3 s, or -since more than doubles that"] if whole > 3 or since > 2 * whole else []
+    return missed + (["review -since takes over 1.5 times order -since"] if review > 1.5 * order else [])
+
+
+def commit_all(directory: Path) -> None:
+    """Commit all files of a directory, in a new repository if it has none."""
+    for words in ("init -q", "add .", "-c user.name=bench -c user.email=bench@example.invalid commit -qm next"):
+        subprocess.run(["git", "-C", str(directory), *words.split()], check=True)
+
+
+def bench_forecast(options: argparse.Namespace) -> list[str]:
+    """Print what a forecast takes beside order, for an edit that replaces a few objects and one that replaces all."""
+    missed, rows = [], []
+    for size in (100, 1000, 10_000):
+        with tempfile.TemporaryDirectory(prefix="minigraph-bench-") as name:
+            directory, file = Path(name), Path(name, "main.tf")
+            write_services(directory, size)
+            commit_all(directory)
+            text, order = file.read_text(), fastest(minigraph_command(directory, "order"), directory, options.runs)
+            for edit, old in (("a few", "ReadOnlyAccess"), ("all", "${var.name}-x")):
+                file.write_text(text.replace(old, f"{old}2", 1))
+                took = [fastest(minigraph_command(directory, command), directory, options.runs)
+                        for command in ("order -since=HEAD", "diff")]
+                rows.append((f"{size:,}", edit, f"{order:.2f}", *(f"{each:.2f} ({each / order:.1f})" for each in took)))
+                if took[0] > 3 * order:
+                    missed.append(f"the forecast for {edit} of {size:,} resources takes over three times order")
+    print("\nthe forecast, processor seconds (times order)")
+    print_table(("resources", "replaced", "order", "order -since", "diff"), rows)
+    return missed
+
+
+def bench_page(options: argparse.Namespace) -> list[str]:
+    """Print what the page for 2,000 resources takes beside the whole SVG."""
+    with tempfile.TemporaryDirectory(prefix="minigraph-bench-") as name:
+        directory = Path(name)
+        write_services(directory, 2000)
+        commands = [minigraph_command(directory, f"graph -format={form}") for form in ("svg -full", "html")]
+        svg, page = (fastest(command, directory, options.runs) for command in commands)
+        size = len(subprocess.run(commands[1], cwd=name, capture_output=True, check=True).stdout) / 1e6
+    print(f"\n2,000 resources, processor time: the SVG takes {svg:.2f} s, the page {page:.2f} s and {size:.1f} MB")
+    return ["the page takes over three times the SVG, or over 5 MB"] if page > 3 * svg or size > 5 else []
+
+
+def fastest(command: Sequence[str], directory: Path, runs: int) -> float:
+    """Return the least processor time of several runs: a busy machine does not change it much."""
+    return min(measure(command, directory, allowed=(0, 2)).processor for _ in range(runs))
+
+
+def bench_startup(options: argparse.Namespace) -> list[str]:
+    """Print what ``validate`` on the demo takes, installed and as a script, beside an interpreter that only imports."""
+    runs = max(40, options.runs)
+    with tempfile.TemporaryDirectory(prefix="minigraph-bench-") as name:
+        directory = Path(name)
+        shutil.copy(DEMO / "main.tf.json", directory)
+        commands = {
+            "import json, re, typing": [sys.executable, "-c", "import json, re, typing"],
+            "minigraph validate": minigraph_command(directory, "validate"),
+            "python3 main.py validate": [sys.executable, str(MAIN), f"-chdir={name}", "validate"]}
+        took = {shown: fastest(command, directory, runs) for shown, command in commands.items()}
+    bare, installed, _ = took.values()
+    print(f"\nstart-up, processor time (fastest of {runs})")
+    print_table(("process", "ms", "ratio"),
+                [(shown, f"{seconds * 1000:.0f}", f"{seconds / bare:.1f}") for shown, seconds in took.items()])
+    if installed > bare * STARTUP_RATIO:
+        return [f"start-up: {installed / bare:.1f} times those imports, the target is {STARTUP_RATIO:.0f}"]
+    return []
+
+
+# --- the command line -----------------------------------------------------------------
+
+PARTS: dict[str, Callable[[argparse.Namespace], list[str]]] = {
+    "walk": bench_walk, "reduction": bench_reduction, "sleeps": bench_sleeps, "questions": bench_questions,
+    "joins": bench_joins, "stacks": bench_stacks, "forecast": bench_forecast, "page": bench_page, "startup": bench_startup}
+
+
+def read_options(arguments: Optional[Sequence[str]]) -> argparse.Namespace:
+    """Return the options, sizes as numbers and shapes as names that exist."""
+    parser = argparse.ArgumentParser(description=(__doc__ or "").split("\n")[0])
+    parser.add_argument("--sizes", default="", help="comma list (default 1000,10000)")
+    parser.add_argument("--shapes", default=",".join(SHAPES), help=f"comma list of {', '.join(SHAPES)}")
+    parser.add_argument("--runs", type=int, default=3, help="runs of minigraph for each median (default 3)")
+    parser.add_argument("--no-terraform", action="store_true", help="never run the real tool")
+    parser.add_argument("--terraform-runs", type=int, default=1, help="runs of the real tool (default 1)")
+    parser.add_argument("--terraform-limit", type=int, default=1000, help="its biggest stack (default 1000)")
+    parser.add_argument("--networkx-limit", type=int, default=3000, help="its biggest graph (default 3000)")
+    for part, bench in PARTS.items():
+        parser.add_argument(f"--{part}", action="store_true", help=(bench.__doc__ or "").split("\n")[0])
+    options = parser.parse_args(arguments)
+    options.sizes_given = bool(options.sizes)
+    options.sizes = sorted(int(size) for size in (options.sizes or "1000,10000").split(","))
+    options.shapes = options.shapes.split(",")
+    unknown = [shape for shape in options.shapes if shape not in SHAPES]
+    if unknown:
+        parser.error(f"no shape is named {', '.join(unknown)}; there are {', '.join(SHAPES)}")
+    return options
+
+
+def main(arguments: Optional[Sequence[str]] = None) -> int:
+    """Run what was asked for, print the tables, and return 1 where a target was missed."""
+    options = read_options(arguments)
+    asked = [bench for part, bench in PARTS.items() if getattr(options, part)] or [bench_commands]
+    missed = [sentence for bench in asked for sentence in bench(options)]
+    print("\nEvery target that these figures speak of was met." if not missed else "\nMissed:")
+    for sentence in missed:
+        print(f"- {sentence}")
+    return 1 if missed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,143 @@
+"""Let the real tool judge minigraph on seeded random inputs.
+
+    python3 code/tools/judge.py [--tool terraform] [--seed N] [KIND=NUMBER ...]
+
+The kinds are expressions, instances, plans and handovers. Without any, a few of each run, as in CI.
+"""
+from __future__ import annotations
+
+import argparse
+import json
+import random
+import re
+import shutil
+import subprocess
+import sys
+from collections import Counter
+from pathlib import Path
+from typing import Any, Iterator
+
+import random_expressions
+import random_stacks
+
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tests"))
+from support import FIXTURES, main, run, temporary_directory  # noqa: E402
+
+
+class Trial:
+    """A scratch directory in which both programs run."""
+
+    def __init__(self, tool: str, files: dict[str, str]) -> None:
+        self.tool, self.holder = tool, temporary_directory()
+        self.directory = self.holder.name
+        for name, text in files.items():
+            Path(self.directory, name).parent.mkdir(parents=True, exist_ok=True)
+            Path(self.directory, name).write_text(text, encoding="utf-8")
+        self.real("init")
+
+    def real(self, *words: str, may_fail: bool = False) -> subprocess.CompletedProcess[str]:
+        """Run the real tool."""
+        done = subprocess.run([self.tool, words[0], "-no-color", *words[1:]], cwd=self.directory, capture_output=True,
+                              encoding="utf-8", stdin=subprocess.DEVNULL)
+        if done.returncode and not may_fail:
+            sys.exit(f"{self.tool} {' '.join(words)} failed:\n{done.stderr[:3000]}")
+        return done
+
+    def ours(self, *words: str) -> Any:
+        """Return an answer of minigraph."""
+        return json.loads(run(self.directory, *words, "-json").out)
+
+
+def expressions(tool: str, seeds: range) -> Iterator[str]:
+    """A known value has to be the real one, and one that is "unknown until apply" has to be unknown."""
+    for start in range(0, len(seeds), 500):
+        codes = [random_expressions.expression(random.Random(seed)) for seed in seeds[start:start + 500]]
+        trial = Trial(tool, {"main.tf": random_expressions.SCOPE + "".join(
+            f'output "o{number}" {{\n  value = try(jsonencode({code}), "error")\n}}\n' for number, code in enumerate(codes))})
+        trial.real("plan", "-out=p")
+        planned = json.loads(trial.real("show", "-json", "p").stdout)["output_changes"]
+        root = main.root_instance(main.load_config(trial.directory))
+        for number, code in enumerate(codes):
+            real, ours = planned[f"o{number}"].get("after"), root.value_of(root.config.blocks[f"output.o{number}"])
+            if ours == real or isinstance(ours, main.Unknown) and real is None:
+                yield "same"
+            elif isinstance(ours, main.Unknown) and (not ours.origin.resource or real == "error"):
+                yield "left open"
+            else:
+                yield f"wrong: {code} is {real}, not {ours}"
+
+
+def instances(tool: str, seeds: range) -> Iterator[str]:
+    """The instances are those of the plan, and review warns only of a stack that cannot be planned."""
+    for seed in seeds:
+        trial = Trial(tool, random_stacks.module(random.Random(seed), 2, random_stacks.REPEATS + random_stacks.RISKY))
+        warned = any(each["rule"] == "unknown-until-apply" for each in trial.ours("review")["findings"])
+        if trial.real("plan", "-out=p", may_fail=True).returncode:
+            yield "both refuse" if warned else "refused by the real tool alone"
+            continue
+        planned = [each["address"] for each in json.loads(trial.real("show", "-json", "p").stdout).get("resource_changes", ())]
+        ours = trial.ours("order")["instances"]
+        decided = {address for address in planned if ours[main.without_keys(address)] is not None}
+        if warned or decided != {address for found in ours.values() for address in found or ()}:
+            yield f"wrong: seed {seed}"
+        else:
+            yield "left open" if None in ours.values() else "same"
+
+
+def plans(tool: str, seeds: range) -> Iterator[str]:
+    """A first plan, a change or a destroy has the order that "graph -plan" draws."""
+    for seed in seeds:
+        trial = Trial(tool, random_stacks.module(random.Random(seed), 2, random_stacks.REPEATS))
+        options = [[], ["-var=round=1"], ["-var=round=1", "-var=n=1"], ["-destroy"]][seed % 4]
+        if options:
+            trial.real("apply", "-auto-approve")
+        if "Error: Cycle" in trial.real("plan", "-out=p", *options, may_fail=True).stderr:
+            yield "both refuse" if "Cycle" in run(trial.directory, "order", "-plan=p").err else f"wrong: seed {seed} has a loop"
+            continue
+        real: main.Deps = {}
+        for edge in re.findall(r'"\[root\] (.*)" -> "\[root\] (.*)"', trial.real("graph", "-plan=p").stdout):
+            node, need = (re.sub(r" deposed \w+|\\", "", name) for name in edge)
+            real.setdefault(node, set()).add(need)
+        drawn = trial.ours("graph", "-plan=p")
+        steps = {node["address"] for node in drawn["nodes"]}
+        reduced = main.transitive_reduction(main.contract(real, steps))
+        differing = {(node, need) for node in reduced for need in reduced[node]} ^ {
+            (edge["address"], edge["needs"]) for edge in drawn["edges"]}
+        yield f"wrong: seed {seed}, {min(differing)}" if differing else "same"
+
+
+def handovers(tool: str, seeds: range) -> Iterator[str]:
+    """Each program finds nothing to change in the demo that the other one applied, and can destroy it."""
+    for seed in seeds:
+        trial = Trial(tool, {"main.tf.json": (FIXTURES / "demo" / "main.tf.json").read_text(encoding="utf-8")})
+        steps = [("apply", "-auto-approve"), ("plan", "-detailed-exitcode"), ("destroy", "-auto-approve")]
+        statuses = [run(trial.directory, *words).status if (words[0] == "apply") == (seed % 2 == 0)
+                    else trial.real(*words, may_fail=True).returncode for words in steps]
+        yield "same" if statuses == [0, 0, 0] and not trial.real("show", "-json").stdout.count('"address"') else (
+            f"wrong: seed {seed}, statuses {statuses}")
+
+
+def command() -> int:
+    """Run the comparisons. The status is 1 if any answer was wrong, or if none was confirmed."""
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
+    parser.add_argument("--tool", default="tofu")
+    parser.add_argument("--seed", type=int, default=0)
+    parser.add_argument("kinds", nargs="*", default=["expressions=2000", "instances=20", "plans=20", "handovers=2"])
+    given, status = parser.parse_args(), 0
+    if not shutil.which(given.tool):
+        parser.error(f"{given.tool} is not on PATH")
+    for kind, number in (each.split("=") for each in given.kinds):
+        compare = {"expressions": expressions, "instances": instances, "plans": plans, "handovers": handovers}[kind]
+        counts: Counter[str] = Counter()
+        for verdict in compare(given.tool, range(given.seed, given.seed + int(number))):
+            counts[verdict.partition(":")[0]] += 1
+            if verdict.startswith("wrong"):
+                print(verdict)
+        print(f"{kind}: " + ", ".join(f"{count} {verdict}" for verdict, count in counts.most_common()), flush=True)
+        if counts["wrong"] or not counts["same"]:
+            status = 1
+    return status
+
+
+if __name__ == "__main__":
+    sys.exit(command())
