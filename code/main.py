@@ -5970,6 +5970,10 @@ def config_graph(config: Config) -> tuple[Deps, Causes]:
     return deps, causes
 
 
+# The questions about a change need the graph of each revision many times, and only read it.
+shared_graph = cached_for_one_command(config_graph)
+
+
 def certain(deps: Deps, causes: Causes) -> Deps:
     """Return the graph without the edges that are only guessed for missing modules."""
     return {**deps, **causes.missing} if causes.missing else deps
@@ -10555,8 +10559,8 @@ def planned_inputs(plan: RealPlan, directory: str) -> Inputs:
 
 def planned_configuration(config: Config, tool: Tool = ANY_TOOL) -> PlannedConfig:
     """Return the graph of a configuration, with extra nodes for instances such as aws_x.y[0]."""
-    deps, causes = config_graph(config)
-    deps = certain(deps, causes)
+    deps, causes = shared_graph(config)
+    deps = dict(certain(deps, causes))
     found = PlannedConfig(deps, {}, {}, causes)
     for scope in causes.scopes.values():
         sources = provider_sources(scope.config)
@@ -12879,7 +12883,8 @@ def removed_too_early(review: PlanReview) -> Iterator[Finding]:
 
 def gone_while_used(review: PlanReview) -> Iterator[Finding]:
     """Yield a finding for each object that is destroyed and recreated while others use it."""
-    found = []
+    found, graph = [], review.graph
+    needed_by = invert(graph.deps)
     for change in real_changes(review.plan, "delete, create"):
         users = [user for user in review.users(change, "update", "no-op")
                  if change.block in review.direct.get(user.block, ())]
@@ -12887,8 +12892,7 @@ def gone_while_used(review: PlanReview) -> Iterator[Finding]:
             continue
         silent = [user.address for user in users if user.action == "no-op"]
         names = silent + [user.address for user in users if user.action == "update"]
-        graph = review.graph
-        after = reachable(invert(graph.deps), destroy_node(change.address))
+        after = reachable(needed_by, destroy_node(change.address))
         steps = len(after & reachable(graph.deps, change.address) & graph.steps.keys())
         message = f"{change.address} is gone while in use by {some(names)}: it is destroyed first"
         message += f" and recreated {steps} other steps later" if steps > 1 else ", then recreated"
@@ -14846,7 +14850,7 @@ class Forecast:
         self.old, self.new = roots = [*map(ForecastInstance, (old, new), inputs)]
         self.new.work.steps += self.old.work.steps
         self.old.work, self.old.forecast, self.new.forecast = self.new.work, self, self
-        self.graphs = [config_graph(old), config_graph(new)]
+        self.graphs = [shared_graph(old), shared_graph(new)]
         then, now = (written_forms(causes, root) for root, (_, causes) in zip(roots, self.graphs))
         old_blocks, self.blocks = (
             [node for node in sorted(deps) if is_resource(node) or node in causes.missing]
@@ -14991,6 +14995,8 @@ class Forecast:
         forgotten = [name for name, settings in removed_blocks(self.new.config).items()
                      if settings.get("destroy", self.tool.destroys_removed) is False]
         for start, former in self.objects.items():
+            if start.block not in self.affected:
+                continue
             kept, end, then = self.kept(start), self.moved[start], open_switches(former)
             body = term_of(self.new, kept or end)
             now = open_switches(body) if body else []
@@ -15001,7 +15007,7 @@ class Forecast:
                     str(end), "forget" if is_forgotten else "delete",
                     reason="" if body else BLOCK_GONE[0], doubt=MAY_EXIST if then else ""),
                     former, None)
-            elif body and start.block in self.affected and (now or SOME_KEY in start.keys) and (
+            elif body and (now or SOME_KEY in start.keys) and (
                     value_symbol(then) != value_symbol(now)):
                 yield self.with_attributes(Planned(str(kept), "delete", doubt=MAY_HAPPEN), former,
                                            None)
@@ -15014,8 +15020,9 @@ class Forecast:
         changes, drift = {}, []
         for (address, body), change in zip(bodies.items(), [*map(self.change, bodies)]):
             is_read = body.block.kind == "data" and change.action == "no-op"
-            change = self.with_attributes(
-                change, term_of(self.old, address) if is_read else self.former(address), body)
+            if address.block in self.affected or address in self.asked:
+                change = self.with_attributes(
+                    change, term_of(self.old, address) if is_read else self.former(address), body)
             if not is_read:
                 changes[change.address] = change
             elif change.before != change.after:
@@ -15072,7 +15079,7 @@ def completed_text(plan: RealPlan, config: Config, old: Optional[Config]) -> Rea
         for found in instances_of(root_instance(config)).values() if isinstance(found, list)
         for address in found for known in [plan.objects.get(address, Recorded()).attributes]
         if address not in listed and is_resource(address) and not is_data(address)]
-    graphs = [config_graph(each) for each in (old or config, config)]
+    graphs = [shared_graph(each) for each in (old or config, config)]
     lacking = [each.address for each in plan.changes
                if each.action not in ("delete", "forget") and each.block not in graphs[1][0]]
     if lacking:
@@ -16333,7 +16340,7 @@ def review_config(config: Config, losses: Sequence[Located] = (),
     ``losses`` are the findings on what a change destroys, which a comment can silence too, unless
     the ``old`` revision had it already.
     """
-    deps, causes = config_graph(config)
+    deps, causes = shared_graph(config)
     survey, ignored = Survey(deps, causes), ignored_lines(config)
     starts = {file_and_line(block.spot, config) for scope in causes.scopes.values() if ignored
               for block in scope.config.blocks.values()}
@@ -17583,20 +17590,17 @@ class OrderChange(NamedTuple):
 
 def order_change(old: Config, new: Config) -> OrderChange:
     """Compare two versions of a configuration and return how their dependencies differ."""
-    after, before = config_graph(new), config_graph(old)
+    after, before = shared_graph(new), shared_graph(old)
     moves = indexed_moves(new)
     renamed = {node: moved_block(node, moves) for node in before[0] if moves}
     graphs: list[Deps] = []
-    edges: list[dict[Edge, Told]] = []
-    for config, (deps, causes), names in (
-            (old, before, renamed), (new, after, {})):
+    edges: list[dict[Edge, Use]] = []
+    for (deps, causes), names in ((before, renamed), (after, {})):
         deciding = {node for node in deps if is_resource(node)}.union(causes.missing)
         leading = reachable(invert(deps), *deciding) | deciding  # resources and their dependents
-        told = [Told(names.get(node, node), names.get(need, need),
-                     cause_text(causes[node, need], config))
-                for node, found in deps.items() for need in found & leading
-                if (node, need) in causes.uses]
-        edges.append({(edge.address, edge.needs): edge for edge in told})
+        edges.append({(names.get(node, node), names.get(need, need)): causes.uses[node, need]
+                      for node, found in deps.items() for need in found & leading
+                      if (node, need) in causes.uses})
         graphs.append({names.get(node, node): {names.get(need, need) for need in found}
                        for node, found in deps.items()})
     both = sorted(node for node in graphs[0].keys() & graphs[1].keys() if is_resource(node))
@@ -17611,7 +17615,8 @@ def order_change(old: Config, new: Config) -> OrderChange:
     added, removed = (sorted(node for node in one.keys() - other.keys() - ends if is_resource(node))
                       for one, other in (graphs[::-1], graphs))
     return OrderChange(
-        [edges[1][edge] for edge in sorted(came)], [edges[0][edge] for edge in sorted(gone)],
+        [Told(*edge, cause_text(cause_from(edges[1][edge]), new)) for edge in sorted(came)],
+        [Told(*edge, cause_text(cause_from(edges[0][edge]), old)) for edge in sorted(gone)],
         waits[0], waits[1], added, removed)
 
 
@@ -17648,7 +17653,7 @@ def new_errors(now: list[Diagnostic], then: list[Diagnostic]) -> list[Diagnostic
 
 def validation_errors(config: Config) -> list[Diagnostic]:
     """Return the errors in a stack and its inputs, except for loops and empty submodules."""
-    found = check_config(config, config_graph(config)[1]) + input_problems(root_instance(config))
+    found = check_config(config, shared_graph(config)[1]) + input_problems(root_instance(config))
     return [item for item in errors_among(found) if item.spot not in config.unfetched]
 
 
@@ -17901,6 +17906,19 @@ def cause_of_change(way: WayBack, change: Planned, edits: list[Edit]) -> str:
     return f"{name} {old_and_new(way, lead, is_secret, '->')} ({place})"
 
 
+class AskedChange(NamedTuple):
+    """A plan or a forecast, with its configuration and the one before it, if -since names that."""
+
+    plan: RealPlan
+    planned: PlannedConfig
+    old: Optional[Config]
+
+    @property
+    def config(self) -> Config:
+        """The root module after the change."""
+        return self.planned.causes.scopes[""].config
+
+
 class StackPair:
     """A stack before and after a change. ``former`` is its old directory, or "" if it is new."""
 
@@ -17910,7 +17928,7 @@ class StackPair:
         self.files = {touch.file for touch in change.touches.get(stack, ())}
         self.not_compared: list[NotCompared] = []
         self.read: set[str] = set()  # the files that the forecasts have seen
-        self.ways: dict[str, WayBack] = {}  # the forecast for each file of variables, or for ""
+        self.forecasts: dict[str, AskedChange] = {}  # one for each file of variables, or for ""
         self.errors: list[Diagnostic] = []  # those that the change brings in its inputs
         self.old = self.new = self.nothing = load_config(stack, {"": {}})
         try:
@@ -18008,23 +18026,25 @@ class StackPair:
         forecast = Forecast(old, new, (old.inputs, inputs), tool, bool(data))
         plan = forecast.plan()
         has_values = any(each.source for each in old.inputs.variables.values())
-        if self.ways and not var_file:
+        if self.forecasts and not var_file:
             # Only what no file shows is news. And nothing says that anyone runs the bare defaults.
             shown = {(each.block if not has_values else each.address, each.action)
-                     for way in self.ways.values() for each in way.objects.values()}
+                     for other in self.forecasts.values() for each in other.plan.changes}
             is_used = has_values or not self.old.inputs.unchosen
             plan.changes[:] = [
                 each if is_used else each._replace(doubt=MAY_HAPPEN) for each in plan.changes
                 if shown.isdisjoint([(each.block, each.action), (each.address, each.action)])]
-        elif old.sources and not (has_values or backend_block(old) or any(old.of_kind("provider"))
-                                  or os.path.exists(os.path.join(self.stack, "terraform.tfstate"))):
+        elif not (has_values or backend_block(old) or any(old.of_kind("provider"))
+                  or os.path.exists(os.path.join(self.stack, "terraform.tfstate"))) and any(
+                repetition_of(block) for scope in scopes_in(old)
+                for block in scope.config.blocks.values()):
             # A module's callers choose its values, so the blocks that are off by default count too.
             blocks = {each.block for each in plan.changes}
             every = Forecast(old, new, [reviewed_root(side, True).inputs for side in (old, new)],
                              tool, bool(data)).plan()
             plan = plan._replace(dormant=[each for each in every.changes if each.block not in blocks
                                           and each.action in ("create", "delete")])
-        self.ways[var_file] = WayBack(plan, planned_configuration(new, tool), old)
+        self.forecasts[var_file] = AskedChange(plan, planned_configuration(new, tool), old)
         for side in (old, new):
             self.read.update(map(side.inputs.disk.real, side.inputs.files.asked))
         if forecast.new.work.has_missed_file and (unread := sorted(data - self.read)):
@@ -18032,6 +18052,11 @@ class StackPair:
                            f" {some([*map(self.change.new.name, unread)], 2)}.")
         for address, reason, fix in blind_spots(forecast, plan, lock.body):
             self.leave_out(address, reason, fix)
+
+    @functools.cached_property
+    def ways(self) -> dict[str, WayBack]:
+        """The forecasts with their causes."""
+        return {name: WayBack(*each) for name, each in self.forecasts.items()}
 
     @functools.cached_property
     def changes(self) -> list[ToldChange]:
@@ -21358,19 +21383,6 @@ def same_blocks(*configs: Config) -> bool:
                 for config in configs}) == 1
 
 
-class AskedChange(NamedTuple):
-    """A plan or a forecast, with its configuration and the one before it, if -since names that."""
-
-    plan: RealPlan
-    planned: PlannedConfig
-    old: Optional[Config]
-
-    @property
-    def config(self) -> Config:
-        """The root module after the change."""
-        return self.planned.causes.scopes[""].config
-
-
 def asked_change(context: Setting) -> AskedChange:
     """Return what -plan and -since ask about. It is read only once, as it may come from a pipe."""
     if "change" not in context.kept:
@@ -21417,22 +21429,21 @@ def forecast_here(context: Setting) -> AskedChange:
         raise ConfigError("No configuration files", what_is_here(change.new.top))
     errors = validation_errors(pair.new)
     errors = pair.errors + (errors and new_errors(errors, validation_errors(pair.old)))
-    cycle = cycle_error(pair.new, *config_graph(pair.new))
-    if errors or cycle and not cycle_error(pair.old, *config_graph(pair.old)):
+    cycle = cycle_error(pair.new, *shared_graph(pair.new))
+    if errors or cycle and not cycle_error(pair.old, *shared_graph(pair.old)):
         raise cycle or ConfigError(errors)
-    sizes = Counter(each.var_file for each in pair.changes)
-    name = max(pair.ways, key=sizes.__getitem__, default="")
+    sizes = Counter(name for name, found in pair.forecasts.items()
+                    for each in found.plan.changes if each.action != "no-op")
+    name = max(pair.forecasts, key=sizes.__getitem__, default="")
     notes = [f"This is a forecast, if {since} is what was applied."]
     if name or len(sizes) > 1:
         notes.append(f"It is for {name or 'the default values'}. Choose a file with -var-file.")
     notes += [f"Not compared: {left_out_text(each)}" for each in change.not_compared()]
-    if not pair.ways:
-        return AskedChange(RealPlan([], {}, {}, [], notes), planned_configuration(pair.new), None)
-    facts = pair.ways[name].facts
-    if not all(each.sure for each in pair.changes if each.var_file == name):
+    plan, planned, old = pair.forecasts.get(name) or (
+        RealPlan([], {}, {}, [], []), planned_configuration(pair.new), None)
+    if any(each.doubt for each in plan.changes):
         notes.append("Only a real plan can tell whether what is marked with (?) will happen.")
-    return AskedChange(facts.plan._replace(notes=notes), pair.ways[name].config,
-                       facts.old.config if facts.old else None)
+    return AskedChange(plan._replace(notes=notes), planned, old)
 
 
 def missing_note(missing: Collection[str]) -> str:
@@ -21722,7 +21733,7 @@ def cmd_graph(context: Setting) -> int:
         if context.is_about_change:
             change = asked_change(context)
             changes = told_changes(WayBack(*change))
-            drawn = drawn._replace(written=(change.config, *config_graph(change.config)))
+            drawn = drawn._replace(written=(change.config, *shared_graph(change.config)))
         context.view.write(render_page(drawn._replace(deps=deps), drawn.deps, changes,
                                        options["full"]))
         return status
@@ -22321,7 +22332,7 @@ class DiffAnswer(NamedTuple):
 def stack_diff(pair: StackPair, since: str, whole: bool,
                not_compared: Sequence[NotCompared]) -> DiffAnswer:
     """Return the difference between two revisions of a stack."""
-    earlier, causes = reading_errors(pair.old), config_graph(pair.new)[1]
+    earlier, causes = reading_errors(pair.old), shared_graph(pair.new)[1]
     is_there = pair.new.sources and not is_unreadable(pair.new)
     order = order_change(pair.old if is_there else pair.new, pair.new)
     findings = [each for each in merged_reviews([(pair.directory, pair.review)]).findings
