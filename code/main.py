@@ -2447,7 +2447,8 @@ def same(left: Value, right: Value) -> bool:
     return bool(left == right) and is_known(left) and type_of(left) == type_of(right)
 
 
-SECRET_NAME = lazy_pattern("passw|secret|token|private_key|credential", re.IGNORECASE)
+SECRET_NAME = lazy_pattern(
+    "passw|secret|token|(private|shared|access|api)_key|credential|_sensitive", re.IGNORECASE)
 HIDDEN_VALUE = "(sensitive value)"
 MOST_SHOWN = 60  # values with more characters than this are truncated
 
@@ -3216,6 +3217,12 @@ def yaml_scalar(text: str) -> Value:
     return YAML_WORDS.get(text, composed(text))
 
 
+@cached_for_one_command  # each instance and both revisions may read the same file
+def decode_yaml(text: str) -> Value:
+    """Return the result of yamldecode()."""
+    return YamlReader(text).document()
+
+
 def decode_json(text: str) -> Value:
     """Return the result of jsondecode()."""
     try:
@@ -3730,7 +3737,7 @@ FUNCTIONS: dict[str, Function] = {
     "uuidv5": Function("string string", STRING, named_uuid),
     "values": Function("map", ANY, lambda table: list_from(
         table, map(table.get, sorted(table)), getattr(table, "element", ANY)), "outline"),
-    "yamldecode": Function("string", ANY, lambda text: YamlReader(text).document()),
+    "yamldecode": Function("string", ANY, decode_yaml),
     "zipmap": Function("strings sequence", ANY, zipped, "outline")}
 # These only move elements around, so a sensitive element does not make the others sensitive.
 KEEPING_MARKS = {"coalesce", "coalescelist", "concat", "element", "flatten", "keys", "length",
@@ -4144,6 +4151,12 @@ class Evaluator:
         if unmarked(items) is None:
             require(not isinstance(sample_of(items), list), "a list that is not null")
             return []
+        if bound and node.value and not any(used.whole[0] in bound for used in references_in(node)):
+            key, doubts = (self, node.text), self.work.doubts  # it is the same for each instance
+            if key not in self.work.values:
+                self.work.values[key] = self.compute(node), self.work.doubts - doubts
+            self.work.doubts += self.work.values[key][1]
+            return self.work.values[key][0]
         found = [self.compute(each, {**bound, "*": item})
                  for item in (items if isinstance(items, list) else [items])]
         if isinstance(items, ListValue):
@@ -5077,8 +5090,11 @@ class Term(NamedTuple):
                 whole = self.module.value_of(self.block)
             else:
                 is_encoded = self.steps and self.calls("jsonencode")
-                whole = self.module.compute(self.node.parts[0] if is_encoded else self.node,
-                                            self.bound)
+                whole = partial(self.module.compute,
+                                self.node.parts[0] if is_encoded else self.node, self.bound)
+                # Each instance may ask for another part of the same large value.
+                whole = whole() if self.bound or not self.steps else self.module.work.remembered(
+                    self._replace(steps=()).identity, NO_ORIGIN.name, whole)
             with suppress(InvalidValue):
                 return follow(whole, self.steps)
             return None
@@ -7748,8 +7764,9 @@ def check_config(config: Config, causes: Causes, values: bool = True) -> list[Di
         problems = module.problems + check_names(module)
         known = {item.spot._replace(near="") for item in problems if item.spot}
         found += problems
-        if values:
-            found += [item for item in check_values(module) if item.spot not in known]
+        with suppress(CycleError):  # a loop has no values, and ``cycle_error`` reports it
+            found += [item for item in check_values(module)
+                      if item.spot not in known] if values else []
     return placed(found, config.sources)
 
 
@@ -10844,6 +10861,7 @@ def rule_between(graph: StepGraph, name: str, other: str) -> str:
 #   sets       the order of the elements does not count
 #   renews     an update makes these attributes unknown
 #   id         the argument that is also the id
+#   secret     the provider's schema calls these arguments, or a part of them, sensitive
 TYPE_TABLE = """
 aws | version 6.46.0 | always region | kept region
 aws_accessanalyzer_analyzer | tagged | always analyzer_name configuration type | defaults
@@ -10851,7 +10869,7 @@ aws_accessanalyzer_analyzer | tagged | always analyzer_name configuration type |
 aws_acm_certificate | tagged | always certificate_authority_arn domain_name key_algorithm
     subject_alternative_names validation_method validation_option | kept domain_name key_algorithm
     options subject_alternative_names validation_method | sets subject_alternative_names
-    validation_option
+    validation_option | secret private_key
 aws_acm_certificate_validation | always certificate_arn validation_record_fqdns | sets
     validation_record_fqdns
 aws_acmpca_certificate_authority | tagged | always certificate_authority_configuration
@@ -10883,8 +10901,9 @@ aws_alb_listener | tagged | always load_balancer_arn | kept mutual_authenticatio
     routing_http_response_content_security_policy_header_value routing_http_response_server_enabled
     routing_http_response_strict_transport_security_header_value
     routing_http_response_x_content_type_options_header_value
-    routing_http_response_x_frame_options_header_value ssl_policy tcp_idle_timeout_seconds
-aws_alb_listener_rule | tagged | always listener_arn | kept priority
+    routing_http_response_x_frame_options_header_value ssl_policy tcp_idle_timeout_seconds | secret
+    default_action
+aws_alb_listener_rule | tagged | always listener_arn | kept priority | secret action
 aws_alb_target_group | unique | tagged | always ip_address_type name name_prefix port protocol
     target_control_port target_type vpc_id | sometimes protocol_version | kept
     connection_termination health_check ip_address_type load_balancing_algorithm_type
@@ -10895,7 +10914,8 @@ aws_api_gateway_base_path_mapping | always domain_name
 aws_api_gateway_deployment | always rest_api_id triggers variables
 aws_api_gateway_domain_name | tagged | always certificate_body certificate_chain
     certificate_private_key domain_name | kept endpoint_configuration
-    ownership_verification_certificate_arn routing_mode security_policy
+    ownership_verification_certificate_arn routing_mode security_policy | secret
+    certificate_private_key
 aws_api_gateway_integration | always credentials http_method integration_http_method
     passthrough_behavior resource_id rest_api_id type | kept cache_namespace passthrough_behavior
     response_transfer_mode | defaults connection_type=INTERNET timeout_milliseconds=29000
@@ -10985,6 +11005,7 @@ aws_db_instance | data | unique | tagged | always availability_zone backup_targe
     performance_insights_kms_key_id performance_insights_retention_period port replica_mode
     snapshot_identifier storage_throughput storage_type timezone username vpc_security_group_ids
     | defaults auto_minor_version_upgrade=true delete_automated_backups=true snapshot_identifier=
+    | secret password password_wo
 aws_db_option_group | unique | tagged | always engine_name major_engine_version name name_prefix
     option_group_description | kept name name_prefix option_group_description
 aws_db_parameter_group | unique | tagged | always description family name name_prefix | kept
@@ -11000,7 +11021,7 @@ aws_docdb_cluster | data | unique | tagged | always availability_zones cluster_i
     cluster_members db_cluster_parameter_group_name db_subnet_group_name engine_version kms_key_id
     master_username network_type preferred_backup_window preferred_maintenance_window
     vpc_security_group_ids | defaults backup_retention_period=1 engine=docdb port=27017 | sets
-    availability_zones | id cluster_identifier
+    availability_zones | id cluster_identifier | secret master_password
 aws_dynamodb_table | data | unique | tagged | always hash_key local_secondary_index.name name
     range_key restore_date_time restore_to_latest_time | sometimes
     local_secondary_index.non_key_attributes local_secondary_index.projection_type
@@ -11091,7 +11112,7 @@ aws_elasticache_replication_group | data | unique | tagged | always at_rest_encr
     node_group_configuration.replica_outpost_arns node_type num_cache_clusters num_node_groups
     parameter_group_name replicas_per_node_group security_group_ids security_group_names
     snapshot_window subnet_group_name transit_encryption_enabled transit_encryption_mode | sets
-    node_group_configuration security_group_names snapshot_arns
+    node_group_configuration security_group_names snapshot_arns | secret auth_token
 aws_elasticache_serverless_cache | data | unique | tagged | always kms_key_id name
     snapshot_arns_to_restore subnet_ids | sometimes engine major_engine_version | kept
     daily_snapshot_time description major_engine_version security_group_ids snapshot_retention_limit
@@ -11102,7 +11123,7 @@ aws_elasticsearch_domain | data | unique | tagged | always advanced_security_opt
     vpc_options | kept access_policies advanced_options advanced_security_options auto_tune_options
     cluster_config domain_endpoint_options ebs_options encrypt_at_rest encrypt_at_rest.kms_key_id
     node_to_node_encryption | defaults elasticsearch_version=1.5 | sets
-    vpc_options.security_group_ids vpc_options.subnet_ids
+    vpc_options.security_group_ids vpc_options.subnet_ids | secret advanced_security_options
 aws_elb | unique | tagged | always internal name name_prefix | sometimes subnets | kept
     availability_zones health_check instances internal name name_prefix security_groups
     source_security_group subnets | defaults connection_draining_timeout=300
@@ -11126,7 +11147,7 @@ aws_fsx_ontap_file_system | data | tagged | always deployment_type endpoint_ip_a
     throughput_capacity_per_ha_pair | kept daily_automatic_backup_start_time disk_iops_configuration
     endpoint_ip_address_range ha_pairs kms_key_id route_table_ids throughput_capacity
     throughput_capacity_per_ha_pair weekly_maintenance_start_time | defaults storage_type=SSD | sets
-    security_group_ids
+    security_group_ids | secret fsx_admin_password
 aws_fsx_openzfs_file_system | data | tagged | always backup_id deployment_type
     endpoint_ip_address_range kms_key_id preferred_subnet_id
     root_volume_configuration.copy_tags_to_snapshots security_group_ids storage_type subnet_ids
@@ -11138,7 +11159,8 @@ aws_fsx_windows_file_system | data | tagged | always active_directory_id backup_
     storage_type subnet_ids | kept audit_log_configuration daily_automatic_backup_start_time
     disk_iops_configuration kms_key_id preferred_subnet_id storage_capacity
     weekly_maintenance_start_time | defaults automatic_backup_retention_days=7
-    deployment_type=SINGLE_AZ_1 storage_type=SSD | sets security_group_ids
+    deployment_type=SINGLE_AZ_1 storage_type=SSD | sets security_group_ids | secret
+    self_managed_active_directory
 aws_glacier_vault | data | unique | tagged | always name
 aws_glue_catalog_database | unique | tagged | always catalog_id name | sometimes target_database
     | kept catalog_id create_table_default_permission location_uri
@@ -11234,7 +11256,8 @@ aws_kinesis_firehose_delivery_stream | unique | tagged | always destination
     opensearch_configuration.vpc_config.security_group_ids
     opensearch_configuration.vpc_config.subnet_ids
     opensearchserverless_configuration.vpc_config.security_group_ids
-    opensearchserverless_configuration.vpc_config.subnet_ids
+    opensearchserverless_configuration.vpc_config.subnet_ids | secret http_endpoint_configuration
+    redshift_configuration snowflake_configuration
 aws_kinesis_stream | data | unique | tagged | always name | kept arn max_record_size_in_kib
     stream_mode_details | defaults encryption_type=NONE retention_period=24
 aws_kms_alias | unique | always name name_prefix | kept name name_prefix | id name
@@ -11303,9 +11326,10 @@ aws_lb_listener | tagged | always load_balancer_arn | kept mutual_authentication
     routing_http_response_content_security_policy_header_value routing_http_response_server_enabled
     routing_http_response_strict_transport_security_header_value
     routing_http_response_x_content_type_options_header_value
-    routing_http_response_x_frame_options_header_value ssl_policy tcp_idle_timeout_seconds
+    routing_http_response_x_frame_options_header_value ssl_policy tcp_idle_timeout_seconds | secret
+    default_action
 aws_lb_listener_certificate | always certificate_arn listener_arn
-aws_lb_listener_rule | tagged | always listener_arn | kept priority
+aws_lb_listener_rule | tagged | always listener_arn | kept priority | secret action
 aws_lb_target_group | unique | tagged | always ip_address_type name name_prefix port protocol
     target_control_port target_type vpc_id | sometimes protocol_version | kept
     connection_termination health_check ip_address_type load_balancing_algorithm_type
@@ -11325,6 +11349,7 @@ aws_mq_broker | data | unique | tagged | always broker_name data_replication_pri
     ldap_server_metadata | kept authentication_strategy configuration data_replication_mode
     encryption_options.kms_key_id maintenance_window_start_time storage_type subnet_ids | defaults
     deployment_mode=SINGLE_INSTANCE encryption_options.use_aws_owned_key=true | sets subnet_ids
+    | secret ldap_server_metadata user
 aws_msk_cluster | data | unique | tagged | always broker_node_group_info.az_distribution
     broker_node_group_info.client_subnets broker_node_group_info.security_groups cluster_name
     encryption_info.encryption_at_rest_kms_key_arn encryption_info.encryption_in_transit.in_cluster
@@ -11374,7 +11399,7 @@ aws_opensearch_domain | data | unique | tagged | always domain_name | sometimes
     deployment_strategy_options domain_endpoint_options ebs_options encrypt_at_rest
     encrypt_at_rest.kms_key_id engine_version ip_address_type node_to_node_encryption
     off_peak_window_options software_update_options | sets vpc_options.security_group_ids
-    vpc_options.subnet_ids
+    vpc_options.subnet_ids | secret advanced_security_options
 aws_organizations_account | tagged | always email iam_user_access_to_billing role_name | kept
     parent_id
 aws_organizations_organization | sometimes feature_set | defaults feature_set=ALL
@@ -11391,7 +11416,7 @@ aws_rds_cluster | data | unique | tagged | always availability_zones cluster_ide
     network_type performance_insights_kms_key_id performance_insights_retention_period port
     preferred_backup_window preferred_maintenance_window storage_encrypted storage_type
     vpc_security_group_ids | defaults delete_automated_backups=true engine_mode=provisioned | sets
-    availability_zones | id cluster_identifier
+    availability_zones | id cluster_identifier | secret master_password master_password_wo
 aws_rds_cluster_instance | unique | tagged | always availability_zone cluster_identifier
     custom_iam_instance_profile db_subnet_group_name engine identifier identifier_prefix | kept
     apply_immediately availability_zone ca_cert_identifier db_parameter_group_name
@@ -11409,9 +11434,10 @@ aws_redshift_cluster | data | unique | tagged | always cluster_identifier cluste
     vpc_security_group_ids | defaults allow_version_upgrade=true
     automated_snapshot_retention_period=1 cluster_version=1.0 encrypted=true
     maintenance_track_name=current manual_snapshot_retention_period=-1 number_of_nodes=1 port=5439
-    | id cluster_identifier
+    | id cluster_identifier | secret master_password master_password_wo
 aws_redshiftserverless_namespace | data | unique | tagged | always db_name namespace_name | kept
-    admin_password_secret_kms_key_id admin_username db_name iam_roles kms_key_id
+    admin_password_secret_kms_key_id admin_username db_name iam_roles kms_key_id | secret
+    admin_user_password admin_username
 aws_route | always destination_cidr_block destination_ipv6_cidr_block destination_prefix_list_id
     route_table_id | kept network_interface_id
 aws_route53_health_check | tagged | always measure_latency reference_name request_interval
@@ -11439,7 +11465,7 @@ aws_s3_bucket_object | tagged | always bucket key | kept bucket_key_enabled cont
 aws_s3_bucket_ownership_controls | always bucket | id bucket
 aws_s3_bucket_policy | always bucket | id bucket
 aws_s3_bucket_public_access_block | always bucket | id bucket
-aws_s3_bucket_replication_configuration | always bucket
+aws_s3_bucket_replication_configuration | always bucket | secret token
 aws_s3_bucket_server_side_encryption_configuration | always bucket | sometimes expected_bucket_owner
 aws_s3_bucket_versioning | always bucket | sometimes expected_bucket_owner
 aws_s3_bucket_website_configuration | always bucket | sometimes expected_bucket_owner | kept
@@ -11451,7 +11477,8 @@ aws_scheduler_schedule | unique | always group_name name name_prefix | kept acti
 aws_secretsmanager_secret | data | unique | tagged | always name name_prefix | kept name name_prefix
     policy replica | defaults recovery_window_in_days=30
 aws_secretsmanager_secret_version | always secret_binary secret_id secret_string | sometimes
-    secret_string_wo secret_string_wo_version | kept secret_string version_stages
+    secret_string_wo secret_string_wo_version | kept secret_string version_stages | secret
+    secret_binary secret_string secret_string_wo
 aws_security_group | unique | tagged | always description name name_prefix vpc_id | kept description
     egress ingress name name_prefix vpc_id
 aws_security_group_rule | always cidr_blocks from_port ipv6_cidr_blocks prefix_list_ids
@@ -11474,7 +11501,7 @@ aws_sqs_queue | data | unique | tagged | always fifo_queue name name_prefix | ke
     max_message_size=262144 message_retention_seconds=345600 visibility_timeout_seconds=30
 aws_sqs_queue_policy | always queue_url
 aws_ssm_parameter | unique | tagged | always data_type name | sometimes tier | kept arn data_type
-    insecure_value key_id tier value | id name
+    insecure_value key_id tier value | id name | secret value value_wo
 aws_ssoadmin_account_assignment | always instance_arn permission_set_arn principal_id principal_type
     target_id target_type
 aws_ssoadmin_customer_managed_policy_attachment | always customer_managed_policy_reference
@@ -11514,7 +11541,7 @@ aws_vpn_connection | tagged | always enable_acceleration static_routes_only tunn
     remote_ipv4_network_cidr remote_ipv6_network_cidr static_routes_only tunnel1_inside_cidr
     tunnel1_inside_ipv6_cidr tunnel1_log_options tunnel1_preshared_key tunnel2_inside_cidr
     tunnel2_inside_ipv6_cidr tunnel2_log_options tunnel2_preshared_key tunnel_bandwidth
-    tunnel_inside_ip_version
+    tunnel_inside_ip_version | secret tunnel1_preshared_key tunnel2_preshared_key
 aws_vpn_gateway | tagged | always amazon_side_asn availability_zone | kept amazon_side_asn vpc_id
 aws_vpn_gateway_attachment | always vpc_id vpn_gateway_id
 aws_vpn_gateway_route_propagation | always route_table_id vpn_gateway_id
@@ -11543,7 +11570,9 @@ azurerm_api_management_api_operation_policy | always api_management_name api_nam
 azurerm_api_management_api_policy | always api_management_name api_name resource_group_name | kept
     xml_content
 azurerm_api_management_certificate | unique | always api_management_name name resource_group_name
+    | secret data password
 azurerm_api_management_named_value | unique | always api_management_name name resource_group_name
+    | secret value
 azurerm_api_management_product | always api_management_name product_id resource_group_name
     | defaults subscription_required=true
 azurerm_api_management_product_api | always api_management_name api_name product_id
@@ -11551,7 +11580,8 @@ azurerm_api_management_product_api | always api_management_name api_name product
 azurerm_api_management_product_policy | always api_management_name product_id resource_group_name
     | kept xml_content
 azurerm_application_gateway | unique | always location name resource_group_name zones | kept
-    enable_http2 http2_enabled ssl_policy | sets zones
+    enable_http2 http2_enabled ssl_policy | sets zones | secret authentication_certificate
+    ssl_certificate trusted_client_certificate trusted_root_certificate
 azurerm_application_insights | unique | always application_type location name resource_group_name
     | kept workspace_id | defaults daily_data_cap_in_gb=100 internet_ingestion_enabled=true
     internet_query_enabled=true retention_in_days=90 sampling_percentage=100
@@ -11569,10 +11599,12 @@ azurerm_cdn_frontdoor_route | unique | always cdn_frontdoor_endpoint_id name | d
 azurerm_cdn_frontdoor_rule | unique | always cdn_frontdoor_rule_set_id name | defaults
     behavior_on_match=Continue
 azurerm_container_app | unique | always container_app_environment_id name resource_group_name
+    | secret secret
 azurerm_container_app_environment | unique | always dapr_application_insights_connection_string
     infrastructure_subnet_id internal_load_balancer_enabled location name resource_group_name
     zone_redundancy_enabled | sometimes infrastructure_resource_group_name workload_profile | kept
-    logs_destination public_network_access | sets workload_profile
+    logs_destination public_network_access | sets workload_profile | secret
+    dapr_application_insights_connection_string
 azurerm_container_registry | data | unique | always location name resource_group_name
     zone_redundancy_enabled | kept encryption network_rule_set | defaults export_policy_enabled=true
     network_rule_bypass_option=AzureServices public_network_access_enabled=true
@@ -11600,8 +11632,10 @@ azurerm_data_factory | unique | always location name resource_group_name | somet
     | defaults public_network_enabled=true
 azurerm_data_factory_custom_dataset | unique | always data_factory_id name type
 azurerm_data_factory_linked_service_azure_blob_storage | unique | always data_factory_id name | kept
-    key_vault_sas_token sas_token_linked_key_vault_key
-azurerm_data_factory_linked_service_kusto | unique | always data_factory_id name
+    key_vault_sas_token sas_token_linked_key_vault_key | secret connection_string sas_uri
+    service_endpoint
+azurerm_data_factory_linked_service_kusto | unique | always data_factory_id name | secret
+    service_principal_key
 azurerm_data_factory_pipeline | unique | always data_factory_id name
 azurerm_databricks_access_connector | unique | always location name resource_group_name
 azurerm_databricks_workspace | unique | always custom_parameters.machine_learning_workspace_id
@@ -11626,13 +11660,14 @@ azurerm_dns_txt_record | unique | always name resource_group_name zone_name
 azurerm_dns_zone | unique | always name resource_group_name | kept soa_record
 azurerm_eventgrid_event_subscription | unique | always event_delivery_schema name scope | kept
     eventhub_endpoint_id hybrid_connection_endpoint_id included_event_types retry_policy | defaults
-    event_delivery_schema=EventGridSchema
+    event_delivery_schema=EventGridSchema | secret delivery_property
 azurerm_eventgrid_system_topic | unique | always location name resource_group_name
     source_arm_resource_id source_resource_id topic_type | kept source_arm_resource_id
     source_resource_id
 azurerm_eventgrid_system_topic_event_subscription | unique | always event_delivery_schema name
     resource_group_name system_topic | kept eventhub_endpoint_id hybrid_connection_endpoint_id
-    included_event_types retry_policy | defaults event_delivery_schema=EventGridSchema
+    included_event_types retry_policy | defaults event_delivery_schema=EventGridSchema | secret
+    delivery_property
 azurerm_eventgrid_topic | unique | always input_mapping_default_values input_mapping_fields
     input_schema location name resource_group_name | defaults input_schema=EventGridSchema
     local_auth_enabled=true public_network_access_enabled=true
@@ -11658,10 +11693,11 @@ azurerm_key_vault | data | unique | always location name resource_group_name | k
     contact enable_rbac_authorization network_acls rbac_authorization_enabled | defaults
     public_network_access_enabled=true soft_delete_retention_days=90
 azurerm_key_vault_access_policy | always application_id key_vault_id object_id tenant_id
-azurerm_key_vault_certificate | unique | always key_vault_id name | kept certificate_policy
+azurerm_key_vault_certificate | unique | always key_vault_id name | kept certificate_policy | secret
+    certificate
 azurerm_key_vault_key | data | unique | always key_size key_type key_vault_id name | sometimes curve
     expiration_date | kept curve
-azurerm_key_vault_secret | unique | always key_vault_id name
+azurerm_key_vault_secret | unique | always key_vault_id name | secret value
 azurerm_kubernetes_cluster | unique | always default_node_pool.capacity_reservation_group_id
     default_node_pool.gpu_driver default_node_pool.gpu_instance default_node_pool.host_group_id
     default_node_pool.node_network_profile.node_public_ip_tags
@@ -11687,7 +11723,7 @@ azurerm_kubernetes_cluster | unique | always default_node_pool.capacity_reservat
     default_node_pool.type=VirtualMachineScaleSets network_profile.load_balancer_sku=standard
     network_profile.network_data_plane=azure node_os_upgrade_channel=NodeImage
     role_based_access_control_enabled=true run_command_enabled=true sku_tier=Free
-    support_plan=KubernetesOfficial
+    support_plan=KubernetesOfficial | secret http_proxy_config service_principal windows_profile
 azurerm_kubernetes_cluster_node_pool | unique | always capacity_reservation_group_id eviction_policy
     gpu_driver gpu_instance host_group_id kubernetes_cluster_id name
     node_network_profile.node_public_ip_tags node_public_ip_prefix_id os_type priority
@@ -11714,7 +11750,8 @@ azurerm_linux_function_app | unique | always location name resource_group_name |
     service_plan_id | kept key_vault_reference_identity_id zip_deploy_file | defaults
     builtin_logging_enabled=true client_certificate_mode=Optional enabled=true
     ftp_publish_basic_authentication_enabled=true functions_extension_version=~4
-    public_network_access_enabled=true webdeploy_publish_basic_authentication_enabled=true
+    public_network_access_enabled=true webdeploy_publish_basic_authentication_enabled=true | secret
+    auth_settings backup connection_string site_config storage_account storage_account_access_key
 azurerm_linux_virtual_machine | unique | always admin_password admin_ssh_key admin_username
     availability_set_id computer_name custom_data disable_password_authentication edge_zone
     eviction_policy location name os_disk.diff_disk_settings os_disk.name
@@ -11726,11 +11763,12 @@ azurerm_linux_virtual_machine | unique | always admin_password admin_ssh_key adm
     os_managed_disk_id patch_assessment_mode patch_mode provision_vm_agent termination_notification
     vm_agent_platform_updates_enabled | defaults extensions_time_budget=PT1H30M max_bid_price=-1
     os_disk.diff_disk_settings.placement=CacheDisk platform_fault_domain=-1 priority=Regular | sets
-    admin_ssh_key
+    admin_ssh_key | secret admin_password custom_data
 azurerm_linux_web_app | unique | always location name resource_group_name | kept
     key_vault_reference_identity_id zip_deploy_file | defaults client_certificate_mode=Required
     enabled=true ftp_publish_basic_authentication_enabled=true public_network_access_enabled=true
-    webdeploy_publish_basic_authentication_enabled=true
+    webdeploy_publish_basic_authentication_enabled=true | secret auth_settings backup
+    connection_string logs site_config storage_account
 azurerm_log_analytics_linked_storage_account | always data_source_type resource_group_name
     workspace_id workspace_resource_id | kept workspace_id workspace_resource_id
 azurerm_log_analytics_workspace | data | unique | always location name resource_group_name
@@ -11765,24 +11803,25 @@ azurerm_mssql_database | data | unique | always collation create_mode creation_s
     read_replica_count read_scale restore_point_in_time sample_name secondary_type
     short_term_retention_policy sku_name threat_detection_policy zone_redundant | defaults
     create_mode=Default geo_backup_enabled=true storage_account_type=Geo
-    transparent_data_encryption_enabled=true
+    transparent_data_encryption_enabled=true | secret import threat_detection_policy
 azurerm_mssql_firewall_rule | unique | always name server_id
 azurerm_mssql_managed_instance | data | unique | always administrator_login collation location name
     resource_group_name timezone_id | sometimes database_format dns_zone_partner_id identity | kept
     administrator_login proxy_override | defaults collation=SQL_Latin1_General_CP1_CI_AS
     database_format=SQLServer2022 hybrid_secondary_usage=Active
     maintenance_configuration_name=SQL_Default minimum_tls_version=1.2 storage_account_type=GRS
-    timezone_id=UTC | sets identity.identity_ids
+    timezone_id=UTC | sets identity.identity_ids | secret administrator_login_password
 azurerm_mssql_server | data | unique | always administrator_login location name resource_group_name
     version | kept administrator_login primary_user_assigned_identity_id | defaults
-    connection_policy=Default minimum_tls_version=1.2 public_network_access_enabled=true
+    connection_policy=Default minimum_tls_version=1.2 public_network_access_enabled=true | secret
+    administrator_login_password administrator_login_password_wo
 azurerm_mysql_flexible_database | data | unique | always charset collation name resource_group_name
     server_name
 azurerm_mysql_flexible_server | data | unique | always administrator_login create_mode
     delegated_subnet_id geo_redundant_backup_enabled location name point_in_time_restore_time_in_utc
     private_dns_zone_id resource_group_name source_server_id | shrinks storage.size_gb | kept
     administrator_login public_network_access replication_role sku_name storage storage.size_gb
-    version zone | defaults backup_retention_days=7
+    version zone | defaults backup_retention_days=7 | secret administrator_password
 azurerm_nat_gateway | unique | always location name resource_group_name sku_name | sometimes zones
     | defaults idle_timeout_in_minutes=4 sku_name=Standard | sets zones
 azurerm_nat_gateway_public_ip_association | always nat_gateway_id public_ip_address_id
@@ -11800,6 +11839,7 @@ azurerm_postgresql_flexible_server | data | unique | always cluster.default_data
     identity.type version | shrinks cluster.size storage_mb | kept administrator_login
     authentication backup_retention_days private_dns_zone_id sku_name storage_mb storage_tier
     version | defaults cluster.default_database_name=postgres public_network_access_enabled=true
+    | secret administrator_password
 azurerm_postgresql_flexible_server_configuration | always name server_id
 azurerm_postgresql_flexible_server_database | data | unique | always charset collation name
     server_id | defaults charset=UTF8 collation=en_US.utf8
@@ -11808,7 +11848,8 @@ azurerm_postgresql_server | data | unique | always administrator_login geo_redun
     infrastructure_encryption_enabled location name resource_group_name version | sometimes
     create_mode sku_name | kept administrator_login backup_retention_days storage_mb | defaults
     auto_grow_enabled=true create_mode=Default public_network_access_enabled=true
-    ssl_minimal_tls_version_enforced=TLS1_2
+    ssl_minimal_tls_version_enforced=TLS1_2 | secret administrator_login_password
+    threat_detection_policy
 azurerm_private_dns_a_record | unique | always name resource_group_name zone_name
 azurerm_private_dns_zone | unique | always name resource_group_name | kept soa_record
 azurerm_private_dns_zone_virtual_network_link | unique | always name private_dns_zone_name
@@ -11834,7 +11875,7 @@ azurerm_redis_cache | data | unique | always location name private_static_ip_add
     resource_group_name subnet_id zones | sometimes sku_name | kept private_static_ip_address
     redis_configuration replicas_per_master replicas_per_primary | defaults
     access_keys_authentication_enabled=true minimum_tls_version=1.2
-    public_network_access_enabled=true redis_version=6 | sets zones
+    public_network_access_enabled=true redis_version=6 | sets zones | secret redis_configuration
 azurerm_resource_group | unique | always location name
 azurerm_role_assignment | always condition condition_version delegated_managed_identity_resource_id
     description name principal_id principal_type role_definition_id role_definition_name scope
@@ -11919,10 +11960,11 @@ azurerm_virtual_machine | unique | always additional_capabilities availability_s
     os_profile_windows_config.winrm | kept availability_set_id license_type os_profile.custom_data
     storage_data_disk storage_image_reference storage_image_reference.version
     storage_os_disk.managed_disk_id | sets os_profile os_profile_windows_config
-    storage_image_reference
+    storage_image_reference | secret os_profile os_profile_windows_config
 azurerm_virtual_machine_data_disk_attachment | always create_option lun managed_disk_id
     virtual_machine_id | defaults create_option=Attach
-azurerm_virtual_machine_extension | unique | always name publisher virtual_machine_id
+azurerm_virtual_machine_extension | unique | always name publisher virtual_machine_id | secret
+    protected_settings
 azurerm_virtual_network | unique | always edge_zone location name resource_group_name | kept
     dns_servers subnet | defaults private_endpoint_vnet_policies=Disabled
 azurerm_virtual_network_peering | unique | always name only_ipv6_peering_enabled
@@ -11942,11 +11984,13 @@ azurerm_windows_virtual_machine | unique | always additional_unattend_content ad
     os_disk.storage_account_type os_managed_disk_id patch_assessment_mode patch_mode
     provision_vm_agent termination_notification vm_agent_platform_updates_enabled | defaults
     extensions_time_budget=PT1H30M max_bid_price=-1 os_disk.diff_disk_settings.placement=CacheDisk
-    platform_fault_domain=-1 priority=Regular | sets winrm_listener
+    platform_fault_domain=-1 priority=Regular | sets winrm_listener | secret
+    additional_unattend_content admin_password custom_data
 azurerm_windows_web_app | unique | always location name resource_group_name | kept
     key_vault_reference_identity_id virtual_network_image_pull_enabled zip_deploy_file | defaults
     client_certificate_mode=Required enabled=true ftp_publish_basic_authentication_enabled=true
-    public_network_access_enabled=true webdeploy_publish_basic_authentication_enabled=true
+    public_network_access_enabled=true webdeploy_publish_basic_authentication_enabled=true | secret
+    auth_settings backup connection_string logs site_config storage_account
 google | version 7.33.0
 google_access_context_manager_access_level | unique | always name parent | kept deletion_policy
 google_access_context_manager_access_policy | always parent scopes | kept deletion_policy
@@ -11965,6 +12009,7 @@ google_alloydb_cluster | data | unique | tagged | always cluster_id encryption_c
     restore_continuous_backup_source | kept automated_backup_policy continuous_backup_config
     database_version dataplex_config deletion_policy network_config project subscription_type
     | defaults cluster_type=PRIMARY deletion_protection=true skip_await_major_version_upgrade=true
+    | secret initial_user
 google_apigee_addons_config | always org | kept deletion_policy
 google_apigee_dns_zone | always description dns_zone_id domain org_id peering_config | kept
     deletion_policy
@@ -12006,11 +12051,11 @@ google_assured_workloads_workload | tagged | always billing_account compliance_r
     violation_notifications_enabled workload_options | kept deletion_policy
     violation_notifications_enabled
 google_bigquery_connection | always configuration.connector_id connection_id location project | kept
-    connection_id deletion_policy project
+    connection_id deletion_policy project | secret cloud_sql configuration
 google_bigquery_connection_iam_policy | always connection_id location project | kept location
     project
 google_bigquery_data_transfer_config | always data_source_id location project | sometimes params
-    | kept deletion_policy project | defaults location=US
+    | kept deletion_policy project | defaults location=US | secret sensitive_params
 google_bigquery_dataset | data | unique | tagged | always dataset_id external_dataset_reference
     location project | kept access default_collation deletion_policy is_case_insensitive
     max_time_travel_hours project storage_billing_model | defaults location=US
@@ -12059,7 +12104,7 @@ google_billing_account_iam_member | always billing_account_id condition member r
 google_billing_budget | always billing_account | kept budget_filter deletion_policy
 google_billing_project_info | always project | kept deletion_policy project
 google_certificate_manager_trust_config | unique | tagged | always location name project | kept
-    deletion_policy project
+    deletion_policy project | secret trust_stores
 google_chronicle_data_access_label | always data_access_label_id instance location project | kept
     deletion_policy project
 google_chronicle_data_access_scope | always data_access_scope_id instance location project | kept
@@ -12116,7 +12161,8 @@ google_compute_backend_bucket | unique | always name params project | kept cdn_p
     deletion_policy project
 google_compute_backend_service | unique | always name params project | kept cdn_policy
     deletion_policy iap log_config port_name project protocol session_affinity timeout_sec
-    | defaults connection_draining_timeout_sec=300 load_balancing_scheme=EXTERNAL
+    | defaults connection_draining_timeout_sec=300 load_balancing_scheme=EXTERNAL | secret iap
+    security_settings
 google_compute_disk | data | unique | tagged | always architecture async_primary_disk description
     disk_encryption_key.kms_key_service_account disk_encryption_key.raw_key
     disk_encryption_key.rsa_encrypted_key enable_confidential_compute guest_os_features name params
@@ -12128,7 +12174,8 @@ google_compute_disk | data | unique | tagged | always architecture async_primary
     source_snapshot_encryption_key.kms_key_self_link storage_pool | shrinks size | kept access_mode
     deletion_policy enable_confidential_compute guest_os_features licenses physical_block_size_bytes
     project provisioned_iops provisioned_throughput size zone | defaults type=pd-standard | sets
-    guest_os_features
+    guest_os_features | secret disk_encryption_key source_image_encryption_key
+    source_snapshot_encryption_key
 google_compute_disk_resource_policy_attachment | unique | always disk name project zone | kept
     deletion_policy project zone
 google_compute_external_vpn_gateway | unique | tagged | always description interface name params
@@ -12208,6 +12255,7 @@ google_compute_instance | unique | tagged | always advanced_machine_features.ena
     network_interface.network_attachment network_interface.network_ip network_interface.subnetwork
     project reservation_affinity scheduling scheduling.provisioning_model scratch_disk.device_name
     shielded_instance_config zone | defaults boot_disk.mode=READ_WRITE scratch_disk.size=375
+    | secret attached_disk boot_disk
 google_compute_instance_group | unique | always description name network project zone | kept
     deletion_policy instances network project zone
 google_compute_instance_template | unique | tagged | always
@@ -12246,7 +12294,7 @@ google_compute_instance_template | unique | tagged | always
     service_account.email shielded_instance_config | defaults disk.auto_delete=true
     scheduling.automatic_restart=true shielded_instance_config.enable_integrity_monitoring=true
     shielded_instance_config.enable_vtpm=true | sets scheduling.node_affinities
-    scheduling.node_affinities.values service_account.scopes tags
+    scheduling.node_affinities.values service_account.scopes tags | secret disk
 google_compute_interconnect_attachment | unique | tagged | always candidate_cloud_router_ip_address
     candidate_cloud_router_ipv6_address candidate_customer_router_ip_address
     candidate_customer_router_ipv6_address candidate_subnets edge_availability_domain encryption
@@ -12278,7 +12326,8 @@ google_compute_region_disk | data | unique | tagged | always async_primary_disk 
     source_image_encryption_key source_snapshot_encryption_key type | sometimes image licenses
     provisioned_iops replica_zones snapshot source_disk | shrinks size | kept access_mode
     deletion_policy guest_os_features licenses physical_block_size_bytes project provisioned_iops
-    provisioned_throughput region size | defaults type=pd-standard | sets guest_os_features
+    provisioned_throughput region size | defaults type=pd-standard | sets guest_os_features | secret
+    disk_encryption_key source_image_encryption_key source_snapshot_encryption_key
 google_compute_region_network_endpoint_group | unique | always app_engine cloud_function cloud_run
     description name network network_endpoint_type project psc_data psc_target_service region
     subnetwork | kept deletion_policy network project psc_data | defaults
@@ -12304,7 +12353,7 @@ google_compute_router_nat | unique | always endpoint_types initial_nat_ips name 
 google_compute_router_peer | unique | always interface name project region router | kept bfd
     deletion_policy enable_ipv4 ip_address ipv4_nexthop_address ipv6_nexthop_address peer_ip_address
     peer_ipv4_nexthop_address peer_ipv6_nexthop_address project region | defaults
-    advertise_mode=DEFAULT enable=true
+    advertise_mode=DEFAULT enable=true | secret md5_authentication_key
 google_compute_service_attachment | unique | always domain_names name project region | kept
     deletion_policy project propagated_connection_limit reconcile_connections region
 google_compute_shared_vpc_host_project | always project | kept deletion_policy
@@ -12329,7 +12378,7 @@ google_compute_vpn_tunnel | unique | tagged | always cipher_suite description ik
     peer_gcp_gateway peer_ip project region remote_traffic_selector router shared_secret
     shared_secret_wo_version target_vpn_gateway vpn_gateway vpn_gateway_interface | kept
     deletion_policy local_traffic_selector peer_ip project region remote_traffic_selector | defaults
-    ike_version=2 | sets local_traffic_selector remote_traffic_selector
+    ike_version=2 | sets local_traffic_selector remote_traffic_selector | secret shared_secret
 google_container_cluster | unique | tagged | always
     cluster_autoscaling.auto_provisioning_defaults.boot_disk_kms_key cluster_ipv4_cidr
     confidential_nodes.enabled default_max_pods_per_node description enable_autopilot
@@ -12554,7 +12603,7 @@ google_logging_project_sink | unique | always name project | kept bigquery_optio
 google_monitoring_alert_policy | always project | kept deletion_policy project | defaults
     enabled=true
 google_monitoring_notification_channel | always project | kept deletion_policy project | defaults
-    enabled=true
+    enabled=true | secret sensitive_labels
 google_network_connectivity_spoke | unique | tagged | always group hub
     linked_interconnect_attachments.site_to_site_data_transfer linked_interconnect_attachments.uris
     linked_producer_vpc_network.network linked_producer_vpc_network.peering
@@ -12607,7 +12656,8 @@ google_secret_manager_secret_iam_member | always condition member project role s
     project
 google_secret_manager_secret_iam_policy | always project secret_id | kept project
 google_secret_manager_secret_version | always is_secret_data_base64 project secret secret_data
-    secret_data_wo_version | kept deletion_policy project | defaults enabled=true
+    secret_data_wo_version | kept deletion_policy project | defaults enabled=true | secret
+    secret_data
 google_service_account | unique | always account_id project | kept deletion_policy project
 google_service_account_iam_binding | always condition role service_account_id
 google_service_account_iam_member | always condition member role service_account_id
@@ -12641,10 +12691,10 @@ google_sql_database_instance | data | unique | always encryption_key_name name p
     | kept deletion_policy encryption_key_name instance_type maintenance_version
     master_instance_name name node_count project region replica_configuration replica_names
     replication_cluster settings settings.disk_size settings.disk_type settings.ip_configuration
-    | defaults deletion_protection=true | id name
+    | defaults deletion_protection=true | id name | secret replica_configuration root_password
 google_sql_ssl_cert | always common_name instance project | kept deletion_policy project
 google_sql_user | unique | always host instance project | sometimes name type | kept deletion_policy
-    host project
+    host project | secret password
 google_storage_bucket | data | unique | tagged | always custom_placement_config
     enable_object_retention hierarchical_namespace location name project | sometimes
     retention_policy.is_locked | kept deletion_policy project public_access_prevention rpo
@@ -12658,7 +12708,7 @@ google_storage_bucket_object | always bucket cache_control content_disposition c
     content_language content_type customer_encryption force_empty_content_type metadata name source
     storage_class | sometimes kms_key_name | kept content content_type deletion_policy
     detect_md5hash kms_key_name storage_class | defaults
-    customer_encryption.encryption_algorithm=AES256
+    customer_encryption.encryption_algorithm=AES256 | secret content customer_encryption
 google_storage_default_object_acl | always bucket | kept deletion_policy role_entity
 google_storage_managed_folder_iam_binding | always bucket condition managed_folder role
 google_tags_location_tag_binding | always location tag_value | sometimes parent | kept
@@ -12687,9 +12737,10 @@ kubernetes_persistent_volume_claim_v1 | data | always metadata.name metadata.nam
 kubernetes_persistent_volume_v1 | data | always metadata.name metadata.namespace | sometimes spec
 local | version 2.9.0
 local_file | always content content_base64 directory_permission file_permission filename
-    sensitive_content source | defaults directory_permission=0777 file_permission=0777
+    sensitive_content source | defaults directory_permission=0777 file_permission=0777 | secret
+    sensitive_content
 local_sensitive_file | always content content_base64 directory_permission file_permission filename
-    source | defaults directory_permission=0700 file_permission=0700
+    source | defaults directory_permission=0700 file_permission=0700 | secret content content_base64
 null | version 3.3.0
 null_resource | always triggers
 random | version 3.9.0
@@ -12716,14 +12767,15 @@ time_rotating | always triggers | sometimes rfc3339 rotation_days rotation_hours
 time_sleep | always triggers
 time_static | always rfc3339 triggers | kept rfc3339
 tls | version 4.3.0
-tls_cert_request | always dns_names ip_addresses private_key_pem subject uris
+tls_cert_request | always dns_names ip_addresses private_key_pem subject uris | secret
+    private_key_pem
 tls_locally_signed_cert | always allowed_uses ca_cert_pem ca_private_key_pem cert_request_pem
     is_ca_certificate max_path_length set_subject_key_id validity_period_hours | sometimes
-    early_renewal_hours | kept max_path_length
+    early_renewal_hours | kept max_path_length | secret ca_private_key_pem
 tls_private_key | always algorithm ecdsa_curve rsa_bits | defaults ecdsa_curve=P224 rsa_bits=2048
 tls_self_signed_cert | always allowed_uses dns_names ip_addresses is_ca_certificate max_path_length
     private_key_pem set_authority_key_id set_subject_key_id subject uris validity_period_hours
-    | sometimes early_renewal_hours | kept max_path_length
+    | sometimes early_renewal_hours | kept max_path_length | secret private_key_pem
 """
 TypeRow = dict[str, list[str]]
 
@@ -13392,20 +13444,23 @@ class Losses:
                 groups.setdefault((each.block, how), []).append(each)
         for (_, how), lost in groups.items():
             yield self.finding("data-loss", lost, Address(), f"{lost[0]} {how}.",
-                               self.advice(lost[0], imports), lost[0])
+                               self.advice(lost, imports), lost[0])
 
-    def advice(self, address: Address, imports: Sequence[Block]) -> str:
-        """Return how to accept the loss of an object, and how to keep the object."""
+    def advice(self, lost: list[Address], imports: Sequence[Block]) -> str:
+        """Return how to accept the loss of a block's objects, and how to keep them."""
+        address, former = lost[0], self.changes[lost[0]].previous
         accept = ('If you mean it and have a backup, write "# minigraph:ignore REASON" above the'
                   " block.\nA comment that is there already needs a new reason.")
         if address in self.replaced:
             return accept
         keep = ("To keep the object, take it out of the state first:\n"
-                f"terraform state rm {shell_word(str(address))}")
+                f"terraform state rm {' '.join(shell_word(str(each)) for each in lost)}")
         if not term_of(self.root, address):
             block = f"\nremoved {{\n  from = {address.block}\n  lifecycle {{ destroy = %s }}\n}}"
             accept = f"If you mean it and have a backup, add to the root module:{block % 'true'}"
             keep = f"To keep the object, add to the root module:{block % 'false'}"
+            if former and without_keys(former) != address.block:
+                accept = f"First check the moved block that takes {former} there.\n{accept}"
         label = str(self.before[address].label or "")
         for each in imports:
             target, name = read_address(each.address), str(each.body.get("id"))
@@ -13769,7 +13824,7 @@ def changed_instances(facts: PlanFacts, change: Planned) -> list[Behind]:
 def changed_keys(facts: PlanFacts, level: Address, body: Term) -> list[Behind]:
     """Return why a block or a module call has other instances than before."""
     before, after = facts.sorted_keys(level)
-    forms = {int: "count", str: "for_each"}
+    forms = {int: "count", str: "for_each", Unknown: "for_each"}
     old, new = (forms.get(type(keys[0]), "") if keys else None for keys in (before, after))
     if before and after and old != new:
         form = f"now has {new}" if new else f"no longer has {old}"
@@ -14509,6 +14564,9 @@ def how_different(was: Value, becomes: Value) -> int:
     if operation == operation_of(becomes):
         if operation in TELLING_APART:
             return how_different([*was.recipe], [*becomes.recipe])
+        if operation == "template" and len(was.recipe) == len(becomes.recipe) and [
+                *filter(None, map(how_different, was.recipe, becomes.recipe))] == [DIFFERS]:
+            return DIFFERS
         if operation in ("id", "index") and is_known([was.recipe[2], becomes.recipe[2]]) and (
                 operation == "id" or "_zones." in was.origin.name):
             # Two objects of one type have two ids, and no zone stands twice in a list of zones.
@@ -14603,7 +14661,9 @@ class ArgumentRules(NamedTuple):
             return SAME
         if re.search("policy$|definitions?$", str(path[-1])):
             was, becomes = document_in(was), document_in(becomes)
-        return how_different(was, becomes)
+        level = how_different(was, becomes)
+        is_literal = re.match("(random|null|time|local)_", self.kind) and is_known([was, becomes])
+        return DIFFERS if level and is_literal else level  # no cloud tidies up their values
 
     def weight_of(self, level: int, path: Path, was: Value, becomes: Value) -> int:
         """Return what a difference does to the object."""
@@ -14637,6 +14697,13 @@ MAY_BE_PLANNED = lazy_pattern(
     r"|tags(_all)?|\w*labels|description|domain_validation_options)")
 
 
+def highest_count(count: Value) -> int:
+    """Return the larger result of an unknown count such as a ? 3 : 0, or 0 if it has none."""
+    if operation_of(count) == "?":
+        return max(map(highest_count, count.recipe[2:]))
+    return min(count, MAX_INSTANCES) if type(count) is int else 0
+
+
 class ForecastInstance(ModuleInstance):
     """Evaluates a module on one side of a forecast.
 
@@ -14656,14 +14723,17 @@ class ForecastInstance(ModuleInstance):
         return parent.address(self.call, self.key).joined(own) if self.call else own
 
     def keys_of(self, block: Block) -> list[Value]:
-        """Return the keys of a block. If it has any object under an unknown count, it has [0]."""
-        keys = super().keys_of(block)
-        if keys != [SOME_KEY] or "for_each" in block.body:
-            return keys
-        return [0 if "count" in block.body else None]
+        """Return the keys of a block. Under an unknown count, return those that it may have."""
+        found = self.instances(block)
+        if not isinstance(found, Unknown) or "for_each" in block.body:
+            return super().keys_of(block)
+        return [*range(highest_count(found) or 1)] if "count" in block.body else [None]
 
     def bound_in(self, block: Block, key: Value) -> Bound:
         """Return ``each`` and ``count``. An object keeps its key, even one that we do not know."""
+        if key == 0 and isinstance(count := self.instances(block), Unknown) and (
+                not highest_count(count)):
+            return {"count": {"index": Unknown(NUMERIC, Origin("count.index"))}}
         bound = super().bound_in(block, key)
         if key is not SOME_KEY:
             return bound
@@ -14687,23 +14757,31 @@ class ForecastInstance(ModuleInstance):
     def variable(self, block: Block, name: str) -> Value:
         """Return the value of a variable, or a symbol if we cannot convert it to its type."""
         with suppress(InvalidValue, NotComputed):
-            return super().variable(block, name)
+            value = super().variable(block, name)
+            defaults = [node.parts[1].text for node in nodes_in(type_tree(block))
+                        if node.value == "optional" and node.parts[1:]] if (
+                isinstance(value, Unknown) and not self.parent) else []
+            return value.but(recipe=("defaults", value, defaults)) if defaults else value
         plain = block._replace(body={**block.body, "type": "any"})
         return in_doubt(unknown_from("convert", [super().variable(plain, name)]))
 
     def block_value(self, block: Block) -> Value:
-        """Return a block's value. The symbol of a whole object changes with its id or outputs."""
+        """Return a block's value. The symbol of a whole object changes with what it holds."""
         def signs(keys: list[Value]) -> list[Value]:
             if block.kind != "module":
-                return [self.attribute(block, key, "id") for key in keys]
+                return [[self.attribute(block, key, "id"),
+                         not is_open and self.arguments(block, key)]
+                        for key in keys]
             inner = self.config.modules.get(block.address)
             names = [each.address[len("output."):]
                      for each in inner.of_kind("output")] if inner else ["id"]
             return [self.output(block, key, name) for key in keys for name in sorted(names)]
         value = super().block_value(block)
+        is_open = operation_of(value) == "instances"
         if block.kind in ("module", *RESOURCES):
             for key, each in zip(self.keys_of(block), unknowns_in(value)):
-                each.recipe = ("object", *each.recipe[1:2], partial(signs, [key]))
+                each.recipe = ("object", *each.recipe[1:2],
+                               partial(signs, self.keys_of(block) if is_open else [key]))
         return value
 
     def body_values(self, body: Body, bound: Bound) -> Document:
@@ -14721,7 +14799,7 @@ class ForecastInstance(ModuleInstance):
                 for each in ({"key": key, "value": item} for key, item in pairs)]
             if not is_listed:
                 blocks = [in_doubt(unknown_from("dynamic", [items, blocks]))]
-            found[name] = [*(found.get(name) or ()), *blocks] or None
+            found[name] = (found[name] if type(found.get(name)) is list else []) + blocks or None
         return found
 
     def arguments(self, block: Block, key: Value) -> Document:
@@ -14773,14 +14851,16 @@ class ForecastInstance(ModuleInstance):
         if former and stays and all(each.path[0] != name for each in change.differences):
             return former.module.attribute(former.block, former.key, name)
         arguments = self.arguments(block, key)
-        if address.kind == "terraform_data" and name != "id" and (
+        if address.kind == "terraform_data" and name != "id" and not (
+                is_new and stays and name in ignored_arguments(block.body)) and (
                 stays or name != "output" or unmarked(arguments.get("input")) is None):
             return arguments.get("input" if name == "output" else name)
         source = row["id"][0] if stays and name == "id" and "id" in row else name
         value = arguments.get(source)
         is_block = source not in block.body or isinstance(block.body[source], NestedBlocks)
         if not (unmarked(value) is None or is_block
-                or not is_new and is_under((source,), ignored_paths(block.body))):
+                or stays and source in ignored_arguments(block.body) and (
+                    is_new or is_under((source,), ignored_paths(block.body)))):
             return LooseList(value) if type(value) is list else value
         symbol = self.stored(block, key, source)
         if not stays:
@@ -14931,6 +15011,9 @@ class Forecast:
         if not found:
             return None
         weight = found[0].weight
+        if weight == DIFFERS and any(each.origin.name[:-2] in IMPURE
+                                     for each in unknowns_in(becomes)):
+            weight = MAY_DIFFER  # such a value differs in every plan, which may replace the object
         change = Planned(name, "update", differences=found,
                          doubt=doubt if weight in (DIFFERS, REPLACES) else MAY_HAPPEN)
         if weight < MAY_REPLACE:
@@ -14988,7 +15071,8 @@ class Forecast:
         return change._replace(
             previous=former.module.address_of(former.block, former.key) if former else "",
             before=as_planned(was), after=as_planned(becomes),
-            secret=frozenset(name for side in sides for name in side if holds_secret(side[name])))
+            secret=frozenset(name for side in sides for name in side if holds_secret(side[name])
+                             or name in type_row(address.kind).get("secret", ())))
 
     def removals(self) -> Iterator[Planned]:
         """Yield a change for each old object that has no place any more, or may have none."""
@@ -16475,7 +16559,10 @@ class UnitFile(Evaluator):
             return follow(self.unit.included[""].exposed(), part.whole[1:])
         if root == "include" and name in self.unit.included:
             return follow(self.unit.included[name].exposed(), steps)
-        return Unknown(origin=Origin(part.text, "only Terragrunt knows"))
+        unknown = Unknown(origin=Origin(part.text, "only Terragrunt knows"))
+        blocks = self.unit.labelled(root).get(str(name), ())  # another path gives other outputs
+        return unknown.but(recipe=("output", [each.body.get("config_path") for _, each in blocks],
+                                   steps)) if blocks else unknown
 
     def local(self, name: str) -> Value:
         """Return a local value."""
@@ -17667,6 +17754,7 @@ def is_unreadable(config: Config) -> bool:
 
 SETTINGS_FILES = lazy_pattern(
     rf"{CONFIG_FILE}$|\.(hcl|tfvars)(\.json)?$|\.(tfbackend|conf|config)$")
+CHOSEN_FILES = lazy_pattern(r"\.tf(vars(\.json)?|backend)\Z")  # a command line may name these
 DOCUMENTS = lazy_pattern(
     r"(?i)(\.(md|rst|adoc|tftest\.hcl)|/(readme|license|codeowners|\.git\w+))\Z")
 
@@ -17681,7 +17769,8 @@ class Touch(NamedTuple):
 
 def is_data_file(path: str) -> bool:
     """Return whether a file is none of Terraform's own, so that only a function would read it."""
-    return not re.search(rf"({CONFIG_FILE}|\.tfvars(\.json)?|\.lock\.hcl|/{UNIT})\Z", path)
+    return not re.search(rf"({CONFIG_FILE}|\.tfvars(\.json)?|\.lock\.hcl|\.tfbackend|/{UNIT})\Z",
+                         path)
 
 
 def touched_stacks(tree: Snapshot, changed: Sequence[str]) -> dict[str, list[Touch]]:
@@ -17884,7 +17973,9 @@ def cause_of_change(way: WayBack, change: Planned, edits: list[Edit]) -> str:
     body = term_of(facts.root, change.address)
     if body is None:
         file = facts.old and nearest_spot(facts.root, read_address(change.address), facts.old).file
-        return f"no longer in {file or 'the configuration'}"
+        is_whole = facts.old and not facts.root.config.sources
+        return "its stack or file of variables is removed" if is_whole else (
+            f"no longer in {file or 'the configuration'}")
     if not change.differences:
         is_plain = edits[0] is UNEXPLAINED or change.action == "create" and edits[0].what
         return "" if is_plain else edit_sentence(way, edits[0])
@@ -17957,6 +18048,8 @@ class StackPair:
             errors = error.diagnostics
         if self.former and (is_for_both or var_file in self.old.inputs.unchosen):
             old = change.old.load(self.former, var_file, new)
+        elif not self.old.inputs.unchosen:  # the first such file takes over what was there
+            old = self.old
         self.errors += errors
         if errors:
             raise ConfigError(errors)
@@ -17998,13 +18091,21 @@ class StackPair:
         sides = self.old, self.new
         paths = {name: os.path.normpath(os.path.join(side.inputs.directory, name))
                  for side in sides for name in side.inputs.unchosen}
-        names = sorted(name for name, path in paths.items() if any(
-            found.problem or any(f"var.{key}" in side.blocks for key in found.body)
-            for side in sides if side.inputs.disk.exists(path)
-            for found in [read_settings(side.inputs.disk, path)]))
+        keys = {name: {key for side in sides if side.inputs.disk.exists(path)
+                       for found in [read_settings(side.inputs.disk, path)]
+                       for key in ["", *found.body] if found.problem or f"var.{key}" in side.blocks}
+                for name, path in paths.items()}
+        names = sorted(filter(keys.get, keys))  # the others have settings of a backend
         is_local = self.files and self.files <= {*paths.values()}  # so the others change nothing
-        self.read.update(paths.values())
+        self.read.update(map(paths.__getitem__, names))
+        came = [name for name in names if self.former and name not in self.old.inputs.unchosen]
         for name in [name for name in names if not is_local or paths[name] in self.files]:
+            layers = [other for other in names if keys[name].isdisjoint(keys[other])]
+            if layers and paths[name] in self.files:
+                self.leave_out(name, f"It was tried alone, but it may be used with {layers[0]}.",
+                               "Choose the files with -var-file.")
+            if came and name not in self.new.inputs.unchosen:
+                self.leave_out(name, f"It is gone, and was not compared with the new {came[0]}.")
             try:
                 self.add_forecast(name, *self.loaded(name))
             except ConfigError as error:
@@ -18020,7 +18121,10 @@ class StackPair:
 
     def add_forecast(self, var_file: str, old: Config, new: Config) -> None:
         """Make the forecast for one set of inputs."""
-        inputs, data = new.inputs, set(filter(is_data_file, self.files))
+        inputs = new.inputs
+        own = {os.path.abspath(os.path.join(inputs.files.directory, name))
+               for name in (*new.sources, *old.sources)}
+        data = self.files - own
         lock = read_settings(inputs.disk, os.path.join(inputs.directory, ".terraform.lock.hcl"))
         tool = tool_of(lock.text)
         forecast = Forecast(old, new, (old.inputs, inputs), tool, bool(data))
@@ -18047,9 +18151,11 @@ class StackPair:
         self.forecasts[var_file] = AskedChange(plan, planned_configuration(new, tool), old)
         for side in (old, new):
             self.read.update(map(side.inputs.disk.real, side.inputs.files.asked))
-        if forecast.new.work.has_missed_file and (unread := sorted(data - self.read)):
-            self.leave_out("", "It reads files whose names are not known, perhaps"
-                           f" {some([*map(self.change.new.name, unread)], 2)}.")
+        unread = sorted(filter(is_data_file, data - self.read))
+        if unread and (forecast.new.work.has_missed_file or any(
+                re.search(r"data\.\w+_file\.", block) for block in forecast.blocks)):
+            self.leave_out("", f"It may read {some([*map(self.change.new.name, unread)], 2)} in a"
+                           " way that minigraph cannot follow.")
         for address, reason, fix in blind_spots(forecast, plan, lock.body):
             self.leave_out(address, reason, fix)
 
@@ -18072,9 +18178,10 @@ class StackPair:
             where = f" This is in {self.name}." if self.directory != change.new.shown(
                 self.stack) else ""
             where += name and f" This is with -var-file={name}."
-            imports = [block for place, config in change.new.configs.items()
-                       if way.facts.losses.gone and place != new.inputs.files.directory
-                       for block in config.others if block.kind == "import"]
+            places = {*change.new.configs, *map(os.path.dirname, change.changed)}
+            imports = [block for place in sorted(places - {new.inputs.files.directory})
+                       if way.facts.losses.gone for block in change.new.config_in(place).others
+                       if block.kind == "import"]
             # What is removed as a whole has no place for a comment or a block that would accept it.
             is_there = way.facts.root.config.sources
             for spot, each in change_findings(way, imports) if is_there else ():
@@ -18243,13 +18350,13 @@ class Comparison:
         """Return the changed configuration and variable files that no stack here has read."""
         used, homes = set(), set(self.removed)
         for pair in self.pairs.values():
-            used |= pair.read | {path for path in pair.files if ".tfvars" not in path}
+            used |= pair.read | {path for path in pair.files if not CHOSEN_FILES.search(path)}
             homes.update(os.path.normpath(os.path.join(side.inputs.files.directory, place))
                          for side in (pair.old, pair.new)
                          for place in map(os.path.dirname, side.sources))
         return [path for path in self.changed if path not in used and not (
             is_data_file(path) or path.endswith(".lock.hcl")
-            or ".tfvars" not in path
+            or not CHOSEN_FILES.search(path)
             and homes & {*map(os.path.dirname, (path, self.in_old(path)))})]
 
     def not_compared(self, skipped: Collection[str] = ()) -> list[NotCompared]:
@@ -18261,13 +18368,18 @@ class Comparison:
                     ".", new.name(path), "The old commit of this submodule is not here.",
                     'Fetch it with "git submodule update --init", without a depth.'))
         for path in sorted(set(self.unused_files()).difference(skipped)):
-            fix = "Choose it with -var-file."
-            if ".tfvars" not in path:
+            fix = "Choose it with -var-file. If it sets up a backend, check that by hand."
+            if not CHOSEN_FILES.search(path):
                 path, fix = os.path.dirname(path), "Ask there, or above the stacks that use it."
             found.append(NotCompared(".", new.name(path),
                                      "It has changed, but no stack here is known to use it.", fix))
         names = {os.path.basename(path) for path in self.changed
                  if is_data_file(path) and not DOCUMENTS.search(path)}
+        for place in sorted({*map(os.path.dirname, self.changed)} & new.called - new.stacks.keys()):
+            if not (new.units or LIBRARY.search(place)) and any(
+                    self.old.config_in(self.in_old(place)).of_kind("provider")):
+                found.append(NotCompared(".", new.name(place), "It was compared as a module, but"
+                                         " it has a provider, as a stack would.", "Ask there."))
         for place in sorted({*new.directories} - new.called - new.stacks.keys()) if names else ():
             text = "".join(read_directory(new.disk, place, Config({}), "").values())
             if not names.isdisjoint(re.findall(r'[/"]([^/"\s]+)"', text)):

@@ -253,7 +253,8 @@ class TheTableOfTypes(unittest.TestCase):
     def test_each_type_stands_once_in_order_and_has_only_known_fields(self):
         kinds = re.findall(r"(?m)^\S+", main.TYPE_TABLE)
         self.assertEqual(sorted(set(kinds)), kinds)
-        self.assertEqual(set("version data unique tagged always sometimes shrinks when kept defaults sets renews id".split()),
+        self.assertEqual(set("version data unique tagged always sometimes shrinks when kept defaults sets renews id"
+                             " secret".split()),
                          set(re.findall(r"\|\s+(\S+)", main.TYPE_TABLE)))
 
     def test_a_type_has_the_fields_of_its_provider_but_an_unknown_one_has_none(self):

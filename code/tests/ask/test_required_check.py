@@ -129,7 +129,7 @@ Destroyed in store:
   - module.store: no longer in b.tf
 
 Destroyed in gone:
-  - aws_s3_bucket.logs: no longer in main.tf
+  - aws_s3_bucket.logs: its stack or file of variables is removed
 
 No findings in 2 resources of 3 touched stacks; 3 objects destroyed.
 """, self.done("review", "-since=HEAD"))
@@ -163,7 +163,7 @@ class ItNamesWhatItCannotCompare(Edited):
             "Its module is not here": {"terragrunt.hcl": block("terraform", 'source = "git::x?ref=«1¦2»"')},
             "Some of its inputs": {"main.tf": DATABASES, "terragrunt.hcl": 'inputs = run_cmd("«a¦b»")'},
             "It may be destroyed": DATABASES.replace("var.names", "var.names«¦.some»"),
-            "names are not known, perhaps a.txt": {
+            "It may read a.txt": {
                 "main.tf": block('variable "v"') + block("x_y.z", "text = file(var.v)"), "a.txt": "«1¦2»"},
             "modules/m: It has changed, but no stack": {"main.tf": OTHER, "modules/m/main.tf": f"«{BUCKET}¦»#"},
         }.items():
