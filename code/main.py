@@ -10856,6 +10856,7 @@ def rule_between(graph: StepGraph, name: str, other: str) -> str:
 #   sometimes  whether it does depends on the values, or is not known
 #   shrinks    it does only if the number gets smaller
 #   when       PATH=FLAG: it does only if that flag is true
+#   across     PATH=TEXT: it does only if that text enters the value or leaves it
 #   kept       the cloud chooses a value, so it changes nothing to leave the argument out
 #   defaults   PATH=VALUE, unless the default is "", 0 or false; if it is kept, the cloud's default
 #   sets       the order of the elements does not count
@@ -11919,13 +11920,13 @@ azurerm_shared_image_gallery | unique | always location name resource_group_name
 azurerm_storage_account | data | unique | always account_tier dns_endpoint_type edge_zone
     infrastructure_encryption_enabled is_hns_enabled location name nfsv3_enabled
     provisioned_billing_model_version queue_encryption_key_type resource_group_name
-    table_encryption_key_type | sometimes account_kind account_replication_type immutability_policy
-    large_file_share_enabled | kept access_tier blob_properties large_file_share_enabled
-    network_rules queue_properties routing share_properties static_website | defaults
-    account_kind=StorageV2 allow_nested_items_to_be_public=true dns_endpoint_type=Standard
-    https_traffic_only_enabled=true local_user_enabled=true min_tls_version=TLS1_2
-    public_network_access_enabled=true queue_encryption_key_type=Service
-    shared_access_key_enabled=true table_encryption_key_type=Service
+    table_encryption_key_type | sometimes account_kind immutability_policy large_file_share_enabled
+    | kept access_tier blob_properties large_file_share_enabled network_rules queue_properties
+    routing share_properties static_website | defaults account_kind=StorageV2
+    allow_nested_items_to_be_public=true dns_endpoint_type=Standard https_traffic_only_enabled=true
+    local_user_enabled=true min_tls_version=TLS1_2 public_network_access_enabled=true
+    queue_encryption_key_type=Service shared_access_key_enabled=true
+    table_encryption_key_type=Service | across account_replication_type=Z
 azurerm_storage_account_network_rules | always storage_account_id | kept bypass
 azurerm_storage_blob | unique | always content_md5 encryption_scope name parallelism size source
     source_content source_uri storage_account_name storage_container_name type | kept access_tier
@@ -12692,6 +12693,7 @@ google_sql_database_instance | data | unique | always encryption_key_name name p
     master_instance_name name node_count project region replica_configuration replica_names
     replication_cluster settings settings.disk_size settings.disk_type settings.ip_configuration
     | defaults deletion_protection=true | id name | secret replica_configuration root_password
+    | shrinks settings.disk_size
 google_sql_ssl_cert | always common_name instance project | kept deletion_policy project
 google_sql_user | unique | always host instance project | sometimes name type | kept deletion_policy
     host project | secret password
@@ -14578,7 +14580,7 @@ def how_different(was: Value, becomes: Value) -> int:
 
 
 def how_texts_differ(was: str, becomes: str) -> int:
-    """Compare partly known texts. Providers may take "West Europe" and "westeurope" as equal."""
+    """Compare partly known texts. A provider may ignore case, spaces or a last dot."""
     if was == becomes:
         return SAME
     sides = [re.findall(rf"{SYMBOL}|\S", text.lower().rstrip("./")) for text in (was, becomes)]
@@ -14662,6 +14664,8 @@ class ArgumentRules(NamedTuple):
         if re.search("policy$|definitions?$", str(path[-1])):
             was, becomes = document_in(was), document_in(becomes)
         level = how_different(was, becomes)
+        if path == ("location",) and level == MAY_DIFFER and is_known([was, becomes]):
+            return SAME  # only case and spaces differ, as in "West Europe" and "westeurope"
         is_literal = re.match("(random|null|time|local)_", self.kind) and is_known([was, becomes])
         return DIFFERS if level and is_literal else level  # no cloud tidies up their values
 
@@ -14676,6 +14680,12 @@ class ArgumentRules(NamedTuple):
             if not f"{was}{becomes}".isdecimal():
                 return MAY_REPLACE
             forces = int(becomes or 0) < int(was or 0)
+            if not forces:
+                return level
+        for text in self.field("across", path):
+            if not is_known([was, becomes]):
+                return MAY_REPLACE
+            forces = (text in str(was)) != (text in str(becomes))
         start = "".join(f"{step}." for step in path if isinstance(step, str))
         hides_more = not is_known([was, becomes]) and any(
             word.startswith(start) for name in ("always", "sometimes", "shrinks")

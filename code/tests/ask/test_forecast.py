@@ -45,7 +45,10 @@ class AnEditedArgument(Tabled):
         self.arguments("""
             aws_db_instance: storage_encrypted = «false¦true»  ->  replace
             aws_db_instance: instance_class = "«a¦b»"  ->  update
-            azurerm_storage_account: account_replication_type = "«LRS¦ZRS»"  ->  replace?
+            azurerm_storage_account: account_replication_type = "«LRS¦ZRS»"  ->  replace
+            azurerm_storage_account: account_replication_type = "«LRS¦GRS»"  ->  update
+            azurerm_storage_account: account_replication_type = «"LRS"¦var.open»  ->  replace?
+            azurerm_storage_account: account_kind = "«Storage¦BlobStorage»"  ->  replace?
             aws_instance: user_data = "«a¦b»"  ->  update
             aws_instance: user_data = "«a¦b»"; user_data_replace_on_change = true  ->  replace
             aws_instance: user_data = "«a¦b»"; user_data_replace_on_change = var.open  ->  replace?
@@ -70,7 +73,8 @@ class AnEditedArgument(Tabled):
             aws_iam_policy: policy = «"{ \\"a\\": 1 }"¦jsonencode({ a = 1 })»  ->  nothing
             aws_acm_certificate: subject_alternative_names = [«"a", "b"¦"b", "a"»]  ->  nothing
             aws_instance: vpc_security_group_ids = [«"a", "b"¦"b", "a"»]  ->  update?
-            azurerm_resource_group: location = "«West Europe¦westeurope»"  ->  replace?""")
+            azurerm_resource_group: location = "«West Europe¦westeurope»"  ->  nothing
+            aws_route53_zone: name = "example.com«¦.»"  ->  replace?""")
 
     def test_inner_blocks_are_compared_by_their_content(self):
         self.arguments("""
@@ -254,7 +258,7 @@ class TheTableOfTypes(unittest.TestCase):
         kinds = re.findall(r"(?m)^\S+", main.TYPE_TABLE)
         self.assertEqual(sorted(set(kinds)), kinds)
         self.assertEqual(set("version data unique tagged always sometimes shrinks when kept defaults sets renews id"
-                             " secret".split()),
+                             " secret across".split()),
                          set(re.findall(r"\|\s+(\S+)", main.TYPE_TABLE)))
 
     def test_a_type_has_the_fields_of_its_provider_but_an_unknown_one_has_none(self):
