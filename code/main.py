@@ -11932,17 +11932,16 @@ azurerm_storage_blob | unique | always content_md5 encryption_scope name paralle
     source_content source_uri storage_account_name storage_container_name type | kept access_tier
     metadata | defaults content_type=application/octet-stream parallelism=8
 azurerm_storage_container | data | unique | always default_encryption_scope
-    encryption_scope_override_enabled name storage_account_id storage_account_name | kept
-    default_encryption_scope metadata storage_account_id storage_account_name | defaults
-    container_access_type=private encryption_scope_override_enabled=true
+    encryption_scope_override_enabled name | sometimes storage_account_id storage_account_name
+    | kept default_encryption_scope metadata | defaults container_access_type=private
+    encryption_scope_override_enabled=true
 azurerm_storage_data_lake_gen2_filesystem | data | unique | always default_encryption_scope name
     storage_account_id | kept ace default_encryption_scope group owner
 azurerm_storage_management_policy | always storage_account_id
-azurerm_storage_queue | data | unique | always name storage_account_id storage_account_name | kept
-    storage_account_id storage_account_name
-azurerm_storage_share | data | unique | always enabled_protocol name storage_account_id
-    storage_account_name | kept access_tier metadata storage_account_id storage_account_name
-    | defaults enabled_protocol=SMB
+azurerm_storage_queue | data | unique | always name | sometimes storage_account_id
+    storage_account_name
+azurerm_storage_share | data | unique | always enabled_protocol name | sometimes storage_account_id
+    storage_account_name | kept access_tier metadata | defaults enabled_protocol=SMB
 azurerm_storage_table | data | unique | always name storage_account_name
 azurerm_subnet | unique | always name resource_group_name virtual_network_name | defaults
     default_outbound_access_enabled=true private_endpoint_network_policies=Disabled
@@ -14583,6 +14582,9 @@ def how_texts_differ(was: str, becomes: str) -> int:
     """Compare partly known texts. A provider may ignore case, spaces or a last dot."""
     if was == becomes:
         return SAME
+    short, long = sorted([was, becomes], key=len)
+    if long.startswith(("arn:", "projects/", "https:")) and long.endswith(f"/{short}"):
+        return MAY_DIFFER  # both may name the same object
     sides = [re.findall(rf"{SYMBOL}|\S", text.lower().rstrip("./")) for text in (was, becomes)]
     for _ in ("start", "end"):
         shared = len(os.path.commonprefix(sides))
@@ -14599,6 +14601,11 @@ def document_in(value: Value) -> Value:
     return value.recipe[1] if operation_of(value) == "jsonencode" else value
 
 
+def dotted_names(path: Path) -> str:
+    """Return a path as the table of types writes it, without indexes."""
+    return ".".join(step for step in path if isinstance(step, str))
+
+
 class ArgumentRules(NamedTuple):
     """Judges the edited arguments of one object by the row of its type."""
 
@@ -14608,15 +14615,14 @@ class ArgumentRules(NamedTuple):
 
     def field(self, name: str, path: Path) -> list[str]:
         """Return what follows "=" in each word of a field that covers a path."""
-        dotted = ".".join(step for step in path if isinstance(step, str))
+        dotted = dotted_names(path)
         words = (word.partition("=") for word in type_row(self.kind).get(name, ()))
         return [value for start, _, value in words if is_part(dotted, [start])]
 
     def differences(self, path: Path, was: Value, becomes: Value) -> Iterator[Difference]:
         """Yield the smallest parts of a value that change, or may."""
         if path in self.ignored or value_symbol(was) == value_symbol(becomes) or (
-                becomes is None and self.field("kept", path) and not (
-                    path[1:] and isinstance(path[-2], str))):
+                becomes is None and dotted_names(path) in type_row(self.kind).get("kept", ())):
             return
         sides = [side for side in (was, becomes) if side is not None]
         is_exact = path and self.kind == "terraform_data" and not any(
@@ -14686,7 +14692,7 @@ class ArgumentRules(NamedTuple):
             if not is_known([was, becomes]):
                 return MAY_REPLACE
             forces = (text in str(was)) != (text in str(becomes))
-        start = "".join(f"{step}." for step in path if isinstance(step, str))
+        start = f"{dotted_names(path)}."
         hides_more = not is_known([was, becomes]) and any(
             word.startswith(start) for name in ("always", "sometimes", "shrinks")
             for word in row.get(name, ()))
@@ -14861,21 +14867,22 @@ class ForecastInstance(ModuleInstance):
         if former and stays and all(each.path[0] != name for each in change.differences):
             return former.module.attribute(former.block, former.key, name)
         arguments = self.arguments(block, key)
-        if address.kind == "terraform_data" and name != "id" and not (
-                is_new and stays and name in ignored_arguments(block.body)) and (
+        # What is ignored may have drifted, unless no cloud holds it.
+        is_ignored = stays and name in ignored_arguments(block.body) and (
+            is_new or not address.kind.startswith(ONLY_VALUES))
+        if address.kind == "terraform_data" and name != "id" and not is_ignored and (
                 stays or name != "output" or unmarked(arguments.get("input")) is None):
             return arguments.get("input" if name == "output" else name)
         source = row["id"][0] if stays and name == "id" and "id" in row else name
         value = arguments.get(source)
         is_block = source not in block.body or isinstance(block.body[source], NestedBlocks)
-        if not (unmarked(value) is None or is_block
-                or stays and source in ignored_arguments(block.body) and (
-                    is_new or is_under((source,), ignored_paths(block.body)))):
+        if not (unmarked(value) is None or is_block or is_ignored):
             return LooseList(value) if type(value) is list else value
         symbol = self.stored(block, key, source)
-        if not stays:
+        if not stays or is_ignored and former and not is_block:
             full = f"{address.kind}.{name}"
-            is_sure = not (change.doubt or is_block and value or MAY_BE_PLANNED.fullmatch(full)
+            is_sure = not (stays or change.doubt or is_block and value
+                           or MAY_BE_PLANNED.fullmatch(full)
                            or name in row.get("always", ()) and name not in row.get("kept", ())
                            or any(each.startswith(f"{name}=") for each in row.get("defaults", ())))
             is_sure &= bool(row or block.kind == "data" or re.fullmatch(SURELY_COMPUTED, full))

@@ -74,6 +74,7 @@ class AnEditedArgument(Tabled):
             aws_acm_certificate: subject_alternative_names = [«"a", "b"¦"b", "a"»]  ->  nothing
             aws_instance: vpc_security_group_ids = [«"a", "b"¦"b", "a"»]  ->  update?
             azurerm_resource_group: location = "«West Europe¦westeurope»"  ->  nothing
+            google_compute_subnetwork: network = "«¦projects/p/global/networks/»main"  ->  replace?
             aws_route53_zone: name = "example.com«¦.»"  ->  replace?""")
 
     def test_inner_blocks_are_compared_by_their_content(self):
