@@ -389,7 +389,7 @@ BLANKS = rf"(?:[ \t\r\n\f\v]|(?:\#|//)[^\n]*(?:\n|\Z)|{COMMENT})*"
 NAME = r"[^\W\d][\w-]*"
 STEP = rf'\s*(?:\.\s*(?:{NAME}|\d+|\*)|\[\s*(?:\d+|"[^"\\$%\n]*"|\*)\s*\])'
 TRAVERSAL = lazy_pattern(rf"{NAME}(?:{STEP})*")
-DOTTED = lazy_pattern(rf"{NAME}(?:\.{NAME})*")  # the common case: a.b.c, without indexes
+DOTTED = lazy_pattern(rf"({NAME}(?:\.{NAME})*)")  # the common case: a.b.c, without indexes
 PLAIN_INTERPOLATION = lazy_pattern(rf"(?<!\$)\$\{{({NAME}(?:\.{NAME})+)\}}")
 STEPS = lazy_pattern(rf'\.\s*({NAME}|\*)|(?:\.|\[)\s*(\d+)|\[\s*(?:"([^"]*)"|(\*))\s*\]')
 HEREDOC = lazy_pattern(rf"<<(-?)({NAME})\r?\n")
@@ -528,12 +528,13 @@ def mark_outside(text: str, start: int, mark: "re.Pattern[str]") -> "Optional[re
         position = closing_brace(text, inner.start()) if len(inner[0]) == 2 else inner.end()
 
 
-def template_pieces(text: str) -> Iterator[tuple[str, str, int, int]]:
-    """Yield (literal text, the "${" or "%{" after it, where that code begins, where it ends).
+@cached_for_one_command  # ``template_parts`` and the tree both need them
+def template_pieces(text: str) -> list[tuple[str, str, int, int]]:
+    """Return each (literal text, the "${" or "%{" after it, where that code begins, where it ends).
 
     The last piece has no code. The escapes $${ and %%{ become the plain texts ${ and %{.
     """
-    literal, position = "", 0
+    pieces, literal, position = [], "", 0
     while match := TEMPLATE_MARK.search(text, position):
         literal += text[position:match.start()]
         position = match.end()
@@ -541,9 +542,9 @@ def template_pieces(text: str) -> Iterator[tuple[str, str, int, int]]:
             literal += match[0][1:]
         else:
             position = closing_brace(text, match.start())
-            yield literal, match[0], match.end(), position - 1
+            pieces.append((literal, match[0], match.end(), position - 1))
             literal = ""
-    yield literal + text[position:], "", len(text), len(text)
+    return [*pieces, (literal + text[position:], "", len(text), len(text))]
 
 
 def trimmed_template(text: str) -> str:
@@ -1018,23 +1019,26 @@ def references_in(tree: Expression, hidden: frozenset[str] = frozenset()) -> lis
 
 # One part of a template: literal text, a reference, or None for anything that "plan" refuses.
 Part = Union[str, Reference, None]
+PLAIN_REFERENCE = lazy_pattern(rf"{BLANKS}({NAME}(?:{FIXED_STEP})*){BLANKS}")
 
 
 @cached_for_one_command
 def parse_template(text: str) -> tuple[Part, ...]:
     """Return the parts of a template as "plan" sees them. Invalid syntax gives (None,)."""
-    tree = tree_of(text)
-    is_joined = tree.kind == "template" and tree.start == 0
-    return tuple(map(plain_part, tree.parts if is_joined else [tree]))
+    with suppress(SyntaxProblem, RecursionError):
+        parts = template_parts(text)
+        if "directive" not in dict(parts):  # in a loop, a name may mean something else
+            return tuple([code if kind == "lit" else plain_reference(kind, code)
+                          for kind, code in parts])
+    return (None,)
 
 
-def plain_part(node: Expression) -> Part:
-    """Return the text between interpolations, or a reference with nothing around it, or None."""
-    if node.kind == "reference":
-        before, after = node.source[:node.start].rstrip(), node.source[node.end:].lstrip()
-        is_trimmed = before.endswith("~") or after.startswith("~")
-        return node.value if node.text == node.value.text and not is_trimmed else None
-    return node.value if node.kind == "literal" and not node.source else None
+def plain_reference(kind: str, code: str) -> Optional[Reference]:
+    """Return the reference in a part of a template, if only comments stand around it."""
+    match = DOTTED.fullmatch(code) or PLAIN_REFERENCE.fullmatch(code)
+    if match and kind == "ref" and match[1] not in CONSTANTS:
+        return parse_reference(match[1])
+    return None
 
 
 def address_tree(written: str) -> Expression:
@@ -4011,16 +4015,7 @@ class Evaluator:
 
     def template(self, text: str, bound: Bound = UNBOUND) -> Value:
         """Evaluate a template to a string. A lone expression such as "${a.b}" keeps its type."""
-        parts = parse_template(text)
-        if type(self) is Evaluator and len(parts) > 1 and None not in parts and not bound:
-            return self.plain_text(parts)
         return self.compute(tree_of(text), bound)
-
-    def plain_text(self, parts: Sequence[Part]) -> Value:
-        """Join text and references. This skips the origins of unknowns, which "plan" never asks."""
-        pieces = [part if isinstance(part, str) else stringify(self.resolve(part), part.text)
-                  for part in parts if part]
-        return joined_text(pieces) if Unknown not in map(type, pieces) else Unknown(STRING)
 
     def object(self, value: Document, path: Path = (), bound: Bound = UNBOUND) -> Value:
         """Evaluate the keys and values of an object. An unknown key makes the object unknown."""
@@ -7673,7 +7668,8 @@ def evaluate_argument(evaluator: Evaluator, block: Block, name: str) -> tuple[Va
     try:
         return evaluator.evaluate(raw, (name,)), evaluator.sensitive_paths(name, raw)
     except MinigraphError as error:
-        raise ConfigError(at_fault(error, block.address, block, (name,))) from None
+        error.diagnostics = at_fault(error, block.address, block, (name,))
+        raise
 
 
 def evaluate_arguments(evaluator: Evaluator,
@@ -7717,18 +7713,17 @@ def unknown_object(kind: str) -> Attributes:
 
 
 class PlainEvaluator(Evaluator):
-    """Computes only what "plan" would accept, so that validate judges nothing else."""
+    """The evaluator of the engine. validate uses it too, so it judges only what "plan" accepts."""
 
     def template(self, text: str, bound: Bound = UNBOUND) -> Value:
         """Evaluate a template in which everything but text and plain references is unknown."""
         parts = parse_template(text)
-        with suppress(LimitReached):
-            if len(parts) > 1:
-                found = self.plain_text(parts)
-                return Unknown(STRING) if None in parts else found
-            if None not in parts:
-                return super().template(text)
-        return Unknown(STRING) if len(parts) > 1 else UNKNOWN
+        if len(parts) == 1 and not isinstance(parts[0], str):  # "${a.b}" alone keeps its type
+            value = self.resolve(parts[0])
+            self.work.contents(value)
+            return value
+        pieces = [stringify(self.resolve(part), getattr(part, "text", "")) for part in parts]
+        return joined_text(pieces) if Unknown not in map(type, pieces) else Unknown(STRING)
 
 
 def check_values(config: Config) -> list[Diagnostic]:
@@ -7751,7 +7746,8 @@ def check_values(config: Config) -> list[Diagnostic]:
                 if not problems:
                     evaluate_arguments(evaluator, resource)
             elif block.kind in ("local", "output"):
-                evaluate_value(evaluator, block)
+                with suppress(LimitReached):  # it stays unknown, and "plan" reports the limit
+                    evaluate_value(evaluator, block)
         except MinigraphError as error:
             found += at_fault(error, address, block, ("lifecycle",))
     return found
@@ -7945,7 +7941,7 @@ class Plan:
         self.uses_configured: set[str] = set()  # objects ordered by their configured dependencies
         self.uses_stored: set[str] = set()  # objects ordered by their dependencies in the state
         self.create_before_destroy: set[str] = set()
-        self.evaluator = Evaluator(cwd)
+        self.evaluator = PlainEvaluator(cwd)
         self.steps: Optional[StepGraph] = None
 
     def changed(self) -> list[Change]:
