@@ -249,6 +249,25 @@ def counted(number: int, noun: str) -> str:
     return f"{number} {noun}" if number == 1 else f"{number} {noun}s"
 
 
+def grouped(items: Iterable[Result], key: Callable[[Result], Value]) -> dict[Value, list[Result]]:
+    """Return the items by their key, each group in the order in which they came."""
+    groups: dict[Value, list[Result]] = {}
+    for item in items:
+        groups.setdefault(key(item), []).append(item)
+    return groups
+
+
+@cached_for_one_command
+def table_rows(table: str) -> list[list[str]]:
+    """Return the cells of a table that is written as text, with "|" between them."""
+    return [[cell.strip() for cell in line.split("|")] for line in table.strip().split("\n")]
+
+
+def path_in(directory: str, *names: str) -> str:
+    """Return the path that names lead to from a directory, without "." and "x/.." in it."""
+    return os.path.normpath(os.path.join(directory, *names))
+
+
 def present(**pairs: Value) -> Document:
     """Return the keyword arguments that are not empty. Terraform omits empty fields too."""
     return {key: value for key, value in pairs.items() if value}
@@ -349,6 +368,11 @@ class Unknown:
         other = Unknown()
         vars(other).update(vars(self), **changes)
         return other
+
+
+def unknown_because(*origin: Value, **more: Value) -> Unknown:
+    """Return an unknown value of any type. The arguments are those of its Origin."""
+    return Unknown(origin=Origin(*origin, **more))
 
 
 UNKNOWN = Unknown()
@@ -1151,6 +1175,10 @@ class WrittenBody(dict[str, Any]):
     def __init__(self) -> None:
         self.spots: dict[str, Spot] = {}
 
+    def add(self, name: str, value: Value, spot: Spot) -> "WrittenBody":
+        """Set an argument, and return the body."""
+        self[name], self.spots[name] = value, spot
+        return self
 
 class WrittenList(list[Any]):
     """A parsed list that remembers where each element is in the file."""
@@ -1225,9 +1253,7 @@ def nested_block(text: str, head: "re.Match[str]", file: str, body: WrittenBody)
     spot = Spot(file, head.start())
     inner, end = native_body(text, head.end(), file, "\n")
     for label in reversed(labels_in(head[2])):
-        outer = WrittenBody()
-        outer[label], outer.spots[label] = inner, spot
-        inner = outer
+        inner = WrittenBody().add(label, inner, spot)
     others = body.setdefault(head[1], NestedBlocks())
     if not isinstance(others, NestedBlocks):
         raise SyntaxProblem(spot.at, f'"{head[1]}" is an argument and a block',
@@ -1525,6 +1551,21 @@ class Block(NamedTuple):
     body: Body
     spot: Spot
 
+    @property
+    def name(self) -> str:
+        """The address without its first word: "region" for var.region."""
+        return self.address.partition(".")[2]
+
+    @property
+    def type(self) -> str:
+        """The address without its last word: "aws_vpc" or "data.aws_ami"."""
+        return self.address.rpartition(".")[0]
+
+    @property
+    def is_repeated(self) -> bool:
+        """Whether the block has count or for_each, so that its objects have keys."""
+        return "count" in self.body or "for_each" in self.body
+
 
 class Use(NamedTuple):
     """One occurrence of a reference in a block. ``explicit`` is true for a depends_on entry."""
@@ -1713,6 +1754,11 @@ def encoding_of(data: bytes) -> str:
     return ("utf-16-le" if data[1:2] == b"\0" else "utf-16-be") if zeros else "utf-8"
 
 
+def decoded_text(data: bytes) -> str:
+    """Return the text in a file of either encoding, without a byte order mark."""
+    return data.decode(encoding_of(data), "replace").removeprefix("\ufeff")
+
+
 def read_directory(disk: Disk, directory: str, config: Config, shown: str) -> dict[str, str]:
     """Map each configuration file's name to its text, and report unreadable files."""
     texts = {}
@@ -1859,10 +1905,9 @@ def declare(config: Config, labels: tuple[str, ...], block: Block, override: boo
     if kind == "locals":
         for name in body:
             if name != "//":
-                value = WrittenBody()
-                value[name], value.spots[name] = body[name], spot_inside(block, (name,))
-                local = Block(f"local.{name}", "local", value, value.spots[name])
-                add_block(config, local, (name,), override)
+                spot = spot_inside(block, (name,))
+                value = WrittenBody().add(name, body[name], spot)
+                add_block(config, Block(f"local.{name}", "local", value, spot), (name,), override)
     elif kind not in ADDRESSES:
         # Give an import block its target's address, so the target gets the import's dependencies.
         config.others.append(block._replace(address=read_address(str(body.get("to", ""))).block))
@@ -1909,18 +1954,17 @@ def overridden(base: Block, new: Block) -> Block:
     for block in (base, new):
         for name, value in block.body.items():
             if name != "dynamic" and (block is new or name not in replaced):
-                body[name], body.spots[name] = value, spot_inside(block, (name,))
+                body.add(name, value, spot_inside(block, (name,)))
         for labels, inner, path in nested_blocks(block.body, "dynamic", 1):
             if block is new or labels[0] not in replaced:
-                labelled = WrittenBody()
-                labelled[labels[0]], labelled.spots[labels[0]] = inner, spot_inside(block, path)
-                dynamic.add(labelled, spot_inside(block, path))
+                spot = spot_inside(block, path)
+                dynamic.add(WrittenBody().add(labels[0], inner, spot), spot)
         for _, inner, path in nested_blocks(block.body, "lifecycle"):
             for name, value in inner.items():
                 if block is base or name in LIFECYCLE_OVERRIDES:
-                    settings[name], settings.spots[name] = value, spot_inside(block, (*path, name))
+                    settings.add(name, value, spot_inside(block, (*path, name)))
     if dynamic:
-        body["dynamic"], body.spots["dynamic"] = dynamic, dynamic.spots[0]
+        body.add("dynamic", dynamic, dynamic.spots[0])
     if settings:
         lifecycle.add(settings, next(iter(settings.spots.values())))
         body["lifecycle"] = lifecycle
@@ -3200,7 +3244,7 @@ def yaml_text(written: str, tag: Optional[str] = None) -> Value:
     return unknown_from("yaml", [written], blamed=UNDECIDED_YAML)
 
 
-UNDECIDED_YAML = Unknown(origin=Origin("a rare YAML scalar"))
+UNDECIDED_YAML = unknown_because("a rare YAML scalar")
 
 
 def yaml_scalar(text: str) -> Value:
@@ -3631,7 +3675,7 @@ def encoded_bytes(form: str, data: Union[str, bytes]) -> str:
     import hashlib
     data = data.encode() if isinstance(data, str) else data
     if form != "base64":
-        data = hashlib.new(form.removeprefix("base64"), data).digest()
+        data = hashlib.new(form.removeprefix("base64"), data, usedforsecurity=False).digest()
     return base64.b64encode(data).decode() if form.startswith("base64") else data.hex()
 
 
@@ -3790,7 +3834,7 @@ class Files:
 
     def absolute(self, name: str) -> str:
         """Return the result of abspath()."""
-        return os.path.normpath(os.path.join(self.directory, name))
+        return path_in(self.directory, name)
 
     def content(self, name: str) -> bytes:
         """Return a file's content."""
@@ -3853,7 +3897,7 @@ def is_inside(path: str, directory: str) -> bool:
 
 Bound = Mapping[str, Value]  # the values of loop variables, and of "each" and "count"
 UNBOUND: Bound = {}
-ANY_ELEMENT = Unknown(origin=Origin("an element", resource="none"))  # it is in no result
+ANY_ELEMENT = unknown_because("an element", resource="none")  # it is in no result
 # What Python raises in a corner that a function does not cover. The value is then not known.
 CORNERS = (ValueError, LookupError, ArithmeticError, OSError, re.error, SyntaxProblem)
 KNOWN_BEFORE = {  # the attributes of built-in objects, which are known before anything runs
@@ -3930,7 +3974,7 @@ class Work:
         if key in self.values:
             return self.values[key]
         if key in self.waiting:
-            return Unknown(origin=Origin(name, "depends on itself"))
+            return unknown_because(name, "depends on itself")
         self.waiting[key] = compute
         if self.depth > 12:
             raise Postponed
@@ -3959,11 +4003,11 @@ def value_or_unknown(name: str, compute: Callable[[], Value]) -> Value:
         return compute()
     except LimitReached as error:
         limit = error.diagnostics[0].detail.rstrip(".")
-        return Unknown(origin=Origin(name, f"is too large. {limit}")).but(recipe=("limit", name))
+        return unknown_because(name, f"is too large. {limit}").but(recipe=("limit", name))
     except MinigraphError as error:  # the message is left out, because it could quote a secret
         return Unknown(origin=getattr(error, "origin", None) or Origin(name, HAS_ERROR))
     except (RecursionError, *CORNERS):
-        return Unknown(origin=Origin(name))
+        return unknown_because(name)
 
 
 class Evaluator:
@@ -4341,7 +4385,7 @@ class Evaluator:
         if name in ("templatefile", "templatestring"):
             function = Function("string map", ANY, partial(self.rendered, name), "outline")
         if function is None:
-            return unknown_from(name, values, blamed=Unknown(origin=Origin(f"{name}()")))
+            return unknown_from(name, values, blamed=unknown_because(f"{name}()"))
         values = list(checked_arguments(function, values))
         if name not in ("length", "lookup", "element", "contains"):
             for value in values:
@@ -4363,8 +4407,8 @@ class Evaluator:
         except BrokenData as error:
             where = f"line {error.line} of {self.work.files.get(values[0], 'a text')}"
             if not error.is_sure:
-                return unknown_from(name, values, blamed=Unknown(origin=Origin(
-                    where, f"is broken, or has syntax that minigraph's {name}() lacks")))
+                return unknown_from(name, values, blamed=unknown_because(
+                    where, f"is broken, or has syntax that minigraph's {name}() lacks"))
             error.origin = Origin(where, f"is broken, so {name}() fails")
             raise
         if name in ("file", "templatefile") and isinstance(found, str) and not self.work.saw_secret:
@@ -4444,7 +4488,7 @@ def read_settings(disk: Disk, path: str) -> Settings:
 @cached_for_one_command  # many stacks read the same file
 def parsed_settings(data: bytes, path: str) -> Settings:
     """Parse the content of a file of settings."""
-    text = data.decode(encoding_of(data), "replace").removeprefix("\ufeff")
+    text = decoded_text(data)
     try:
         if encoding_of(data) != "utf-8":
             return Settings({}, text, encoding_problem(data))
@@ -4536,7 +4580,7 @@ class Inputs:
         if settings.problem:
             self.give_up(reason)
         for key in settings.body:
-            self.variables[key] = Given(Unknown(origin=Origin(f"var.{key}", reason)), "")
+            self.variables[key] = Given(unknown_because(f"var.{key}", reason), "")
 
     def add_file(self, name: str) -> None:
         """Add a file of variables. An error never quotes it, because it may hold secrets."""
@@ -4752,7 +4796,7 @@ class ModuleInstance(Evaluator):
         if block is None and part.root == "var":  # a generated file may declare it
             block = Block(part.target, "variable", {}, Spot(""))
         if block is None:
-            return Unknown(origin=Origin(self.prefix + part.text, "is not declared"))
+            return unknown_because(self.prefix + part.text, "is not declared")
         return follow(self.value_of(block), part.steps, part.text)
 
     def value_of(self, block: Block) -> Value:
@@ -4761,11 +4805,10 @@ class ModuleInstance(Evaluator):
 
     def block_value(self, block: Block) -> Value:
         """Compute what ``value_of`` returns."""
-        name = block.address.partition(".")[2]
         if block.kind == "local":
-            return self.argument(block, (name,))
+            return self.argument(block, (block.name,))
         if block.kind in ("variable", "output"):
-            value = self.variable(block, name) if block.kind == "variable" else (
+            value = self.variable(block) if block.kind == "variable" else (
                 convert(self.argument(block, ("value",)), type_in(type_tree(block))))
             is_secret = is_set(block, "sensitive") or is_set(block, "ephemeral")
             return as_sensitive(value) if is_secret else value
@@ -4789,9 +4832,10 @@ class ModuleInstance(Evaluator):
         return value_or_unknown(self.address_of(block, key) + steps_text(path),
                                 partial(self.argument, block, path, key))
 
-    def variable(self, block: Block, name: str) -> Value:
+    def variable(self, block: Block) -> Value:
         """Return the value of a variable, converted to its type."""
-        value = default = Unknown(origin=Origin(self.address_of(block), NOT_GIVEN))
+        name = block.name
+        value = default = unknown_because(self.address_of(block), NOT_GIVEN)
         if "default" in block.body:
             is_json = block.spot.file.endswith(".json")  # there, a default is not a template
             value = default = block.body["default"] if is_json else (
@@ -4842,7 +4886,7 @@ class ModuleInstance(Evaluator):
         if path[-1] == "count":
             return dict.fromkeys(range(count))
         if marked is not value:
-            return Unknown(origin=Origin(f"a key of {self.address_of(block)}", "may be a secret"))
+            return unknown_because(f"a key of {self.address_of(block)}", "may be a secret")
         if isinstance(value, dict):
             return dict(pairs_of(value))
         require(isinstance(value, (SetValue, LooseList)) or value == [], "a map or a set")
@@ -4916,16 +4960,16 @@ class ModuleInstance(Evaluator):
         for module in self.outwards():
             if module.key is SOME_KEY and module.parent and module.call:
                 found = module.parent.instances(module.call)
-                return found if isinstance(found, Unknown) else Unknown(origin=Origin(
-                    module.prefix[:-1], f"is too large. The limit is {MAX_STEPS:,} steps"))
+                return found if isinstance(found, Unknown) else unknown_because(
+                    module.prefix[:-1], f"is too large. The limit is {MAX_STEPS:,} steps")
         return None
 
     def output(self, call: Block, key: Value, name: str) -> Value:
         """Return an output of a called module."""
         child = self.child(call, key)
         if child is None or child.config.incomplete:
-            return Unknown(origin=Origin(f"{self.address_of(call, key)}.{name}",
-                                         'comes from a module that "terraform init" has to fetch'))
+            return unknown_because(f"{self.address_of(call, key)}.{name}",
+                                   'comes from a module that "terraform init" has to fetch')
         if f"output.{name}" not in child.config.blocks:
             raise MissingElement({}, name, call.address)
         return child.value_of(child.config.blocks[f"output.{name}"])
@@ -4937,7 +4981,7 @@ class ModuleInstance(Evaluator):
 
     def planned_attribute(self, block: Block, key: Value, name: str) -> Value:
         """Compute what ``attribute`` returns, as the first plan of the stack would see it."""
-        address, kind = self.address_of(block, key), block.address.rpartition(".")[0]
+        address, kind = self.address_of(block, key), block.type
         origin = Origin(f"{address}.{name}", "only the provider knows")
         if name in self.inputs.objects.get(address, ()):
             value = self.inputs.objects[address][name]
@@ -5003,13 +5047,13 @@ class ModuleInstance(Evaluator):
         for module, use in self.waits_of(block):
             target = declared(module.config, use.reference)
             if target and module.creates_any(target):
-                return Unknown(origin=Origin("", late, module.address_of(target), use))
+                return unknown_because("", late, module.address_of(target), use)
         for name in block.body:
             if name not in ("count", "for_each", "depends_on", "provider", "lifecycle", "dynamic"):
                 for each in unknowns_in(self.known_argument(block, (name,), key)):
                     if each.origin.resource:
                         return Unknown(origin=each.origin._replace(reason=late))
-        return Unknown(origin=Origin("", "is read during the plan"))
+        return unknown_because("", "is read during the plan")
 
 
 def root_instance(config: Config) -> ModuleInstance:
@@ -5023,13 +5067,13 @@ def input_problems(root: ModuleInstance) -> list[Diagnostic]:
     for name, given in root.inputs.variables.items():
         block = root.config.blocks.get(f"var.{name}")
         if block is None and given.source == "-var" and not root.config.incomplete:
-            names = [each.address[len("var."):] for each in root.config.of_kind("variable")]
+            names = [each.name for each in root.config.of_kind("variable")]
             found.append(Diagnostic(f'There is no variable "{name}"', "-var sets it, but the root"
                                     f" module does not declare it.{did_you_mean(name, names)}"))
         try:
             with suppress(LimitReached, *CORNERS):
                 if block:
-                    root.variable(block, name)
+                    root.variable(block)
         except InvalidValue as error:
             found.append(Diagnostic(f"Invalid value for var.{name}", f"{root.inputs.place(name)}:"
                                     f" {error.diagnostics[0].detail}."))
@@ -5114,7 +5158,7 @@ class Term(NamedTuple):
     @property
     def place(self) -> str:
         """The file and line of the expression, or the option that gives the value."""
-        name = self.block.address[len("var."):]
+        name = self.block.name
         place = self.module.inputs.place(name, self.steps) if self.node.kind == "given" else ""
         if place not in ("", "the plan"):
             return place
@@ -5161,9 +5205,8 @@ def definitions_of(term: Term) -> list[Term]:
     block, steps = declared(module.config, reference), [*reference.steps, *term.steps]
     if block is None or root in term.bound:
         return []
-    name = block.address.partition(".")[2]
     if block.kind == "local":
-        return [term_at(module, block, (name, *steps))]
+        return [term_at(module, block, (block.name, *steps))]
     if block.kind == "variable":
         return [variable_term(module, block, tuple(steps))]
     found = []
@@ -5180,7 +5223,7 @@ def definitions_of(term: Term) -> list[Term]:
 def instances_named(term: Term, block: Block) -> list[tuple[Value, Path]]:
     """Return the keys of the instances that a reference names, each with the steps into it."""
     steps = (*term.node.value.steps, *term.steps)
-    if "count" not in block.body and "for_each" not in block.body:
+    if not block.is_repeated:
         return [(None, steps)]
     if steps and not isinstance(steps[0], Unknown):
         return [(steps[0], steps[1:])]
@@ -5189,7 +5232,7 @@ def instances_named(term: Term, block: Block) -> list[tuple[Value, Path]]:
 
 def variable_term(module: ModuleInstance, block: Block, steps: Path) -> Term:
     """Return the term that gives a variable its value: an argument, an input or the default."""
-    name = block.address[len("var."):]
+    name = block.name
     if module.parent and module.call and name in module.call.body:
         if is_set(block, "nullable", True) or unmarked(
                 module.parent.known_argument(module.call, (name,), module.key)) is not None:
@@ -5453,7 +5496,7 @@ def load_config(directory: str, texts: Optional[ModuleTexts] = None,
     for module, path in pending:  # the list grows in the loop
         config = module.config
         for call in config.of_kind("module"):
-            key = path + call.address[len("module."):]
+            key = path + call.name
             relative = local_source(module, call)
             place = relative or installed.get(installed_key(inputs, key, value_symbol(
                 [module.known_argument(call, (name,)) for name in ("source", "version")])), "")
@@ -5490,7 +5533,7 @@ def local_source(module: ModuleInstance, call: Block) -> str:
     source = module.known_argument(call, ("source",))
     if not isinstance(source, str) or not source.startswith(("./", "../")):
         return ""
-    return os.path.normpath(os.path.join(module.config.directory, source.replace("\0", "?")))
+    return path_in(module.config.directory, source.replace("\0", "?"))
 
 
 def varies_by_call(config: Config) -> bool:
@@ -5881,6 +5924,11 @@ class Causes:
         self.open: list[OpenEnd] = []
         self.likely: set[Edge] = set()  # the edges that the files suggest but do not prove
 
+    @property
+    def config(self) -> Config:
+        """The root module."""
+        return self.scopes[""].config
+
     def edges(self, node: str, needed: Iterable[Needed]) -> set[str]:
         """Return a node's dependencies, and record the first reference to each as the edge's cause.
         A depends_on entry counts as the cause only if no other reference creates the same edge.
@@ -6024,7 +6072,7 @@ def needs_of(scope: Scope, block: Block) -> list[Needed]:
         found += [(scope.prefix + target, use)
                   for target, use in edges_of(scope.config, block.address)]
     if block.kind == "variable" and scope.call and scope.parent:
-        name, outside = block.address[len("var."):], scope.parent
+        name, outside = block.name, scope.parent
         found += [(outside.prefix + target, use)
                   for target, use in edges_of(outside.config, scope.call.address)
                   if use.path[0] == name]
@@ -6055,7 +6103,7 @@ def providers_at_hand(scope: Scope, call: Block) -> set[str]:
                            str(call.body.get("source")))
     around: Optional[Scope] = scope
     while around:
-        names |= {block.address[len("provider."):] for block in around.config.of_kind("provider")
+        names |= {block.name for block in around.config.of_kind("provider")
                   if "alias" not in block.body
                   and (not for_one or f"provider.{for_one[1]}" == block.address)}
         around = around.parent
@@ -6812,14 +6860,14 @@ def aliases_wanted(config: Config) -> set[str]:
 
 def check_call(call: Block, child: Config) -> Iterator[tuple[Path, str, str]]:
     """Check a module call for unknown arguments, missing arguments and missing providers."""
-    variables = {block.address[len("var."):]: block for block in child.of_kind("variable")}
+    variables = {block.name: block for block in child.of_kind("variable")}
     names = [*variables, *(word.rstrip("!?*+") for word in FORMS["module"].split()), "//"]
     yield from unexpected(call.body, names, ())
     for name, variable in variables.items():
         if "default" not in variable.body and name not in call.body:
             yield (("}",), "Missing required argument",
                    f'{call.address} needs the argument "{name}".')
-    own = {block.address[len("provider."):] for block in child.of_kind("provider")
+    own = {block.name for block in child.of_kind("provider")
            if block.body.keys() - {"alias"}}
     for name in sorted(aliases_wanted(child) - own - handed_over(call).keys()):
         yield (("providers",) if "providers" in call.body else (), "Missing provider configuration",
@@ -6828,7 +6876,7 @@ def check_call(call: Block, child: Config) -> Iterator[tuple[Path, str, str]]:
 
 def variable_problems(variable: Block) -> Iterator[tuple[Path, str, str]]:
     """Yield what is wrong with the name of a variable or with its type."""
-    name, kind = variable.address[len("var."):], str(variable.body.get("type", ""))
+    name, kind = variable.name, str(variable.body.get("type", ""))
     if name in RESERVED:
         yield (), f'"{name}" is a reserved name', "Give the variable another name."
     if kind in TYPE_WORDS and not variable.spot.file.endswith(".json"):
@@ -6891,7 +6939,7 @@ def check_reference(config: Config, use: Use) -> Optional[Diagnostic]:
     if use.explicit and not reference.indexed:
         return Diagnostic("Invalid depends_on reference",
                           f'"depends_on" takes whole resources, not attributes. Write {target}.')
-    repeated = "count" in block.body or "for_each" in block.body
+    repeated = block.is_repeated
     if repeated and not reference.indexed and steps[0] != "*":
         return Diagnostic("Missing instance key", f"{target} has count or for_each. Choose one"
                           f' instance of it, such as {target}[0] or {target}["KEY"].')
@@ -6926,12 +6974,12 @@ def check_known(use: Use) -> Optional[Diagnostic]:
 def check_output(config: Config, use: Use) -> Optional[Diagnostic]:
     """Return what is wrong with a reference to an output of a module."""
     target, name = use.reference.target, output_name(use.reference)
-    body, child = config.blocks[target].body, config.modules.get(target)
+    child = config.modules.get(target)
     # If the module has count or for_each, the "x" in module.NAME.x is a key, not an output.
-    repeated = ("count" in body or "for_each" in body) and not use.reference.indexed
+    repeated = config.blocks[target].is_repeated and not use.reference.indexed
     if not child or child.incomplete or not name or repeated or f"output.{name}" in child.blocks:
         return None
-    outputs = [block.address[len("output."):] for block in child.of_kind("output")]
+    outputs = [block.name for block in child.of_kind("output")]
     tried = any(node.kind == "call" and node.value in ("try", "can")
                 for node in nodes_in(tree_of(use.block.body.get(use.path[0]))))
     return None if tried else Diagnostic(
@@ -7020,9 +7068,7 @@ def to_string(value: Value) -> Value:
     """Convert a number or bool to a string. Raise ValueError for a collection."""
     if isinstance(sample_of(value), (list, dict, Typed)):
         raise ValueError("string required.")
-    if isinstance(value, bool):
-        return "true" if value else "false"
-    return number_text(value) if isinstance(value, (int, Decimal)) else value
+    return convert(value, STRING) if isinstance(value, (int, Decimal)) else value
 
 
 def to_number(value: Value) -> Value:
@@ -7478,7 +7524,7 @@ class Resource(NamedTuple):
 
 def parse_resource(config: Config, block: Block) -> tuple[Resource, list[Diagnostic]]:
     """Parse a resource block. Return the resource and the errors for any invalid arguments."""
-    kind, _ = type_and_name(block.address)
+    kind = block.type
     names = SCHEMAS[kind].kinds
     body = {name: value for name, value in block.body.items() if name not in META_ARGUMENTS}
     resource, problems = with_lifecycle(config, Resource(block.address, kind, body, block))
@@ -7530,7 +7576,7 @@ def read_ignored(block: Block, settings: Body,
                  path: Path) -> tuple[tuple[Path, ...], list[Diagnostic]]:
     """Parse ignore_changes. Return the ignored paths and the errors for any unknown names."""
     names, found, problems = settings.get("ignore_changes", []), [], []
-    schema = SCHEMAS[type_and_name(block.address)[0]]
+    schema = SCHEMAS[block.type]
     if names in ("all", "${all}"):
         return tuple((name,) for name in schema.arguments), []
     for number, name in enumerate(names if isinstance(names, list) else [None]):
@@ -7595,10 +7641,7 @@ def plannable(config: Config) -> Stack:
 
 def refusals(found: Sequence[Outside]) -> list[Diagnostic]:
     """Return one error for each unsupported feature in ``found``, pointing at its first use."""
-    groups: dict[str, list[Outside]] = {}
-    for item in found:
-        groups.setdefault(item.what, []).append(item)
-    problems = []
+    groups, problems = grouped(found, lambda item: item.what), []
     if "resource type" in groups:  # this error has no workaround, so omit all the others
         groups = {"resource type": groups["resource type"]}
     for what, items in groups.items():
@@ -7629,7 +7672,7 @@ def outside(config: Config) -> list[Outside]:
         elif kind != "provider" or block.body.keys() - {"//"}:
             found.append(Outside(kind, address, block.spot))
     for block, path in config.expressions:
-        is_ours = block.kind in ("local", "output") or type_and_name(block.address)[0] in SCHEMAS
+        is_ours = block.kind in ("local", "output") or block.type in SCHEMAS
         if is_ours and path[0] not in NO_REFERENCES.get(block.kind, ()):
             found.append(Outside("expression", block.address, spot_inside(block, path)))
     return found
@@ -7699,7 +7742,7 @@ def evaluate_arguments(evaluator: Evaluator,
 
 def evaluate_value(evaluator: Evaluator, block: Block) -> Value:
     """Return the value of a local or an output, and store it in the evaluator."""
-    name = "value" if block.kind == "output" else block.address[len("local."):]
+    name = "value" if block.kind == "output" else block.name
     value, hidden = evaluate_argument(evaluator, block, name)
     evaluator.learn(block.address, value, tuple(path[1:] for path in hidden))
     return value
@@ -8709,7 +8752,7 @@ class LocalFile(Provider):
             return None
         except OSError as error:
             raise file_failure("Read", f"open {attributes['filename']}", error) from None
-        return attributes if sha1_of(found) == attributes["id"] else None
+        return attributes if encoded_bytes("sha1", found) == attributes["id"] else None
 
     def create(self, planned: Attributes, runtime: Runtime) -> Attributes:
         """Write the file, making missing directories on the way.
@@ -8841,22 +8884,10 @@ def content_of(attributes: Attributes, runtime: Runtime) -> bytes:
     return text.encode()
 
 
-def sha1_of(content: bytes) -> str:
-    """Return the id that a local_file with this content has."""
-    import hashlib
-    return hashlib.sha1(content, usedforsecurity=False).hexdigest()
-
-
 def hashes_of(content: bytes) -> Attributes:
     """Return the seven computed attributes of a local_file with this content."""
-    import base64
-    import hashlib
-    found = {"id": sha1_of(content)}
-    for name in HASHES:
-        kind = name.replace("content_", "").replace("base64", "")
-        code = hashlib.new(kind, content, usedforsecurity=False).digest()
-        found[name] = base64.b64encode(code).decode() if "base64" in name else code.hex()
-    return found
+    return {"id": encoded_bytes("sha1", content),
+            **{name: encoded_bytes(name.removeprefix("content_"), content) for name in HASHES}}
 
 
 def pause(duration: Optional[str], runtime: Runtime) -> None:
@@ -9649,7 +9680,7 @@ def provider_source(recorded: str) -> str:
     return recorded.partition('["')[2].partition('"]')[0]
 
 
-LATER = Unknown(origin=Origin("a planned value", "is unknown until apply", "its object"))
+LATER = unknown_because("a planned value", "is unknown until apply", "its object")
 
 
 class Tool(NamedTuple):
@@ -9758,6 +9789,11 @@ class Planned(NamedTuple):
         return read_address(self.address).block
 
     @property
+    def kind(self) -> str:
+        """The type of the resource, or "module" for a module that is not here."""
+        return read_address(self.address).kind
+
+    @property
     def secret_paths(self) -> tuple[Path, ...]:
         """The paths of the values that must not be shown."""
         return self.marks or tuple((name,) for name in sorted(self.secret))
@@ -9834,7 +9870,7 @@ def plan_in(text: str, name: str) -> Document:
 
 def read_shown_plan(data: bytes, name: str) -> RealPlan:
     """Return the plan in the output of ``show -json``, or raise an error if it is anything else."""
-    text = data.decode(encoding_of(data), "replace").removeprefix("\ufeff")
+    text = decoded_text(data)
     plan = plan_in(text, name)
     version = str(plan.get("format_version"))
     if not version.startswith(("0.", "1.")):
@@ -10356,7 +10392,7 @@ def decoded_log(data: bytes, name: str) -> str:
                              f"Unpack this archive and pass a single log: {some([*members], 20)}."
                              if members else "Name a file that holds the log of an apply.")
     data, = members.values()
-    text = data.decode(encoding_of(data), "replace").removeprefix("\ufeff").replace("\u00a0", " ")
+    text = decoded_text(data).replace("\u00a0", " ")
     if "\ufffd" in text and data.decode("utf-8", "ignore").isascii():
         return data.decode("cp1252", "replace")  # the non-ASCII bytes are not UTF-8
     return text
@@ -10462,12 +10498,6 @@ def printed_change(heading: "re.Match[str]", lines: Iterator[str]) -> Planned:
     return Planned(address, told["action"], deposed, previous, "", before, after,
                    told.get("reason", ""), tuple(sorted(marks["forced"])),
                    frozenset(marks["secret"]))
-
-
-@cached_for_one_command
-def table_rows(table: str) -> list[list[str]]:
-    """Return the cells of a table that is written as text, with "|" between them."""
-    return [[cell.strip() for cell in line.split("|")] for line in table.strip().split("\n")]
 
 
 def streamed_change(event: Document) -> Planned:
@@ -10698,7 +10728,7 @@ def step_reason(graph: StepGraph, config: PlannedConfig, name: str, other: str) 
     if used not in reachable(config.deps, user):
         return f"{rule}, and the state records that {user} needs {used}"
     spot = config.causes[user, without_keys(shortest_path(config.deps, user, used)[1])].spot
-    line = config.causes.scopes[""].config.line_of(spot) if spot else ""
+    line = config.causes.config.line_of(spot) if spot else ""
     return f"{rule}, and {user} needs {used} ({line or 'in the configuration'})"
 
 
@@ -12863,10 +12893,8 @@ def plan_findings(plan: RealPlan, graph: StepGraph, config: PlannedConfig,
 
 def one_a_block(findings: Iterable[Finding]) -> list[Finding]:
     """Merge findings that report the same problem for several instances of a block."""
-    groups: dict[tuple[str, str, str], list[Finding]] = {}
-    for finding in findings:
-        blocks = read_address(finding.address).block, read_address(finding.needs).block
-        groups.setdefault((finding.rule, *blocks), []).append(finding)
+    groups = grouped(findings, lambda each: (
+        each.rule, read_address(each.address).block, read_address(each.needs).block))
     found = []
     for first, *others in groups.values():
         if others:
@@ -12887,11 +12915,9 @@ def real_changes(plan: RealPlan, *actions: str) -> list[Planned]:
 def lost_with_provider(review: PlanReview) -> Iterator[Finding]:
     """Report resources that are destroyed while a provider's configuration still needs them."""
     settings = review.config.settings
-    made: dict[str, list[str]] = {}
-    for address in sorted(review.plan.objects):
-        location = read_address(address)
-        if settings.get(location.block) and not is_data(address):
-            made.setdefault(settings[location.block], []).append(address)
+    made = grouped(sorted(itertools.filterfalse(is_data, review.plan.objects)),
+                   lambda address: settings.get(read_address(address).block, ""))
+    made.pop("", None)
     managed = {block for block in settings if not is_data(block)}
     rests_on = contract(review.config.deps, managed.union(made))
     for change in real_changes(review.plan, *DESTROYING):
@@ -12910,7 +12936,7 @@ def lost_with_provider(review: PlanReview) -> Iterator[Finding]:
 
 def shared_alone(old: Planned, new: Planned) -> str:
     """Return the argument that must be unique but is equal in both objects, if there is one."""
-    name = ONLY_ONE.get(read_address(old.address).kind, "")
+    name = ONLY_ONE.get(old.kind, "")
     return name if old.before.get(name) and old.before[name] == new.after.get(name) else ""
 
 
@@ -12985,7 +13011,7 @@ def name_taken(review: PlanReview) -> Iterator[Finding]:
             if asking not in ("", change.block):
                 because = f", because {asking} depends on it and has create_before_destroy"
             is_file = "filename" in change.before and "local_" in change.block
-            is_unique = "unique" in type_row(read_address(change.address).kind)
+            is_unique = "unique" in type_row(change.kind)
             result = "That fails if the name has to be unique."
             if is_file:
                 result = "Destroying the old one then deletes the new file."
@@ -13256,10 +13282,8 @@ def renamed_objects(gone: Objects, came: Objects) -> dict[Address, Address]:
             if address not in pairs and key[1] and groups.get(key):
                 pairs[address] = groups[key].pop()
                 del left[pairs[address]]
-    near: dict[Value, list[Address]] = {}
-    for address, each in left.items():
-        near.setdefault(each.kind, []).append(address)
-        near.setdefault((each.kind, address.key), []).append(address)
+    near = grouped(left, lambda new: left[new].kind) | grouped(
+        left, lambda new: (left[new].kind, new.key))
     scored = [(likeness(old, each, new, left[new]), old, new) for old, each in gone.items()
               if old not in pairs for new in near.get(
                   each.kind if len(near.get(each.kind, ())) <= MOST_COMPARED
@@ -13359,7 +13383,7 @@ class Losses:
         written: Deps = {}  # the arguments that any block of a type sets; others are the provider's
         for scope in scopes_in(root.config):
             for block in scope.config.of_kind("resource", "module"):
-                written.setdefault(type_and_name(block.address)[0], set(NAMES)).update(block.body)
+                written.setdefault(block.type, set(NAMES)).update(block.body)
         self.before: Objects = {}
         self.after: Objects = {}
         for address, change in self.changes.items():
@@ -13605,11 +13629,8 @@ class PlanFacts:
         self.objects = {change.address: change for change in plan.drift if is_data(change.address)}
         self.objects.update((each.address, each) for each in plan.changes if not each.deposed)
         self.keys = instance_keys(self.objects.values())
-        self.parsed_keys: dict[Address, list[list[Value]]] = {}
-        self.blocks: dict[str, list[Planned]] = {}
-        for change in self.objects.values():
-            self.blocks.setdefault(change.block, []).append(change)
-        self.root = self.evaluator(config.causes.scopes[""].config, "after")
+        self.blocks = grouped(self.objects.values(), lambda change: change.block)
+        self.root = self.evaluator(config.causes.config, "after")
         self.old = self.evaluator(old, "before") if old else None
         self.losses = Losses(plan, self.root, self.old)
         self.renamed: dict[str, str] = {}  # the former name of each new block or module call
@@ -13670,11 +13691,10 @@ class PlanFacts:
                 pending += sources_of(term).choosers
         return found
 
+    @cached_for_one_command
     def sorted_keys(self, level: Address) -> list[list[Value]]:
         """Return the keys of a block's instances before and after the plan."""
-        if level not in self.parsed_keys:
-            self.parsed_keys[level] = [sorted(side, key=key_text) for side in self.keys[level]]
-        return self.parsed_keys[level]
+        return [sorted(side, key=key_text) for side in self.keys[level]]
 
     def stays(self, term: Term) -> bool:
         """Return whether a value, or one that contains it, is known not to have changed."""
@@ -14766,16 +14786,16 @@ class ForecastInstance(ModuleInstance):
         written, rest = written_part(block.body, path)
         return None if rest else self.value_or_symbol(written, self.bound_in(block, key))
 
-    def variable(self, block: Block, name: str) -> Value:
+    def variable(self, block: Block) -> Value:
         """Return the value of a variable, or a symbol if we cannot convert it to its type."""
         with suppress(InvalidValue, NotComputed):
-            value = super().variable(block, name)
+            value = super().variable(block)
             defaults = [node.parts[1].text for node in nodes_in(type_tree(block))
                         if node.value == "optional" and node.parts[1:]] if (
                 isinstance(value, Unknown) and not self.parent) else []
             return value.but(recipe=("defaults", value, defaults)) if defaults else value
         plain = block._replace(body={**block.body, "type": "any"})
-        return in_doubt(unknown_from("convert", [super().variable(plain, name)]))
+        return in_doubt(unknown_from("convert", [super().variable(plain)]))
 
     def block_value(self, block: Block) -> Value:
         """Return a block's value. The symbol of a whole object changes with what it holds."""
@@ -14785,8 +14805,7 @@ class ForecastInstance(ModuleInstance):
                          not is_open and self.arguments(block, key)]
                         for key in keys]
             inner = self.config.modules.get(block.address)
-            names = [each.address[len("output."):]
-                     for each in inner.of_kind("output")] if inner else ["id"]
+            names = [each.name for each in inner.of_kind("output")] if inner else ["id"]
             return [self.output(block, key, name) for key in keys for name in sorted(names)]
         value = super().block_value(block)
         is_open = operation_of(value) == "instances"
@@ -14825,7 +14844,7 @@ class ForecastInstance(ModuleInstance):
                 found["provider"] = [*map(settings.get, ("region", "project", "subscription_id"))]
                 for name, (own, path) in ADDED_TAGS.items():
                     tags, rest = written_part(settings, path)
-                    if not rest and "tagged" in type_row(read_address(block.address).kind):
+                    if not rest and "tagged" in type_row(block.type):
                         found[name] = {**tags, **dict.fromkeys(as_map(found.get(own)))} if (
                             isinstance(tags, dict)) else tags
             return found
@@ -14842,7 +14861,7 @@ class ForecastInstance(ModuleInstance):
     def stored(self, block: Block, key: Value, name: str) -> Value:
         """Return the symbol of an attribute that only the state or the cloud has."""
         address = self.address(block, key)
-        value = Unknown(origin=Origin(f"{address}.{name}", "only the state has"))
+        value = unknown_because(f"{address}.{name}", "only the state has")
         value.exists = True
         if block.kind != "resource":  # a data source is a function of its arguments
             value.recipe = (address.kind, name, self.arguments(block, key))
@@ -14882,8 +14901,8 @@ class ForecastInstance(ModuleInstance):
                            or name in row.get("always", ()) and name not in row.get("kept", ())
                            or any(each.startswith(f"{name}=") for each in row.get("defaults", ())))
             is_sure &= bool(row or block.kind == "data" or re.fullmatch(SURELY_COMPUTED, full))
-            symbol = Unknown(origin=Origin(
-                f"{address}.{name}", "is unknown until apply", str(address) if is_sure else ""))
+            symbol = unknown_because(
+                f"{address}.{name}", "is unknown until apply", str(address) if is_sure else "")
             symbol.recipe = ("new", symbol.origin.name)
         if is_block and isinstance(value, list) and len(value) == 1:  # as in metadata[0].name
             inner = as_map(value[0])
@@ -14956,14 +14975,13 @@ class Forecast:
                         for address, body in bodies_of(self.old, block).items()
                         if body.block.kind in ("resource", "module")}
         self.moved: dict[Address, Address] = {}
-        self.arrivals: dict[Address, list[Address]] = {}  # by the new address without any [0]
         for start in self.objects:
             end = moved_address(start, self.moves)
             if end in self.objects and moved_address(end, self.moves) == end:
                 end = start  # the real tools do not move an object onto another one
             self.moved[start] = end
-            self.arrivals.setdefault(without_first_index(end), []).append(start)
             edited.update((start.block, end.block) if end != start else ())
+        self.arrivals = grouped(self.moved, lambda start: without_first_index(self.moved[start]))
         self.open_blocks = {(end.block, SOME_KEY in end.keys) for end in self.moved.values()}
         self.affected = edited.union(*(reachable(invert(deps), *edited) for deps, _ in self.graphs))
         self.imports = {read_address(str(each.body.get("to"))) for each in new.of_kind("import")}
@@ -15016,7 +15034,7 @@ class Forecast:
         was, becomes = (wholly_unmarked(arguments_of(each)) for each in (former, body))
         if None in (was.get("provider"), becomes.get("provider")):  # it is configured elsewhere
             was["provider"] = becomes["provider"] = None
-        is_converted = read_address(former.block.address).kind != address.kind
+        is_converted = former.block.type != address.kind
         rules = ArgumentRules("" if is_converted else address.kind, ignored_paths(body.block.body),
                               becomes)
         found = sorted([*rules.differences((), was, becomes), *self.triggers(body, former)],
@@ -15533,17 +15551,16 @@ class Survey:
     def __init__(self, deps: Deps, causes: Causes) -> None:
         self.deps, self.causes = deps, causes
         self.found: dict[str, Found] = {}  # all resources and data sources, by node
-        self.types: dict[str, list[str]] = {}  # nodes by type
         used = {node: {need for need in needs if not need.endswith(CALL)}
                 for node, needs in deps.items() if node not in causes.missing}
         for prefix, scope in causes.scopes.items():
             for block in scope.config.of_kind("resource", "data"):
-                node, kind = prefix + block.address, block.address.rpartition(".")[0]
+                node, kind = prefix + block.address, block.type
                 self.found[node] = Found(scope, block, re.sub(r"_v\d\Z", "", kind))
-                self.types.setdefault(self.found[node].kind, []).append(node)
                 used[node] = {prefix + need for need, use in edges_of(scope.config, block.address)
                               if NO_USE.isdisjoint(use.path)
                               and not (use.path == ("value",) and re.match(STORING, kind))}
+        self.types = grouped(self.found, lambda node: self.found[node].kind)
         self.uses = contract(used, self.found)  # maps each resource to the resources it refers to
         self.used_by = invert(self.uses)
         for node in causes.missing:  # only ``by_name`` looks at these
@@ -15561,7 +15578,7 @@ class Survey:
     @functools.cached_property
     def root(self) -> ModuleInstance:
         """The evaluator of the stack, with the values that a plan would get."""
-        return root_instance(self.causes.scopes[""].config)
+        return root_instance(self.causes.config)
 
     def may_exist(self, node: str) -> bool:
         """Return False for a resource that is switched off, whatever the root variables are."""
@@ -16172,18 +16189,16 @@ def depends_on(block: Block, needs: Iterable[str]) -> str:
 def hidden_dependencies(survey: Survey) -> Iterator[Located]:
     """Yield a finding for each missing dependency, using module-relative addresses."""
     found = gaps(survey)
-    wanted: dict[tuple[Spot, str], list[str]] = {}  # the entries to add to each block's depends_on
-    for gap in found:
-        wanted.setdefault((gap.waiter.block.spot, gap.level), []).append(gap.needed.block.address)
+    by_block = grouped(found, lambda gap: (gap.waiter.block.spot, gap.level))
     for gap in found:
         pair, (scope, block, _), needed_block = gap.pair, gap.waiter, gap.needed.block
-        first = wanted.get((block.spot, "warning"), [])
-        more = wanted[block.spot, "note"] if gap.level == "note" else []
+        entries = [each.needed.block.address for level in ("warning", gap.level)
+                   for each in by_block.get((block.spot, level), ())]
         waiter, needed = (name[len(scope.prefix):] for name in (pair.waiter, pair.needed))
         yield block.spot, Finding(
             "hidden-dependency", gap.level, block.address, needed_block.address,
             f"{waiter} can run before {needed}. {pair.row.wrong}",
-            reference_to(gap) or depends_on(block, first + more))
+            reference_to(gap) or depends_on(block, entries))
 
 
 def reference_to(gap: Gap) -> str:
@@ -16498,16 +16513,13 @@ def from_outside(item: Diagnostic, directory: str) -> Diagnostic:
     """Return the diagnostic with ``directory`` prepended to its file path."""
     if item.place is None:
         return item._replace(summary=f"{directory}: {item.summary}")
-    file = os.path.normpath(os.path.join(directory, item.place.file))
+    file = path_in(directory, item.place.file)
     return item._replace(place=item.place._replace(file=file))
 
 
 def alike(findings: Iterable[Finding]) -> list[list[Finding]]:
     """Group findings that have the same fix or the same cause, so they can be shown together."""
-    blocks: dict[tuple[str, int, str, str, str], list[Finding]] = {}
-    for item in findings:
-        mended = item.file, item.line, item.level, item.address, item.fix
-        blocks.setdefault(mended, []).append(item)
+    blocks = grouped(findings, operator.attrgetter("file", "line", "level", "address", "fix"))
     groups: dict[tuple[str, ...], list[Finding]] = {}
     for (file, _, level, address, _), found in blocks.items():
         lacks = [f"{item.needs} {item.message.partition('. ')[2]}" for item in found]
@@ -16525,7 +16537,7 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
         modules[directory] = result  # a module counts once, even if several units run it
         problems += [from_outside(item, directory) for item in result.problems]
         for finding in result.findings:
-            file = os.path.normpath(os.path.join(directory, finding.file))
+            file = path_in(directory, finding.file)
             pair = f"{module_of(finding.address)[1]} {module_of(finding.needs)[1]}"
             pair += finding.message if finding.rule in ("renamed", "data-loss", "invalid") else ""
             key = file, finding.line, finding.rule, pair
@@ -16572,7 +16584,7 @@ class UnitFile(Evaluator):
             return follow(self.unit.included[""].exposed(), part.whole[1:])
         if root == "include" and name in self.unit.included:
             return follow(self.unit.included[name].exposed(), steps)
-        unknown = Unknown(origin=Origin(part.text, "only Terragrunt knows"))
+        unknown = unknown_because(part.text, "only Terragrunt knows")
         blocks = self.unit.labelled(root).get(str(name), ())  # another path gives other outputs
         return unknown.but(recipe=("output", [each.body.get("config_path") for _, each in blocks],
                                    steps)) if blocks else unknown
@@ -16627,7 +16639,7 @@ class UnitFile(Evaluator):
         place = self.directory
         while place != os.path.dirname(place):
             place = os.path.dirname(place)
-            path = os.path.normpath(os.path.join(place, name))
+            path = path_in(place, name)
             if self.unit.disk.exists(path):
                 return path
             self.unit.asked.add(path)  # if a change has deleted it, another file is found now
@@ -16636,7 +16648,7 @@ class UnitFile(Evaluator):
 
     def other_file(self, name: str, *default: Value) -> Value:
         """Return the result of read_terragrunt_config()."""
-        path = os.path.normpath(os.path.join(self.directory, name))
+        path = path_in(self.directory, name)
         path = os.path.join(path, UNIT) if self.unit.disk.is_directory(path) else path
         if not self.unit.disk.exists(self.unit.readable.path(path)):
             return default[0]
@@ -16706,7 +16718,7 @@ class Unit:
                 nested_blocks(body, "include")):
             name = unmarked(self.own.value(settings.get("path")))
             if not isinstance(name, str) or not self.disk.is_file(
-                    name := os.path.normpath(os.path.join(directory, name))):
+                    name := path_in(directory, name)):
                 self.unread.append(self.cause(self.own, "include.path", (*place, "path")))
                 continue
             file = self.included["".join(labels)] = UnitFile(name, self, directory)
@@ -16759,7 +16771,7 @@ class Unit:
         """Return the dependency on a path, which may name a unit's directory or its file."""
         if not isinstance(unmarked(path), str):
             return Need(unmarked(path) or UNKNOWN, cause, is_sure)
-        target = os.path.normpath(os.path.join(self.directory, unmarked(path)))
+        target = path_in(self.directory, unmarked(path))
         if isinstance(path, str):
             cause = cause._replace(text=os.path.relpath(target, self.directory))
         return Need(os.path.dirname(target) if target.endswith(".hcl") else target, cause, is_sure)
@@ -16773,7 +16785,7 @@ class Unit:
         # A condition may choose between a remote source and a local one.
         for each in source.recipe[2:] if operation_of(source) == "?" else [source]:
             if isinstance(each, str):
-                place = os.path.normpath(os.path.join(self.directory, each.replace("//", "/")))
+                place = path_in(self.directory, each.replace("//", "/"))
                 if self.disk.is_directory(place):
                     return place
         return ""
@@ -16842,7 +16854,7 @@ class Unit:
                 inputs.give_up(f"may be among the inputs in {name} that only Terragrunt knows")
             for key, item in as_map(table).items():
                 if self.deep and key in inputs.variables and isinstance(item, (list, dict)):
-                    item = Unknown(origin=Origin(f"var.{key}", "Terragrunt merges from two files"))
+                    item = unknown_because(f"var.{key}", "Terragrunt merges from two files")
                 block = Block(name, "file", as_map(written), spot)
                 inputs.variables[key] = Given(item, name, True, block)
 
@@ -16864,7 +16876,7 @@ class Unit:
                     name.startswith("TF_VAR_") for name in as_map(settings.get("env_vars"))):
                 return None
             for name in names:  # Terragrunt runs in a copy of the module, with the unit's files
-                paths = [os.path.normpath(os.path.join(place, name))
+                paths = [path_in(place, name)
                          for place in (self.directory, self.module or self.directory)]
                 self.asked.update(paths)
                 path = max(paths, key=self.disk.is_file)
@@ -16912,13 +16924,12 @@ def units_made(stack: Unit, above: tuple[str, ...] = ()) -> Iterator[Unit]:
         for labels, body, path in nested_blocks(file.body, kind, 1):
             name = file.value(body.get("path"))
             hidden = "" if file.value(body.get("no_dot_terragrunt_stack")) is True else GENERATED
-            place = os.path.normpath(os.path.join(
-                stack.directory, hidden, name if isinstance(name, str) else labels[0]))
+            place = path_in(stack.directory, hidden, name if isinstance(name, str) else labels[0])
             stack.names.setdefault(kind, {})[labels[0]] = {"path": place, "name": labels[0]}
             made.append((kind, labels[0], body, path, place))
     for kind, label, body, path, place in made:
         name, source = UNIT if kind == "unit" else UNITS, file.value(body.get("source"))
-        own = os.path.normpath(os.path.join(os.path.dirname(file.path), str(source), name))
+        own = path_in(os.path.dirname(file.path), str(source), name)
         own = own if stack.disk.is_file(own) else os.path.join(place, name)  # it may be generated
         unit = Unit(stack.disk, place, stack.top, own, file.value(body.get("values")))
         unit.asked |= stack.asked
@@ -17057,7 +17068,7 @@ class GitDisk(Disk):
             mode, _, checksum, *_ = line[1:].split()
             found[name] = GitEntry() if mode == ABSENT else GitEntry(mode, checksum, top)
         for name, entry in found.items():
-            path = os.path.normpath(os.path.join(top, name))
+            path = path_in(top, name)
             if entry.mode == SUBMODULE and os.path.exists(os.path.join(path, ".git")):
                 with suppress(MinigraphError):  # a shallow submodule lacks the commit
                     self.add_entries(path, entry.checksum)
@@ -17110,7 +17121,7 @@ class GitDisk(Disk):
         if parent == path:
             return os.path.realpath(path)
         if path not in self.places:
-            place = self.places[path] = os.path.normpath(os.path.join(self.real(parent), name))
+            place = self.places[path] = path_in(self.real(parent), name)
             if self.is_link(place):
                 target = self.content(place) if self.mode(place) else os.readlink(place)
                 self.places[path] = self.real(
@@ -17188,8 +17199,7 @@ def state_name(kind: Value, settings: Value, directory: str) -> StateName:
         WILDCARD) + WILDCARD
     if kind == "local" and isinstance(settings, dict):
         path = name_pattern(found.get("path") or "terraform.tfstate")
-        found["path"] = path if path.startswith(WILDCARD) else (
-            os.path.normpath(os.path.join(directory, path)))
+        found["path"] = path if path.startswith(WILDCARD) else path_in(directory, path)
     kind = "remote" if kind == "cloud" else kind
     return (kind, *(name_pattern(found.get(name)).rstrip("/")
                     for name in STATE_NAMES.get(kind, ("",))))
@@ -17270,7 +17280,6 @@ class Snapshot:
         self.directories: list[str] = []  # all that have configuration files
         self.called: set[str] = set()  # those of them that serve as a module
         self.units: dict[str, Unit] = {}
-        self.roots: dict[str, ModuleInstance] = {}
 
     def __enter__(self) -> "Snapshot":
         return self
@@ -17351,7 +17360,7 @@ class Snapshot:
 
     def shown(self, path: str) -> str:
         """Return a path as it is reached from where the command runs."""
-        return os.path.normpath(os.path.join(self.directory, os.path.relpath(path, self.top)))
+        return path_in(self.directory, os.path.relpath(path, self.top))
 
     def add_made(self, makers: list[Unit]) -> set[str]:
         """Add the units of stack files. Return the directories that only serve as templates."""
@@ -17482,17 +17491,15 @@ class Snapshot:
                     inputs.variables[name] = Given(constant_value(values[0]), "a file nearby")
                     inputs.files.asked.update(self.settings[directory])
                 elif block and any(value != block.body.get("default") for value in values):
-                    inputs.variables[name] = Given(
-                        Unknown(origin=Origin(block.address, NOT_GIVEN)), "")
+                    inputs.variables[name] = Given(unknown_because(block.address, NOT_GIVEN), "")
                 taken.add(name)
             directory = os.path.dirname(directory)
         return inputs
 
+    @cached_for_one_command
     def root_of(self, stack: str, config: Config) -> ModuleInstance:
         """Return the evaluator of a stack's root module."""
-        if stack not in self.roots:
-            self.roots[stack] = ModuleInstance(config, self.inputs_of(stack, config))
-        return self.roots[stack]
+        return ModuleInstance(config, self.inputs_of(stack, config))
 
     @functools.cached_property
     def backends(self) -> list[tuple[str, Backend]]:
@@ -17661,7 +17668,7 @@ def module_of_unit(directory: str, unit: Optional[Unit]) -> str:
     """Return the directory of a Terragrunt unit's local source module, or "" if there is none."""
     if unit is None or unit.module in ("", unit.directory):
         return ""
-    return os.path.normpath(os.path.join(directory, os.path.relpath(unit.module, unit.directory)))
+    return path_in(directory, os.path.relpath(unit.module, unit.directory))
 
 
 # --- two revisions --------------------------------------------------------------------
@@ -17793,8 +17800,8 @@ def touched_stacks(tree: Snapshot, changed: Sequence[str]) -> dict[str, list[Tou
         modules = tree.modules_in(tree.config_of(stack))
         if any(map(varies_by_call, modules)):  # only the stack's inputs tell what it calls
             with suppress(ConfigError):
-                modules += [tree.config_in(os.path.normpath(os.path.join(
-                    module, scope.config.directory))) for scope in scopes_in(tree.load(stack))]
+                modules += [tree.config_in(path_in(module, scope.config.directory))
+                            for scope in scopes_in(tree.load(stack))]
         homes[stack] = [stack, *(each.directory for each in modules)]
     owners = {*tree.configs, *tree.units}
     owned: dict[str, list[str]] = {}  # the changed files of each module or unit, and its folders
@@ -17936,7 +17943,7 @@ def path_pattern(directory: str, name: str) -> str:
     name = re.sub(r"\*\*/?|[*?]|\{[^{}]*\}|\[[^\[\]]*\]", WILDCARD, name)
     if name.startswith(WILDCARD):
         return WILDCARD + name.rpartition("..")[2].lstrip(WILDCARD)
-    path = os.path.normpath(os.path.join(directory, name))
+    path = path_in(directory, name)
     return path if WILDCARD in path else os.path.realpath(path)
 
 
@@ -18020,7 +18027,7 @@ class AskedChange(NamedTuple):
     @property
     def config(self) -> Config:
         """The root module after the change."""
-        return self.planned.causes.scopes[""].config
+        return self.planned.causes.config
 
 
 class StackPair:
@@ -18102,7 +18109,7 @@ class StackPair:
     def add_forecasts(self) -> None:
         """Make a forecast for each file of variables with which the stack may be run."""
         sides = self.old, self.new
-        paths = {name: os.path.normpath(os.path.join(side.inputs.directory, name))
+        paths = {name: path_in(side.inputs.directory, name)
                  for side in sides for name in side.inputs.unchosen}
         keys = {name: {key for side in sides if side.inputs.disk.exists(path)
                        for found in [read_settings(side.inputs.disk, path)]
@@ -18232,7 +18239,7 @@ def blind_spots(forecast: Forecast, plan: RealPlan, lock: Body) -> Iterator[tupl
     versions = {each.labels[0].rpartition("/")[2]: str(each.body.get("version"))
                 for each in nested_blocks(lock, "provider", 1)}
     for change in plan.changes:
-        kind, block = read_address(change.address).kind, change.block
+        kind, block = change.kind, change.block
         names = sorted({each.path[0] for each in change.differences})
         provider = kind.partition("_")[0]
         for known in type_row(kind).get("version", ()) if names else ():
@@ -18292,7 +18299,7 @@ class Comparison:
 
     def in_old(self, path: str) -> str:
         """Return what a path of the new snapshot is in the old one."""
-        return os.path.normpath(os.path.join(self.old.top, os.path.relpath(path, self.new.top)))
+        return path_in(self.old.top, os.path.relpath(path, self.new.top))
 
     def differing_files(self) -> list[str]:
         """Return the paths of the files that differ, new and deleted ones too."""
@@ -18364,7 +18371,7 @@ class Comparison:
         used, homes = set(), set(self.removed)
         for pair in self.pairs.values():
             used |= pair.read | {path for path in pair.files if not CHOSEN_FILES.search(path)}
-            homes.update(os.path.normpath(os.path.join(side.inputs.files.directory, place))
+            homes.update(path_in(side.inputs.files.directory, place)
                          for side in (pair.old, pair.new)
                          for place in map(os.path.dirname, side.sources))
         return [path for path in self.changed if path not in used and not (
@@ -21165,7 +21172,7 @@ def what_is_here(directory: str) -> str:
         return ('This is a Terragrunt unit without .tf files. Run "terragrunt init" to download its'
                 " module into .terragrunt-cache, and then run minigraph in that module.")
     if below:
-        nearest = os.path.normpath(os.path.join(directory, below[0]))
+        nearest = path_in(directory, below[0])
         return f"Found configuration files in {some(below)}. Try the option -chdir={nearest}."
     return "No file here ends with .tf, .tofu or .tf.json. Is this the right directory?"
 
@@ -21795,7 +21802,7 @@ def note_on_touched(context: Setting, change: Comparison) -> int:
     below, names = stack_order(change.new), set(map(change.new.name, change.touches))
     errors = [item for item in placed(below.files.problems, below.files.sources)
               if item.spot and ".hcl" not in item.spot.file
-              and os.path.normpath(os.path.join(change.new.top, item.spot.file)) in change.changed]
+              and path_in(change.new.top, item.spot.file) in change.changed]
     found = change.problems()
     if errors:
         found += new_errors(errors, stack_order(change.old).files.problems)
@@ -22363,7 +22370,7 @@ def asked_comparisons(context: Setting) -> list[Comparison]:
     unused = found[0].unused_files() if found and context.arguments else []
     here = Snapshot(context.directory)
     for name in context.arguments:
-        path = place = os.path.normpath(os.path.join(here.top, name))
+        path = place = path_in(here.top, name)
         if is_hook and path not in unused:
             continue
         while not (os.path.isdir(path) or here.has_files(place) or is_inside(here.top, place)):
@@ -22390,8 +22397,8 @@ def review_changes(context: Setting) -> ReviewAnswer:
         others = {each.new.top for each in comparisons} - {change.new.top}
         skipped = {path for path in change.changed if os.path.dirname(path) in others
                    or context.arguments and not is_inside(path, change.new.top)}
-        left_out += [each._replace(stack=here.name(os.path.normpath(os.path.join(
-            change.new.top, each.stack)))) for each in change.not_compared(skipped)]
+        left_out += [each._replace(stack=here.name(path_in(change.new.top, each.stack)))
+                     for each in change.not_compared(skipped)]
         problems += change.problems()
         ends += [each for each in document.get("not_known", ())
                  if change.is_above and each["address"] in rank]
