@@ -154,6 +154,7 @@ class Diagnostic(NamedTuple):
     place: Optional[Place] = None  # the line and column, which ``placed()`` computes from ``spot``
     address: str = ""  # the block at fault, printed on a line such as "with aws_vpc.main,"
     severity: str = "error"
+    rows: int = 0  # how many lines at the start of ``detail`` form a list, so they are not wrapped
 
 
 class MinigraphError(Exception):
@@ -4467,6 +4468,8 @@ def either_of(holds: Unknown, one: Value, other: Value) -> Value:
 VARIABLE_FILE = lazy_pattern(r"(?!.*(example|sample|template)\.).*\.tfvars(\.json)?")
 READ_ALWAYS = lazy_pattern(r"terraform\.tfvars(\.json)?|.*\.auto\.tfvars(\.json)?")
 NOT_GIVEN = "has no value: pass it with -var or -var-file"
+NOT_CHOSEN = "depends on the file that you choose, as with -var-file="
+FROM_PLAN = "the plan"  # the source of a variable that only a plan has
 
 
 class Settings(NamedTuple):
@@ -4576,7 +4579,7 @@ class Inputs:
         """Treat a file's variables as unknown, because the user may or may not choose it."""
         self.unchosen.append(name)
         settings = read_settings(self.disk, os.path.join(self.directory, name))
-        reason = f"depends on the file that you choose, as with -var-file={self.unchosen[0]}"
+        reason = NOT_CHOSEN + self.unchosen[0]
         if settings.problem:
             self.give_up(reason)
         for key in settings.body:
@@ -5160,7 +5163,7 @@ class Term(NamedTuple):
         """The file and line of the expression, or the option that gives the value."""
         name = self.block.name
         place = self.module.inputs.place(name, self.steps) if self.node.kind == "given" else ""
-        if place not in ("", "the plan"):
+        if place not in ("", FROM_PLAN):
             return place
         return self.module.config.line_of(self.spot)
 
@@ -5239,7 +5242,7 @@ def variable_term(module: ModuleInstance, block: Block, steps: Path) -> Term:
             return term_at(module.parent, module.call, (name, *steps), module.key)
     given = None if module.parent else module.inputs.variables.get(name)
     # A plan may also list the variables that have their default.
-    if given and not (given.source == "the plan" and module.has_default(block)):
+    if given and not (given.source == FROM_PLAN and module.has_default(block)):
         return Term(module, block, None, (), Expression("given"), steps)
     if "default" not in block.body:
         return Term(module, block, None, (), Expression("invalid"))
@@ -5617,14 +5620,14 @@ def critical_path(deps: Deps) -> list[str]:
     return path[::-1]
 
 
-def reachable(deps: Deps, *nodes: str) -> set[str]:
-    """Return everything that the nodes need, directly or indirectly."""
+def reachable(deps: Deps, *nodes: str, through: Optional[Callable[[str], bool]] = None) -> set[str]:
+    """Return everything that the nodes need, directly or ``through`` others: by default, any."""
     found: set[str] = set()
     pending = list(nodes)
     while pending:
         new = deps.get(pending.pop(), set()) - found
         found |= new
-        pending.extend(new)
+        pending += filter(through, new)
     return found
 
 
@@ -5753,6 +5756,26 @@ def components(deps: Deps) -> list[list[str]]:
     return result
 
 
+class Order:
+    """Tells in one step whether a node needs one of some ``names``, as it has a bit for each."""
+
+    def __init__(self, deps: Deps, names: Iterable[str], around: Optional[Deps] = None) -> None:
+        self.bits = {name: 1 << number for number, name in enumerate(names)}
+        marks = dict(self.bits)
+        for node, outer in as_map(around).items():  # to need a node is to need those around it too
+            marks[node] = marks.get(node, 0) | sum(map(self.bits.__getitem__, outer))
+        self.behind: dict[str, int] = {}
+        for members in components(deps):
+            found = 0
+            for need in set().union(*(deps[member] for member in members)):
+                found |= self.behind.get(need, 0) | marks.get(need, 0)
+            self.behind.update(dict.fromkeys(members, found))
+
+    def waits(self, name: str, other: str) -> bool:
+        """Return whether node ``name`` needs node ``other``, directly or through other nodes."""
+        return self.behind[name] & self.bits[other] > 0
+
+
 def tangles(deps: Deps) -> list[list[str]]:
     """Return the strongly connected components that contain a loop, as sorted lists."""
     if find_cycle(deps) is None:  # twice as fast as looking for components
@@ -5844,10 +5867,10 @@ def contracted_around(deps: Deps, keep: AbstractSet[str], named: Sequence[set[st
     if len(named) > 1:
         between = ends | reachable(deps, *ends) & reachable(users, *ends)
         return {**found, **contract(within(deps, between), keep)}
-    onward, back = ({node: graph[node] for node in graph.keys() - keep} for graph in (deps, users))
+    nearest = partial(reachable, through=lambda node: node not in keep)
     for node in ends:
-        found[node] |= (deps[node] | reachable(onward, *deps[node])) & keep
-        for user in (users[node] | reachable(back, *users[node])) & keep:
+        found[node] |= nearest(deps, node) & keep
+        for user in nearest(users, node) & keep:
             found[user].add(node)
     return found
 
@@ -6218,7 +6241,7 @@ def loop_shown(loop: list[str], config: Config, causes: Causes, cuts: list[str])
         hint = ("To break the loop, pass one of the values through a variable or a provider's"
                 " data source instead, or split a directory in two.")
     lines += ["", f"No order exists: each of these needs the next one first. {hint}"]
-    return Diagnostic("Cycle: " + " -> ".join(loop), "\n".join(lines))
+    return Diagnostic("Cycle: " + " -> ".join(loop), "\n".join(lines), rows=len(loop))
 
 
 def cause_text(cause: Cause, config: Config) -> str:
@@ -6438,6 +6461,11 @@ MOST_BOXES = 80  # a picture with more boxes is too hard to read
 def modules_around(node: str) -> list[str]:
     """Return the modules that contain a node, outermost first: ["module.a", "module.b[0]"]."""
     return re.findall(rf"module\.[^.\[]+(?:{KEY})?", module_of(node)[0])
+
+
+def module_paths(node: str) -> Iterator[str]:
+    """Yield the full address of each module that contains a node, outermost first."""
+    return itertools.accumulate(modules_around(node), "{}.{}".format)
 
 
 def foldings(nodes: Iterable[str], opened: Sequence[Any] = ()) -> Iterator[dict[str, str]]:
@@ -10596,7 +10624,7 @@ def planned_inputs(plan: RealPlan, directory: str) -> Inputs:
         alike = [found[name]
                  for found in candidates if name in found and found[name].value == value]
         is_sure = len(alike) == 1 or alike and READ_ALWAYS.fullmatch(alike[-1].source)
-        inputs.variables[name] = alike[-1] if is_sure else Given(value, "the plan")
+        inputs.variables[name] = alike[-1] if is_sure else Given(value, FROM_PLAN)
     return inputs
 
 
@@ -10695,7 +10723,7 @@ def action_steps(plan: RealPlan, config: PlannedConfig, configured: Deps) -> lis
                     configured[node] = configured.get(node, set()) | {name}
         elif trigger:
             configured[name].add(trigger)
-            for module in itertools.accumulate(modules_around(trigger), "{}.{}".format):
+            for module in module_paths(trigger):
                 configured[module] = configured.get(module, set()) | {name}
         steps.append(Step(name, name, change=Planned(each.address, "invoke")))
     return steps
@@ -10856,15 +10884,13 @@ def is_part(address: str, targets: Sequence[str]) -> bool:
 
 def rule_between(graph: StepGraph, name: str, other: str) -> str:
     """Return the rule that makes one step wait directly for another, or "" if none does."""
+    def is_helper(node: str) -> bool:
+        return node not in graph.steps
     for rule, waits in graph.rules.items():
-        groups = [waits.get(name, set())]
-        seen: set[str] = set()
-        for group in groups:  # the list grows in the loop
-            if other in group:
-                return rule
-            helpers = {node for node in group if node not in graph.steps and node not in seen}
-            seen |= helpers
-            groups += [graph.deps.get(node, set()) for node in helpers]
+        first = waits.get(name, set())
+        if other in first or other in reachable(graph.deps, *filter(is_helper, first),
+                                                through=is_helper):
+            return rule
     return ""
 
 
@@ -13221,7 +13247,7 @@ def kept_as(root: ModuleInstance, address: Address,
 
 Located = tuple[Spot, Finding]
 HAPPENED = {"replace_because_tainted": "is tainted",
-            "replace_by_request": "is replaced on request (-replace)"}
+            "replace_by_request": "was named with -replace"}
 
 
 class Described(NamedTuple):
@@ -13749,7 +13775,7 @@ def what_changed(facts: PlanFacts, change: Planned) -> list[list[Behind]]:
                 Expression("reference", use.reference)), UNSEEN, LATER)
             for use in body.module.config.uses[body.block.address]
             if "replace_triggered_by" in use.path
-        ] or [edit_in(body, address, "is replaced because of replace_triggered_by")])
+        ] or [edit_in(body, address, "has replace_triggered_by")])
     if change.reason == "read_because_dependency_pending":
         found.append([Delay(*each) for each in body.module.waits_of(body.block)])
     found += ([each] for each in changed_arguments(facts, change, body))
@@ -14379,18 +14405,21 @@ def shown_values(was: Value, becomes: Value) -> list[str]:
             + ("..." if text[start + MOST_SHOWN:] else "") for text in texts]
 
 
-def old_and_new(way: WayBack, lead: Lead, is_secret: bool, sign: str = "") -> str:
-    """Return '"a" is now "b"' for a lead, or the two with a ``sign``, unless one is secret."""
+def has_secret_values(way: WayBack, lead: Lead) -> bool:
+    """Return whether any part of the old or the new value of a lead must not be shown."""
     term, sides = lead.term, [lead.was, lead.becomes]
     name = steps_text((*term.path, *term.within, *term.steps)) if (
         term.block.kind in ("module", *RESOURCES)) else module_of(lead_name(lead))[1]
-    is_secret = is_secret or holds_secret(sides) or any(
-        secret == text or len(secret) > 4 and secret in text
-        for text in map(str, leaves_of(sides)) for secret in way.facts.secrets)
-    if any(HIDDEN_VALUE in shown_text(Sensitive(side) if is_secret else side, name)
-           for side in sides):
+    return holds_secret(sides) or any(HIDDEN_VALUE in shown_text(side, name) for side in sides) or (
+        any(secret == text or len(secret) > 4 and secret in text
+            for text in map(str, leaves_of(sides)) for secret in way.facts.secrets))
+
+
+def old_and_new(way: WayBack, lead: Lead, is_secret: bool, sign: str = "") -> str:
+    """Return '"a" is now "b"' for a lead, or the two with a ``sign``, unless one is secret."""
+    if is_secret or has_secret_values(way, lead):
         return "gets another sensitive value" if sign else "another sensitive value"
-    was, becomes = shown_values(*sides)
+    was, becomes = shown_values(lead.was, lead.becomes)
     if sign:
         return "gets another value" if was == becomes else f"{was} {sign} {becomes}"
     if unmarked(lead.was) is None or isinstance(lead.was, Unknown):
@@ -14441,7 +14470,7 @@ def edit_sentence(way: WayBack, edit: Edit, changed: str = ":") -> str:
         for each in leads)
     if edit.rank == SETTLED or not lead.is_indirect:
         return placed_text(edit, f"{edit.name}{changed} {old_and_new(way, lead, is_secret)}")
-    is_secret = is_secret or old_and_new(way, lead, False).endswith("sensitive value")
+    is_secret = is_secret or has_secret_values(way, lead)
     start = lead.start._replace(start=lead.start, is_secret=True) if lead.is_secret and (
         not lead.start.is_secret) else lead.start
     return placed_text(edit, f"{lead_name(start)}{changed} {old_and_new(way, start, is_secret)},"
@@ -14491,10 +14520,10 @@ def chain_of(way: WayBack, address: str, config: Config) -> tuple[list[str], str
             subject = ""
     lines.append(edit_sentence(way, edit))
     because = edit_sentence(way, edit, " changed:")
-    if because.startswith(f"{address} {state}"):  # avoid saying "x is new because x is new"
-        return lines, f"{because}."
-    if because.startswith(f"{address} "):
-        because = f"it{because[len(address):]}"
+    if edit.name == address:
+        if edit.lead and edit.what and way.objects[address].action == "create":
+            return lines, f"{because}."  # avoid saying "x is new because it is new"
+        because = because.replace(address, "it", 1)
     return lines, f"{address} {state} because {because}{late}."
 
 
@@ -15240,6 +15269,7 @@ class Hidden(NamedTuple):
     weak: bool = False  # if true, the dependency rarely matters and is reported only with -all
     only_with: str = ""  # an argument or inner block that the waiter must have
     about: str = ""  # what release 840435a called ``needed_says``
+    on_destroy: bool = False  # if true, a destroy goes wrong too, and there no head start helps
 
 
 SAME_MODULE = ""  # a value for Hidden.shared: being in the same module is enough
@@ -15262,9 +15292,9 @@ HIDDEN = [  # learned from public stacks, where depends_on was often added after
            "google_container_(cluster|node_pool)",
            needed_says=r"roles/container\.(defaultN|n)odeServiceAccount"),
     Hidden("Without these permissions, no node can join the cluster, and a destroy leaves network"
-           " interfaces behind.", POLICY, ROLE, "aws_eks_(cluster|node_group)"),
+           " interfaces behind.", POLICY, ROLE, "aws_eks_(cluster|node_group)", on_destroy=True),
     Hidden("Destroying the stack hangs if the role's permissions are deleted first.",
-           POLICY, ROLE, "aws_(batch_compute_environment|ecs_service)"),
+           POLICY, ROLE, "aws_(batch_compute_environment|ecs_service)", on_destroy=True),
     Hidden("The apply fails while the service's IAM role lacks these permissions.",
            POLICY, ROLE, "aws_(apprunner_service|mwaa_environment)"),
     Hidden("The role lacks permissions at first, so the AWS provider retries for a few minutes.",
@@ -15295,7 +15325,7 @@ HIDDEN = [  # learned from public stacks, where depends_on was often added after
            r"aws_apprunner_service|data\.aws_secretsmanager_secret_version"),
     Hidden("A NAT gateway needs an internet gateway. Otherwise, apply and destroy can fail.",
            "aws_internet_gateway(_attachment)?", "aws_vpc", "aws_nat_gateway", "aws_subnet",
-           waiter_says=r"\A(?!.*connectivity_type = private)"),
+           waiter_says=r"\A(?!.*connectivity_type = private)", on_destroy=True),
     Hidden("AWS refuses an Elastic IP address in a VPC that has no internet gateway yet.",
            "aws_internet_gateway(_attachment)?", "aws_vpc", "aws_eip(_association)?",
            "aws_(instance|network_interface|subnet)"),
@@ -15591,13 +15621,7 @@ class Survey:
 
     def users(self, shared: str, passed: set[str]) -> set[str]:
         """Return the resources that use ``shared``, directly or through those in ``passed``."""
-        users: set[str] = set()
-        pending = [shared]
-        while pending:
-            new = self.used_by[pending.pop()] - users
-            users |= new
-            pending += new & passed
-        return users
+        return reachable(self.used_by, shared, through=passed.__contains__)
 
     def says(self, node: str, pattern: str) -> bool:
         """Return whether a pattern is found in a resource or in the policies that it uses."""
@@ -16008,29 +16032,6 @@ IMPLIED = "implied"  # the level of advice that other advice covers; it is never
 LEVELS = ("error", "warning", "note")  # notes are shown only with -all
 
 
-class Order:
-    """A reachability index. It stores each node's transitive dependencies as a bitmask."""
-
-    def __init__(self, deps: Deps, names: Iterable[str], calls: Collection[str] = ()) -> None:
-        # A dependency on module.m.x also counts as one on module.m, if module.m is in ``calls``.
-        self.bits = {name: 1 << number for number, name in enumerate(names)}
-        marks = dict(self.bits)
-        for node in deps if calls else ():
-            for match in re.finditer(r"(?:\A|\.)module\.[^.]+(?=\.)", node):
-                if node[:match.end()] in calls:
-                    marks[node] = marks.get(node, 0) | self.bits[node[:match.end()]]
-        self.behind: dict[str, int] = {}
-        for members in components(deps):
-            found = 0
-            for need in set().union(*(deps[member] for member in members)):
-                found |= self.behind.get(need, 0) | marks.get(need, 0)
-            self.behind.update(dict.fromkeys(members, found))
-
-    def waits(self, name: str, other: str) -> bool:
-        """Return whether node ``name`` needs node ``other``, directly or through other nodes."""
-        return self.behind[name] & self.bits[other] > 0
-
-
 class Gap(NamedTuple):
     """A missing dependency. The fix is to add ``needed`` to the depends_on of ``waiter``."""
 
@@ -16054,7 +16055,9 @@ def gaps(survey: Survey, waiters: Optional[Collection[str]] = None) -> list[Gap]
                     seen_from(survey, pair.needed, pair.waiter)) for pair in pairs]
     names = dict.fromkeys(name for pair in pairs for name in (pair.waiter, pair.needed))
     ends = dict.fromkeys(end.node for gap in possible for end in (gap.waiter, gap.needed))
-    order = Order(survey.deps, {**names, **ends}, ends.keys() - survey.found.keys())
+    calls = ends.keys() - survey.found.keys()
+    order = Order(survey.deps, {**names, **ends}, {
+        node: calls.intersection(module_paths(node)) for node in survey.deps if calls})
     connected = {pair for pair in pairs if order.waits(pair.waiter, pair.needed)
                  or order.waits(pair.needed, pair.waiter)}
     satisfied = {(pair.row, pair.waiter) for pair in connected if not pair.row.each}
@@ -16102,8 +16105,7 @@ def with_head_starts(survey: Survey, found: list[Gap]) -> list[Gap]:
         theirs = order.behind[pair.needed] | order.bits.get(pair.needed, 0)
         is_repeated = "api_gateway" in pair.waiter  # a new deployment does not wait again
         return (ours != theirs and ours & theirs == theirs and pair.needed in survey.uses
-                and not is_repeated
-                and "destroy" not in pair.row.wrong.lower())  # no head start helps on the way back
+                and not (is_repeated or pair.row.on_destroy))
     return [gap._replace(level="note") if is_safe(gap.pair) else gap for gap in found]
 
 
@@ -17748,7 +17750,8 @@ def new_findings(now: list[Finding], then: list[Finding], config: Config) -> lis
 def new_errors(now: list[Diagnostic], then: list[Diagnostic]) -> list[Diagnostic]:
     """Return the errors that an earlier revision did not have, even at another place."""
     def kind(item: Diagnostic) -> str:
-        return item.summary + re.sub(r"\S+:\d+| Did you mean .*", "", item.detail)
+        first_sentence = item.detail.partition(". ")[0].rstrip(".")  # hints depend on other blocks
+        return item.summary + re.sub(r"\S+:\d+", "", first_sentence)
     known, found = Counter(map(kind, then)), []
     exact = {(kind(item), item.address) for item in then}
     for item in sorted(now, key=lambda item: (kind(item), item.address) not in exact):
@@ -19636,7 +19639,6 @@ def state_shown(state: State) -> str:
 # --- errors and warnings --------------------------------------------------------------
 # Diagnostic("Bad", "Fix it.", place=Place("a.tf.json", 3))  ->  "\nError: Bad\n\n  on a.tf..."
 
-LAID_OUT = r"\s|\S+ needs \S+: "  # lines not to wrap: indented ones, and "a needs b: ..."
 SOURCE_WIDTH = 68  # the most characters to show of a source line, so that it fits a terminal
 PART = r'^(?:"(?:[^"\\]|\\.)*"|[\w.-]+(?:\[[^\]]*\])*|.?)'  # the string or name to highlight
 
@@ -19652,8 +19654,8 @@ def diagnostic_text(diagnostic: Diagnostic) -> str:
         lines.append(f"{place.line:4d}: {excerpt(place.source, place.column - 1)}")
     if diagnostic.address or place:
         lines.append("")
-    for line in diagnostic.detail.splitlines():
-        lines.append(line if re.match(LAID_OUT, line) else wrapped(line))
+    for number, line in enumerate(diagnostic.detail.splitlines()):
+        lines.append(line if number < diagnostic.rows or line[:1].isspace() else wrapped(line))
     return text_of(lines)
 
 
@@ -19980,7 +19982,7 @@ def said_of(group: list[Finding]) -> list[str]:
         noun = kinds.pop().replace("_", " ") if len(kinds) == 1 else "resource"
         noun = re.sub("(?<=[^aeiou])y$", "ie", noun)
         many = counted(len(waiters), noun)
-        pairs = tuple(f"{many} can run before {pair.partition(' before ')[2]}" for pair in pairs)
+        pairs = tuple(f"{many} {pair.partition(' ')[2]}" for pair in pairs)
     return [line for sentence in dict.fromkeys(pairs + wrongs)
             for line in sentence.rstrip(".").splitlines()]
 
@@ -20674,6 +20676,10 @@ class View:
             sys.stderr.write(painted(text) if self.color and sys.stderr.isatty() else text)
             sys.stderr.flush()
 
+    def remarks(self, notes: Iterable[str], gap: str = "") -> None:
+        """Write each note to stderr as a paragraph, with ``gap`` after it."""
+        self.note(text_of(wrapped(f"Note: {note}") + gap for note in notes))
+
     def diagnostics(self, found: Iterable[Diagnostic]) -> None:
         """Show errors and warnings."""
         for diagnostic in found:
@@ -21111,6 +21117,15 @@ def check_workspace(directory: str) -> None:
 PROTECTED = rf"{CONFIG_FILE}$|\.(lock\.hcl|journal|lock\.info)$"
 
 
+def piped_or_saved(context: Setting, name: str) -> bytes:
+    """Return the content of a plan or a log. It may come through a pipe, and "-" is stdin."""
+    if name == "-":
+        return sys.stdin.buffer.read()
+    import pathlib
+    path = pathlib.Path(context.path(name))
+    return path.read_bytes() if path.is_fifo() else read_bytes(context.path(name))
+
+
 def refuse_to_write(path: str) -> None:
     """Raise StateError if an output path is named like a configuration, lock or journal file."""
     if re.search(PROTECTED, os.path.realpath(path)):
@@ -21531,11 +21546,7 @@ def read_planned(context: Setting) -> AskedChange:
         plan = read_shown_plan(compact_json(plan_document(own)).encode(), name)._replace(notes=[])
         config = own.stack.config
     else:
-        if name == "-":
-            plan = read_real_plan(sys.stdin.buffer.read(), "The input")
-        else:
-            with open(context.path(name), "rb") as file:  # read_bytes would reject a pipe
-                plan = read_real_plan(file.read(), name)
+        plan = read_real_plan(piped_or_saved(context, name), "The input" if name == "-" else name)
         config = configuration(in_module(context)) if plan.is_stateless else (
             planned_config(context, plan))
     if since:
@@ -21683,11 +21694,12 @@ def instances_remark(root: ModuleInstance, off: int, unknown: Sequence[Unknown])
         lines.append(f"Left out: {counted(off, 'block')} without instances, given {used}."
                      " Use -full to show all.")
     if unknown:
-        origins = Counter(each.origin.told for each in unknown)
+        (origin, _), = Counter(each.origin._replace(resource="", delay=None)
+                               for each in unknown).most_common(1)
         example = "It needs" if len(unknown) == 1 else "For example, one needs"
         lines.append(f"(?) marks {counted(len(unknown), 'block')} whose instances are not known."
-                     f" {example} {max(origins, key=origins.__getitem__)}.")
-        if inputs.unchosen and "-var-file=" not in lines[-1]:
+                     f" {example} {origin.told}.")
+        if inputs.unchosen and origin.reason != NOT_CHOSEN + inputs.unchosen[0]:
             lines[-1] += f" You can also choose a file, as with -var-file={inputs.unchosen[0]}."
     return "\n".join(map(wrapped, lines))
 
@@ -21844,46 +21856,60 @@ FORMATS: dict[str, Callable[[Drawn], str]] = {
 
 def cmd_graph(context: Setting) -> int:
     """Print the graph of the dependencies: as DOT, SVG, HTML, Mermaid or JSON."""
+    drawn, order, focus, status = drawn_part(context)
+    form, view = context.options["format"], context.view
+    view.note(drawn.remark and f"{drawn.remark}\n")
+    view.remarks(drawn.facts.get("notes", ()))
+    text = page_of(context, drawn, order) if form == "html" else picture_of(context, drawn, focus)
+    (view.write_raw if form == "json" else view.write)(text)
+    return status
+
+
+def drawn_part(context: Setting) -> tuple[Drawn, Deps, list[set[str]], int]:
+    """Return what to draw, the graph that it is part of, the nodes in focus and the exit status."""
     options = context.options
-    is_page, is_picture = options["format"] == "html", options["format"] not in ("", "dot", "json")
-    known = [] if options["type"] or context.is_about_change or is_page else (
+    is_picture = options["format"] in ("svg", "mermaid", "html")
+    known = [] if options["type"] or context.is_about_change or options["format"] == "html" else (
         objects_in_state(context))
     drawn, status = asked_graph(context, data=True, needed=not known, running=is_picture)
     deps = {**dict.fromkeys(set(known) - drawn.left_out, set()), **drawn.deps}
-    context.view.note(text_of(filter(None, [drawn.remark, *(
-        wrapped(f"Note: {note}") for note in drawn.facts.get("notes", ()))])))
     if not options["full"] and not drawn.red:
         deps = reduced_around(deps)
-    if is_picture:
-        drawn = drawn._replace(critical=critical_nodes(drawn._replace(deps=deps)))
+    critical = critical_nodes(drawn._replace(deps=deps)) if is_picture else ()
     focus = [matching(name, {**dict.fromkeys(drawn.left_out, set()), **deps}) - drawn.left_out
              for name in options["focus"]]
     if focus:
         deps = within(deps, near_nodes(deps, set().union(*focus), options["depth"] or len(deps)))
-    if is_page:
-        changes = []
-        if context.is_about_change:
-            change = asked_change(context)
-            changes = told_changes(WayBack(*change))
-            drawn = drawn._replace(written=(change.config, *shared_graph(change.config)))
-        context.view.write(render_page(drawn._replace(deps=deps), drawn.deps, changes,
-                                       options["full"]))
-        return status
-    if is_picture and not options["full"]:
-        small = folded(drawn._replace(deps=deps), focus)
+    return drawn._replace(deps=deps, critical=critical), drawn.deps, focus, status
+
+
+def page_of(context: Setting, drawn: Drawn, order: Deps) -> str:
+    """Return the page of a graph. That of a plan or a forecast has the cause of each change."""
+    changes = []
+    if context.is_about_change:
+        change = asked_change(context)
+        changes = told_changes(WayBack(*change))
+        drawn = drawn._replace(written=(change.config, *shared_graph(change.config)))
+    return render_page(drawn, order, changes, context.options["full"])
+
+
+def picture_of(context: Setting, drawn: Drawn, focus: list[set[str]]) -> str:
+    """Return a graph in one of the FORMATS. Fold a large picture, and say so."""
+    form, note, deps = context.options["format"], context.view.note, drawn.deps
+    if form in ("svg", "mermaid") and not context.options["full"]:
+        small = folded(drawn, focus)
         if len(small.deps) < len(deps):
-            context.view.note(folding_note(deps, small))
-            drawn, deps = small, reduced_around(small.deps)
+            note(folding_note(deps, small))
+            drawn = small._replace(deps=reduced_around(small.deps))
         elif len(deps) > MOST_BOXES and not focus:
-            context.view.note(f"All {len(deps)} nodes are drawn. Use -focus=ADDRESS for fewer.\n")
-    text = FORMATS[options["format"] or "dot"](drawn._replace(deps=deps))
-    if options["format"] == "mermaid" and (
-            len(text) > MERMAID_TEXT or sum(map(len, deps.values())) > MERMAID_EDGES):
-        context.view.note(wrapped(
+            note(f"All {len(deps)} nodes are drawn. Use -focus=ADDRESS for fewer.\n")
+    text = FORMATS[form or "dot"](drawn)
+    if form == "mermaid" and (
+            len(text) > MERMAID_TEXT or sum(map(len, drawn.deps.values())) > MERMAID_EDGES):
+        note(wrapped(
             f"This graph exceeds GitHub's limit of {MERMAID_EDGES} arrows or {MERMAID_TEXT}"
             " characters. Use -focus=ADDRESS to draw less, or switch to -format=svg.") + "\n")
-    (context.view.write_raw if options["format"] == "json" else context.view.write)(text)
-    return status
+    return text
 
 
 def folding_note(whole: Deps, small: Drawn) -> str:
@@ -22224,14 +22250,9 @@ class Checked(NamedTuple):
 TRACE_START = b'{"displayTimeUnit"'
 
 
-def cmd_timings(context: Setting) -> int:
-    """Show where an apply spent its time, from its log.
-
-    LOG is a file, or "-" for stdin. The default is minigraph's last apply log.
-    """
-    import pathlib
+def asked_log(context: Setting) -> str:
+    """Return the log that the command line names, or else the last saved one, or else stdin."""
     import stat
-    view, options = context.view, context.options
     is_piped = stat.S_IFMT(os.fstat(0).st_mode) in (stat.S_IFIFO, stat.S_IFREG)
     name = [*context.arguments, beside("terraform.tfstate", "timings")][0]
     if not context.arguments and not os.path.exists(context.path(name)):
@@ -22241,13 +22262,17 @@ def cmd_timings(context: Setting) -> int:
                 '"minigraph timings" needs a log', "Save the output of an apply and pass that file:"
                 "\n  terraform apply 2>&1 | tee apply.log\n  minigraph timings apply.log")
     elif is_piped and not context.arguments:  # stdin may be an unrelated pipe, so do not read it
-        view.note('Showing the last saved apply. To read stdin, use "minigraph timings -".\n\n')
-    path = pathlib.Path(context.path(name))
-    if name == "-":
-        data = sys.stdin.buffer.read()
-    else:
-        data = path.read_bytes() if path.is_fifo() else read_bytes(str(path))
-    log = decoded_log(data, name)
+        context.view.note(
+            'Showing the last saved apply. To read stdin, use "minigraph timings -".\n\n')
+    return decoded_log(piped_or_saved(context, name), name)
+
+
+def cmd_timings(context: Setting) -> int:
+    """Show where an apply spent its time, from its log.
+
+    LOG is a file, or "-" for stdin. The default is minigraph's last apply log.
+    """
+    view, options, log = context.view, context.options, asked_log(context)
     planned = planned_configuration(load_config(context.directory), tool_of(log))
     hidden = [module for module in planned.causes.missing if re.search(f"{module}[.[]", log)]
     if hidden:  # without these modules' files, the dependency graph is incomplete
@@ -22324,8 +22349,8 @@ def review_plan(context: Setting) -> ReviewAnswer:
     found = result.findings
     if old:
         found = new_findings(found, review_config(old).findings, change.config)
-    context.view.note(text_of(wrapped(f"Note: {note}") for note in plan.notes
-                              if note not in (CUT_SHORT, INCOMPLETE, FLAG_UNKNOWN)))
+    context.view.remarks(note for note in plan.notes
+                         if note not in (CUT_SHORT, INCOMPLETE, FLAG_UNKNOWN))
     found = sorted([*plan_failures(plan, step_loops(real_graph(plan, planned), planned), found),
                     *found], key=lambda each: (each.rule != "data-loss", LEVELS.index(each.level)))
     if context.options["format"] == "sarif":
@@ -22541,7 +22566,7 @@ def asked_causes(context: Setting) -> Question:
     if context.is_about_change:
         steps = steps_of_plan(context)
         if len(context.arguments) == 2:
-            context.view.note(text_of(wrapped(f"Note: {note}") for note in steps.notes))
+            context.view.remarks(steps.notes)
         names: Deps = {name: set() for name in steps.steps}
         groups = [asked_nodes(context, name, names) for name in context.arguments]
         rules = functools.cache(partial(rule_between, steps))
@@ -22661,8 +22686,7 @@ def why_changed(context: Setting) -> Document:
     """Explain all the changes in a plan, or only those for the name on the command line."""
     change = plan, planned, old = asked_change(context)
     config = change.config
-    context.view.note("".join(wrapped(f"Note: {note}") + "\n\n" for note in plan.notes
-                              if note != FLAG_UNKNOWN))
+    context.view.remarks((note for note in plan.notes if note != FLAG_UNKNOWN), "\n")
     if old and not old.sources and context.options["plan"]:
         raise ConfigError(f"{context.options['since']} has no configuration in this directory",
                           "Run this command in the directory where the plan was made.")

@@ -317,7 +317,7 @@ class NotEveryCauseIsAnEdit(unittest.TestCase):
     def test_taint_and_replace(self) -> None:
         attributes = {"place": "west", "id": "n1"}, {"place": "west", "id": main.LATER}
         for reason, said in (("replace_because_tainted", "is tainted"),
-                             ("replace_by_request", "is replaced on request (-replace)")):
+                             ("replace_by_request", "was named with -replace")):
             found = causes(STACK, change("cloud_net.a", "delete, create", *attributes, reason=reason), MOVED[1])
             self.assertEqual(found, f"cloud_net.a {said}\n  replaces 2: cloud_host.b, cloud_net.a")
 

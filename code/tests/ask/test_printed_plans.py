@@ -106,7 +106,7 @@ class TheQuestions(Committed):
             {"type": "planned_change", "change": {"resource": {"addr": "x_y.a"}, "action": "replace", "reason": "requested"}},
             {"type": "change_summary", "@message": total(1, 0, 1)}))
         self.assertIn("x_y.a -> x_y.a (destroy)", self.asked(text, "order").out)
-        self.assertIn("x_y.a is replaced on request", self.asked(text, "why").out)
+        self.assertIn("x_y.a was named with -replace", self.asked(text, "why").out)
 
     def cause(self, files, *lines, words=()):
         self.root(files)
