@@ -264,6 +264,11 @@ def table_rows(table: str) -> list[list[str]]:
     return [[cell.strip() for cell in line.split("|")] for line in table.strip().split("\n")]
 
 
+def pairs_in(table: str) -> dict[str, str]:
+    """Return a table of two columns as a dictionary."""
+    return dict(table_rows(table))
+
+
 def path_in(directory: str, *names: str) -> str:
     """Return the path that names lead to from a directory, without "." and "x/.." in it."""
     return os.path.normpath(os.path.join(directory, *names))
@@ -3301,23 +3306,30 @@ def decode_csv(text: str) -> Value:
 
 
 class Function(NamedTuple):
-    """A function of the language. ``Evaluator.apply`` handles unknown and sensitive arguments.
+    """A function of the language. ``Evaluator.apply`` handles unknown and sensitive arguments."""
 
-    ``takes`` has a key of PARAMETERS for each argument. "?" marks an optional one, "*" any number.
-    ``needs`` says how much has to be known: "all", the "outline" of collections, or "nothing".
-    """
-
-    takes: str
+    takes: str  # a key of PARAMETERS for each argument; "?" marks an optional one, "*" any number
     gives: Value  # the type of the result, or ANY if it varies or may be null
     run: Callable[..., Value]
-    needs: str = "all"
+    needs: str = "all"  # how much has to be known: "all", the "outline" of collections or "nothing"
 
 
 ANY_LIST, ANY_SET, ANY_MAP = (collection_type(form, ANY) for form in (ListValue, SetValue, Map))
 STRINGS = ListValue()
 PARAMETERS = {"string": STRING, "number": NUMERIC, "whole": NUMERIC, "strings": STRINGS,
               "bools": collection_type(ListValue, BOOL), "list": ANY_LIST, "set": ANY_SET,
-              "sequence": ANY, "map": ANY, "value": ANY, "nullable": ANY}
+              "sequence": ANY, "map": ANY, "value": ANY, "nullable": ANY, "bool": BOOL,
+              "names": SetValue(), "groups": collection_type(Map, STRINGS)}
+
+
+def functions_from(rows: Mapping[str, Callable[..., Value]]) -> dict[str, Function]:
+    """Return functions by name. Each key of ``rows`` reads "NAME(TAKES) -> GIVES, NEEDS"."""
+    found = {}
+    for signature, run in rows.items():
+        call, gives, *needs = signature.replace(") ->", ",").split(", ")
+        name, takes = call.split("(")
+        found[name] = Function(takes, PARAMETERS[gives], run, *needs)
+    return found
 
 
 def checked_arguments(function: Function, values: Sequence[Value]) -> Iterator[Value]:
@@ -3697,97 +3709,98 @@ def encoded_url(text: str) -> str:
 CHECKSUMS = ("md5", "sha1", "sha256", "sha512", "base64sha256", "base64sha512")
 CASTS = {"tostring": STRING, "tonumber": NUMERIC, "tobool": BOOL, "tolist": ANY_LIST,
          "toset": ANY_SET, "tomap": ANY_MAP}
-FUNCTIONS: dict[str, Function] = {
-    **{name: Function("nullable", ANY, partial(convert, kind=kind), "nothing")
+FUNCTIONS = functions_from({
+    **{f"{name}(nullable) -> value, nothing": partial(convert, kind=kind)
        for name, kind in CASTS.items()},
-    **{name: Function("string", STRING, partial(encoded_bytes, name)) for name in CHECKSUMS},
-    "abs": Function("number", NUMERIC, lambda n: n if n >= 0 else calculated("-", 0, n)),
-    "alltrue": Function("bools", BOOL, lambda items: all(map(unmarked, items))),
-    "anytrue": Function("bools", BOOL, lambda items: any(map(unmarked, items))),
-    "base64decode": Function("string", STRING, decoded_base64),
-    "base64encode": Function("string", STRING, partial(encoded_bytes, "base64")),
-    "basename": Function("string", STRING,
-                         lambda path: os.path.basename(path.rstrip("/")) or path[:1] or "."),
-    "ceil": Function("number", NUMERIC, math.ceil),
-    "chomp": Function("string", STRING, lambda text: text.rstrip("\r\n")),
-    "chunklist": Function("list whole", ANY_LIST, in_chunks, "outline"),
-    "cidrcontains": Function("string string", BOOL, network_contains),
-    "cidrhost": Function("string whole", STRING, lambda prefix, n: str(ip_network(prefix)[n])),
-    "cidrnetmask": Function("string", STRING,
-                            lambda prefix: str(ip_network(prefix.replace(":", " ")).netmask)),
-    "cidrsubnet": Function("string whole whole", STRING, subnet_of),
-    "cidrsubnets": Function("string whole*", STRINGS, subnets_of),
-    "coalesce": Function("nullable*", ANY, first_present, "nothing"),
-    "coalescelist": Function("nullable*", ANY, first_filled, "nothing"),
-    "compact": Function("strings", STRINGS, lambda items: ListValue(filter(unmarked, items))),
-    "concat": Function("sequence sequence*", ANY, concatenated, "outline"),
-    "contains": Function("value nullable", BOOL, has_element, "outline"),
-    "csvdecode": Function("string", ANY_LIST, decode_csv),
-    "dirname": Function("string", STRING,
-                        lambda path: os.path.normpath(os.path.dirname(path)).replace("//", "/")),
-    "distinct": Function("list", ANY_LIST, lambda items: collection_like(
-        items, {identity_of(item): item for item in items}.values())),
-    "element": Function("sequence whole", ANY, element_at, "outline"),
-    "endswith": Function("string string", BOOL, str.endswith),
-    "flatten": Function("value", ANY, flattened, "outline"),
-    "floor": Function("number", NUMERIC, math.floor),
-    "format": Function("string nullable*", STRING,
-                       lambda *values: formatted(*wholly_unmarked(list(values))), "nothing"),
-    "formatlist": Function("string nullable*", STRINGS, lambda *values: formatted_list(
-        *wholly_unmarked(list(values))), "nothing"),
-    "indent": Function("whole string", STRING, indented_text),
-    "index": Function("sequence value", NUMERIC, lambda items, wanted: follow(
-        [at for at, item in enumerate(items) if are_equal(unmarked(item), wanted)], [0])),
-    "join": Function("string strings strings*", STRING, joined_lists),
-    "jsondecode": Function("string", ANY, decode_json),
-    "jsonencode": Function("nullable", STRING, lambda value: encode_json(wholly_unmarked(value))),
-    "keys": Function("map", ANY, lambda table: list_from(table, sorted(table), STRING), "outline"),
-    "length": Function("value", NUMERIC, length_of, "nothing"),
-    "lookup": Function("map string nullable?", ANY, looked_up, "nothing"),
-    "lower": Function("string", STRING, partial(in_case, str.lower)),
-    "matchkeys": Function("list list list", ANY_LIST, matching_keys),
-    "max": Function("number number*", NUMERIC, lambda *numbers: max(numbers)),
-    "merge": Function("nullable*", ANY, merged_maps, "outline"),
-    "min": Function("number number*", NUMERIC, lambda *numbers: min(numbers)),
-    "one": Function("value", ANY, only_element, "outline"),
-    "parseint": Function("value whole", NUMERIC, parsed_integer),
-    "pathexpand": Function("string", STRING, expanded_path),
-    "pow": Function("number number", NUMERIC, exact_power),
-    "range": Function("number number? number?", ANY_LIST, number_range),
-    "regex": Function("string string", ANY, lambda *texts: follow(pattern_results(*texts), [0])),
-    "regexall": Function("string string", ANY_LIST, pattern_results),
-    "replace": Function("string string string", STRING, replaced_text),
-    "reverse": Function("value", ANY, lambda items: items[::-1] if type(items) is list else convert(
-        convert(items, ANY_LIST)[::-1], collection_type(ListValue, items.element)), "outline"),
-    "sensitive": Function("nullable", ANY, as_sensitive, "nothing"),
-    "setintersection": Function("set set*", ANY_SET, partial(set_operation, set.intersection)),
-    "setproduct": Function("value value value*", ANY, set_product, "outline"),
-    "setsubtract": Function("set set", ANY_SET, partial(set_operation, set.difference)),
-    "setunion": Function("set set*", ANY_SET, partial(set_operation, set.union)),
-    "signum": Function("whole", NUMERIC, lambda number: max(-1, min(1, number))),
-    "slice": Function("sequence whole whole", ANY, sliced, "nothing"),
-    "sort": Function("strings", STRINGS, lambda items: ListValue(sorted(without_nulls(items)))),
-    "split": Function("string string", STRINGS, split_text),
-    "startswith": Function("string string", BOOL, str.startswith),
-    "strcontains": Function("string string", BOOL, operator.contains),
-    "strrev": Function("string", STRING, lambda text: single_letters(text)[::-1]),
-    "substr": Function("string whole whole", STRING, substring),
-    "sum": Function("list", NUMERIC, lambda items: functools.reduce(
-        partial(calculated, "+"), map(unmarked, items or [None]), 0)),
-    "title": Function("string", STRING, lambda text: re.sub(
-        r"(?<![\w\x80-\U0010ffff])\w", lambda letter: in_case(str.title, letter[0]), text)),
-    "transpose": Function("map", collection_type(Map, STRINGS), transposed),
-    "trim": Function("string string", STRING, str.strip),
-    "trimprefix": Function("string string", STRING, str.removeprefix),
-    "trimspace": Function("string", STRING, str.strip),
-    "trimsuffix": Function("string string", STRING, str.removesuffix),
-    "upper": Function("string", STRING, partial(in_case, str.upper)),
-    "urlencode": Function("string", STRING, encoded_url),
-    "uuidv5": Function("string string", STRING, named_uuid),
-    "values": Function("map", ANY, lambda table: list_from(
-        table, map(table.get, sorted(table)), getattr(table, "element", ANY)), "outline"),
-    "yamldecode": Function("string", ANY, decode_yaml),
-    "zipmap": Function("strings sequence", ANY, zipped, "outline")}
+    **{f"{name}(string) -> string": partial(encoded_bytes, name) for name in CHECKSUMS},
+    "abs(number) -> number": lambda n: n if n >= 0 else calculated("-", 0, n),
+    "alltrue(bools) -> bool": lambda items: all(map(unmarked, items)),
+    "anytrue(bools) -> bool": lambda items: any(map(unmarked, items)),
+    "base64decode(string) -> string": decoded_base64,
+    "base64encode(string) -> string": partial(encoded_bytes, "base64"),
+    "basename(string) -> string":
+        lambda path: os.path.basename(path.rstrip("/")) or path[:1] or ".",
+    "ceil(number) -> number": math.ceil,
+    "chomp(string) -> string": lambda text: text.rstrip("\r\n"),
+    "chunklist(list whole) -> list, outline": in_chunks,
+    "cidrcontains(string string) -> bool": network_contains,
+    "cidrhost(string whole) -> string": lambda prefix, n: str(ip_network(prefix)[n]),
+    "cidrnetmask(string) -> string":
+        lambda prefix: str(ip_network(prefix.replace(":", " ")).netmask),
+    "cidrsubnet(string whole whole) -> string": subnet_of,
+    "cidrsubnets(string whole*) -> strings": subnets_of,
+    "coalesce(nullable*) -> value, nothing": first_present,
+    "coalescelist(nullable*) -> value, nothing": first_filled,
+    "compact(strings) -> strings": lambda items: ListValue(filter(unmarked, items)),
+    "concat(sequence sequence*) -> value, outline": concatenated,
+    "contains(value nullable) -> bool, outline": has_element,
+    "csvdecode(string) -> list": decode_csv,
+    "dirname(string) -> string":
+        lambda path: os.path.normpath(os.path.dirname(path)).replace("//", "/"),
+    "distinct(list) -> list":
+        lambda items: collection_like(items, {identity_of(item): item for item in items}.values()),
+    "element(sequence whole) -> value, outline": element_at,
+    "endswith(string string) -> bool": str.endswith,
+    "flatten(value) -> value, outline": flattened,
+    "floor(number) -> number": math.floor,
+    "format(string nullable*) -> string, nothing":
+        lambda *values: formatted(*wholly_unmarked(list(values))),
+    "formatlist(string nullable*) -> strings, nothing":
+        lambda *values: formatted_list(*wholly_unmarked(list(values))),
+    "indent(whole string) -> string": indented_text,
+    "index(sequence value) -> number": lambda items, wanted: follow(
+        [at for at, item in enumerate(items) if are_equal(unmarked(item), wanted)], [0]),
+    "join(string strings strings*) -> string": joined_lists,
+    "jsondecode(string) -> value": decode_json,
+    "jsonencode(nullable) -> string": lambda value: encode_json(wholly_unmarked(value)),
+    "keys(map) -> value, outline": lambda table: list_from(table, sorted(table), STRING),
+    "length(value) -> number, nothing": length_of,
+    "lookup(map string nullable?) -> value, nothing": looked_up,
+    "lower(string) -> string": partial(in_case, str.lower),
+    "matchkeys(list list list) -> list": matching_keys,
+    "max(number number*) -> number": lambda *numbers: max(numbers),
+    "merge(nullable*) -> value, outline": merged_maps,
+    "min(number number*) -> number": lambda *numbers: min(numbers),
+    "one(value) -> value, outline": only_element,
+    "parseint(value whole) -> number": parsed_integer,
+    "pathexpand(string) -> string": expanded_path,
+    "pow(number number) -> number": exact_power,
+    "range(number number? number?) -> list": number_range,
+    "regex(string string) -> value": lambda *texts: follow(pattern_results(*texts), [0]),
+    "regexall(string string) -> list": pattern_results,
+    "replace(string string string) -> string": replaced_text,
+    "reverse(value) -> value, outline":
+        lambda items: items[::-1] if type(items) is list else convert(
+            convert(items, ANY_LIST)[::-1], collection_type(ListValue, items.element)),
+    "sensitive(nullable) -> value, nothing": as_sensitive,
+    "setintersection(set set*) -> set": partial(set_operation, set.intersection),
+    "setproduct(value value value*) -> value, outline": set_product,
+    "setsubtract(set set) -> set": partial(set_operation, set.difference),
+    "setunion(set set*) -> set": partial(set_operation, set.union),
+    "signum(whole) -> number": lambda number: max(-1, min(1, number)),
+    "slice(sequence whole whole) -> value, nothing": sliced,
+    "sort(strings) -> strings": lambda items: ListValue(sorted(without_nulls(items))),
+    "split(string string) -> strings": split_text,
+    "startswith(string string) -> bool": str.startswith,
+    "strcontains(string string) -> bool": operator.contains,
+    "strrev(string) -> string": lambda text: single_letters(text)[::-1],
+    "substr(string whole whole) -> string": substring,
+    "sum(list) -> number":
+        lambda items: functools.reduce(partial(calculated, "+"), map(unmarked, items or [None]), 0),
+    "title(string) -> string": lambda text: re.sub(
+        r"(?<![\w\x80-\U0010ffff])\w", lambda letter: in_case(str.title, letter[0]), text),
+    "transpose(map) -> groups": transposed,
+    "trim(string string) -> string": str.strip,
+    "trimprefix(string string) -> string": str.removeprefix,
+    "trimspace(string) -> string": str.strip,
+    "trimsuffix(string string) -> string": str.removesuffix,
+    "upper(string) -> string": partial(in_case, str.upper),
+    "urlencode(string) -> string": encoded_url,
+    "uuidv5(string string) -> string": named_uuid,
+    "values(map) -> value, outline": lambda table: list_from(
+        table, map(table.get, sorted(table)), getattr(table, "element", ANY)),
+    "yamldecode(string) -> value": decode_yaml,
+    "zipmap(strings sequence) -> value, outline": zipped})
 # These only move elements around, so a sensitive element does not make the others sensitive.
 KEEPING_MARKS = {"coalesce", "coalescelist", "concat", "element", "flatten", "keys", "length",
                  "lookup", "merge", "one", "reverse", "slice", "values", "zipmap", *CASTS}
@@ -3878,13 +3891,13 @@ class Files:
 
     def functions(self) -> dict[str, Function]:
         """Return the functions that look at files."""
-        return {
-            **{f"file{form}": Function("string", STRING, partial(self.encoded, form))
+        return functions_from({
+            **{f"file{form}(string) -> string": partial(self.encoded, form)
                for form in (*CHECKSUMS, "base64")},
-            "abspath": Function("string", STRING, self.absolute),
-            "file": Function("string", STRING, lambda name: self.content(name).decode()),
-            "fileexists": Function("string", BOOL, self.exists),
-            "fileset": Function("string string", SetValue(), self.matching)}
+            "abspath(string) -> string": self.absolute,
+            "file(string) -> string": lambda name: self.content(name).decode(),
+            "fileexists(string) -> bool": self.exists,
+            "fileset(string string) -> names": self.matching})
 
 
 def is_inside(path: str, directory: str) -> bool:
@@ -10254,10 +10267,20 @@ def packed_number(content: bytes, at: int) -> tuple[int, int]:
 # of the length field). The type "unknown" marks a value that is known only after apply.
 CONSTANT_BYTES = {0xc0: None, 0xc2: False, 0xc3: True}
 NUMBER_FORMS = "fdBHIQbhiq"  # the ``struct`` format for each type byte from 0xca to 0xd3
-SIZED_KINDS = {0xc4: ("text", 1), 0xc5: ("text", 2), 0xc6: ("text", 4),
-               0xc7: ("unknown", 1), 0xc8: ("unknown", 2), 0xc9: ("unknown", 4),
-               0xd9: ("text", 1), 0xda: ("text", 2), 0xdb: ("text", 4),
-               0xdc: ("list", 2), 0xdd: ("list", 4), 0xde: ("object", 2), 0xdf: ("object", 4)}
+SIZED_KINDS = pairs_in("""
+    c4 | text 1
+    c5 | text 2
+    c6 | text 4
+    c7 | unknown 1
+    c8 | unknown 2
+    c9 | unknown 4
+    d9 | text 1
+    da | text 2
+    db | text 4
+    dc | list 2
+    dd | list 4
+    de | object 2
+    df | object 4""")
 
 
 def unpack_value(content: bytes, at: int) -> tuple[Any, int]:
@@ -10291,9 +10314,9 @@ def unpack_value(content: bytes, at: int) -> tuple[Any, int]:
 
 def packed_size(content: bytes, code: int, at: int) -> tuple[str, int, int]:
     """Return the kind of a MessagePack value, its size, and where its content begins."""
-    if code in SIZED_KINDS:
-        kind, width = SIZED_KINDS[code]
-        return kind, int.from_bytes(content[at:at + width], "big"), at + width
+    if sized := SIZED_KINDS.get(f"{code:x}"):
+        kind, width = sized.split()
+        return kind, int.from_bytes(content[at:at + int(width)], "big"), at + int(width)
     if code < 0x90:
         return "object", code & 15, at
     if code < 0xa0:
@@ -15447,22 +15470,42 @@ NO_AGENT_YET = Hidden("Google creates this service account only after its API is
 UNKNOWN_KIND = Hidden("Kubernetes does not know the manifest's kind until the chart is installed.")
 
 # Maps the prefix of a Google resource type or service agent to its API ("" if it needs none).
-APIS = {
-    "bigtable": "bigtableadmin", "cloudrun": "run", "gcfadminrobot": "cloudfunctions",
-    "containeranalysis": "containeranalysis", "containerregistry": "containerregistry",
-    "containerattached": "gkemulticloud", "containeraws": "gkemulticloud",
-    "containerazure": "gkemulticloud", "storagetransfer": "storagetransfer",
-    "iampolicy": "", "identityplatform": "identitytoolkit", "kms": "cloudkms",
-    "projectiamcustom": "iam", "scc": "securitycenter", "serverlessrobotprod": "run",
-    "serviceaccount": "iam", "sql": "sqladmin", "vertexai": "aiplatform", "workbench": "notebooks"}
+APIS = pairs_in("""
+    bigtable            | bigtableadmin
+    cloudrun            | run
+    gcfadminrobot       | cloudfunctions
+    containeranalysis   | containeranalysis
+    containerregistry   | containerregistry
+    containerattached   | gkemulticloud
+    containeraws        | gkemulticloud
+    containerazure      | gkemulticloud
+    storagetransfer     | storagetransfer
+    iampolicy           |
+    identityplatform    | identitytoolkit
+    kms                 | cloudkms
+    projectiamcustom    | iam
+    scc                 | securitycenter
+    serverlessrobotprod | run
+    serviceaccount      | iam
+    sql                 | sqladmin
+    vertexai            | aiplatform
+    workbench           | notebooks""")
 # These APIs are on by default, or are prerequisites for enabling other APIs.
 ALWAYS_ON = {"bigquery", "cloudresourcemanager", "logging", "monitoring", "serviceusage", "storage"}
-CHARTS = {  # maps a Helm chart to the Kubernetes API group it installs, where their names differ
-    "argo-cd": "argoproj.io", "argo-events": "argoproj.io", "argo-rollouts": "argoproj.io",
-    "argo-workflows": "argoproj.io", "aws-load-balancer-controller": "elbv2.k8s.aws",
-    "base": "istio.io", "flux2": "toolkit.fluxcd.io", "istio-base": "istio.io",
-    "kube-prometheus-stack": "monitoring.coreos.com", "rook-ceph": "ceph.rook.io",
-    "prometheus-operator-crds": "monitoring.coreos.com", "sealed-secrets": "bitnami.com"}
+# Maps a Helm chart to the Kubernetes API group it installs, where their names differ.
+CHARTS = pairs_in("""
+    argo-cd                      | argoproj.io
+    argo-events                  | argoproj.io
+    argo-rollouts                | argoproj.io
+    argo-workflows               | argoproj.io
+    aws-load-balancer-controller | elbv2.k8s.aws
+    base                         | istio.io
+    flux2                        | toolkit.fluxcd.io
+    istio-base                   | istio.io
+    kube-prometheus-stack        | monitoring.coreos.com
+    rook-ceph                    | ceph.rook.io
+    prometheus-operator-crds     | monitoring.coreos.com
+    sealed-secrets               | bitnami.com""")
 LOG_GROUPS = {  # maps a resource type to the log group that AWS creates for it automatically
     "aws_codebuild_project": "/aws/codebuild/{}", "aws_eks_cluster": "/aws/eks/{}/cluster",
     "aws_lambda_function": "/aws/lambda/{}"}
@@ -15561,12 +15604,18 @@ def typical_instance(scope: Scope, is_open: bool = False) -> ModuleInstance:
     return module
 
 
-MODULE_TYPES = {  # what well-known modules make
-    "eks/aws": "aws_eks_cluster", "ecs/aws": "aws_ecs_cluster", "s3-bucket/aws": "aws_s3_bucket",
-    "lambda/aws": "aws_lambda_function", "dynamodb-table/aws": "aws_dynamodb_table",
-    "sqs/aws": "aws_sqs_queue", "sns/aws": "aws_sns_topic", "ecr/aws": "aws_ecr_repository",
-    "network/google": "google_compute_network",
-    "kubernetes-engine/google": "google_container_cluster"}
+# What well-known modules make.
+MODULE_TYPES = pairs_in("""
+    eks/aws                  | aws_eks_cluster
+    ecs/aws                  | aws_ecs_cluster
+    s3-bucket/aws            | aws_s3_bucket
+    lambda/aws               | aws_lambda_function
+    dynamodb-table/aws       | aws_dynamodb_table
+    sqs/aws                  | aws_sqs_queue
+    sns/aws                  | aws_sns_topic
+    ecr/aws                  | aws_ecr_repository
+    network/google           | google_compute_network
+    kubernetes-engine/google | google_container_cluster""")
 
 
 def made_by(source: str) -> str:
@@ -16665,27 +16714,27 @@ class UnitFile(Evaluator):
         return default[0] if default else Unknown(STRING, Origin(f"${name}", "is not set"))
 
 
-UNIT_FUNCTIONS = {  # each gets the UnitFile first; run_cmd() and its like are never run
-    "find_in_parent_folders": Function("string? string?", STRING, UnitFile.in_parent_folders),
-    "get_env": Function("string string?", STRING, UnitFile.environment),
-    "get_original_terragrunt_dir": Function("", STRING, lambda file: file.unit.directory),
-    "get_parent_terragrunt_dir": Function("string?", STRING, UnitFile.parent_directory),
-    "get_path_from_repo_root": Function(
-        "", STRING, lambda file: os.path.relpath(file.directory, file.unit.top)),
-    "get_path_to_repo_root": Function(
-        "", STRING, lambda file: os.path.relpath(file.unit.top, file.directory)),
-    "get_repo_root": Function("", STRING, lambda file: file.unit.top),
-    "get_terraform_commands_that_need_vars": Function("", STRINGS, lambda file: TAKING_VARIABLES),
-    "get_terragrunt_dir": Function("", STRING, lambda file: file.directory),
-    "mark_as_read": Function("string", STRING,
-                             lambda file, name: file.unit.readable.path(name) and name),
-    "path_relative_from_include": Function("string?", STRING, lambda file, *label: os.path.relpath(
-        file.parent_directory(*label), file.directory)),
-    "path_relative_to_include": Function("string?", STRING, lambda file, *label: os.path.relpath(
-        file.directory, file.parent_directory(*label))),
-    "read_terragrunt_config": Function("string nullable?", ANY, UnitFile.other_file),
-    "read_tfvars_file": Function("string", STRING, lambda file, name: encode_json(constant_value(
-        read_settings(file.unit.disk, file.unit.readable.path(name)).body or UNKNOWN)))}
+# Each of these gets the UnitFile first. run_cmd() and its like are never run.
+UNIT_FUNCTIONS = functions_from({
+    "find_in_parent_folders(string? string?) -> string": UnitFile.in_parent_folders,
+    "get_env(string string?) -> string": UnitFile.environment,
+    "get_original_terragrunt_dir() -> string": lambda file: file.unit.directory,
+    "get_parent_terragrunt_dir(string?) -> string": UnitFile.parent_directory,
+    "get_path_from_repo_root() -> string":
+        lambda file: os.path.relpath(file.directory, file.unit.top),
+    "get_path_to_repo_root() -> string":
+        lambda file: os.path.relpath(file.unit.top, file.directory),
+    "get_repo_root() -> string": lambda file: file.unit.top,
+    "get_terraform_commands_that_need_vars() -> strings": lambda file: TAKING_VARIABLES,
+    "get_terragrunt_dir() -> string": lambda file: file.directory,
+    "mark_as_read(string) -> string": lambda file, name: file.unit.readable.path(name) and name,
+    "path_relative_from_include(string?) -> string":
+        lambda file, *label: os.path.relpath(file.parent_directory(*label), file.directory),
+    "path_relative_to_include(string?) -> string":
+        lambda file, *label: os.path.relpath(file.directory, file.parent_directory(*label)),
+    "read_terragrunt_config(string nullable?) -> value": UnitFile.other_file,
+    "read_tfvars_file(string) -> string": lambda file, name: encode_json(constant_value(
+        read_settings(file.unit.disk, file.unit.readable.path(name)).body or UNKNOWN))})
 
 
 class Need(NamedTuple):
@@ -17164,12 +17213,19 @@ class GitDisk(Disk):
 # A state is identified by its backend type and location: ("s3", "my-bucket", "vpc.tfstate").
 # An unknown piece of a name is written as WILDCARD.
 StateName = tuple[str, ...]
-STATE_NAMES = {  # for each backend type, the arguments that identify a state
-    "azurerm": ("storage_account_name", "container_name", "key"), "consul": ("path",),
-    "cos": ("bucket", "prefix", "key"), "gcs": ("bucket", "prefix"), "http": ("address",),
-    "kubernetes": ("namespace", "secret_suffix"), "local": ("path",),
-    "oss": ("bucket", "prefix", "key"), "pg": ("conn_str", "schema_name"),
-    "remote": ("organization", "workspaces"), "s3": ("bucket", "key")}
+# For each backend type, the arguments that identify a state.
+STATE_NAMES = pairs_in("""
+    azurerm    | storage_account_name container_name key
+    consul     | path
+    cos        | bucket prefix key
+    gcs        | bucket prefix
+    http       | address
+    kubernetes | namespace secret_suffix
+    local      | path
+    oss        | bucket prefix key
+    pg         | conn_str schema_name
+    remote     | organization workspaces
+    s3         | bucket key""")
 READERS = ("data.terraform_remote_state.", "data.tfe_outputs.")
 SAMPLES = lazy_pattern(r"(^|/)(examples?|tests|\.[^/]+)(/|$)")  # only a unit is a stack in there
 # A module in a matching directory counts as a test or shared code, unless it has a backend. Outside
@@ -17204,7 +17260,7 @@ def state_name(kind: Value, settings: Value, directory: str) -> StateName:
         found["path"] = path if path.startswith(WILDCARD) else path_in(directory, path)
     kind = "remote" if kind == "cloud" else kind
     return (kind, *(name_pattern(found.get(name)).rstrip("/")
-                    for name in STATE_NAMES.get(kind, ("",))))
+                    for name in STATE_NAMES.get(kind, "").split(" ")))
 
 
 class Backend(NamedTuple):
@@ -17255,7 +17311,7 @@ def states_read(module: ModuleInstance, block: Block, directory: str) -> Iterato
             state = state_name("remote", settings, directory)
         else:
             state = state_name(body.get("backend"), body.get("config", {}), directory)
-            path = ("config", STATE_NAMES.get(state[0], ("",))[-1])
+            path = ("config", STATE_NAMES.get(state[0], "").split(" ")[-1])
         value = written_part(body, path)[0]
         text = as_map(value).get("name", value)
         if not isinstance(text, str):
@@ -18426,16 +18482,16 @@ class Comparison:
 # "aws_vpc.a: Creation complete after 12s"  ->  Mark("end", ..., "aws_vpc.a", "create", 12.0)
 # all marks of one apply  ->  LoggedApply([Timed("aws_vpc.a", "create", start=0, end=12), ...])
 
-LOG_ACTIONS = {  # for each action, the words logged when it starts and when it ends
-    "create": ("Creating", "Creation"), "update": ("Modifying", "Modifications"),
-    "delete": ("Destroying", "Destruction"), "read": ("Refreshing state", "Refresh")}
-
-
-LOGGED = {word.lower(): action for action, words in LOG_ACTIONS.items() for word in words}
-LOGGED.update(dict.fromkeys(("reading", "read", "refreshing"), "read"))
-LOGGED.update({"opening": "open", "closing": "close", "renewing": "renew", "renewal": "renew"})
-LOGGED.update({word: word for word in ("open", "close", "renew", "invoke")})
-LOGGED.pop("refreshing state")  # "Refreshing state..." is logged by the plan, not by the apply
+# The action behind each word of a log. "Refreshing state..." is logged by the plan, not the apply.
+LOGGED = {word: action for action, words in table_rows("""
+    create | creating creation
+    update | modifying modifications
+    delete | destroying destruction
+    read   | refresh reading read refreshing
+    open   | opening open
+    close  | closing close
+    renew  | renewing renewal renew
+    invoke | invoke""") for word in words.split()}
 READING = ("read", "open", "renew", "close")  # actions that can also happen during planning
 FRESH = r"(?:(?<![\w.*\\])|(?<=\\[nrt]))"  # matches at the start of a word or after a literal \n
 MASK = r"\*|\[MASKED\]|\[REDACTED\]"  # what CI systems print instead of a secret
@@ -19987,26 +20043,26 @@ def said_of(group: list[Finding]) -> list[str]:
             for line in sentence.rstrip(".").splitlines()]
 
 
-RULES_TOLD = {
-    "hidden-dependency": "A resource needs another, but no reference or depends_on makes it wait.",
-    "unknown-until-apply": "A plan from an empty state fails, because it needs an unknown value.",
-    "data-loss": "An object that holds data is destroyed or replaced.",
-    "index-shift": "The elements of a list under count shift, so the wrong objects change.",
-    "between-stacks": "Stacks form a loop, a dependency is not there, or a unit cannot be read.",
-    "failed-plan": "The plan is incomplete, because planning failed or its text is cut off.",
-    "invalid": "The change brings an error that validate finds.",
-    "prevent-destroy": "prevent_destroy will stop the plan.",
-    "loop": "Resources or moved blocks form a circle, so no order exists.",
-    "redundant-depends-on": "An entry of depends_on adds nothing to the order.",
-    "delayed-read": "depends_on delays the reading of a data source until the apply.",
-    "unused-ignore": "A minigraph:ignore comment silences nothing.",
-    "late-read": "An object is replaced only because depends_on delays reading a data source.",
-    "lost-with-provider": "A provider's settings come from an object that is destroyed too early.",
-    "renamed": "An object is destroyed and recreated under another address.",
-    "removed-too-early": "An object is destroyed before its users stop using it.",
-    "gone-while-used": "An object is destroyed while others use it, and recreated later.",
-    "name-taken": "An object is recreated under a name that the old one still has.",
-    "order-lost": "A moved object can be destroyed before what uses it."}
+RULES_TOLD = pairs_in("""
+    hidden-dependency | A resource needs another, but no reference or depends_on makes it wait.
+    unknown-until-apply | A plan from an empty state fails, because it needs an unknown value.
+    data-loss | An object that holds data is destroyed or replaced.
+    index-shift | The elements of a list under count shift, so the wrong objects change.
+    between-stacks | Stacks form a loop, a dependency is not there, or a unit cannot be read.
+    failed-plan | The plan is incomplete, because planning failed or its text is cut off.
+    invalid | The change brings an error that validate finds.
+    prevent-destroy | prevent_destroy will stop the plan.
+    loop | Resources or moved blocks form a circle, so no order exists.
+    redundant-depends-on | An entry of depends_on adds nothing to the order.
+    delayed-read | depends_on delays the reading of a data source until the apply.
+    unused-ignore | A minigraph:ignore comment silences nothing.
+    late-read | An object is replaced only because depends_on delays reading a data source.
+    lost-with-provider | A provider's settings come from an object that is destroyed too early.
+    renamed | An object is destroyed and recreated under another address.
+    removed-too-early | An object is destroyed before its users stop using it.
+    gone-while-used | An object is destroyed while others use it, and recreated later.
+    name-taken | An object is recreated under a name that the old one still has.
+    order-lost | A moved object can be destroyed before what uses it.""")
 
 
 def from_top(file: str) -> str:
@@ -20497,6 +20553,9 @@ def render_page(drawn: Drawn, order: Deps, changes: list[ToldChange], whole: boo
 # --- progress -------------------------------------------------------------------------
 # "apply_start" of local_file.a  ->  "local_file.a: Creating..."
 
+LOG_ACTIONS = {  # for each action, the words logged when it starts and when it ends
+    "create": ("Creating", "Creation"), "update": ("Modifying", "Modifications"),
+    "delete": ("Destroying", "Destruction"), "read": ("Refreshing state", "Refresh")}
 REASONS = {"replace_by_request": "requested", "replace_by_triggers": "replace_triggered_by"}
 
 
@@ -22906,47 +22965,48 @@ class Option(NamedTuple):
 
     shown: str  # the text after the option's name in the help, such as "=FILE"
     about: str
-    default: Value = ""  # a list, if the option can be repeated
-    read: Callable[[str], Value] = str  # parses the value given on the command line
+    default: Value  # a list, if the option can be repeated
+    read: Callable[[str], Value]  # parses the value given on the command line
 
 
-SWITCH, SWITCHED_ON = (False, yes_or_no), (True, yes_or_no)
-OPTIONS = {
-    "all": Option("", "Show everything: all names, all paths, minor findings", *SWITCH),
-    "auto-approve": Option("=true", "Accepted for scripts; minigraph never asks", *SWITCHED_ON),
-    "backup": Option("=FILE", "Where to keep the old state; - for no backup"),
-    "compact-warnings": Option("", "Show only the first line of each warning", *SWITCH),
-    "depth": Option("=N", "With -focus: at most N arrows away; all by default", 0, whole_number),
-    "destroy": Option("", "Plan to destroy all objects", *SWITCH),
-    "detailed-exitcode": Option("", "Exit with 2 if there are changes", *SWITCH),
-    "draw-cycles": Option("", "Draw a graph even if it has loops, with their edges red", *SWITCH),
-    "dry-run": Option("", "Only show what would be removed from the state", *SWITCH),
-    "exclude": Option("=ADDRESS", "All except this and what needs it; can be repeated", []),
-    "focus": Option("=ADDRESS", "Only what this needs and what needs it; can be repeated", []),
-    "format": Option("=FORMAT", "What to print: {}"),
-    "full": Option("", "Show every block and edge, also blocks without instances", *SWITCH),
-    "input": Option("=false", "Accepted for scripts; minigraph never asks", *SWITCHED_ON),
-    "json": Option("", "Print JSON, for other programs to read", *SWITCH),
-    "lock": Option("=false", "Do not lock the state", *SWITCHED_ON),
-    "lock-timeout": Option(
-        "=10s", "Wait this long if another process holds the lock", 0.0, waiting_time),
-    "no-color": Option("", "Print without colors", *SWITCH),
-    "out": Option("=FILE", "Save the plan, for apply to carry out"),
-    "parallelism": Option("=N", "At most N steps at once; 10 by default", 0, whole_number),
-    "plan": Option("=FILE", "Answer for a plan: saved, JSON or text; - is stdin"),
-    "raw": Option("", "Print the text itself, without quotes or line break", *SWITCH),
-    "refresh": Option(
-        "=false", "Trust the state, without checking the real objects", *SWITCHED_ON),
-    "refresh-only": Option("", "Only update the state to match the real objects", *SWITCH),
-    "replace": Option("=ADDRESS", "Replace this even if nothing changed; can be repeated", []),
-    "since": Option("=REVISION", "Answer for what has changed since this git revision"),
-    "state": Option("=FILE", "The state file; terraform.tfstate by default"),
-    "state-out": Option("=FILE", "Write the new state there, and leave the old file alone"),
-    "target": Option("=ADDRESS", "Only this and what it needs; can be repeated", []),
-    "trace": Option("=FILE", "Write the steps for the trace viewer of a browser"),
-    "type": Option("=TYPE", "Which graph, as in terraform: plan, plan-destroy, apply"),
-    "var": Option("=NAME=VALUE", "Set a variable of the root module; can be repeated", []),
-    "var-file": Option("=FILE", "Set variables from a .tfvars file; can be repeated", [])}
+OPTION_KINDS: Document = {  # the default of each kind of option, and what parses its value
+    "off": (False, yes_or_no), "on": (True, yes_or_no), "number": (0, whole_number),
+    "time": (0.0, waiting_time), "text": ("", str), "list": ([], str)}
+OPTIONS = {name: Option(shown, about, *OPTION_KINDS[kind])
+           for name, shown, kind, about in table_rows("""
+all               |             | off    | Show everything: all names, all paths, minor findings
+auto-approve      | =true       | on     | Accepted for scripts; minigraph never asks
+backup            | =FILE       | text   | Where to keep the old state; - for no backup
+compact-warnings  |             | off    | Show only the first line of each warning
+depth             | =N          | number | With -focus: at most N arrows away; all by default
+destroy           |             | off    | Plan to destroy all objects
+detailed-exitcode |             | off    | Exit with 2 if there are changes
+draw-cycles       |             | off    | Draw a graph even if it has loops, with their edges red
+dry-run           |             | off    | Only show what would be removed from the state
+exclude           | =ADDRESS    | list   | All except this and what needs it; can be repeated
+focus             | =ADDRESS    | list   | Only what this needs and what needs it; can be repeated
+format            | =FORMAT     | text   | What to print: {}
+full              |             | off    | Show every block and edge, also blocks without instances
+input             | =false      | on     | Accepted for scripts; minigraph never asks
+json              |             | off    | Print JSON, for other programs to read
+lock              | =false      | on     | Do not lock the state
+lock-timeout      | =10s        | time   | Wait this long if another process holds the lock
+no-color          |             | off    | Print without colors
+out               | =FILE       | text   | Save the plan, for apply to carry out
+parallelism       | =N          | number | At most N steps at once; 10 by default
+plan              | =FILE       | text   | Answer for a plan: saved, JSON or text; - is stdin
+raw               |             | off    | Print the text itself, without quotes or line break
+refresh           | =false      | on     | Trust the state, without checking the real objects
+refresh-only      |             | off    | Only update the state to match the real objects
+replace           | =ADDRESS    | list   | Replace this even if nothing changed; can be repeated
+since             | =REVISION   | text   | Answer for what has changed since this git revision
+state             | =FILE       | text   | The state file; terraform.tfstate by default
+state-out         | =FILE       | text   | Write the new state there, and leave the old file alone
+target            | =ADDRESS    | list   | Only this and what it needs; can be repeated
+trace             | =FILE       | text   | Write the steps for the trace viewer of a browser
+type              | =TYPE       | text   | Which graph, as in terraform: plan, plan-destroy, apply
+var               | =NAME=VALUE | list   | Set a variable of the root module; can be repeated
+var-file          | =FILE       | list   | Set variables from a .tfvars file; can be repeated""")}
 LOCKING = "state lock lock-timeout"
 WRITING = "state-out backup"
 PLANNING = ("destroy refresh-only refresh target exclude replace parallelism input json"
@@ -23030,7 +23090,8 @@ def options_of(name: str) -> dict[str, Option]:
         names.insert(names.index("json"), "format")
     found = {option: OPTIONS[option] for option in names}
     if name in ("order", "why"):
-        found["destroy"] = Option("", "Answer for a destroy; nothing is destroyed", *SWITCH)
+        found["destroy"] = OPTIONS["destroy"]._replace(
+            about="Answer for a destroy; nothing is destroyed")
     return found
 
 
