@@ -53,6 +53,8 @@ Contents (search for the name of a section; each uses only what stands above it)
   CALL  what a command works with · making and saving plans · commands that show something ·
         commands that change something · commands that answer questions · the command line
 """
+from __future__ import annotations
+
 import errno
 import gc
 import os
@@ -70,14 +72,28 @@ import math
 import operator
 import re
 import time
-from collections import Counter
+from collections import Counter, namedtuple
 from contextlib import ExitStack, suppress
 from decimal import Context, Decimal
 from functools import partial
 from heapq import heapify, heappop, heappush
 from json.encoder import encode_basestring  # writes a string as JSON and keeps non-ASCII characters
-from typing import (AbstractSet, Any, BinaryIO, Callable, Collection, Iterable, Iterator, Mapping,
-                    NamedTuple, Optional, Sequence, TypeVar, Union, cast)
+from typing import (TYPE_CHECKING, AbstractSet, Any, BinaryIO, Callable, Collection, Iterable,
+                    Iterator, Mapping, Optional, Sequence, TypeVar, Union, cast)
+
+if TYPE_CHECKING:
+    from typing import NamedTuple
+else:
+    class NamedTupleType(type):
+        """Makes what typing.NamedTuple makes, but starts faster, as it reads no annotation."""
+
+        def __new__(cls, name: str, bases: object, body: Document) -> type:
+            fields = body["__annotations__"]
+            defaults = [body.pop(field) for field in fields if field in body]
+            return type(name, (namedtuple(name, fields, defaults=defaults),),
+                        {**body, "__slots__": ()})
+
+    NamedTuple = type.__new__(NamedTupleType, "NamedTuple", (), {})
 
 # What other programs may rely on: the names of the lesson, and those that the manual has offered.
 __all__ = [
@@ -8695,7 +8711,7 @@ def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = 10, *,
     regularly. No node starts once ``stopped`` returns true. The walk takes O((V + E) log V) time.
     """
     import queue
-    from concurrent.futures import ThreadPoolExecutor
+    from threading import Thread  # concurrent.futures would take longer to import than a short run
     walked = Walk(deps, weigh)
     ended: queue.SimpleQueue[tuple[str, Any, Optional[BaseException]]] = queue.SimpleQueue()
 
@@ -8705,7 +8721,8 @@ def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = 10, *,
         except BaseException as error:  # catch bugs too; the caller of ``walk`` re-raises them
             ended.put((node, None, error))
 
-    with ThreadPoolExecutor(parallelism) as pool:
+    workers: dict[str, Thread] = {}
+    try:
         while walked.running or (walked.ready and not stopped()):
             tick()
             if walked.ready and len(walked.running) < parallelism and not stopped():
@@ -8720,14 +8737,19 @@ def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = 10, *,
                 elif instant(node):
                     work(node)
                 else:
-                    pool.submit(work, node)
+                    workers[node] = Thread(target=work, args=[node])
+                    workers[node].start()
                 continue
             try:
                 node, made, failure = ended.get(timeout=TURN)
             except queue.Empty:
                 continue
+            workers.pop(node, None)
             finish(node, made, failure)
             walked.end(node, failure)
+    finally:
+        for worker in workers.values():
+            worker.join()
     walked.close()
     return walked
 
