@@ -257,7 +257,8 @@ def did_you_mean(name: str, candidates: Collection[str]) -> str:
 
 def some(names: Sequence[str], most: int = 5) -> str:
     """Join the first ``most`` names with commas and count the rest, as in "a, b and 3 more"."""
-    shown, more = ", ".join(names[:most]), len(names) - most
+    shown = ", ".join(names[:most])
+    more = len(names) - most
     return f"{shown} and {more} more" if more > 0 else shown
 
 
@@ -457,7 +458,9 @@ class SyntaxProblem(Exception):
 
     def __init__(self, position: int, summary: str, detail: str = "") -> None:
         super().__init__(summary)
-        self.position, self.summary, self.detail = position, summary, detail
+        self.position = position
+        self.summary = summary
+        self.detail = detail
 
 
 def code_end(text: str, start: int, stops: str) -> tuple[int, int]:
@@ -472,7 +475,9 @@ def code_end(text: str, start: int, stops: str) -> tuple[int, int]:
     while True:
         match = END_MARK.search(text, position)
         assert match  # \Z matches the end of the text
-        mark, place, position = match[0], match.start(), match.end()
+        mark = match[0]
+        place = match.start()
+        position = match.end()
         if mark.startswith(("#", "//", "/*")):
             comments.append((place, position))
         elif mark == '"':
@@ -501,14 +506,16 @@ def unclosed(sign: str, position: int) -> SyntaxProblem:
 
 def quoted(text: str, start: int) -> tuple[str, int]:
     """Return a quoted string's text, and where it ends. Escapes are decoded, except inside ${ }."""
-    pieces, position = [], start + 1
+    pieces = []
+    position = start + 1
     while True:
         match = STRING_MARK.search(text, position)
         if match is None or match[0] == "\n":
             raise SyntaxProblem(start, "Unterminated string",
                                 "A closing quote or a closing brace is missing on this line.")
         pieces.append(text[position:match.start()])
-        mark, position = match[0], match.end()
+        mark = match[0]
+        position = match.end()
         if mark == '"':
             content = "".join(pieces)
             return trimmed_template(content) if "\n" in content else content, position
@@ -568,7 +575,8 @@ def mark_outside(text: str, start: int, mark: "re.Pattern[str]") -> "Optional[re
     """Find the end mark of a heredoc, skipping any heredocs that are nested in it."""
     position = start
     while True:
-        closing, inner = mark.search(text, position), TEMPLATE_MARK.search(text, position)
+        closing = mark.search(text, position)
+        inner = TEMPLATE_MARK.search(text, position)
         if closing is None or inner is None or closing.start() < inner.start():
             return closing
         position = closing_brace(text, inner.start()) if len(inner[0]) == 2 else inner.end()
@@ -580,7 +588,9 @@ def template_pieces(text: str) -> list[tuple[str, str, int, int]]:
 
     The last piece has no code. The escapes $${ and %%{ become the plain texts ${ and %{.
     """
-    pieces, literal, position = [], "", 0
+    pieces = []
+    literal = ""
+    position = 0
     while match := TEMPLATE_MARK.search(text, position):
         literal += text[position:match.start()]
         position = match.end()
@@ -595,12 +605,14 @@ def template_pieces(text: str) -> list[tuple[str, str, int, int]]:
 
 def trimmed_template(text: str) -> str:
     """Drop all white space beside each ~ of a quoted string, where it trims across line breaks."""
-    found, position = "", 0
+    found = ""
+    position = 0
     for _, mark, start, end in template_pieces(text):
         literal = text[position:start - len(mark)]
         literal = literal.lstrip() if found.endswith("~}") else literal
         found += literal.rstrip() if text.startswith("~", start) else literal
-        found, position = found + text[start - len(mark):end + 1], end + 1
+        found = found + text[start - len(mark):end + 1]
+        position = end + 1
     return found
 
 
@@ -611,7 +623,8 @@ def template_parts(text: str) -> list[tuple[str, str]]:
     """
     parts = []
     for literal, mark, start, end in template_pieces(text):
-        code, kind = text[start:end], {"${": "ref", "%{": "directive", "": "lit"}[mark]
+        code = text[start:end]
+        kind = {"${": "ref", "%{": "directive", "": "lit"}[mark]
         if kind == "ref" and "~" in (code[:1], code[-1:]):
             kind = "trimming"
         parts += [("lit", literal), (kind, code.strip("~").strip())]
@@ -652,9 +665,11 @@ def parse_reference(text: str) -> Reference:
     else:  # only the names before the first key or index can belong to the address
         steps = traversal_steps(text)
         names = re.split(r"\[|\.\s*\d", text)[0].count(".") + 1
-    root, whole = steps[0], steps
+    root = steps[0]
+    whole = steps
     if root == "resource" and len(steps) > 2:
-        steps, names = steps[1:], names - 1
+        steps = steps[1:]
+        names = names - 1
     elif root not in NO_BLOCK and root not in BLOCK_OBJECTS:
         root = "resource"
     size = BLOCK_OBJECTS.get(root, 2)
@@ -759,7 +774,8 @@ class Parser:
     """Reads one expression, with a method for each rule of hclsyntax/spec.md in hashicorp/hcl."""
 
     def __init__(self, text: str, start: int, stop: int) -> None:
-        self.text, self.stop = text, stop
+        self.text = text
+        self.stop = stop
         self.brackets = [""]  # the open brackets; directly inside "{", a line break ends a member
         self.kind = self.token = ""  # the next token, which lies between ``start`` and ``end``
         self.start = self.end = self.done = start  # ``done`` is where the previous token ended
@@ -767,7 +783,8 @@ class Parser:
 
     def advance(self, position: int = 0) -> str:
         """Return the next token and move past it, or move to ``position`` if that is given."""
-        passed, self.done = self.token, position or self.end
+        passed = self.token
+        self.done = position or self.end
         match = TOKEN.match(self.text, self.done, self.stop)
         assert match and match.lastgroup  # the group "sign" matches anything
         self.kind = kind = match.lastgroup
@@ -814,7 +831,8 @@ class Parser:
         if len(self.brackets) > MAX_NESTING + 2:
             raise SyntaxProblem(self.start, "Nested too deeply",
                                 f"Use at most {MAX_NESTING} levels of brackets.")
-        found, choices = self.operation(0), []
+        found = self.operation(0)
+        choices = []
         while self.accept("?"):
             choices.append((found, self.expression()))
             self.expect(":")
@@ -840,7 +858,9 @@ class Parser:
         """Read the attributes, indexes and splats that follow a term."""
         while self.kind == "attribute" or not dots_only and (
                 self.kind == "splat" or self.token == "[" and self.goes_on()):
-            start, kind, token = self.start, self.kind, self.advance()
+            start = self.start
+            kind = self.kind
+            token = self.advance()
             if kind == "splat":
                 each = self.steps(self.node(start, "element", None), token[0] == ".")
                 whole = found.kind == "reference" and TRAVERSAL.match(self.text, found.start)
@@ -857,7 +877,9 @@ class Parser:
 
     def term(self) -> Expression:
         """Read a literal, a reference, a call, or something in brackets."""
-        start, kind, token = self.start, self.kind, self.token
+        start = self.start
+        kind = self.kind
+        token = self.token
         if kind == "number" or token in CONSTANTS:
             return self.node(start, "literal", constant(self.advance(), start))
         if kind == "traversal":
@@ -919,14 +941,18 @@ class Parser:
     def loop(self, start: int, head: "re.Match[str]", closing: str) -> Expression:
         """Read the rest of a "for" expression. ``head`` is its beginning: for k, v in."""
         self.advance(head.end())
-        collection, condition, key, makes = self.expression("("), ALWAYS, NO_KEY, "tuple"
+        collection = self.expression("(")
+        condition = ALWAYS
+        key = NO_KEY
+        makes = "tuple"
         self.expect(":")
         value = self.expression("(")
         if closing == "}":
             if not self.accept("=>"):
                 raise SyntaxProblem(self.start, "Invalid for expression",
                                     'Use "=>" between key and value: {for x in y : x => x}.')
-            key, value = value, self.expression("(")
+            key = value
+            value = self.expression("(")
             makes = "groups" if self.accept("...") else "object"
         if re.match(r"if\b", self.token):  # "if(" looks like a call
             self.advance(self.start + len("if"))
@@ -949,7 +975,8 @@ def template_items(text: str) -> Iterator[Expression]:
         if trims:
             lines[0] = lines[0].lstrip()
         if text.startswith("~", start):
-            start, lines[-1] = start + 1, lines[-1].rstrip()
+            start = start + 1
+            lines[-1] = lines[-1].rstrip()
         trims = text.endswith("~", start, end)
         end = end - 1 if trims else end
         if literal:
@@ -1040,7 +1067,8 @@ def references_in(tree: Expression, hidden: frozenset[str] = frozenset()) -> lis
     pending = [(tree, hidden, False)]
     while pending:
         node, hidden, guarded = pending.pop()
-        kind, parts = node.kind, node.parts
+        kind = node.kind
+        parts = node.parts
         if kind in ("reference", "splat") and node.value:
             parts = parts[1:]
             if node.value.whole[0] not in hidden:
@@ -1052,7 +1080,8 @@ def references_in(tree: Expression, hidden: frozenset[str] = frozenset()) -> lis
             parts = parts[:1] if node.value == "convert" else parts  # the second one is a type
         elif kind == "for":
             collection, condition, key, value = parts
-            inner, parts = hidden | {node.value.key, node.value.value}, (collection,)
+            inner = hidden | {node.value.key, node.value.value}
+            parts = (collection,)
             pending += [(part, inner, guarded) for part in (condition, value, key)]
         elif kind == "conditional":
             condition, if_true, if_false = parts
@@ -1168,7 +1197,8 @@ def read_address(written: str) -> Address:
     position = 0
     with suppress(SyntaxProblem):
         while step := ADDRESS_STEP.search(text, position):
-            word, position = step[0].strip(), step.end()
+            word = step[0].strip()
+            position = step.end()
             if word == "[":
                 position = code_end(text, position, "")[1] + 1
                 key = address_tree(text[step.end():position - 1])
@@ -1199,7 +1229,8 @@ class WrittenBody(dict[str, Any]):
 
     def add(self, name: str, value: Value, spot: Spot) -> "WrittenBody":
         """Set an argument, and return the body."""
-        self[name], self.spots[name] = value, spot
+        self[name] = value
+        self.spots[name] = spot
         return self
 
 class WrittenList(list[Any]):
@@ -1303,7 +1334,8 @@ def native_body(text: str, position: int, file: str, stops: str) -> tuple[Writte
     ``stops`` are the characters that end an argument: a line break, and in an object also a comma.
     A block that is written on one line can hold only one argument.
     """
-    opening, body = position - 1, WrittenBody()
+    opening = position - 1
+    body = WrittenBody()
     on_one_line = stops == "\n" and position > 0 and not LINE_END.match(text, position)
     while True:
         position = skip_blanks(text, position)
@@ -1337,7 +1369,8 @@ def native_body(text: str, position: int, file: str, stops: str) -> tuple[Writte
                 end_line(text, position, "an argument")
         if name in body and stops == "\n":
             raise SyntaxProblem(spot.at, f'Argument "{name}" is set twice', "Remove one of them.")
-        body[name], body.spots[name] = value, spot
+        body[name] = value
+        body.spots[name] = spot
 
 
 def argument_name(text: str, position: int, file: str, opening: int, stops: str) -> tuple[str, int]:
@@ -1387,7 +1420,8 @@ def native_value(text: str, start: int, file: str, stops: str) -> tuple[Value, i
 
 def native_list(text: str, position: int, file: str) -> tuple[WrittenList, int]:
     """Return the elements of a list, and the position after its closing bracket."""
-    opening, items = position - 1, WrittenList()
+    opening = position - 1
+    items = WrittenList()
     while True:
         position = skip_blanks(text, position)
         if text.startswith("]", position):
@@ -1461,7 +1495,8 @@ def read_json(text: str) -> Value:
     try:
         blocks = exact_json(text, json_object)
     except json.JSONDecodeError as error:
-        found, before = text[error.pos:error.pos + 1], text[:error.pos].rstrip()
+        found = text[error.pos:error.pos + 1]
+        before = text[:error.pos].rstrip()
         if not text[error.pos:].strip():
             code_end(text, 0, "")  # raises SyntaxProblem for the bracket that is not closed
         hint = JSON_HINTS.get(found, "")
@@ -1498,7 +1533,8 @@ def places_inside(text: str, position: int) -> tuple[Places, int]:
         return places, read_scalar(text, position)[1]
     position = skip_blanks(text, position + 1, JSON_BLANKS)
     while text[position] not in "]}":
-        start, key = position, len(places)
+        start = position
+        key = len(places)
         if sign == "{":
             key, position = read_scalar(text, position)
             position = skip_blanks(text, position, JSON_BLANKS)
@@ -1522,7 +1558,9 @@ def line_starts(text: str) -> list[int]:
 
 def position_of(spot: Spot, text: str) -> int:
     """Return the offset of a spot in the text of its file."""
-    position, places, steps = spot.at, json_places(text) if spot.path else {}, iter(spot.path)
+    position = spot.at
+    places = json_places(text) if spot.path else {}
+    steps = iter(spot.path)
     for step in steps:
         found = places.get(step)
         if not found:
@@ -1613,7 +1651,8 @@ def path_text(path: Path, value: Value) -> str:
     """Format a path, as in ingress[0].from_port. The index is omitted for an unrepeated block."""
     text = ""
     for step in path:
-        inside, value = value, value[step]
+        inside = value
+        value = value[step]
         if isinstance(step, int):
             text += "" if isinstance(inside, NestedBlocks) and len(inside) == 1 else f"[{step}]"
         else:
@@ -1623,7 +1662,8 @@ def path_text(path: Path, value: Value) -> str:
 
 def spot_inside(block: Block, path: Path) -> Spot:
     """Return the location of the value at ``path``, falling back to the enclosing value."""
-    spot, value = block.spot, block.body
+    spot = block.spot
+    value = block.body
     for number, step in enumerate(path):
         if isinstance(value, list) and step not in range(len(value)):
             break
@@ -1970,8 +2010,10 @@ LIFECYCLE_OVERRIDES = (*LIFECYCLE_FLAGS, "ignore_changes", "//")
 
 def overridden(base: Block, new: Block) -> Block:
     """Return ``base`` overridden by ``new``: inner blocks are replaced, but lifecycle is merged."""
-    body, settings = WrittenBody(), WrittenBody()
-    lifecycle, dynamic = NestedBlocks(), NestedBlocks()
+    body = WrittenBody()
+    settings = WrittenBody()
+    lifecycle = NestedBlocks()
+    dynamic = NestedBlocks()
     replaced = {*new.body, *(found.labels[0] for found in nested_blocks(new.body, "dynamic", 1))}
     for block in (base, new):
         for name, value in block.body.items():
@@ -2141,7 +2183,8 @@ def templates_in(value: Value, path: Path, hidden: frozenset[str], found: list[T
 
 def bare_references(block: Block, path: Path, value: Value, config: Config) -> list[Use]:
     """Return the references of a list of addresses, such as depends_on."""
-    explicit, found = path == ("depends_on",), []
+    explicit = path == ("depends_on",)
+    found = []
     for number, item in enumerate(value if isinstance(value, list) else [""]):
         text = item.strip() if isinstance(item, str) else ""
         spot = spot_inside(block, (*path, number))
@@ -2236,7 +2279,8 @@ class LazyObject(Unknown):
     def __init__(self, address: str, attribute: Callable[[str], Value],
                  is_resource: bool = False) -> None:
         super().__init__(None, Origin(address, "minigraph knows only one attribute at a time"))
-        self.attribute, self.is_resource = attribute, is_resource
+        self.attribute = attribute
+        self.is_resource = is_resource
 
 
 class Sensitive(NamedTuple):
@@ -2349,7 +2393,8 @@ def sample_of(value: Value) -> Value:
 
 def leaves_of(value: Value) -> list[Value]:
     """Return all that a value holds except for collections. A mark comes before what it wraps."""
-    found, pending = [], [value]
+    found = []
+    pending = [value]
     for item in pending:  # the list grows in the loop
         if isinstance(item, (dict, list)):
             pending += item.values() if isinstance(item, dict) else item
@@ -2390,7 +2435,8 @@ def unknown_from(operation: str, inputs: Sequence[Value], sample: Value = None,
     result.depth = 1 + max(getattr(each, "depth", 0) for each in [*causes, *inputs])
     result.recipe = (operation, *inputs)
     if result.depth > RECIPE_DEPTH:  # start anew, so that nobody has to recurse without end
-        result.recipe, result.depth = ("opaque", unknown_symbol(result)), 0
+        result.recipe = ("opaque", unknown_symbol(result))
+        result.depth = 0
     return result
 
 
@@ -2536,7 +2582,8 @@ def without_credentials(text: str) -> str:
 
 def secret_entries(value: Value) -> list[Value]:
     """Return each x in a value that stands as in { name = "DB_PASSWORD", value = x }."""
-    found, pending = [], [value]
+    found = []
+    pending = [value]
     for item in pending:  # the list grows in the loop
         if isinstance(item, str) and item.lstrip().startswith(("[", "{")):
             with suppress(ValueError):
@@ -2692,7 +2739,8 @@ def convert_collection(value: Value, kind: Value) -> Value:
     if form is list:
         require(len(value) == len(kind), f"a list of {counted(len(kind), 'element')}")
         return loose(map(convert, value, kind))
-    defaults, found = getattr(kind, "defaults", {}), {}
+    defaults = getattr(kind, "defaults", {})
+    found = {}
     for name in kind:
         require(name in value or name in defaults, f'the attribute "{name}"')
         found[name] = convert(or_default(value.get(name), defaults.get(name)), kind[name])
@@ -2810,7 +2858,10 @@ class MissingElement(InvalidValue):
     """A collection lacks a key. try() meets this often, so the explanation is made on demand."""
 
     def __init__(self, collection: Value, key: Value, text: str) -> None:
-        self.collection, self.key, self.text, self.trail = collection, key, text, []
+        self.collection = collection
+        self.key = key
+        self.text = text
+        self.trail = []
 
     @functools.cached_property
     def diagnostics(self) -> list[Diagnostic]:  # type: ignore[override]
@@ -2836,7 +2887,8 @@ def follow(value: Value, steps: Sequence[Any], text: str = "") -> Value:
                     raise NotComputed
                 sample = sample.element
             elif operation_of(value) == "?" and written_part(sample, (step,))[1]:
-                value, sample = in_doubt(value), None
+                value = in_doubt(value)
+                sample = None
             elif sample is not None:
                 sample = sample_of(follow(sample, [step], text))
             value = unknown_from("index", [value, step])
@@ -2927,7 +2979,8 @@ ROUNDING_ERROR = Decimal("1e-9")
 def calculated(sign: str, left: Value, right: Value) -> Value:
     """Return the result of an operator on two numbers."""
     require(left is not None and right is not None, "a number")
-    left, right = convert(left, NUMERIC), convert(right, NUMERIC)
+    left = convert(left, NUMERIC)
+    right = convert(right, NUMERIC)
     if isinstance(left, Unknown) or isinstance(right, Unknown):
         if sign in COMPARISONS:
             return unknown_comparison(sign, left, right)
@@ -3023,7 +3076,8 @@ def formatted_list(pattern: str, *values: Value) -> Value:
         return in_doubt(unknown_from("formatlist", [pattern, *values], ListValue()))
     lengths = {len(each) for each in values if isinstance(each, list)} or {1}
     require(len(lengths) == 1, "the same length for all lists")
-    found, size = ListValue(), 0
+    found = ListValue()
+    size = 0
     for number in range(lengths.pop()):
         row = [each[number] if isinstance(each, list) else each for each in values]
         found.append(formatted(pattern, *row))
@@ -3066,7 +3120,8 @@ def pattern_matches(pattern: str, text: str) -> "list[re.Match[str]]":
             pieces[number] = "[" + re.sub(r"\\(.)|([\[&~|])", r"\\\1\2", inside)
         elif piece.startswith("(?<"):
             pieces[number] = piece.replace("?", "?P")
-    search, position = re.compile("".join(pieces), re.ASCII).search, 0
+    search = re.compile("".join(pieces), re.ASCII).search
+    position = 0
     found: list[re.Match[str]] = []
     while position <= len(text) and (match := search(text, position)):
         if not found or match.end() > found[-1].end():  # Go skips an empty match after another
@@ -3090,7 +3145,9 @@ def replaced_text(text: str, old: str, new: str) -> str:
     if len(old) < 2 or old[0] != "/" or old[-1] != "/":
         check_size(text.count(old) * len(new))
         return text.replace(old, new)
-    pieces, position, matches = [], 0, pattern_matches(old[1:-1], text)
+    pieces = []
+    position = 0
+    matches = pattern_matches(old[1:-1], text)
     check_size(len(matches) * len(new) + len(text) * new.count("$"))
     for match in matches:
         groups = {str(number): match[number] for number in range(len(match.groups()) + 1)}
@@ -3164,7 +3221,8 @@ class YamlReader:
 
     def block(self, outer: int, is_inline: bool, after_key: bool = False) -> Value:
         """Return the value that is indented further than ``outer``, or None if there is none."""
-        start, margin = self.at, self.margin()
+        start = self.at
+        margin = self.margin()
         is_inline &= "\n" not in self.text[start:self.at]  # then no list or mapping can begin here
         items: list[Value] = []
         members: Document = {}
@@ -3186,7 +3244,8 @@ class YamlReader:
 
     def lines(self, outer: int, style: str, options: str) -> str:
         """Return a block of text after "|" or ">"."""
-        first, number = self.take(r"(?=([ \n]*))"), options.strip("+-")
+        first = self.take(r"(?=([ \n]*))")
+        number = options.strip("+-")
         assert first
         margin = max(outer, 0) + int(number) if number else max(
             *map(len, first[1].split("\n")), outer + 1, 1)
@@ -3472,7 +3531,9 @@ def concatenated(*lists: Value) -> Value:
 def flattened(items: Value) -> Value:
     """Return the result of flatten(). An unknown element that may be a list makes it unknown."""
     require(isinstance(items, list), "a list")
-    found, pending, is_secret = [], [items], False
+    found = []
+    pending = [items]
+    is_secret = False
     while pending:
         item = pending.pop()
         inner = unmarked(item)
@@ -3688,7 +3749,9 @@ def subnet_of(prefix: str, bits: int, number: int) -> str:
 
 def subnets_of(prefix: str, *sizes: int) -> Value:
     """Return the result of cidrsubnets(): each subnet begins at the next address that fits it."""
-    found, used, room = ListValue(), 0, ip_network(prefix).num_addresses
+    found = ListValue()
+    used = 0
+    room = ip_network(prefix).num_addresses
     for bits in sizes:
         require(1 <= bits <= 32, "a number of bits from 1 to 32")
         size = room >> bits
@@ -3885,7 +3948,8 @@ class Files:
     def matching(self, directory: str, pattern: str) -> Value:
         """Return the result of fileset()."""
         fixed = os.path.dirname(re.split(r"[*?\[{]", pattern)[0])
-        rest, found = pattern[len(fixed):].lstrip("/"), []
+        rest = pattern[len(fixed):].lstrip("/")
+        found = []
         start = self.path(f"{directory or '.'}/{fixed}")
         signs = {"**/": "(?:.*/)?", "**": ".*", "*": "[^/]*", "?": "[^/]", "{": "(?:", "}": ")",
                  ",": "|"}
@@ -3977,14 +4041,17 @@ class Work:
         if not isinstance(value, (dict, list)):
             return Contents(len(value) if isinstance(value, str) else 0, isinstance(value, Unknown))
         if id(value) not in self.measured:
-            size, unknown, secret = ELEMENT_SIZE * len(value), False, False
+            size = ELEMENT_SIZE * len(value)
+            unknown = False
+            secret = False
             for item in [*value, *value.values()] if isinstance(value, dict) else value:
                 if isinstance(item, str):
                     size += len(item)
                 else:
                     inner = self.contents(item)
                     size += inner.size
-                    unknown, secret = unknown or inner.unknown, secret or inner.secret
+                    unknown = unknown or inner.unknown
+                    secret = secret or inner.secret
             check_size(size)
             self.spend(len(value) // 8)
             self.measured[id(value)] = value, Contents(size, unknown, secret)
@@ -4116,7 +4183,8 @@ class Evaluator:
             return composed(node.value) if isinstance(node.value, str) else node.value
         work = self.work
         work.spend(1)
-        outside, work.saw_secret = work.saw_secret, False
+        outside = work.saw_secret
+        work.saw_secret = False
         try:
             value = getattr(self, f"compute_{node.kind}")(node, bound)
         except CORNERS:
@@ -4133,7 +4201,8 @@ class Evaluator:
             work.contents(inner)
         elif type(inner) is Unknown and not (inner.origin.resource or inner.exists):
             work.doubts += 1
-        is_secret, work.saw_secret = work.saw_secret, outside
+        is_secret = work.saw_secret
+        work.saw_secret = outside
         return Sensitive(inner) if is_secret else value
 
     def ingredients(self, tree: Expression, bound: Bound) -> list[Value]:
@@ -4159,9 +4228,11 @@ class Evaluator:
     def opened(self, value: Value, deeply: bool = False) -> Value:
         """Take the sensitive mark off a value, and put it on the result of the operation."""
         if isinstance(value, Sensitive):
-            self.work.saw_secret, value = True, value.value
+            self.work.saw_secret = True
+            value = value.value
         if deeply and self.work.contents(value).secret:
-            self.work.saw_secret, value = True, wholly_unmarked(value)
+            self.work.saw_secret = True
+            value = wholly_unmarked(value)
         return value
 
     def operand(self, node: Expression, bound: Bound) -> Value:
@@ -4261,7 +4332,9 @@ class Evaluator:
 
     def logical(self, node: Expression, bound: Bound) -> Value:
         """Return the value of && or ||. One side can decide it, even if the other one fails."""
-        deciding, sides, failure = node.value == "||", [], None
+        deciding = node.value == "||"
+        sides = []
+        failure = None
         for part in node.parts:
             try:
                 side = self.operand(part, bound)
@@ -4314,7 +4387,8 @@ class Evaluator:
     def compute_for(self, node: Expression, bound: Bound) -> Value:
         """Return the value of [for ...], {for ...} or %{ for }."""
         source, test, key, _ = node.parts
-        loop, collection = node.value, self.operand(source, bound)
+        loop = node.value
+        collection = self.operand(source, bound)
         if not isinstance(collection, Unknown):
             if not collection and test is not ALWAYS:  # an error in the condition still counts
                 self.condition(test, {**bound, loop.key: ANY_ELEMENT, loop.value: ANY_ELEMENT})
@@ -4340,7 +4414,9 @@ class Evaluator:
     def looped(self, node: Expression, collection: Value, bound: Bound) -> Value:
         """Return what a "for" makes of a known collection."""
         _, _, key, value = node.parts
-        makes, keys, items = node.value.makes, [], []
+        makes = node.value.makes
+        keys = []
+        items = []
         for _, inner, is_kept in self.rounds(node, collection, bound):
             if is_kept is True:
                 keys.append(stringify(self.operand(key, inner), "The key"))
@@ -4554,7 +4630,9 @@ class Inputs:
     """What a root module gets from outside. What is added later takes precedence."""
 
     def __init__(self, directory: str, top: str = "", disk: Disk = DISK) -> None:
-        self.directory, self.disk, self.files = directory or ".", disk, Files(directory, top, disk)
+        self.directory = directory or "."
+        self.disk = disk
+        self.files = Files(directory, top, disk)
         self.variables: dict[str, Given] = {}
         self.others: Optional[Origin] = None  # set if any other variable may have a value too
         self.workspace = selected_workspace(directory)
@@ -4569,7 +4647,8 @@ class Inputs:
 
     def give_up(self, reason: str) -> None:
         """Note that something which we cannot read may set any variable."""
-        self.variables, self.others = {}, Origin("", reason)
+        self.variables = {}
+        self.others = Origin("", reason)
 
     def add_usual(self, options: Sequence[tuple[str, str]] = ()) -> "Inputs":
         """Add the environment, the files that are always read, and then -var and -var-file."""
@@ -4791,8 +4870,11 @@ class ModuleInstance(Evaluator):
                  call: Optional[Block] = None, key: Value = None) -> None:
         super().__init__(work=parent.work if parent else Work(MAX_STEPS + sum(
             map(len, [*config.sources.values(), *inputs.sources.values()]))))
-        self.config, self.inputs = config, inputs
-        self.parent, self.call, self.key = parent, call, key
+        self.config = config
+        self.inputs = inputs
+        self.parent = parent
+        self.call = call
+        self.key = key
         self.prefix: str = f"{parent.address_of(call, key)}." if parent and call else ""
         self.functions = parent.functions if parent else inputs.files.functions()
         self.children: dict[tuple[str, Value], ModuleInstance] = {}
@@ -5013,7 +5095,8 @@ class ModuleInstance(Evaluator):
 
     def planned_attribute(self, block: Block, key: Value, name: str) -> Value:
         """Compute what ``attribute`` returns, as the first plan of the stack would see it."""
-        address, kind = self.address_of(block, key), block.type
+        address = self.address_of(block, key)
+        kind = block.type
         origin = Origin(f"{address}.{name}", "only the provider knows")
         if name in self.inputs.objects.get(address, ()):
             value = self.inputs.objects[address][name]
@@ -5120,11 +5203,13 @@ def instances_of(root: ModuleInstance) -> Instances:
     """Return the instances of all resources and missing modules, except in modules that are off."""
     found: Instances = {}
     for module in root.inwards():
-        prefix, doubt = without_keys(module.prefix), module.doubt()
+        prefix = without_keys(module.prefix)
+        doubt = module.doubt()
         for block in module.config.of_kind("module", "action", *RESOURCES):
             if module.config.modules.get(block.address):
                 continue
-            keys, listed = module.instances(block), found.setdefault(prefix + block.address, [])
+            keys = module.instances(block)
+            listed = found.setdefault(prefix + block.address, [])
             if isinstance(listed, Unknown) or not keys:
                 continue
             if doubt or isinstance(keys, Unknown):
@@ -5182,7 +5267,8 @@ class Term(NamedTuple):
     def spot(self) -> Spot:
         """Where the expression is written."""
         spot = spot_inside(self.block, self.path)
-        text, node = self.module.config.sources.get(spot.file, ""), self.node
+        text = self.module.config.sources.get(spot.file, "")
+        node = self.node
         code = node.source[len("${"):node.end]  # the ${ may not be in the file
         start = text.find(code, spot.at) if "\n" in code else -1
         return spot if start < 0 else spot._replace(at=start + max(0, node.start - len("${")))
@@ -5226,15 +5312,19 @@ def term_at(module: ModuleInstance, block: Block, path: Path, key: Value = None)
 
 def definitions_of(term: Term) -> list[Term]:
     """Return the terms that define what a reference names. A computed attribute has none."""
-    module, reference = term.module, term.node.value
-    root, steps = reference.whole[0], [*reference.whole[1:], *term.steps]
+    module = term.module
+    reference = term.node.value
+    root = reference.whole[0]
+    steps = [*reference.whole[1:], *term.steps]
     if f"{root}.value" in term.loops and steps[:1] == ["value"]:  # it is in a dynamic block
-        root, steps = f"{root}.value", steps[1:]
+        root = f"{root}.value"
+        steps = steps[1:]
     if root in term.loops:
         return [term.loops[root]._replace(steps=(*term.loops[root].steps, *steps))]
     if root == "each" and steps[:1] == ["value"] and "for_each" in term.block.body:
         return [term_at(module, term.block, ("for_each", term.key, *steps[1:]))]
-    block, steps = declared(module.config, reference), [*reference.steps, *term.steps]
+    block = declared(module.config, reference)
+    steps = [*reference.steps, *term.steps]
     if block is None or root in term.bound:
         return []
     if block.kind == "local":
@@ -5306,7 +5396,8 @@ class Sources(NamedTuple):
 
 def sources_of(term: Term) -> Sources:
     """Take one step back from a term, along the branch, key or argument that was really taken."""
-    node, steps = term.node, term.steps
+    node = term.node
+    steps = term.steps
     parts = [term.part(part) for part in node.parts]
     if node.kind == "reference":
         found = definitions_of(term)
@@ -5316,7 +5407,8 @@ def sources_of(term: Term) -> Sources:
         taken = node.parts[1:] if holds is None else [node.parts[1 if holds else 2]]
         return Sources([term.part(each, *steps) for each in taken], holds is not None, parts[:1])
     if node.kind == "index" or term.calls("lookup", "element") and parts[1:]:
-        key, table = key_from(parts[1]), unmarked(parts[0].value)
+        key = key_from(parts[1])
+        table = unmarked(parts[0].value)
         if isinstance(table, list) and table and isinstance(key, int):
             key %= len(table)
         elif isinstance(table, dict) and key is not SOME_KEY:
@@ -5373,10 +5465,12 @@ def call_sources(term: Term, arguments: list[Term]) -> Sources:
 
 def collection_sources(term: Term) -> Sources:
     """Return the element of a collection that matters, or else everything that it is made of."""
-    node, wanted = term.node, term.steps[0] if term.steps else SOME_KEY
+    node = term.node
+    wanted = term.steps[0] if term.steps else SOME_KEY
     if node.kind == "written" and term.steps and not written_part(node.value, (wanted,))[1]:
         return Sources([term.member(*term.steps)], True)
-    whole, known = term._replace(steps=()), term.module.work.values
+    whole = term._replace(steps=())
+    known = term.module.work.values
     if whole.identity not in known:  # each instance of a for_each asks for another element
         members, choosers = collection_members(whole)
         known[whole.identity] = members, choosers, dict(members)
@@ -5418,7 +5512,8 @@ def collection_members(term: Term) -> tuple[list[tuple[Value, Term]], list[Term]
 def loop_members(term: Term) -> tuple[list[tuple[Value, Term]], list[Term]]:
     """Return the (key, term) of each element that a "for" makes, and what chose the elements."""
     source, test, label, body = term.node.parts
-    loop, collection = term.node.value, unmarked(term.part(source).value)
+    loop = term.node.value
+    collection = unmarked(term.part(source).value)
     rounds: list[tuple[Value, Bound, Value]] = [
         (SOME_KEY, {**term.bound, loop.key: UNKNOWN, loop.value: UNKNOWN}, UNKNOWN)]
     with suppress(ConfigError, *CORNERS):
@@ -5438,7 +5533,9 @@ def loop_members(term: Term) -> tuple[list[tuple[Value, Term]], list[Term]]:
 
 def deciding_terms(start: Term) -> list[Term]:
     """Return the written values that make a count 0, a condition false or a for_each empty."""
-    found, pending, seen = [], [start], set()
+    found = []
+    pending = [start]
+    seen = set()
     while pending:
         term = pending.pop()
         if term.identity in seen:
@@ -5462,7 +5559,8 @@ def deciding_terms(start: Term) -> list[Term]:
 
 def way_to_origin(start: Term, origin: Origin) -> list[Term]:
     """Return the references through which an unknown value reaches a term, nearest first."""
-    way, seen = [], {start.identity}
+    way = []
+    seen = {start.identity}
     term: Optional[Term] = start
     while term:
         if term.node.kind == "reference" and term.node.value.whole[0] not in term.loops:
@@ -5476,7 +5574,8 @@ def way_to_origin(start: Term, origin: Origin) -> list[Term]:
 
 def awaited_objects(value: Unknown) -> list[str]:
     """Return all blocks that have to be applied before a value is known."""
-    found, seen = [value], {value}
+    found = [value]
+    seen = {value}
     for each in found:  # the list grows in the loop
         for part in unknowns_in(list(each.recipe)):
             if part not in seen:
@@ -5662,7 +5761,8 @@ def reachable(deps: Deps, *nodes: str, through: Optional[Callable[[str], bool]] 
 
 def nearest_node(deps: Deps, start: str, is_wanted: Callable[[str], bool]) -> str:
     """Return the wanted node that the fewest edges lead to, or "". This searches breadth first."""
-    found, seen = [start], {start}
+    found = [start]
+    seen = {start}
     for node in found:  # the list grows in the loop
         if is_wanted(node):
             return node
@@ -5892,7 +5992,8 @@ def deciding_edges(deps: Deps, keep: AbstractSet[str]) -> Deps:
 def contracted_around(deps: Deps, keep: AbstractSet[str], named: Sequence[set[str]]) -> Deps:
     """Return those edges of the contracted graph that touch one group, or lie between two."""
     found: Deps = {node: set() for node in keep}
-    ends, users = set().union(*named), invert(deps)
+    ends = set().union(*named)
+    users = invert(deps)
     if len(named) > 1:
         between = ends | reachable(deps, *ends) & reachable(users, *ends)
         return {**found, **contract(within(deps, between), keep)}
@@ -6022,7 +6123,8 @@ class Causes:
 
 def scopes_in(config: Config) -> list[Scope]:
     """Return the root module and every called module, without the cost of finding their edges."""
-    found, pending = [], [Scope("", config)]
+    found = []
+    pending = [Scope("", config)]
     while pending:
         scope = pending.pop()
         found.append(scope)
@@ -6048,7 +6150,8 @@ def config_graph(config: Config) -> tuple[Deps, Causes]:
         for block in scope.config.blocks.values():
             if block.kind == "check":
                 continue
-            node, needed = scope.prefix + block.address, needs_of(scope, block)
+            node = scope.prefix + block.address
+            needed = needs_of(scope, block)
             inner = called_scope(scope, block)
             if inner:
                 pending.append(inner)
@@ -6073,7 +6176,8 @@ def config_graph(config: Config) -> tuple[Deps, Causes]:
         for node in modules - reachable(deps, provider):  # skip modules that would form a loop
             deps[node].add(provider)
     for node, sure in sorted(causes.missing.items()):
-        call, guessed = causes.block_of(node), deps[node] - sure
+        call = causes.block_of(node)
+        guessed = deps[node] - sure
         assert call
         causes.likely.update((node, need) for need in guessed)
         causes.open.append(OpenEnd(node, NOT_INSTALLED, f"its source ({config.line_of(call.spot)})",
@@ -6092,7 +6196,8 @@ def certain(deps: Deps, causes: Causes) -> Deps:
 
 def called_scope(scope: Scope, call: Block) -> Optional[Scope]:
     """Return the scope inside a module call, or None if the module is missing or calls itself."""
-    child, above = scope.config.modules.get(call.address), scope
+    child = scope.config.modules.get(call.address)
+    above = scope
     if child is None:
         return None
     while above.parent and above.config is not child:
@@ -6101,7 +6206,8 @@ def called_scope(scope: Scope, call: Block) -> Optional[Scope]:
         scope.config.report(spot_inside(call, ("source",)), "Module calls itself",
                             f"{call.address} would include itself forever. Change its source.")
         return None
-    node, gates = scope.prefix + call.address, scope.gates
+    node = scope.prefix + call.address
+    gates = scope.gates
     if len(call_settings(scope, call)) > len(gates):
         gates = frozenset([node + CALL])
     return Scope(f"{node}.", child, call, scope, gates)
@@ -6124,7 +6230,8 @@ def needs_of(scope: Scope, block: Block) -> list[Needed]:
         found += [(scope.prefix + target, use)
                   for target, use in edges_of(scope.config, block.address)]
     if block.kind == "variable" and scope.call and scope.parent:
-        name, outside = block.name, scope.parent
+        name = block.name
+        outside = scope.parent
         found += [(outside.prefix + target, use)
                   for target, use in edges_of(outside.config, scope.call.address)
                   if use.path[0] == name]
@@ -6379,7 +6486,8 @@ def near_nodes(deps: Deps, nodes: Iterable[str], depth: int) -> set[str]:
     """Return these nodes and their neighbors in both directions, up to ``depth`` edges away."""
     found = set(nodes)
     for graph in (deps, invert(deps)):
-        seen, layer = set(nodes), set(nodes)
+        seen = set(nodes)
+        layer = set(nodes)
         for _ in range(depth):
             layer = set().union(*(graph.get(node, ()) for node in layer)) - seen
             if not layer:
@@ -6536,7 +6644,8 @@ def critical_nodes(drawn: Drawn) -> list[str]:
     steps = {node for node in drawn.deps if drawn.actions or not is_data(node)}
     deps, knots = condensed(deciding_edges(drawn.deps, steps))
     path = [knots.get(node, [node])[0] for node in critical_path(deps)]
-    found, users = path[:1], invert(drawn.deps)
+    found = path[:1]
+    users = invert(drawn.deps)
     for need, node in zip(path, path[1:]):
         found += [node] if need in drawn.deps[node] else (
             shortest_path(drawn.deps, node, need, users)[-2::-1])
@@ -6555,7 +6664,8 @@ def legend_of(drawn: Drawn) -> str:
 
 def packed_columns(deps: Deps) -> dict[str, int]:
     """Return ``columns_of``, but with the unconnected nodes of each module spread over columns."""
-    column, users = columns_of(deps), invert(deps)
+    column = columns_of(deps)
+    users = invert(deps)
     alone = sorted((node for node in column if not deps.get(node) and not users[node]),
                    key=sort_key)
     width = max(max(column.values(), default=0) + 1, math.isqrt(len(alone) // 4))
@@ -6594,7 +6704,8 @@ class Picture:
     """
 
     def __init__(self, drawn: Drawn) -> None:
-        self.drawn, self.column = drawn, packed_columns(drawn.deps)
+        self.drawn = drawn
+        self.column = packed_columns(drawn.deps)
         self.links: dict[Edge, None] = {}  # edges as (left node, right node), ignoring direction
         last = dict(self.column)  # the rightmost column in which each node needs a box or lane
         for node, found in sorted(drawn.deps.items()):
@@ -6653,12 +6764,14 @@ class Picture:
 
     def curve(self, node: str, column: int, other: str) -> str:
         """Return the line from a box or lane in one column to a box or lane in the next column."""
-        edge, end = round(self.left[column] + self.widths[column]), round(self.left[column + 1])
+        edge = round(self.left[column] + self.widths[column])
+        end = round(self.left[column + 1])
         start = edge
         if column == self.column[node]:
             start = round(self.left[column] + box_width(self.drawn, node))
         before = round(self.middle[node, column])
-        after, bend = round(self.middle[other, column + 1]), (edge + end) // 2
+        after = round(self.middle[other, column + 1])
+        bend = (edge + end) // 2
         return f"M{start} {before} H{edge} C{bend} {before} {bend} {after} {end} {after}"
 
 
@@ -6667,7 +6780,8 @@ def render_svg(drawn: Drawn, is_in_page: bool = False) -> str:
     picture = Picture(drawn)
     number = dict(zip(picture.column, itertools.count()))
     link = ' data-link="{} {} {}"' if is_in_page else ""  # the left box, the column, the right box
-    legend, critical = legend_of(drawn), set(zip(drawn.critical, drawn.critical[1:]))
+    legend = legend_of(drawn)
+    critical = set(zip(drawn.critical, drawn.critical[1:]))
     width = round(max(picture.left[-1], len(legend) * LETTER + 40))
     height = round(picture.height) + ROW
     lines = [f'<svg xmlns="http://www.w3.org/2000/svg" id="whole" width="{width}"'
@@ -6677,7 +6791,8 @@ def render_svg(drawn: Drawn, is_in_page: bool = False) -> str:
     loads: dict[tuple[str, int], int] = Counter()  # lane -> total weight of the edges in it
     passed: dict[tuple[str, int], set[str]] = {}  # lane -> CSS classes of the edges in it
     for left, right in picture.links:
-        mark, last = link_mark(drawn, left, right), picture.column[right] - 1
+        mark = link_mark(drawn, left, right)
+        last = picture.column[right] - 1
         mark += " critical" if {(left, right), (right, left)} & critical else ""
         weight = drawn.weights.get((left, right), 0) + drawn.weights.get((right, left), 0)
         for column in range(picture.column[left], last):
@@ -6709,8 +6824,10 @@ def thickness(edges: int) -> str:
 def box_drawn(picture: Picture, node: str) -> str:
     """Return the box of a node, with its whole address as a tooltip."""
     from html import escape
-    label, column = label_of(picture.drawn, node), picture.column[node]
-    left, top = round(picture.left[column]), round(picture.middle[node, column] - ROW / 2)
+    label = label_of(picture.drawn, node)
+    column = picture.column[node]
+    left = round(picture.left[column])
+    top = round(picture.middle[node, column] - ROW / 2)
     width = round(box_width(picture.drawn, node))
     mark = ' class="critical"' if node in picture.critical else ""
     return (
@@ -6825,7 +6942,8 @@ def form_problems(kind: str, body: Body, path: Path = ()) -> Iterator[tuple[Path
     if "..." not in words:
         yield from unexpected(body, names, path)
     for word in words:
-        name, mark = word.rstrip("!?*+"), word[-1]
+        name = word.rstrip("!?*+")
+        mark = word[-1]
         if mark == "!" and name not in body:
             yield (*path, "}"), "Missing required argument", f'{kind} needs the argument "{name}".'
         inner = nested_blocks(body, name) if mark in "?*+" and name in body else []
@@ -6933,7 +7051,8 @@ def check_call(call: Block, child: Config) -> Iterator[tuple[Path, str, str]]:
 
 def variable_problems(variable: Block) -> Iterator[tuple[Path, str, str]]:
     """Yield what is wrong with the name of a variable or with its type."""
-    name, kind = variable.name, str(variable.body.get("type", ""))
+    name = variable.name
+    kind = str(variable.body.get("type", ""))
     if name in RESERVED:
         yield (), f'"{name}" is a reserved name', "Give the variable another name."
     if kind in TYPE_WORDS and not variable.spot.file.endswith(".json"):
@@ -6962,7 +7081,9 @@ def check_once(config: Config) -> Iterator[Diagnostic]:
 def check_reference(config: Config, use: Use) -> Optional[Diagnostic]:
     """Return what is wrong with a reference, or None if it is valid or cannot be checked."""
     reference = use.reference
-    root, target, steps = reference.root, reference.target, reference.steps
+    root = reference.root
+    target = reference.target
+    steps = reference.steps
     if root == "function":
         return Diagnostic(f"There is no function {reference.text}",
                           f"Check the spelling.{did_you_mean(reference.text, FUNCTION_NAMES)}")
@@ -7017,7 +7138,8 @@ def runs_at_destroy(use: Use) -> bool:
 
 def check_known(use: Use) -> Optional[Diagnostic]:
     """Return what is wrong with a reference to a built-in name, such as path.root, or None."""
-    root, steps = use.reference.root, use.reference.steps
+    root = use.reference.root
+    steps = use.reference.steps
     right = ""
     if root == "self" and SELF_PLACES.isdisjoint(use.path):
         right = "Only provisioners, connections and postconditions can use self."
@@ -7030,7 +7152,8 @@ def check_known(use: Use) -> Optional[Diagnostic]:
 
 def check_output(config: Config, use: Use) -> Optional[Diagnostic]:
     """Return what is wrong with a reference to an output of a module."""
-    target, name = use.reference.target, output_name(use.reference)
+    target = use.reference.target
+    name = output_name(use.reference)
     child = config.modules.get(target)
     # If the module has count or for_each, the "x" in module.NAME.x is a key, not an output.
     repeated = config.blocks[target].is_repeated and not use.reference.indexed
@@ -7231,7 +7354,8 @@ class State:
     """A state file in memory. Parts that minigraph does not know are written back unchanged."""
 
     def __init__(self, lineage: str = "", serial: int = 0) -> None:
-        self.lineage, self.serial = lineage, serial
+        self.lineage = lineage
+        self.serial = serial
         self.terraform_version = TERRAFORM_VERSION
         self.objects: dict[str, Instance] = {}
         self.deposed: dict[str, dict[str, Instance]] = {}  # address -> deposed key -> object
@@ -7322,7 +7446,8 @@ def read_state(text: str, path: str) -> State:
         state = State(str(raw.pop("lineage", None) or ""), int(raw.pop("serial", None) or 0))
         state.terraform_version = str(raw.pop("terraform_version", None) or "")
         state.direct = raw.pop(DIRECT, None) == "direct"
-        outputs, resources = raw.pop("outputs", None) or {}, raw.pop("resources", None) or []
+        outputs = raw.pop("outputs", None) or {}
+        resources = raw.pop("resources", None) or []
         state.rest.update(raw)
         for name, output in outputs.items():
             place = f"in outputs.{name}, "
@@ -7369,7 +7494,8 @@ def read_instance(type_name: str, raw: Document, provider: str) -> Instance:
     rest = dict(raw)
     if rest.pop("schema_version", 0) != 0:
         raise ValueError("a newer provider wrote the object (its schema_version is not 0)")
-    found, kinds = rest.pop("attributes"), SCHEMAS[type_name].kinds
+    found = rest.pop("attributes")
+    kinds = SCHEMAS[type_name].kinds
     rest.pop("deposed", None)
     return Instance(
         type_name, {name: decode(found.get(name), kinds[name]) for name in sorted(kinds)},
@@ -7632,7 +7758,9 @@ def with_lifecycle(config: Config, resource: Resource) -> tuple[Resource, list[D
 def read_ignored(block: Block, settings: Body,
                  path: Path) -> tuple[tuple[Path, ...], list[Diagnostic]]:
     """Parse ignore_changes. Return the ignored paths and the errors for any unknown names."""
-    names, found, problems = settings.get("ignore_changes", []), [], []
+    names = settings.get("ignore_changes", [])
+    found = []
+    problems = []
     schema = SCHEMAS[block.type]
     if names in ("all", "${all}"):
         return tuple((name,) for name in schema.arguments), []
@@ -7685,7 +7813,8 @@ class Stack(NamedTuple):
 
 def plannable(config: Config) -> Stack:
     """Convert a configuration to a ``Stack``. Raise ConfigError if any part cannot be planned."""
-    problems, resources = config.problems or refusals(outside(config)), {}
+    problems = config.problems or refusals(outside(config))
+    resources = {}
     if not problems:
         for block in config.of_kind("resource"):
             resources[block.address], found = parse_resource(config, block)
@@ -7698,7 +7827,8 @@ def plannable(config: Config) -> Stack:
 
 def refusals(found: Sequence[Outside]) -> list[Diagnostic]:
     """Return one error for each unsupported feature in ``found``, pointing at its first use."""
-    groups, problems = grouped(found, lambda item: item.what), []
+    groups = grouped(found, lambda item: item.what)
+    problems = []
     if "resource type" in groups:  # this error has no workaround, so omit all the others
         groups = {"resource type": groups["resource type"]}
     for what, items in groups.items():
@@ -7715,7 +7845,8 @@ def outside(config: Config) -> list[Outside]:
     """Return everything in a root module that minigraph does not plan."""
     found: list[Outside] = []
     for block in [*config.blocks.values(), *config.others]:
-        kind, address = block.kind, block.address or block.kind
+        kind = block.kind
+        address = block.address or block.kind
         if kind == "resource" and type_and_name(address)[0] not in SCHEMAS:
             found.append(Outside("resource type", address, block.spot))
         elif kind in ("resource", "local", "output"):
@@ -7828,7 +7959,8 @@ class PlainEvaluator(Evaluator):
 
 def check_values(config: Config) -> list[Diagnostic]:
     """Return the errors in all values that minigraph can compute before anything runs."""
-    evaluator, found = PlainEvaluator(), []
+    evaluator = PlainEvaluator()
+    found = []
     needs = {address: {target for target, _ in edges_of(config, address)
                        if target in config.blocks and target != address and target[:7] != "module."}
              for address in config.blocks}
@@ -7981,15 +8113,21 @@ def plan_resource(evaluator: Evaluator, resource: Resource, prior: Optional[Inst
     forced = [] if prior is None or prior.tainted else [
         name for name in changed if name in SCHEMAS[resource.type].force_new
         and not (name == "keepers" and only_adds_nulls(before[name], args[name]))]
-    verb, reason, code = "replace", "", ""
+    verb = "replace"
+    reason = ""
+    code = ""
     if prior is None:
-        verb, code = "create", "replace_by_triggers" if triggered else ""
+        verb = "create"
+        code = "replace_by_triggers" if triggered else ""
     elif triggered:
-        reason, code = "something in replace_triggered_by changes", "replace_by_triggers"
+        reason = "something in replace_triggered_by changes"
+        code = "replace_by_triggers"
     elif prior.tainted:
-        reason, code = "the object is tainted", "replace_because_tainted"
+        reason = "the object is tainted"
+        code = "replace_because_tainted"
     elif requested:
-        reason, code = "-replace names this object", "replace_by_request"
+        reason = "-replace names this object"
+        code = "replace_by_request"
     elif forced:
         reason = f"a change of {', '.join(forced)} forces replacement"
         code = "replace_because_cannot_update"
@@ -8025,7 +8163,9 @@ class Plan:
     """Everything that planning found; ``changes`` and ``drift`` are sorted by address."""
 
     def __init__(self, stack: Stack, state: State, options: PlanOptions, cwd: str = "") -> None:
-        self.stack, self.options, self.mode = stack, options, options.mode
+        self.stack = stack
+        self.options = options
+        self.mode = options.mode
         self.partial = bool(options.targets or options.excludes)
         self.before_refresh, self.prior = state, state.copy()  # only ``prior`` is refreshed
         self.changes: list[Change] = []
@@ -8235,7 +8375,8 @@ def plan_node(plan: Plan, address: str, planned: dict[str, Change]) -> Change:
     As in Terraform, a changed object keeps the dependencies recorded in the state. It also gets
     the dependencies in the configuration, unless -refresh=false is given.
     """
-    resource, prior = plan.stack.resources[address], plan.prior.objects.get(address)
+    resource = plan.stack.resources[address]
+    prior = plan.prior.objects.get(address)
     change = plan_resource(
         plan.evaluator, resource, prior, cbd=address in plan.create_before_destroy,
         requested=address in plan.options.replaces,
@@ -8592,7 +8733,8 @@ def steps_of(changes: Iterable[Change]) -> list[Step]:
     """Return the steps that carry out the changes. A replacement needs two steps."""
     steps = []
     for change in changes:
-        address, deposed = change.address, change.deposed
+        address = change.address
+        deposed = change.deposed
         if change.verb in ("create", "update", "replace"):
             steps.append(Step(address, address, change=change))
         if change.verb in ("delete", "replace"):
@@ -8865,7 +9007,8 @@ class RandomPet(Provider):
 
     def create(self, planned: Attributes, runtime: Runtime) -> Attributes:
         """Generate a random lowercase name as the id. The prefix, if any, keeps its case."""
-        prefix, separator = planned["prefix"], planned["separator"]
+        prefix = planned["prefix"]
+        separator = planned["separator"]
         name = separator.lower().join(pet_words(planned["length"]))
         return {**planned, "id": f"{prefix}{separator}{name}" if prefix else name}
 
@@ -8923,7 +9066,8 @@ def read_file(filename: str, runtime: Runtime) -> bytes:
 
 def make_directories(path: str, mode: int) -> None:
     """Make a directory and its missing parents; only new directories get the mode."""
-    path, missing = os.path.normpath(path), []
+    path = os.path.normpath(path)
+    missing = []
     while path and not os.path.exists(path):
         missing.append(path)
         path = os.path.dirname(path)
@@ -8934,7 +9078,8 @@ def make_directories(path: str, mode: int) -> None:
 def content_of(attributes: Attributes, runtime: Runtime) -> bytes:
     """Return the bytes to write to a local_file, or raise StepError if they cannot be read."""
     import base64
-    source, encoded = attributes["source"], attributes["content_base64"]
+    source = attributes["source"]
+    encoded = attributes["content_base64"]
     try:
         if source is not None:
             return read_file(source, runtime)
@@ -9066,8 +9211,10 @@ class StateFile:
 
     def __init__(self, path: str, operation: str, timeout: float = 0, lock: bool = True,
                  waiting: Callable[[], None] = lambda: None) -> None:
-        self.path, self.info_path = path, beside(path, "lock.info")
-        self.made, self.locked = not os.path.exists(path), False
+        self.path = path
+        self.info_path = beside(path, "lock.info")
+        self.made = not os.path.exists(path)
+        self.locked = False
         try:
             self.acquire(timeout, lock, waiting)
             if lock:
@@ -9207,7 +9354,8 @@ class Journal:
     """A write-ahead log for crash recovery. It holds the old state and the progress of steps."""
 
     def __init__(self, file: StateFile) -> None:
-        self.path, self.synced = beside(file.path, "journal"), 0.0
+        self.path = beside(file.path, "journal")
+        self.synced = 0.0
         self.file = open_private(self.path)
         self.note({"minigraph_journal": 2, "base": file.size()})
         file.copy_to(self.file)
@@ -9312,7 +9460,8 @@ def recover(path: str, known: bytes, runtime: Runtime) -> Optional[tuple[State, 
             return None  # the run was killed before its first step
         state = read_state(rest[:length].decode(), path)
         lines = rest[length:].split(b"\n")[:-1]  # drop the last line, which is empty or truncated
-        documents, written_by_run = [exact_json(line.decode()) for line in lines], False
+        documents = [exact_json(line.decode()) for line in lines]
+        written_by_run = False
         if header["minigraph_journal"] == 1:
             documents, written_by_run = entries_of_first_release(known, header, documents)
         entries = [read_entry(document) for document in documents]
@@ -9390,7 +9539,8 @@ def add_missing(newer: State, rebuilt: State, made: set[str]) -> list[str]:
     """Add to ``newer`` any missing objects that the killed run created. Return a note for each."""
     remarks = []
     for address in sorted(made & rebuilt.objects.keys()):
-        found, other = rebuilt.objects[address], newer.objects.get(address)
+        found = rebuilt.objects[address]
+        other = newer.objects.get(address)
         if other and all(other.attributes.get(name) == found.attributes.get(name)
                          for name in ("id", "filename")):
             continue
@@ -9487,11 +9637,17 @@ class Apply:
 
     def __init__(self, plan: Plan, file: StateFile, runtime: Runtime, emit: Emit, stop: Stop,
                  backup: str = "") -> None:
-        self.plan, self.file, self.runtime = plan, file, runtime
-        self.emit, self.stop, self.backup = emit, stop, backup
+        self.plan = plan
+        self.file = file
+        self.runtime = runtime
+        self.emit = emit
+        self.stop = stop
+        self.backup = backup
         self.status: Callable[["Apply"], None] = lambda run: None  # draws the status line
-        self.clock, self.ticked = time.monotonic, 0.0
-        self.graph, self.state = plan_steps(plan), plan.prior.copy()
+        self.clock = time.monotonic
+        self.ticked = 0.0
+        self.graph = plan_steps(plan)
+        self.state = plan.prior.copy()
         self.host = provider_host(plan.before_refresh)
         self.needs: dict[str, tuple[str, ...]] = {}  # each resource's dependencies, for the state
         self.cbd = effective_cbd(plan.stack, plan.configured)  # includes untargeted resources
@@ -9596,7 +9752,8 @@ class Apply:
 
     def apply_task(self, step: Step) -> Optional[Task]:
         """Return the task of a create or update, or None if an update has nothing to change."""
-        address, plan = step.address, self.plan
+        address = step.address
+        plan = self.plan
         old = self.state.objects.get(address)
         prior = old if step.change.verb == "update" else None
         self.settle_locals(address)
@@ -9625,7 +9782,8 @@ class Apply:
 
     def settle_locals(self, address: str) -> None:
         """Evaluate the locals that a node needs, in the order of their dependencies."""
-        plan, pending = self.plan, [address]
+        plan = self.plan
+        pending = [address]
         while pending:
             missing = [needed for needed in plan.deps[pending[-1]]
                        if needed in plan.stack.locals and needed not in self.settled]
@@ -9640,7 +9798,8 @@ class Apply:
     def work(self, node: str) -> Optional[Attributes]:
         """Call the provider. This runs in a worker thread, unless the provider is ``instant``."""
         entry, instance, shared, *_ = self.tasks[node]
-        provider, runtime = PROVIDERS[instance.type], self.runtime._replace(shared=shared)
+        provider = PROVIDERS[instance.type]
+        runtime = self.runtime._replace(shared=shared)
         if entry.verb == "create":
             return provider.create(instance.attributes, runtime)
         if entry.verb == "update":
@@ -9690,7 +9849,8 @@ class Apply:
 
     def store_outputs(self) -> None:
         """Store the outputs, even after a failure. Outputs still unknown keep their old values."""
-        plan, state = self.plan, self.state
+        plan = self.plan
+        state = self.state
         if plan.mode == "destroy" and not plan.partial:
             state.outputs.clear()
         for change in plan.outputs:
@@ -9911,7 +10071,8 @@ def plan_in(text: str, name: str) -> Document:
         whole = json.loads(text)
         if isinstance(whole, dict) and {"planned_values", "resource_changes"} & whole.keys():
             return whole
-    plans, end = [], 0
+    plans = []
+    end = 0
     for found in re.finditer(r'\{\s*"format_version"\s*:', text):
         if found.start() >= end:  # skip matches nested inside the previous plan
             try:
@@ -9946,7 +10107,8 @@ def read_shown_plan(data: bytes, name: str) -> RealPlan:
         changes = [shown_change(item) for item in plan.get("resource_changes") or ()]
         drift = [shown_change(item) for item in plan.get("resource_drift") or ()]
         variables = {key: item.get("value") for key, item in (plan.get("variables") or {}).items()}
-        objects, files = shown_objects(plan), shown_files(plan)
+        objects = shown_objects(plan)
+        files = shown_files(plan)
         tool = tool_of(" ".join({change.provider for change in changes}),
                        str(plan.get("terraform_version")))
         if tool.version >= (1, 8) and "applyable" not in plan:  # only Terraform writes this key
@@ -10212,7 +10374,8 @@ def data_read_anew(before: Document, after: Document) -> Iterator[Planned]:
     """Yield the data sources whose result differs between the two states."""
     old = {address: item for address, item, _ in objects_in(before) if is_data(address)}
     for address, item, _ in objects_in(after):
-        was, becomes = stored_attributes(old.get(address, item)), stored_attributes(item)
+        was = stored_attributes(old.get(address, item))
+        becomes = stored_attributes(item)
         if was != becomes:
             marks = [read_paths(each.get("sensitive_attributes")) for each in (old[address], item)]
             yield Planned(address, "read", before=was, after=becomes, marks=sum(marks, ()))
@@ -10264,7 +10427,8 @@ def fields(content: bytes) -> Iterator[tuple[int, Any]]:
     at = 0
     while at < len(content):
         tag, at = packed_number(content, at)
-        number, kind = tag >> 3, tag & 7
+        number = tag >> 3
+        kind = tag & 7
         size, at = {1: (8, at), 5: (4, at)}.get(kind) or packed_number(content, at)
         if kind == 0:
             yield number, size  # a varint has no length prefix, so ``size`` is its value
@@ -10502,7 +10666,8 @@ def printed_sides(lines: Iterator[str], is_list: bool, marks: Deps,
         parts = PLAN_LINE.match(line)
         assert parts
         sign, key, block, text = parts.groups()
-        name, end = str(printed_value(key or block or "")), ""
+        name = str(printed_value(key or block or ""))
+        end = ""
         text = text.removesuffix(" # forces replacement").removesuffix(" # whitespace changes")
         if text.startswith(("}", "]", ")")):
             return [*sides, line]
@@ -10543,7 +10708,8 @@ def printed_sides(lines: Iterator[str], is_list: bool, marks: Deps,
 
 def printed_heredoc(lines: Iterator[str], column: int) -> list[Value]:
     """Read the lines after <<-EOT. Return the old and the new text, and the last line."""
-    found, line = [], ""
+    found = []
+    line = ""
     for line in lines:
         if line[:column + 3].lstrip() == "EOT" or line[:column + 4].lstrip().startswith("EOT "):
             break
@@ -10589,7 +10755,8 @@ def read_plan_text(text: str, name: str) -> Optional[RealPlan]:
     """Return the plan that "plan" has printed, with -json or without, or None if there is none."""
     plan = RealPlan([], {}, {}, [], [TEXT_LACKS], tool=tool_of(text), is_stateless=True)
     drift: list[Planned] = []
-    lines, around = iter(plan_lines(text)), []
+    lines = iter(plan_lines(text))
+    around = []
     for line in lines:
         around.append(line)
         if '{"@level"' in line:
@@ -10748,10 +10915,13 @@ def has_real_loop(graph: StepGraph, plan: RealPlan) -> bool:
 
 def action_steps(plan: RealPlan, config: PlannedConfig, configured: Deps) -> list[Step]:
     """Return a step for each run of an action, and add what it waits for to ``configured``."""
-    steps, runs = [], Counter(each.address for each in plan.invocations)
+    steps = []
+    runs = Counter(each.address for each in plan.invocations)
     earlier: dict[tuple[str, bool], list[tuple[Invocation, str]]] = {}
     for each in sorted(plan.invocations):
-        name, block, trigger = each.address, without_keys(each.address), without_keys(each.trigger)
+        name = each.address
+        block = without_keys(each.address)
+        trigger = without_keys(each.trigger)
         if runs[name] > 1:
             name += f" ({'before' if each.is_before else 'after'} {each.trigger})"
         uses = config.causes.uses
@@ -10809,7 +10979,8 @@ def real_steps(plan: RealPlan, config: PlannedConfig) -> list[Step]:
     """Return the steps of a plan. A replacement becomes two steps: a create and a destroy."""
     steps = []
     for change in plan.changes:
-        address, action = change.address, change.action
+        address = change.address
+        action = change.action
         if action == "no-op" or is_data(address) and action != "read":
             continue
         recorded_name = re.sub(r'\["[^/"]*/', '["', change.provider)
@@ -10867,7 +11038,8 @@ def part_module_instances(graph: Deps, names: Sequence[str], configured: Deps) -
     for name, where in inside.items():
         graph.setdefault(f"{where.module}{where.resource} (all)", set()).add(name)
     for name, where in inside.items():
-        needs, graph[name] = graph[name], set()
+        needs = graph[name]
+        graph[name] = set()
         for need in needs:
             other = read_address(need)
             if other.module != without_keys(where.module) or not is_resource(need):
@@ -10895,7 +11067,8 @@ def needs_of_objects(plan: RealPlan, steps: Sequence[Step], configured: Deps) ->
     first: Deps = {}
     behind: Deps = {}
     for address, location in where.items():
-        home, block = homes[location.block], location.block
+        home = homes[location.block]
+        block = location.block
         if address in plan.objects and not is_data(address):
             listed = set(plan.objects[address].dependencies)
         else:
@@ -13029,7 +13202,8 @@ def removed_too_early(review: PlanReview) -> Iterator[Finding]:
 
 def gone_while_used(review: PlanReview) -> Iterator[Finding]:
     """Yield a finding for each object that is destroyed and recreated while others use it."""
-    found, graph = [], review.graph
+    found = []
+    graph = review.graph
     needed_by = invert(graph.deps)
     for change in real_changes(review.plan, "delete, create"):
         users = [user for user in review.users(change, "update", "no-op")
@@ -13101,7 +13275,8 @@ def order_lost(review: PlanReview) -> Iterator[Finding]:
     """Report objects that may be destroyed before their dependents because of a ``moved`` block."""
     moved = [change for change in real_changes(review.plan, *DESTROYING) if change.previous]
     for change in moved:
-        old, users = without_keys(change.previous), []
+        old = without_keys(change.previous)
+        users = []
         for user in real_changes(review.plan, "delete"):
             known = review.plan.objects.get(user.address, Recorded()).dependencies
             if old in known and change.block not in known:
@@ -13167,7 +13342,8 @@ def named_after(kind: str, arguments: Iterable[str]) -> list[str]:
 
 def same_name(address: str, before: Attributes, after: Attributes) -> str:
     """Return the name that two objects would clash over, or "" if they can exist together."""
-    before, after = with_metadata(before), with_metadata(after)
+    before = with_metadata(before)
+    after = with_metadata(after)
     for place in PLACES:
         if after.get(place) and before.get(place) and after[place] != before[place]:
             return ""
@@ -13199,7 +13375,8 @@ class Move(NamedTuple):
     def of(self, address: Address) -> Optional[Address]:
         """Return where the block moves an object, or None if it does not apply to it."""
         home, old, new = self
-        start, end = len(home), len(home + old.names)
+        start = len(home)
+        end = len(home + old.names)
         if address.names[:end] != home + old.names:
             return None
         if old.key is None and new.key is None:  # without keys, it moves all instances
@@ -13315,7 +13492,8 @@ class Described(NamedTuple):
 
     def details(self) -> Document:
         """Return the traits, and by their paths the known strings and numbers inside them."""
-        found, pending = dict(self.traits), list(self.arguments.items())
+        found = dict(self.traits)
+        pending = list(self.arguments.items())
         for path, value in pending:  # the list grows in the loop
             if isinstance(value, str) and re.search(SYMBOL, value):
                 value = re.split(SYMBOL, value)
@@ -13407,7 +13585,8 @@ def possible_moves(root: ModuleInstance, old: Address, new: Address) -> Iterator
     """Yield the moved blocks that take an object to a new address, the most general first."""
     depth = min(len(old.names), len(new.names))
     for cut in reversed(range(depth)):
-        source, target = old.part(0, -cut or None), new.part(0, -cut or None)
+        source = old.part(0, -cut or None)
+        target = new.part(0, -cut or None)
         if cut and (old.part(-cut) != new.part(-cut) or kept_as(root, source)):
             continue
         shared = max(size for size in range(depth - cut) if old.part(0, size) == new.part(0, size))
@@ -13448,7 +13627,8 @@ class Losses:
     """Finds the renamed objects, shifted lists and lost data in a plan or a forecast."""
 
     def __init__(self, plan: RealPlan, root: ModuleInstance, old: Optional[ModuleInstance]) -> None:
-        self.root, self.old = root, old
+        self.root = root
+        self.old = old
         self.changes = {read_address(each.address): each for each in [*plan.dormant, *plan.changes]
                         if not (each.deposed or is_data(each.address))}
         written: Deps = {}  # the arguments that any block of a type sets; others are the provider's
@@ -13540,7 +13720,8 @@ class Losses:
 
     def advice(self, lost: list[Address], imports: Sequence[Block]) -> str:
         """Return how to accept the loss of a block's objects, and how to keep them."""
-        address, former = lost[0], self.changes[lost[0]].previous
+        address = lost[0]
+        former = self.changes[lost[0]].previous
         accept = ('If you mean it and have a backup, write "# minigraph:ignore REASON" above the'
                   " block.\nA comment that is there already needs a new reason.")
         if address in self.replaced:
@@ -13555,7 +13736,8 @@ class Losses:
                 accept = f"First check the moved block that takes {former} there.\n{accept}"
         label = str(self.before[address].label or "")
         for each in imports:
-            target, name = read_address(each.address), str(each.body.get("id"))
+            target = read_address(each.address)
+            name = str(each.body.get("id"))
             if target.kind == address.kind and (
                     label in name or "${" in label + name or target.resource == address.resource):
                 return f"{each.spot.file} seems to import it. {keep}\n{accept}"
@@ -13785,7 +13967,8 @@ def differences(was: Value, becomes: Value, path: Path = (),
     """
     if was == becomes:
         return
-    old, new = was, becomes
+    old = was
+    new = becomes
     if isinstance(was, str) and isinstance(becomes, str) and was.lstrip()[:1] in ("[", "{"):
         with suppress(ValueError):
             new = json.loads(becomes)
@@ -13805,7 +13988,8 @@ def differences(was: Value, becomes: Value, path: Path = (),
 
 def what_changed(facts: PlanFacts, change: Planned) -> list[list[Behind]]:
     """Return the possible causes of each thing that changes in an object."""
-    address, drift = change.address, facts.drift.get(change.address)
+    address = change.address
+    drift = facts.drift.get(change.address)
     body = term_of(facts.root, address)
     if change.reason in HAPPENED:
         return [[Edit(address, HAPPENED[change.reason])]]
@@ -13836,7 +14020,8 @@ def edit_in(body: Term, name: str, what: str, rank: int = RECORDED) -> Edit:
 
 def changed_arguments(facts: PlanFacts, change: Planned, body: Term) -> list[Behind]:
     """Return a lead for each changed part of an argument, or else what the provider changes."""
-    written, marks = body.block.body, change.secret_paths
+    written = body.block.body
+    marks = change.secret_paths
     names = argument_names(written)
     skipped = ignored_paths(written).union(zip(META_ARGUMENTS))
     drift = None if is_data(change.address) else facts.drift.get(change.address)
@@ -13953,7 +14138,8 @@ IMPURE = ("timestamp", "plantimestamp", "uuid", "bcrypt")
 
 def behind_lead(facts: PlanFacts, lead: Lead) -> list[Behind]:
     """Take one step back from a changed value: to its inputs, to an object, or to an edit."""
-    term, node = lead.term, lead.term.node
+    term = lead.term
+    node = lead.term.node
     named = declared(term.module.config, node.value) if node.kind == "reference" else None
     if is_set(term.block, "sensitive") or term.calls("sensitive") or named and (
             is_set(named, "sensitive")):
@@ -14009,7 +14195,8 @@ def changed_objects(facts: PlanFacts, lead: Lead, block: Block) -> list[Behind]:
     module = lead.term.module
     found: list[Behind] = []
     for key, steps in instances_named(lead.term, block):
-        address, body = module.address_of(block, key), term_at(module, block, (), key)
+        address = module.address_of(block, key)
+        body = term_at(module, block, (), key)
         change = facts.objects.get(address)
         if change is None and block.kind == "data" and (  # these plans lack the old result
                 facts.plan.is_shown or TEXT_LACKS in facts.plan.notes):
@@ -14048,7 +14235,9 @@ def argument_of(cause: Behind) -> str:
 
 def copied_from(lead: Lead, sources: Sources) -> list[Behind]:
     """Follow a value that was passed on. If the old one is still there, the choice has changed."""
-    term, (source,), choosers = lead.term, sources.inputs, sources.choosers
+    term = lead.term
+    (source,) = sources.inputs
+    choosers = sources.choosers
     if choosers and choosers[0].node.text in OWN_KEYS:
         choosers = []
     onward = lead.to(source)
@@ -14089,7 +14278,8 @@ def compared_part(lead: Lead, term: Term) -> Value:
 
 def computed_from(lead: Lead, sources: Sources) -> list[Behind]:
     """Return the inputs whose change shows in a result, or else all of them as suspects."""
-    term, (inputs, _, choosers) = lead.term, sources
+    term = lead.term
+    (inputs, _, choosers) = sources
     kind = term.node.kind
     if kind in ("written", "tuple", "object") and not choosers:
         if lead.is_keys and isinstance(unmarked(term.value), dict) or not any(
@@ -14132,7 +14322,8 @@ def read_files_of(lead: Lead, rank: int) -> list[Behind]:
 
 def changed_lists(lead: Lead, inputs: list[Term]) -> list[Behind]:
     """Return the inputs that hold what is new in a list."""
-    was, becomes = lead.was, lead.becomes
+    was = lead.was
+    becomes = lead.becomes
     if not (isinstance(was, list) and isinstance(becomes, list)):
         return []
     added = set(map(essence_of, becomes)) - set(map(essence_of, was))
@@ -14159,7 +14350,8 @@ def changed_holes(lead: Lead, parts: list[Term]) -> Optional[list[Behind]]:
     fitting = [text for text in inputs if may_be_same(around(text), lead.was)]
     if len(fitting) != 1:
         return None
-    hole, (start, *middle, end) = inputs[fitting[0]], around(*fitting).split(WILDCARD)
+    hole = inputs[fitting[0]]
+    (start, *middle, end) = around(*fitting).split(WILDCARD)
     old = UNSEEN if middle else lead.was.removeprefix(start).removesuffix(end)
     return [lead.to(hole, old, hole.value)]
 
@@ -14169,13 +14361,16 @@ def made_blocks(body: Term) -> tuple[list[Term], list[Term]]:
     def inner(*path: Any) -> Term:
         return term_at(body.module, body.block, (*body.path, *path), body.key)._replace(
             bound=body.bound, loops=body.loops)
-    name, choosers = body.steps[0], []
+    name = body.steps[0]
+    choosers = []
     blocks = [inner(*each.path) for each in nested_blocks(body.node.value, name)]
     for labels, settings, path in nested_blocks(body.node.value, "dynamic", 1):
         if labels != (name,):
             continue
-        source, named = inner(*path, "for_each"), address_in(settings.get("iterator"))
-        iterator, items = named.text if named else name, unmarked(source.value)
+        source = inner(*path, "for_each")
+        named = address_in(settings.get("iterator"))
+        iterator = named.text if named else name
+        items = unmarked(source.value)
         choosers.append(source)
         for key, item in pairs_of(items) if isinstance(items, (dict, list)) else [(UNKNOWN,) * 2]:
             element = source._replace(steps=() if isinstance(items, SetValue) else (key,))
@@ -14221,7 +14416,8 @@ def most_alike(value: Value, others: list[Value]) -> int:
 
 def compared_with_old(facts: PlanFacts, lead: Lead) -> Optional[list[Behind]]:
     """Return the edits that git shows at a lead's place, or None if we have to look further."""
-    term, module = lead.term, facts.old
+    term = lead.term
+    module = facts.old
     for each in reversed([*term.module.outwards()]):
         if module and each.call:
             call = module.config.blocks.get(each.call.address)
@@ -14246,13 +14442,15 @@ def compared_with_old(facts: PlanFacts, lead: Lead) -> Optional[list[Behind]]:
 
 def edits_between(lead: Lead, old: Term) -> Optional[list[Behind]]:
     """Compare what is written for a value in two revisions. None means that it reads the same."""
-    term, node = lead.term, lead.term.node
+    term = lead.term
+    node = lead.term.node
     if node.kind == "written" and term.steps:
         if term.steps[0] is SOME_KEY or not written_part(node.value, term.steps[:1])[1]:
             return None
         if old.node.kind == "written" and old.steps:  # neither has it, but a dynamic block may
             return None
-    was, becomes = old.value, term.value
+    was = old.value
+    becomes = term.value
     if not unknowns_in([was, becomes]) and was == becomes:
         return []
     if node.kind == old.node.kind == "written" and not (term.steps or old.steps):
@@ -14288,7 +14486,8 @@ class WayBack:
     """The graph that leads from each change in a plan back to the edits that caused it."""
 
     def __init__(self, plan: RealPlan, config: PlannedConfig, old: Optional[Config] = None) -> None:
-        self.facts, self.config = PlanFacts(plan, config, old), config
+        self.facts = PlanFacts(plan, config, old)
+        self.config = config
         self.objects = self.facts.objects
         self.deps: Deps = {}
         self.nodes: dict[str, Behind] = {}
@@ -14312,7 +14511,8 @@ class WayBack:
 
     def add_object(self, address: str, change: Planned) -> None:
         """Add the changes of an object. If some force a replacement, only those affect others."""
-        self.deps[address], forcing = set(), set()
+        self.deps[address] = set()
+        forcing = set()
         for number, causes in enumerate(what_changed(self.facts, change) or [[]]):
             head = f"{address} <- {number}"
             if self.facts.old:
@@ -14340,7 +14540,8 @@ class WayBack:
             key = (cause.module, cause.use.spot)
         if key not in self.names:
             self.names[key] = f"#{len(self.names):07}"
-            self.nodes[self.names[key]], self.deps[self.names[key]] = cause, set()
+            self.nodes[self.names[key]] = cause
+            self.deps[self.names[key]] = set()
             self.pending.append(self.names[key])
         if isinstance(cause, Edit):
             self.edits.setdefault(self.names[key], []).append(cause)
@@ -14452,7 +14653,8 @@ def shown_values(was: Value, becomes: Value) -> list[str]:
 
 def has_secret_values(way: WayBack, lead: Lead) -> bool:
     """Return whether any part of the old or the new value of a lead must not be shown."""
-    term, sides = lead.term, [lead.was, lead.becomes]
+    term = lead.term
+    sides = [lead.was, lead.becomes]
     name = steps_text((*term.path, *term.within, *term.steps)) if (
         term.block.kind in ("module", *RESOURCES)) else module_of(lead_name(lead))[1]
     return holds_secret(sides) or any(HIDDEN_VALUE in shown_text(side, name) for side in sides) or (
@@ -14479,7 +14681,8 @@ def place_of_edit(edit: Edit) -> str:
     term = edit.lead.term
     if term.node.kind == "written":
         term = term_at(term.module, term.block, (*term.path, *term.steps))
-    written, new = written_part(term.block.body, term.path)[0], edit.lead.becomes
+    written = written_part(term.block.body, term.path)[0]
+    new = edit.lead.becomes
     if term.steps and isinstance(new, str) and isinstance(written, str) and written.count(new) == 1:
         return term.module.config.line_of(term.spot._replace(near=new))  # it is in a long text
     return term.place
@@ -14500,7 +14703,8 @@ def edit_sentence(way: WayBack, edit: Edit, changed: str = ":") -> str:
         texts = [placed_text(each, f"{each.name} {each.what or 'may have been edited'}")
                  for each in (edit, *edit.rivals)]
         more = f", or one of {len(texts) - 4} more" if texts[4:] else ""
-        told, lead = ", or ".join(texts[:4]) + more, edit.lead
+        told = ", or ".join(texts[:4]) + more
+        lead = edit.lead
         if lead and lead.start and not edit.what and type(lead.start.was) is str and (
                 not lead.is_secret):
             is_secret = any(HIDDEN_VALUE in shown_text(each.lead.term.value, each.name)
@@ -14536,7 +14740,8 @@ def explanation(way: WayBack) -> list[Document]:
 
 def chain_of(way: WayBack, address: str, config: Config) -> tuple[list[str], str]:
     """Trace a change back to the edit that caused it. Return the steps and a summary sentence."""
-    state, whole = fate_text(way.objects[address]), whole_cause(way)
+    state = fate_text(way.objects[address])
+    whole = whole_cause(way)
     if whole:
         return [], f"{address} {state} because {edit_sentence(way, whole)}."
     ends = sorted(reachable(way.deps, address) & way.edits.keys())
@@ -14545,7 +14750,10 @@ def chain_of(way: WayBack, address: str, config: Config) -> tuple[list[str], str
                   or is_part(edit.name, [way.edits[node][0].name])), None)
     if found is None:
         return [], f"{address} changes, and neither the plan nor the configuration shows why."
-    lines, late, subject, (edit, end) = [], "", "", found
+    lines = []
+    late = ""
+    subject = ""
+    (edit, end) = found
     for node in shortest_path(way.deps, address, end):
         cause = way.nodes.get(node)
         if node in way.objects:
@@ -14597,7 +14805,8 @@ def late_reads(way: WayBack) -> Iterator[Finding]:
         for address in sorted(reachable(invert(way.deps), wait) - explained):
             if address in way.objects and outcome_of(way.objects[address]) == "replaces" and (
                     not way.objects[address].doubt):
-                data, entry = shortest_path(way.deps, address, wait)[-2], waits[wait]
+                data = shortest_path(way.deps, address, wait)[-2]
+                entry = waits[wait]
                 where = without_keys(entry.module.address_of(entry.use.block))
                 yield Finding(
                     "late-read", "warning", address, data,
@@ -14720,7 +14929,9 @@ class ArgumentRules(NamedTuple):
         if is_exact:  # it has no schema, so even 1 and "1" differ
             level = DIFFERS if is_known(sides) else how_different(was, becomes)
         elif all(isinstance(side, dict) for side in sides):
-            level, was, becomes = SAME, was or {}, becomes or {}
+            level = SAME
+            was = was or {}
+            becomes = becomes or {}
             for name in {**becomes, **was}:
                 yield from self.differences((*path, name), was.get(name), becomes.get(name))
         elif all(isinstance(side, list) for side in sides) and all(
@@ -14758,7 +14969,8 @@ class ArgumentRules(NamedTuple):
                 not any(without_common(was, becomes))):
             return SAME
         if re.search("policy$|definitions?$", str(path[-1])):
-            was, becomes = document_in(was), document_in(becomes)
+            was = document_in(was)
+            becomes = document_in(becomes)
         level = how_different(was, becomes)
         if path == ("location",) and level == MAY_DIFFER and is_known([was, becomes]):
             return SAME  # only case and spaces differ, as in "West Europe" and "westeurope"
@@ -14767,7 +14979,8 @@ class ArgumentRules(NamedTuple):
 
     def weight_of(self, level: int, path: Path, was: Value, becomes: Value) -> int:
         """Return what a difference does to the object."""
-        row, forces = type_row(self.kind), bool(self.field("always", path))
+        row = type_row(self.kind)
+        forces = bool(self.field("always", path))
         for flag in self.field("when", path):
             if not is_known(self.arguments.get(flag)):
                 return MAY_REPLACE
@@ -14843,7 +15056,8 @@ class ForecastInstance(ModuleInstance):
         bound = super().bound_in(block, key)
         if key is not SOME_KEY:
             return bound
-        each, same = bound["each"], Unknown(STRING, Origin("each.key"))
+        each = bound["each"]
+        same = Unknown(STRING, Origin("each.key"))
         return {"each": {"key": same,
                          "value": same if each["value"] is each["key"] else each["value"]}}
 
@@ -14896,7 +15110,8 @@ class ForecastInstance(ModuleInstance):
                  for name, written in body.items() if name != "dynamic"}
         for (name,), settings, _ in nested_blocks(body, "dynamic", 1):
             marked = self.value_or_symbol(settings.get("for_each"), bound)
-            items, iterator = unmarked(marked), bare_text(settings.get("iterator", name))
+            items = unmarked(marked)
+            iterator = bare_text(settings.get("iterator", name))
             is_listed = isinstance(items, (dict, list))
             pairs = pairs_of(items) if is_listed else [(UNKNOWN, unknown_from("each", [items]))]
             blocks: list[Value] = [self.body_values(settings_of(settings, "content"), {
@@ -14940,17 +15155,22 @@ class ForecastInstance(ModuleInstance):
         if block.kind != "resource":  # a data source is a function of its arguments
             value.recipe = (address.kind, name, self.arguments(block, key))
         elif name in ("id", "arn", "self_link"):
-            value.recipe, value.not_null = ("id", f"{address.kind}.{name}", str(address)), True
+            value.recipe = ("id", f"{address.kind}.{name}", str(address))
+            value.not_null = True
         return value
 
     def planned_attribute(self, block: Block, key: Value, name: str) -> Value:
         """Return an attribute as the state has it, or on the new side as the plan will."""
-        forecast, address = self.forecast, self.address(block, key)
-        row, is_new = type_row(address.kind), self.inputs is forecast.new.inputs
-        change, former = Planned("", "no-op"), None
+        forecast = self.forecast
+        address = self.address(block, key)
+        row = type_row(address.kind)
+        is_new = self.inputs is forecast.new.inputs
+        change = Planned("", "no-op")
+        former = None
         if is_new:
             forecast.asked.setdefault(address, set()).add(name)
-            change, former = forecast.change(address), forecast.former(address)
+            change = forecast.change(address)
+            former = forecast.former(address)
         stays = change.action == "no-op" or (
             change.action == "update" and name not in row.get("renews", ()))
         if former and stays and all(each.path[0] != name for each in change.differences):
@@ -14989,7 +15209,8 @@ class ForecastInstance(ModuleInstance):
 
 def bodies_of(root: ModuleInstance, block: str) -> dict[Address, Term]:
     """Return the body of each instance of a block, in all instances of its module."""
-    modules, found = [root], []
+    modules = [root]
+    found = []
     for name in read_address(block).names:
         found = [term_at(module, inner, (), key) for module in modules
                  for inner in [module.config.blocks[name]] for key in module.keys_of(inner)]
@@ -15031,11 +15252,14 @@ class Forecast:
 
     def __init__(self, old: Config, new: Config, inputs: Sequence[Inputs], tool: Tool,
                  has_new_data: bool = True) -> None:
-        self.tool, self.moves = tool, indexed_moves(new)
+        self.tool = tool
+        self.moves = indexed_moves(new)
         self.broken: list[Origin] = []  # the data files that cannot be decoded
         self.old, self.new = roots = [*map(ForecastInstance, (old, new), inputs)]
         self.new.work.steps += self.old.work.steps
-        self.old.work, self.old.forecast, self.new.forecast = self.new.work, self, self
+        self.old.work = self.new.work
+        self.old.forecast = self
+        self.new.forecast = self
         self.graphs = [shared_graph(old), shared_graph(new)]
         then, now = (written_forms(causes, root) for root, (_, causes) in zip(roots, self.graphs))
         old_blocks, self.blocks = (
@@ -15090,7 +15314,9 @@ class Forecast:
 
     def decided(self, address: Address) -> Optional[Planned]:
         """Compute what ``change`` returns. None means that nothing happens."""
-        body, former, name = term_of(self.new, address), self.former(address), str(address)
+        body = term_of(self.new, address)
+        former = self.former(address)
+        name = str(address)
         assert body
         self.new.work.steps += STEPS_FOR_AN_OBJECT
         doubt = MAY_EXIST if open_switches(body) else ""
@@ -15162,7 +15388,8 @@ class Forecast:
                         body: Optional[Term]) -> Planned:
         """Return a change with the old and the new attributes, in the form that a real plan has."""
         address = read_address(change.address)
-        names, is_affected = self.asked.get(address, set()), address.block in self.affected
+        names = self.asked.get(address, set())
+        is_affected = address.block in self.affected
         if is_affected and address.kind != "module":
             names = names | {"id", "arn"}
         was, becomes = sides = [{
@@ -15186,7 +15413,9 @@ class Forecast:
         for start, former in self.objects.items():
             if start.block not in self.affected:
                 continue
-            kept, end, then = self.kept(start), self.moved[start], open_switches(former)
+            kept = self.kept(start)
+            end = self.moved[start]
+            then = open_switches(former)
             body = term_of(self.new, kept or end)
             now = open_switches(body) if body else []
             if kept is None:
@@ -15206,7 +15435,8 @@ class Forecast:
         bodies = {address: body for block in self.blocks if self.affected
                   for address, body in bodies_of(self.new, block).items()
                   if body.block.kind in ("resource", "module") or block in self.affected}
-        changes, drift = {}, []
+        changes = {}
+        drift = []
         for (address, body), change in zip(bodies.items(), [*map(self.change, bodies)]):
             is_read = body.block.kind == "data" and change.action == "no-op"
             if address.block in self.affected or address in self.asked:
@@ -15262,7 +15492,8 @@ def with_state_from_files(plan: RealPlan, graphs: Sequence[tuple[Deps, Causes]],
 
 def completed_text(plan: RealPlan, config: Config, old: Optional[Config]) -> RealPlan:
     """Add to the text of a plan what it leaves out: the objects that stay, and their state."""
-    listed, rest = {each.address for each in plan.changes}, {NOT_SHOWN: True}
+    listed = {each.address for each in plan.changes}
+    rest = {NOT_SHOWN: True}
     changes = plan.changes + [
         Planned(address, "no-op", before=known, after=known)
         for found in instances_of(root_instance(config)).values() if isinstance(found, list)
@@ -15650,13 +15881,15 @@ class Survey:
     """An index of a configuration's resources, used to search for hidden dependencies."""
 
     def __init__(self, deps: Deps, causes: Causes) -> None:
-        self.deps, self.causes = deps, causes
+        self.deps = deps
+        self.causes = causes
         self.found: dict[str, Found] = {}  # all resources and data sources, by node
         used = {node: {need for need in needs if not need.endswith(CALL)}
                 for node, needs in deps.items() if node not in causes.missing}
         for prefix, scope in causes.scopes.items():
             for block in scope.config.of_kind("resource", "data"):
-                node, kind = prefix + block.address, block.type
+                node = prefix + block.address
+                kind = block.type
                 self.found[node] = Found(scope, block, re.sub(r"_v\d\Z", "", kind))
                 used[node] = {prefix + need for need, use in edges_of(scope.config, block.address)
                               if NO_USE.isdisjoint(use.path)
@@ -15731,7 +15964,8 @@ def by_type(survey: Survey) -> Iterator[Missing]:
         row = row_of_840435a(row)
         waiters = {node for node in survey.of_type(row.waiter)
                    if not row.only_with or row.only_with in survey.found[node].arguments}
-        objects, passed = set(survey.of_type(row.shared)), set(survey.of_type(row.through))
+        objects = set(survey.of_type(row.shared))
+        passed = set(survey.of_type(row.through))
         for needed in survey.of_type(row.needed) if waiters else ():
             if row.shared == SAME_MODULE:
                 scope = survey.found[needed].scope
@@ -15766,7 +16000,8 @@ def everything_said(found: Found, *names: str) -> str:
 
     Both branches of a condition count, and an argument that is only a reference is named too.
     """
-    module, block = typical_instance(found.scope), found.block
+    module = typical_instance(found.scope)
+    block = found.block
     return "\n".join(lines_said([(name, term_at(module, block, (name,)))
                                  for name in names or block.body if name in block.body]))
 
@@ -15823,7 +16058,8 @@ def by_name(survey: Survey) -> Iterator[Missing]:
         in_cluster = kind.startswith(("kubernetes_", "k8s_"))
         if kind.startswith("data.") or in_cluster and not kind.endswith("_namespace"):
             continue  # Kubernetes itself waits for missing objects, except for a namespace
-        words, (name, attribute) = kind.split("_"), own_name(found)
+        words = kind.split("_")
+        (name, attribute) = own_name(found)
         names = {name, *found.texts_in_instances(attribute)} - {""}
         for first, each in itertools.product(range(1, len(words)), names):
             named.setdefault(("_".join(words[first:]), each), {}).setdefault(
@@ -15895,7 +16131,8 @@ def named_in(argument: str, text: str) -> tuple[str, str, str]:
 def by_look_up(survey: Survey) -> Iterator[Missing]:
     """Yield the data sources that look up an object which the same stack creates."""
     for waiter, found in survey.found.items():
-        body, kind = found.block.body, found.kind
+        body = found.block.body
+        kind = found.kind
         made = survey.types.get(kind[len("data."):], ()) if found.block.kind == "data" else ()
         asked = body.keys() - {"depends_on", "provider"}
         if not made or not any(re.search("(name|_id|bucket|identifier)$", name) for name in asked):
@@ -16073,7 +16310,8 @@ def alias_of(found: Found) -> str:
     name = provider_name(found.block.body.get("provider") or family)
     name = handed_over(found.block).get(name, name)
     while scope.call and scope.parent:
-        name, scope = handed_over(scope.call).get(name, name), scope.parent
+        name = handed_over(scope.call).get(name, name)
+        scope = scope.parent
     return name.partition(".")[2]
 
 
@@ -16138,7 +16376,8 @@ def gaps(survey: Survey, waiters: Optional[Collection[str]] = None) -> list[Gap]
         nearest[target] = max(len(gap.waiter.scope.prefix), nearest.get(target, 0))
     found: dict[tuple[Spot, Spot], Gap] = {}  # keyed by source position to avoid duplicates
     for gap in possible:
-        row, place = gap.pair.row, (gap.waiter.block.spot, gap.needed.block.spot)
+        row = gap.pair.row
+        place = (gap.waiter.block.spot, gap.needed.block.spot)
         makes_loop = order.waits(gap.needed.node, gap.waiter.node)
         target = gap.pair.waiter, survey.found[gap.pair.needed].block.spot
         is_nearest = len(gap.waiter.scope.prefix) == nearest[target]
@@ -16206,7 +16445,8 @@ def is_minor(gap: Gap) -> bool:
 
 def can_meet(survey: Survey, pair: Missing) -> bool:
     """Return whether the two resources of a pair can exist at the same time and belong together."""
-    waiter, needed = survey.found[pair.waiter], survey.found[pair.needed]
+    waiter = survey.found[pair.waiter]
+    needed = survey.found[pair.needed]
     fit = pair.row.shared != SAME_MODULE or together(waiter, needed)
     return (fit and not contradictory(existence(waiter) | existence(needed))
             and survey.may_exist(pair.waiter) and survey.may_exist(pair.needed))
@@ -16233,7 +16473,8 @@ def without_loops(deps: Deps, found: Collection[Gap]) -> list[Gap]:
     """Return the missing dependencies that can be added without creating a loop."""
     advised = dict(deps)
     for gap in found:
-        waiter, needed = gap.waiter.node, {gap.needed.node}
+        waiter = gap.waiter.node
+        needed = {gap.needed.node}
         for node in deps if gap.waiter.block.kind == "module" else (waiter,):
             if node == waiter or node.startswith(f"{waiter}."):
                 advised[node] = advised[node] | needed
@@ -16264,7 +16505,9 @@ def hidden_dependencies(survey: Survey) -> Iterator[Located]:
     found = gaps(survey)
     by_block = grouped(found, lambda gap: (gap.waiter.block.spot, gap.level))
     for gap in found:
-        pair, (scope, block, _), needed_block = gap.pair, gap.waiter, gap.needed.block
+        pair = gap.pair
+        (scope, block, _) = gap.waiter
+        needed_block = gap.needed.block
         entries = [each.needed.block.address for level in ("warning", gap.level)
                    for each in by_block.get((block.spot, level), ())]
         waiter, needed = (name[len(scope.prefix):] for name in (pair.waiter, pair.needed))
@@ -16276,7 +16519,8 @@ def hidden_dependencies(survey: Survey) -> Iterator[Located]:
 
 def reference_to(gap: Gap) -> str:
     """Return a fix like "role = aws_iam_role.a.name", or "" if only depends_on would work."""
-    waiter, needed = gap.waiter, gap.needed
+    waiter = gap.waiter
+    needed = gap.needed
     if not gap.pair.reference or waiter.node != gap.pair.waiter or needed.block.kind == "module":
         return ""
     address = needed.block.address
@@ -16321,7 +16565,8 @@ def written_twice(survey: Survey) -> Iterator[Located]:
     entries = [(node, found, found.scope.prefix + target) for node, found in survey.found.items()
                for target, use in edges_of(found.scope.config, found.block.address) if use.explicit
                and node in survey.uses]
-    order, needed_by = Order(deps, {target for _, _, target in entries}), invert(deps)
+    order = Order(deps, {target for _, _, target in entries})
+    needed_by = invert(deps)
     for node, (scope, block, _), target in entries:
         if target in survey.causes.missing or not survey.may_exist(node):
             continue  # without a module's files, nobody can tell whether depends_on is needed
@@ -16387,7 +16632,9 @@ def unknown_instances(survey: Survey) -> Iterator[Located]:
 
 def blocked_finding(node: str, switch: Term, value: Unknown) -> Located:
     """Return the finding for one such block, at the line where the user can change something."""
-    origin, argument, delay = value.origin, switch.path[-1], value.origin.delay
+    origin = value.origin
+    argument = switch.path[-1]
+    delay = value.origin.delay
     way = way_to_origin(switch, origin)
     calls = switch.module.calls_around()
     spots = [term.spot for term in reversed(way) if any(term.block is call for call in calls)]
@@ -16526,7 +16773,8 @@ def review_config(config: Config, losses: Sequence[Located] = (),
     the ``old`` revision had it already.
     """
     deps, causes = shared_graph(config)
-    survey, ignored = Survey(deps, causes), ignored_lines(config)
+    survey = Survey(deps, causes)
+    ignored = ignored_lines(config)
     starts = {file_and_line(block.spot, config) for scope in causes.scopes.values() if ignored
               for block in scope.config.blocks.values()}
     found = []
@@ -16557,7 +16805,9 @@ def review_config(config: Config, losses: Sequence[Located] = (),
 
 def change_findings(way: WayBack, imports: Sequence[Block] = ()) -> list[Located]:
     """Return what is dangerous in a plan or a forecast, each with its place."""
-    facts, config, found = way.facts, way.config, []
+    facts = way.facts
+    config = way.config
+    found = []
     plan = facts.plan
     dangers = one_a_block([*prevented_changes(plan, config), *late_reads(way)])
     if real_changes(plan, *DESTROYING):
@@ -16605,7 +16855,8 @@ def alike(findings: Iterable[Finding]) -> list[list[Finding]]:
 def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
     """Return the reviews of several directories as one."""
     findings: dict[tuple[str, int, str, str], Finding] = {}
-    problems, modules = [], {}
+    problems = []
+    modules = {}
     for directory, result in results:
         modules[directory] = result  # a module counts once, even if several units run it
         problems += [from_outside(item, directory) for item in result.problems]
@@ -16636,7 +16887,8 @@ class UnitFile(Evaluator):
     def __init__(self, path: str, unit: "Unit", directory: str,
                  body: Optional[Body] = None) -> None:
         super().__init__(work=unit.work)
-        self.path, self.unit = path, unit
+        self.path = path
+        self.unit = unit
         self.directory = directory  # what get_terragrunt_dir() returns
         self.settings = read_settings(self.unit.disk, path)
         self.body = self.settings.body if body is None else body
@@ -16772,9 +17024,12 @@ class Unit:
 
     def __init__(self, disk: Disk, directory: str, top: str, path: str,
                  values: Value = None) -> None:
-        self.disk, self.directory, self.work = disk, directory, Work(MAX_STEPS)
+        self.disk = disk
+        self.directory = directory
+        self.work = Work(MAX_STEPS)
         self.readable = Files(directory, top or outermost_settings(directory), disk)
-        self.top, self.asked = self.readable.top, self.readable.asked
+        self.top = self.readable.top
+        self.asked = self.readable.asked
         beside = os.path.join(directory, "terragrunt.values.hcl")
         if values is None and self.disk.is_file(beside):
             values = constant_value(read_settings(self.disk, beside).body)
@@ -16894,7 +17149,8 @@ class Unit:
     def inputs(self, options: Sequence[tuple[str, str]] = ()) -> Inputs:
         """Return what the unit gives its module. Terragrunt passes ``inputs`` as TF_VAR_NAME."""
         inputs = Inputs(self.directory, self.top, self.disk)
-        inputs.files.directory, inputs.files.asked = self.module or self.directory, self.asked
+        inputs.files.directory = self.module or self.directory
+        inputs.files.asked = self.asked
         if configuration_files(inputs.files.directory, self.disk):
             inputs.files.roots.add(inputs.files.directory)
         inputs.generated = {name: text for name, text in self.generated.items() if text}
@@ -16918,7 +17174,8 @@ class Unit:
 
     def add_inputs(self, inputs: Inputs, file: UnitFile) -> None:
         """Add the ``inputs`` of one file."""
-        name, written = os.path.relpath(file.path, self.directory), file.body.get("inputs", {})
+        name = os.path.relpath(file.path, self.directory)
+        written = file.body.get("inputs", {})
         inputs.sources[name] = file.settings.text
         spot = spot_inside(Block("", "", file.body, Spot(name)), ("inputs",))
         value = UNKNOWN if file.settings.problem else file.value(written)
@@ -16992,7 +17249,8 @@ def has_valid_syntax(text: str, name: str) -> bool:
 
 def units_made(stack: Unit, above: tuple[str, ...] = ()) -> Iterator[Unit]:
     """Yield the units that a terragrunt.stack.hcl generates. ``stack`` evaluates that file."""
-    file, made = stack.own, []
+    file = stack.own
+    made = []
     for kind in ("unit", "stack"):
         for labels, body, path in nested_blocks(file.body, kind, 1):
             name = file.value(body.get("path"))
@@ -17001,7 +17259,8 @@ def units_made(stack: Unit, above: tuple[str, ...] = ()) -> Iterator[Unit]:
             stack.names.setdefault(kind, {})[labels[0]] = {"path": place, "name": labels[0]}
             made.append((kind, labels[0], body, path, place))
     for kind, label, body, path, place in made:
-        name, source = UNIT if kind == "unit" else UNITS, file.value(body.get("source"))
+        name = UNIT if kind == "unit" else UNITS
+        source = file.value(body.get("source"))
         own = path_in(os.path.dirname(file.path), str(source), name)
         own = own if stack.disk.is_file(own) else os.path.join(place, name)  # it may be generated
         unit = Unit(stack.disk, place, stack.top, own, file.value(body.get("values")))
@@ -17061,7 +17320,8 @@ def commit_of(directory: str, revision: str) -> str:
     A...B is the commit at which B branched off from A. Without B, it means A...HEAD.
     """
     name, dots, other = revision.partition("...")
-    name, commit = name.partition("..")[0] or "HEAD", ""
+    name = name.partition("..")[0] or "HEAD"
+    commit = ""
     for each in () if name.startswith("-") else (name, f"origin/{name}"):  # CI has no local main
         with suppress(MinigraphError):
             commit = git(directory, "rev-parse", "--verify", f"{each}^{{commit}}")
@@ -17127,7 +17387,8 @@ class GitDisk(Disk):
         index = index if os.path.isabs(index) and top == self.top else ""
         found = {}
         for line in git_names(top, index, "ls-files", "-tso", "--exclude-standard"):
-            tag, name = line[0], line[2:].rstrip("/")
+            tag = line[0]
+            name = line[2:].rstrip("/")
             if tag != "?":
                 mode, checksum, _, name = re.split("[ \t]", name, maxsplit=3)
             if not version or tag == "?" and version != WORK_TREE:
@@ -17161,7 +17422,8 @@ class GitDisk(Disk):
             self.readers[repository] = started_git(repository, "", "cat-file", "--batch",
                                                    "--filters")
         # Git tells the size before the filters. So a request for nothing has to mark the end.
-        reader, end = self.readers[repository], os.urandom(20).hex()
+        reader = self.readers[repository]
+        end = os.urandom(20).hex()
         name = "-" if mode == LINK else os.path.relpath(path, repository).replace("\n", "?")
         reader.stdin.write(os.fsencode(f"{checksum} {name}\n{end} -\n"))
         reader.stdin.flush()
@@ -17273,7 +17535,8 @@ class StackOrder(NamedTuple):
 
 def state_name(kind: Value, settings: Value, directory: str) -> StateName:
     """Return which state a backend or data source uses."""
-    kind, found = name_pattern(kind), {**as_map(unmarked(settings))}
+    kind = name_pattern(kind)
+    found = {**as_map(unmarked(settings))}
     spaces = settings_of(found, "workspaces")
     found["workspaces"] = spaces.get("name") or name_pattern(spaces.get("prefix")).rstrip(
         WILDCARD) + WILDCARD
@@ -17293,7 +17556,8 @@ class Backend(NamedTuple):
 
     def keeps(self, read: StateName) -> bool:
         """Return whether the files say that a state is kept here."""
-        own, name = self.state[-1], read[-1]
+        own = self.state[-1]
+        name = read[-1]
         if self.workspaces and name.startswith(self.workspaces):
             name = name[len(self.workspaces):].partition("/")[2] if self.state[0] == "s3" else ""
         return name in (own, "") and WILDCARD not in name and self.is_near(read)
@@ -17338,7 +17602,8 @@ def states_read(module: ModuleInstance, block: Block, directory: str) -> Iterato
         text = as_map(value).get("name", value)
         if not isinstance(text, str):
             written, rest = written_part(block.body, path)
-            path, text = path[:1] if rest else path, as_map(written).get("name", written)
+            path = path[:1] if rest else path
+            text = as_map(written).get("name", written)
             if rest and tree_of(written).kind != "reference":  # it may hold credentials too
                 text = "(computed)"
         cause = Cause(f"{block.address}.{path[-1]}", written_text(text), spot_inside(block, path))
@@ -17350,7 +17615,9 @@ class Snapshot:
 
     def __init__(self, directory: str, options: Sequence[tuple[str, str]] = (),
                  disk: Disk = DISK) -> None:
-        self.directory, self.options, self.disk = directory, options, disk
+        self.directory = directory
+        self.options = options
+        self.disk = disk
         self.top = os.path.realpath(directory)
         self.files = Config({})
         self.configs: dict[str, Config] = {}  # the blocks of each directory, without references
@@ -17408,7 +17675,8 @@ class Snapshot:
     @functools.cached_property
     def stacks(self) -> dict[str, str]:
         """Maps the directory of each stack to that of its module, or to "" if that is not here."""
-        makers, plain = [], []
+        makers = []
+        plain = []
         for place, below, names in self.disk.walk(self.top):
             below[:] = [name for name in below if name not in TOOL_FOLDERS]
             is_module = any(re.search(rf"{CONFIG_FILE}$", name) for name in names)
@@ -17509,7 +17777,8 @@ class Snapshot:
         self.called = {*found.values(), *(child.directory for place in plain
                                           for child in self.modules_in(self.config_in(place))[1:])}
         for place in sorted({*plain} - {self.top, *found, *found.values(), *patterns, *parents}):
-            config, name = self.configs[place], self.name(place)
+            config = self.configs[place]
+            name = self.name(place)
             is_free = self.is_working(place) and not (place in self.called or LIBRARY.search(name))
             if backend_block(config) or is_free and (
                     any(config.of_kind("provider")) or not NO_STACK.search(name)):
@@ -17525,7 +17794,8 @@ class Snapshot:
             return self.config_in(stack)
         config = self.config_in(self.units[stack].module or stack)
         whole = Config(self.files.sources)
-        whole.directory, whole.incomplete = config.directory, config.incomplete
+        whole.directory = config.directory
+        whole.incomplete = config.incomplete
         for part in (config, self.config_in(stack)):
             whole.blocks.update(part.blocks)
             whole.others += part.others
@@ -17560,7 +17830,8 @@ class Snapshot:
     def inputs_of(self, stack: str, config: Config) -> Inputs:
         """Return a stack's inputs. Files nearby fill in what has no other value, if they agree."""
         inputs = self.given_inputs(stack)
-        directory, taken = stack, {name for name, each in inputs.variables.items() if each.source}
+        directory = stack
+        taken = {name for name, each in inputs.variables.items() if each.source}
         while len(directory) >= len(self.top) and directory != os.sep:
             files = [read_settings(self.disk, path).body
                      for path in self.settings.get(directory, ())]
@@ -17589,7 +17860,8 @@ class Snapshot:
 
     def backends_of(self, stack: str) -> list[Backend]:
         """Return where a stack keeps its state: one place for each file of backend settings."""
-        unit, config = self.units.get(stack), self.config_of(stack)
+        unit = self.units.get(stack)
+        config = self.config_of(stack)
         if unit and (kind := unit.setting("remote_state", "backend")):
             return [backend_from(kind, unit.setting("remote_state", "config"), stack)]
         block = backend_block(config)
@@ -17611,7 +17883,8 @@ class Snapshot:
 
     def needs(self, stack: str) -> Iterator[Need]:
         """Yield a stack's dependencies. A file that cannot be read may hide any dependency."""
-        unit, config = self.units.get(stack), self.config_of(stack)
+        unit = self.units.get(stack)
+        config = self.config_of(stack)
         for file in [*unit.files, *unit.read.values()] if unit else ():
             _, self.files.sources[self.name(file.path)], problem = file.settings
             if problem:
@@ -17777,7 +18050,8 @@ class OrderChange(NamedTuple):
 
 def order_change(old: Config, new: Config) -> OrderChange:
     """Compare two versions of a configuration and return how their dependencies differ."""
-    after, before = shared_graph(new), shared_graph(old)
+    after = shared_graph(new)
+    before = shared_graph(old)
     moves = indexed_moves(new)
     renamed = {node: moved_block(node, moves) for node in before[0] if moves}
     graphs: list[Deps] = []
@@ -17797,7 +18071,8 @@ def order_change(old: Config, new: Config) -> OrderChange:
         waits.append({node: {need for need in both if one.waits(node, need)
                              and not other.waits(node, need)}
                       for node in both if one.behind[node] & ~other.behind[node]})
-    came, gone = edges[1].keys() - edges[0].keys(), edges[0].keys() - edges[1].keys()
+    came = edges[1].keys() - edges[0].keys()
+    gone = edges[0].keys() - edges[1].keys()
     ends = {end for edge in came | gone for end in edge}
     added, removed = (sorted(node for node in one.keys() - other.keys() - ends if is_resource(node))
                       for one, other in (graphs[::-1], graphs))
@@ -17830,7 +18105,8 @@ def new_errors(now: list[Diagnostic], then: list[Diagnostic]) -> list[Diagnostic
     def kind(item: Diagnostic) -> str:
         first_sentence = item.detail.partition(". ")[0].rstrip(".")  # hints depend on other blocks
         return item.summary + re.sub(r"\S+:\d+", "", first_sentence)
-    known, found = Counter(map(kind, then)), []
+    known = Counter(map(kind, then))
+    found = []
     exact = {(kind(item), item.address) for item in then}
     for item in sorted(now, key=lambda item: (kind(item), item.address) not in exact):
         known[kind(item)] -= 1
@@ -17896,7 +18172,8 @@ def touched_stacks(tree: Snapshot, changed: Sequence[str]) -> dict[str, list[Tou
               if place not in tree.stacks and re.search(
                   r"\.(tfvars(\.json)?|tfbackend)\Z|backend[^/]*\.(hcl|conf)\Z|-versions?\Z", path)]
     others = [path for path in changed if not re.search(rf"{CONFIG_FILE}\Z|/{UNIT}\Z", path)]
-    found, every = {}, set(changed)
+    found = {}
+    every = set(changed)
     for stack, places in homes.items():
         touches = [touch for place in dict.fromkeys(places) for touch in module_touches(
             tree.disk, place, owned, every,
@@ -17942,7 +18219,8 @@ def module_touches(disk: Disk, place: str, owned: dict[str, list[str]], changed:
 def read_touches(tree: Snapshot, stack: str, changed: set[str],
                  others: list[str]) -> Iterator[Touch]:
     """Yield the changed files that a stack includes or reads. ``others`` are not configuration."""
-    unit, home = tree.units.get(stack), tree.stacks[stack] or stack
+    unit = tree.units.get(stack)
+    home = tree.stacks[stack] or stack
     patterns: set[str] = set()
     if unit:
         unit.variable_options()
@@ -17986,7 +18264,8 @@ def read_touches(tree: Snapshot, stack: str, changed: set[str],
 @cached_for_one_command
 def path_nodes(written: str) -> list[tuple[Expression, bool]]:
     """Return the parts of an argument that may hold a path, each with whether it surely is one."""
-    found, may_hold = [], False
+    found = []
+    may_hold = False
     for node in nodes_in(tree_of(written)):
         name = node.value if node.kind == "call" else ""
         if name == "fileset" and node.parts[1:]:
@@ -18115,7 +18394,10 @@ class StackPair:
     """A stack before and after a change. ``former`` is its old directory, or "" if it is new."""
 
     def __init__(self, change: "Comparison", stack: str, former: str, is_removed: bool) -> None:
-        self.change, self.stack, self.former, self.is_removed = change, stack, former, is_removed
+        self.change = change
+        self.stack = stack
+        self.former = former
+        self.is_removed = is_removed
         self.name = change.new.name(stack)
         self.files = {touch.file for touch in change.touches.get(stack, ())}
         self.not_compared: list[NotCompared] = []
@@ -18138,7 +18420,8 @@ class StackPair:
     def loaded(self, var_file: str = "") -> tuple[Config, Config]:
         """Return both sides. One that lacks the stack or the file of variables has no blocks."""
         new = old = self.nothing
-        change, errors = self.change, []
+        change = self.change
+        errors = []
         is_for_both = var_file in ("", os.devnull)
         try:
             if not self.is_removed and (is_for_both or var_file in self.new.inputs.unchosen):
@@ -18274,7 +18557,9 @@ class StackPair:
     @functools.cached_property
     def review(self) -> Reviewed:
         """The findings and the errors that the change brings."""
-        change, new, losses = self.change, self.new, {}
+        change = self.change
+        new = self.new
+        losses = {}
         for name, way in self.ways.items():
             where = f" This is in {self.name}." if self.directory != change.new.shown(
                 self.stack) else ""
@@ -18289,7 +18574,8 @@ class StackPair:
                 losses[each.rule, each.address, each.fix] = spot, each._replace(
                     message=each.message + where)
         result = review_config(new, [*losses.values()], self.old)
-        findings, errors = result.findings, validation_errors(new)
+        findings = result.findings
+        errors = validation_errors(new)
         if findings or errors:
             # A new unit may run an old module, and a stack may have been moved to a new state.
             old = self.old if self.former else change.old.load(change.models.get(
@@ -18320,7 +18606,8 @@ def blind_spots(forecast: Forecast, plan: RealPlan, lock: Body) -> Iterator[tupl
     versions = {each.labels[0].rpartition("/")[2]: str(each.body.get("version"))
                 for each in nested_blocks(lock, "provider", 1)}
     for change in plan.changes:
-        kind, block = change.kind, change.block
+        kind = change.kind
+        block = change.block
         names = sorted({each.path[0] for each in change.differences})
         provider = kind.partition("_")[0]
         for known in type_row(kind).get("version", ()) if names else ():
@@ -18357,7 +18644,8 @@ class Comparison:
     """Pairs the stacks of two snapshots. Only those that the change touches are loaded."""
 
     def __init__(self, old: Snapshot, new: Snapshot) -> None:
-        self.old, self.new = old, new
+        self.old = old
+        self.new = new
         self.changed = self.differing_files()
         self.touches = touched_stacks(new, self.changed) if self.changed else {}
         self.removed: list[str] = []
@@ -18384,7 +18672,8 @@ class Comparison:
 
     def differing_files(self) -> list[str]:
         """Return the paths of the files that differ, new and deleted ones too."""
-        old, new = self.old, self.new
+        old = self.old
+        new = self.new
         if isinstance(old.disk, GitDisk) and isinstance(new.disk, GitDisk):
             return sorted({path for path, _ in old.disk.entries.items() ^ new.disk.entries.items()})
         import filecmp
@@ -18402,7 +18691,9 @@ class Comparison:
             texts = read_directory(side.disk, place, Config({}), "").values()
             unit = side.unit_in(place)
             return set(" ".join([*texts, unit.own.settings.text if unit else ""]).split())
-        old, new, found = self.old, self.new, {}
+        old = self.old
+        new = self.new
+        found = {}
         gone = {self.in_old(place): words(old, self.in_old(place))
                 for place in sorted(places) if not new.has_files(place)}
         for place in sorted(places):
@@ -18449,7 +18740,8 @@ class Comparison:
 
     def unused_files(self) -> list[str]:
         """Return the changed configuration and variable files that no stack here has read."""
-        used, homes = set(), set(self.removed)
+        used = set()
+        homes = set(self.removed)
         for pair in self.pairs.values():
             used |= pair.read | {path for path in pair.files if not CHOSEN_FILES.search(path)}
             homes.update(path_in(side.inputs.files.directory, place)
@@ -18462,7 +18754,8 @@ class Comparison:
 
     def not_compared(self, skipped: Collection[str] = ()) -> list[NotCompared]:
         """Return all that was not compared. The caller takes care of the ``skipped`` files."""
-        new, found = self.new, [each for pair in self.pairs.values() for each in pair.not_compared]
+        new = self.new
+        found = [each for pair in self.pairs.values() for each in pair.not_compared]
         for path in sorted(set().union(*(pair.files for pair in self.pairs.values()))):
             if isinstance(self.old.disk, GitDisk) and self.old.disk.mode(path) == SUBMODULE:
                 found.append(NotCompared(
@@ -18471,7 +18764,8 @@ class Comparison:
         for path in sorted(set(self.unused_files()).difference(skipped)):
             fix = "Choose it with -var-file. If it sets up a backend, check that by hand."
             if not CHOSEN_FILES.search(path):
-                path, fix = os.path.dirname(path), "Ask there, or above the stacks that use it."
+                path = os.path.dirname(path)
+                fix = "Ask there, or above the stacks that use it."
             found.append(NotCompared(".", new.name(path),
                                      "It has changed, but no stack here is known to use it.", fix))
         names = {os.path.basename(path) for path in self.changed
@@ -18700,7 +18994,8 @@ def marks_in(line: str, number: int, place: str) -> Iterator[tuple[str, Mark]]:
     for sign in SIGN.finditer(line):
         still, word, how, took, landmark = sign.groups()
         before = line[max(since, sign.start() - REACH):sign.start()]
-        text, behind = line[sign.end():sign.end() + REACH], place
+        text = line[sign.end():sign.end() + REACH]
+        behind = place
         address = deposed = ""
         if word:
             before, address, deposed = step_at_end(before)
@@ -18796,7 +19091,9 @@ def beginnings_lost(steps: Sequence[Mark], names: Sequence[str]) -> int:
 def stamped_times(marks: Sequence[Mark]) -> list[float]:
     """Return the elapsed seconds at each log event, or [] if there are no usable time stamps."""
     times: list[float] = []
-    now, last, longest = 0.0, marks[0].stamp, 0.0
+    now = 0.0
+    last = marks[0].stamp
+    longest = 0.0
     begun = set()
     for mark in marks:
         if mark.stamp is None or last is None:
@@ -18903,7 +19200,8 @@ def starts_of(applies: Sequence[LoggedApply]) -> list[float]:
     """Return when each of several applies began, in seconds after the first one."""
     starts: list[float] = []
     for apply in applies:
-        clock, first = apply.clock, applies[0].clock
+        clock = apply.clock
+        first = applies[0].clock
         if clock is not None and first is not None:
             starts.append((clock - first + DAY / 2) % DAY - DAY / 2)
             continue
@@ -18995,7 +19293,8 @@ def rebuilt_from_ends(steps: dict[str, Timed], decided: dict[str, str]) -> dict[
     result = dict(steps)
     now = 0.0
     for name in sorted(steps, key=lambda name: steps[name].ended):
-        step, need = steps[name], decided.get(name)
+        step = steps[name]
+        need = decided.get(name)
         now = max(now, step.seen, result[need].seen + step.seconds if need else 0.0)
         start = now - step.seconds
         result[name] = step._replace(start=start, end=now, seen=now, began=start, ended=now)
@@ -19007,7 +19306,8 @@ def believed_needs(needs: Deps, steps: dict[str, Timed]) -> Deps:
     believed: Deps = {}
     ends: dict[str, tuple[float, float]] = {}  # the line and the time by which a node was done
     for name in topological_order(needs):
-        step, found = steps.get(name), set(needs.get(name, ()))
+        step = steps.get(name)
+        found = set(needs.get(name, ()))
         pending = list(found) if step and step.began < step.ended else []
         seen = set(pending)
         while step and pending:
@@ -19026,7 +19326,8 @@ def believed_needs(needs: Deps, steps: dict[str, Timed]) -> Deps:
 
 def logged_needs(steps: dict[str, Timed], graph: Deps, tool: Tool = ANY_TOOL) -> Deps:
     """Build the dependency graph of the logged steps, including the destroy steps."""
-    found, closing = [], []
+    found = []
+    closing = []
     for name, step in steps.items():
         destroys = step.action == "delete"
         late = destroys and steps.get(step.address, step).began < step.began
@@ -19063,7 +19364,8 @@ def last_needs(needs: Deps, steps: dict[str, Timed]) -> dict[str, str]:
         # Skip dependencies that ended after this step began: the step did not wait for them.
         found = [last[need] for need in needs[name] if last[need][0] <= began]
         latest = max(found, default=(0.0, -1.0, ""))
-        decided[name], last[name] = latest[2], ends.get(name, latest)
+        decided[name] = latest[2]
+        last[name] = ends.get(name, latest)
     return decided
 
 
@@ -19100,7 +19402,8 @@ def served(users: list[list[int]], counts: list[int], lengths: list[float], work
     waiting = list(counts)
     queue = [number for number, count in enumerate(waiting) if not count]
     running: list[tuple[float, int]] = []
-    now, started = 0.0, 0
+    now = 0.0
+    started = 0
     while started < len(queue) or running:
         for number in queue[started:started + workers - len(running)]:
             heappush(running, (now + lengths[number], number))
@@ -19115,7 +19418,8 @@ def served(users: list[list[int]], counts: list[int], lengths: list[float], work
 
 def elapsed_text(seconds: int) -> str:
     """Return whole seconds as the log writes them: 0s, 21s, 1m0s, 1h0m0s."""
-    minutes, hours = seconds // 60, seconds // 3600
+    minutes = seconds // 60
+    hours = seconds // 3600
     if hours:
         return f"{hours}h{minutes % 60}m{seconds % 60}s"
     return f"{minutes}m{seconds % 60}s" if minutes else f"{seconds}s"
@@ -19198,7 +19502,8 @@ def ending_of(apply: LoggedApply, timings: Timings, text: str, graph: Deps,
         return None
     unnamed = [text for text, address in apply.errors if not address]
     if len(failed) == len(apply.errors) == len(unnamed) == 1:
-        errors, unnamed = {step.address: unnamed[0] for step in failed.values()}, []
+        errors = {step.address: unnamed[0] for step in failed.values()}
+        unnamed = []
     changed = {step.address for step in steps.values() if step.action not in (*READING, "invoke")}
     listed = listed_in(event_lines(text) or text)
     sure = changed <= listed.keys()
@@ -19212,7 +19517,8 @@ def ending_of(apply: LoggedApply, timings: Timings, text: str, graph: Deps,
     skipped = left.keys() - failed.keys()
     users = invert(logged_needs({**steps, **left}, graph, tool_of(text))) if graph else {}
     survey = Survey(planned.deps, planned.causes) if planned else None
-    failures, explained = [], set()
+    failures = []
+    explained = set()
     for name, step in failed.items():
         because = sorted(set(reachable(users, name)) & skipped, key=sort_key) if users else []
         explained.update(because)
@@ -19233,16 +19539,20 @@ def races_lost(step: Timed, steps: dict[str, Timed], skipped: Collection[str],
     block = without_keys(step.address)
     # Unlike ``review``, include minor findings too, since this step really did fail.
     for gap in gaps(survey, [block]) if step.action == "create" and step.began < step.ended else ():
-        needed, outcome, is_there = gap.pair.needed, "", False
+        needed = gap.pair.needed
+        outcome = ""
+        is_there = False
         for other in steps.values():
             if without_keys(other.address) == needed and other.action == "create":
                 if other.failed:
                     outcome = "which failed too"
                 elif other.end is not None and other.end > step.start:
                     late = length_text(other.end - step.start)
-                    outcome, is_there = f"which was not ready for another {late}", True
+                    outcome = f"which was not ready for another {late}"
+                    is_there = True
         if any(without_keys(name) == needed for name in skipped):
-            outcome, is_there = "which was never created", False
+            outcome = "which was never created"
+            is_there = False
         if outcome:
             line = reference_to(gap) or depends_on(gap.waiter.block, [gap.needed.block.address])
             place = "" if gap.waiter.node == block else f" in {gap.waiter.node}"
@@ -19486,9 +19796,11 @@ def value_lines(value: Value) -> list[str]:
 
 def change_lines(before: Value, after: Value) -> list[str]:
     """Format a change as "old -> new", or as a diff for multi-line values of the same type."""
-    old, new = value_lines(before), value_lines(after)
+    old = value_lines(before)
+    new = value_lines(after)
     if old == new:  # the two strings differ only by a trailing newline
-        old, new = [json_text(before)], [json_text(after)]
+        old = [json_text(before)]
+        new = [json_text(after)]
     if len(old) > 1 and old[0] == new[0]:
         return [old[0], *line_changes(old[1:-1], new[1:-1]), old[-1]]
     return [*old[:-1], f"{old[-1]} -> {new[0]}", *new[1:]]
@@ -19535,13 +19847,17 @@ def row_lines(rows: Sequence[Row]) -> list[str]:
     lines: list[str] = []
     for name, before, after, hidden, remark in rows:
         if before is None:
-            sign, shown = "+", value_lines(after)
+            sign = "+"
+            shown = value_lines(after)
         elif after is None:
-            sign, shown = "-", value_lines(before)
+            sign = "-"
+            shown = value_lines(before)
         elif same(before, after):
-            sign, shown = " ", value_lines(after)
+            sign = " "
+            shown = value_lines(after)
         else:
-            sign, shown = "~", change_lines(before, after)
+            sign = "~"
+            shown = change_lines(before, after)
         if hidden:
             shown = ["(sensitive value)"]
         if sign == "-":
@@ -19618,12 +19934,14 @@ def change_text(change: Change) -> str:
 
 def attribute_lines(change: Change) -> list[str]:
     """Return the lines that show the attributes of a change. Unchanged ones are only counted."""
-    before, after = change.before or {}, change.after or {}
+    before = change.before or {}
+    after = change.after or {}
     hidden = hidden_names(change.type, (*change.before_sensitive, *change.after_sensitive))
     rows = []
     unchanged = 0
     for name in sorted({**before, **after}):
-        old, new = plain(before.get(name)), plain(after.get(name))
+        old = plain(before.get(name))
+        new = plain(after.get(name))
         if old is None and new is None:
             continue
         if name != "id" and same(old, new):
@@ -19752,9 +20070,11 @@ def diagnostic_document(diagnostic: Diagnostic) -> Document:
         "severity": diagnostic.severity, "summary": diagnostic.summary,
         "detail": diagnostic.detail, **present(address=diagnostic.address)}
     if place:
-        before, after = place.source[:place.column - 1], place.source[place.column - 1:]
+        before = place.source[:place.column - 1]
+        after = place.source[place.column - 1:]
         marked = before + re.findall(PART, after)[0]
-        first, last = len(before.encode()), len(marked.encode())
+        first = len(before.encode())
+        last = len(marked.encode())
         document["range"] = {
             "filename": place.file,
             "start": {"line": place.line, "column": len(before) + 1, "byte": place.byte + first},
@@ -19779,7 +20099,8 @@ LONG_TEXT = 60  # shorten the output if the waves take more lines than this
 
 def order_lines(found: list[list[str]], path: list[str], noun: str, whole: bool) -> list[str]:
     """Return the waves and the critical path as lines. With ``whole``, show every name."""
-    total, steps = sum(map(len, found)), counted(len(path), "step")
+    total = sum(map(len, found))
+    steps = counted(len(path), "step")
     if total <= SMALL and max(len(", ".join(wave)) for wave in found) <= WIDEST_WAVE:
         lines = [f"wave {number}: {', '.join(wave)}" for number, wave in enumerate(found, 1)]
         return [*lines, f"critical path ({steps}): {' -> '.join(path)}"]
@@ -19817,7 +20138,8 @@ def short_wave(wave: list[str]) -> list[str]:
 def module_lines(module: str, nodes: list[str], whole: bool) -> list[str]:
     """List one module's nodes as wrapped lines. Truncate a long list unless ``whole`` is true."""
     import textwrap
-    names, before = [], ""
+    names = []
+    before = ""
     for node in nodes:
         name = module_of(node)[1] or node
         kind, dot, label = name.partition(" ")[0].rpartition(".")
@@ -19941,7 +20263,8 @@ class ReviewAnswer(NamedTuple):
 
     def verdict(self, whole: bool) -> str:
         """Return the line that sums the review up."""
-        result, number = self.result, len(alike(self.shown(whole)))
+        result = self.result
+        number = len(alike(self.shown(whole)))
         text = counted(number, "finding") if number else "No findings"
         text += f" in {counted(result.checked - result.data_sources, 'resource')}"
         if result.data_sources:
@@ -20248,15 +20571,18 @@ def render_markdown(answer: ReviewAnswer, whole: bool) -> str:
           for each in sorted(changes, key=danger_of)), "\n</details>\n"),
         ("", (picture for stack, ways in answer.ways.items() for way in ways
               for picture in steps_pictured(names[stack], way)), "")]
-    text, left_out = f"**minigraph: {answer.verdict(whole)}**\n", 0
+    text = f"**minigraph: {answer.verdict(whole)}**\n"
+    left_out = 0
     for start, items, end in sections:
-        kept, room = "", MAX_COMMENT - len(text.encode())
+        kept = ""
+        room = MAX_COMMENT - len(text.encode())
         for item in items:
             item = visible(without_logins(item)).encode("utf-8", "backslashreplace").decode()
             if len(item.encode()) > room:
                 left_out += 1
             else:
-                kept, room = kept + item, room - len(item.encode())
+                kept = kept + item
+                room = room - len(item.encode())
         text += kept and start + kept + end
     if left_out:
         text += (f"\nLeft out to fit into a comment: {counted(left_out, 'item')}."
@@ -20531,7 +20857,8 @@ show();
 
 def module_pictures(drawn: Drawn, whole: bool) -> dict[str, str]:
     """Return the picture of a graph under "", and that of each module which a picture folds."""
-    found, pending = {}, [("", set(drawn.deps))]
+    found = {}
+    pending = [("", set(drawn.deps))]
     for module, nodes in pending:  # the list grows in the loop
         part = drawn._replace(deps=within(drawn.deps, nodes))
         part = part if whole else folded(part, [nodes])
@@ -20550,7 +20877,8 @@ def render_page(drawn: Drawn, order: Deps, changes: list[ToldChange], whole: boo
     for number, wave in enumerate(order_answer(Drawn(order)).document()["waves"], 1):
         for node in wave:
             address = re.sub(r" \([\w ]+\)\Z", "", node)  # without "(destroy)" and the like
-            block, change = causes.block_of(without_keys(address)), told.get(address)
+            block = causes.block_of(without_keys(address))
+            change = told.get(address)
             instances = drawn.facts.get("instances", {}).get(node, [])
             nodes[node] = present(
                 wave=number, block=drawn.actions and without_keys(address),
@@ -20677,7 +21005,8 @@ def status_text(run: Apply) -> str:
     if not run.tasks:
         return parts[0]
     started = {step: task.started for step, task in run.tasks.items()}
-    now, longest = time.monotonic(), min(started, key=started.__getitem__)
+    now = time.monotonic()
+    longest = min(started, key=started.__getitem__)
     parts.append(f"{len(started)} running, longest {longest} ({int(now - started[longest])}s)")
     waiting = [step for step, needs in run.graph.deps.items() if longest in needs]
     parts += [f"{step} waits for it" for step in waiting[:1]]
@@ -20695,7 +21024,8 @@ class View:
     """
 
     def __init__(self, log: bool = False) -> None:
-        self.log, self.color = log, not os.environ.get("NO_COLOR")
+        self.log = log
+        self.color = not os.environ.get("NO_COLOR")
         self.hidden: Callable[[str], str] = str  # takes out what must not be printed
         self.compact = False  # show only the first line of each warning
         self.steps: list[tuple[float, str]] = []  # time and text of each log line about a step
@@ -20810,7 +21140,8 @@ class Signals:
     TWICE = "\nTwo interrupts received. Exiting immediately. The next run will recover the state.\n"
 
     def __init__(self, stop: Stop) -> None:
-        self.stop, self.received = stop, 0
+        self.stop = stop
+        self.received = 0
         self.walking = False  # becomes True when steps start; until then, a signal raises an error
         self.file: Optional[StateFile] = None
         self.before: dict[int, Any] = {}
@@ -21049,7 +21380,8 @@ def lacks_workers(timings: Timings, best: float) -> bool:
 def render_timings(timings: Timings, remarks: Sequence[str] = (),
                    ending: Optional[Ending] = None) -> str:
     """Return the report on one apply, at most 80 columns wide. ``ending`` says how it failed."""
-    steps, chain = timings.steps, timings.chain
+    steps = timings.steps
+    chain = timings.chain
     lines = [f"Apply: {length_text(timings.total)} for {counted(len(steps), 'step')} "
              f"({length_text(timings.work)} of work, at most {max(timings.rows.values())} at once)",
              *remarks]
@@ -21094,7 +21426,8 @@ def bar_lines(timings: Timings, names: Sequence[str]) -> list[str]:
 
 def bar_of(timings: Timings, name: str) -> str:
     """Draw a step's timeline bar: waiting time (░), running time (█) and slack (·)."""
-    step, scale = timings.steps[name], BAR / (timings.total or 1.0)
+    step = timings.steps[name]
+    scale = BAR / (timings.total or 1.0)
     waited = timings.waited.get(name, 0.0)
     slack = 0.0 if name in timings.chain else timings.slack.get(name, 0.0)
     start = min(BAR - 1, int(step.start * scale))
@@ -21185,7 +21518,8 @@ class Setting(NamedTuple):
 
 def check_workspace(directory: str) -> None:
     """Raise an error if a non-default workspace is selected, because its state is elsewhere."""
-    name, how = selected_workspace(directory), "unset the environment variable TF_WORKSPACE"
+    name = selected_workspace(directory)
+    how = "unset the environment variable TF_WORKSPACE"
     if not os.environ.get("TF_WORKSPACE"):
         how = 'run "terraform workspace select default"'
     if name and name != "default":
@@ -21333,7 +21667,8 @@ def present_state(context: Setting, path: str = "") -> Optional[State]:
 
 def open_state(context: Setting, operation: str = "OperationTypeApply") -> StateFile:
     """Return the state file that a command writes, open and locked."""
-    options, path = context.options, context.output_path()
+    options = context.options
+    path = context.output_path()
     refuse_to_write(path)
 
     def waiting() -> None:
@@ -21367,7 +21702,8 @@ def start_elsewhere(context: Setting, file: StateFile) -> None:
 
 def backup_path(context: Setting, timed: bool = False) -> str:
     """Return the state's backup path, or "" if backups are off. ``timed`` adds a timestamp."""
-    given, state = context.options.get("backup"), context.output_path()
+    given = context.options.get("backup")
+    state = context.output_path()
     if given == "-":
         return ""
     seconds = int(time.time())
@@ -21621,7 +21957,9 @@ def asked_change(context: Setting) -> AskedChange:
 
 def read_planned(context: Setting) -> AskedChange:
     """Read the plan that -plan names."""
-    name, since, old = context.options["plan"], context.options["since"], None
+    name = context.options["plan"]
+    since = context.options["since"]
+    old = None
     if is_own_plan(context.path(name)):
         own = load_plan(context, name)
         plan = read_shown_plan(compact_json(plan_document(own)).encode(), name)._replace(notes=[])
@@ -21729,7 +22067,8 @@ def asked_graph(context: Setting, data: bool, needed: bool = True,
                  and not module_of(name)[1].startswith("module."))
     drawn = drawn._replace(notes=[HIDES] if status else [])
     if turned:
-        drawn, shown = turned_round(drawn), set(map(destroy_node, shown))
+        drawn = turned_round(drawn)
+        shown = set(map(destroy_node, shown))
     if not data:
         return drawn._replace(deps=deciding_edges(drawn.deps, shown), whole=drawn.deps), status
     # Drop self-edges. They occur when the inputs of a missing module refer to its own outputs.
@@ -21766,7 +22105,8 @@ def what_runs(context: Setting, root: ModuleInstance, nodes: set[str], drawn: Dr
 
 def instances_remark(root: ModuleInstance, off: int, unknown: Sequence[Unknown]) -> str:
     """Return the lines that say how many blocks are left out, and why others are in doubt."""
-    inputs, lines = root.inputs, []
+    inputs = root.inputs
+    lines = []
     sources = [*dict.fromkeys(given.source for name, given in inputs.variables.items()
                               if given.source and f"var.{name}" in root.config.blocks)]
     sources += [f"the workspace {inputs.workspace}"] if inputs.workspace else []
@@ -21877,7 +22217,8 @@ def show_place(context: Setting, drawn: Drawn, found: list[list[str]], name: str
 
 def touched_document(change: Comparison, full: bool = True) -> Document:
     """Return the touched stacks in waves, and apart from them the dependent and removed ones."""
-    new, below = change.new, stack_order(change.new)
+    new = change.new
+    below = stack_order(change.new)
     deps = contract(below.deps, below.deps.keys() - set(() if full else below.notes[EXCLUDED]))
     touched = {new.name(stack): touches[0] for stack, touches in change.touches.items()}
     found = order_answer(Drawn(deciding_edges(deps, touched.keys()))).document()["waves"]
@@ -21892,7 +22233,8 @@ def touched_document(change: Comparison, full: bool = True) -> Document:
 
 def note_on_touched(context: Setting, change: Comparison) -> int:
     """Print the new problems and the notes on the touched stacks, and return the exit status."""
-    below, names = stack_order(change.new), set(map(change.new.name, change.touches))
+    below = stack_order(change.new)
+    names = set(map(change.new.name, change.touches))
     errors = [item for item in placed(below.files.problems, below.files.sources)
               if item.spot and ".hcl" not in item.spot.file
               and path_in(change.new.top, item.spot.file) in change.changed]
@@ -21938,7 +22280,8 @@ FORMATS: dict[str, Callable[[Drawn], str]] = {
 def cmd_graph(context: Setting) -> int:
     """Print the graph of the dependencies: as DOT, SVG, HTML, Mermaid or JSON."""
     drawn, order, focus, status = drawn_part(context)
-    form, view = context.options["format"], context.view
+    form = context.options["format"]
+    view = context.view
     view.note(drawn.remark and f"{drawn.remark}\n")
     view.remarks(drawn.facts.get("notes", ()))
     text = page_of(context, drawn, order) if form == "html" else picture_of(context, drawn, focus)
@@ -21976,7 +22319,9 @@ def page_of(context: Setting, drawn: Drawn, order: Deps) -> str:
 
 def picture_of(context: Setting, drawn: Drawn, focus: list[set[str]]) -> str:
     """Return a graph in one of the FORMATS. Fold a large picture, and say so."""
-    form, note, deps = context.options["format"], context.view.note, drawn.deps
+    form = context.options["format"]
+    note = context.view.note
+    deps = drawn.deps
     if form in ("svg", "mermaid") and not context.options["full"]:
         small = folded(drawn, focus)
         if len(small.deps) < len(deps):
@@ -22015,7 +22360,8 @@ def objects_in_state(context: Setting) -> list[str]:
 
 def cmd_show(context: Setting) -> int:
     """Show the present state, or a given state file or saved plan."""
-    view, as_json = context.view, context.options["json"]
+    view = context.view
+    as_json = context.options["json"]
     path = context.path(*context.arguments) if context.arguments else context.state_path()
     if is_own_plan(path):
         plan = load_plan(context, context.arguments[0])
@@ -22039,7 +22385,8 @@ def cmd_show(context: Setting) -> int:
 
 def cmd_output(context: Setting) -> int:
     """Show the outputs, or the value of one."""
-    view, options = context.view, context.options
+    view = context.view
+    options = context.options
     outputs = (present_state(context) or State()).outputs
     if options["raw"] and (options["json"] or not context.arguments):
         raise MinigraphError("-raw can print only a single output",
@@ -22146,7 +22493,8 @@ def show_plan(view: View, plan: Plan) -> None:
 
 def cmd_plan(context: Setting) -> int:
     """Show what apply would do."""
-    view, out = context.view, context.options["out"]
+    view = context.view
+    out = context.options["out"]
     options = plan_options(context)
     if out:
         refuse_output_path(context, out, (*OWN_PLANS, b"PK"))  # terraform plans are ZIPs ("PK")
@@ -22176,7 +22524,9 @@ def cmd_destroy(context: Setting) -> int:
 
 def carry_out(context: Setting, operation: str) -> int:
     """Run a new or a saved plan and show the result. ``operation`` is "apply" or "destroy"."""
-    view, stop, options = context.view, Stop(), plan_options(context)
+    view = context.view
+    stop = Stop()
+    options = plan_options(context)
     if not context.options["auto-approve"]:
         raise MinigraphError(
             "-auto-approve=false is not supported",
@@ -22216,7 +22566,8 @@ def keep_times(path: str, lines: list[tuple[float, str]]) -> None:
 
 def show_end(view: View, run: Apply, operation: str) -> int:
     """Show a run's counts and outputs, or what failed. Return the exit status."""
-    failed, outputs = bool(run.errors or run.stop.event.is_set()), run.state.outputs
+    failed = bool(run.errors or run.stop.event.is_set())
+    outputs = run.state.outputs
     counts = (run.counts["create"], run.counts["update"], run.counts["delete"])
     if failed:
         show_failure(view, run)
@@ -22232,7 +22583,8 @@ def show_end(view: View, run: Apply, operation: str) -> int:
 
 def show_failure(view: View, run: Apply) -> None:
     """Summarize the steps of a failed or interrupted run, then show the errors."""
-    walked, steps = run.walked, run.graph.steps.keys()
+    walked = run.walked
+    steps = run.graph.steps.keys()
     skipped = {step: walked.skipped[step] for step in sorted(steps & walked.skipped)}
     ends: Document = {
         "completed": sorted(steps & walked.completed), "failed": sorted(steps & walked.failed),
@@ -22353,7 +22705,9 @@ def cmd_timings(context: Setting) -> int:
 
     LOG is a file, or "-" for stdin. The default is minigraph's last apply log.
     """
-    view, options, log = context.view, context.options, asked_log(context)
+    view = context.view
+    options = context.options
+    log = asked_log(context)
     planned = planned_configuration(load_config(context.directory), tool_of(log))
     hidden = [module for module in planned.causes.missing if re.search(f"{module}[.[]", log)]
     if hidden:  # without these modules' files, the dependency graph is incomplete
@@ -22371,7 +22725,8 @@ def cmd_timings(context: Setting) -> int:
 
 def asked_directories(context: Setting) -> Checked:
     """Return the stacks in the directories that the command line names."""
-    found, units = Checked([], []), []
+    found = Checked([], [])
+    units = []
     paths = [context.path(name) or "." for name in context.arguments or [""]]
     for path in paths:
         if not os.path.exists(path):
@@ -22467,7 +22822,8 @@ def asked_comparisons(context: Setting) -> list[Comparison]:
     pre-commit names neither deleted files nor the stacks that use a changed module. So a hook
     compares all stacks, and of the files that it is given only those that none of them uses.
     """
-    since, is_hook = context.options["since"], bool(os.environ.get("PRE_COMMIT"))
+    since = context.options["since"]
+    is_hook = bool(os.environ.get("PRE_COMMIT"))
     new = INDEX if is_hook else WORK_TREE
     if since == "HEAD" and os.environ.get("PRE_COMMIT_FROM_REF"):  # pre-commit checks a range
         new = os.environ.get("PRE_COMMIT_TO_REF") or "HEAD"
@@ -22489,9 +22845,12 @@ def asked_comparisons(context: Setting) -> list[Comparison]:
 
 def review_changes(context: Setting) -> ReviewAnswer:
     """Review what has changed since a revision, in the stacks that the change touches."""
-    comparisons, here = asked_comparisons(context), Snapshot(context.directory)
+    comparisons = asked_comparisons(context)
+    here = Snapshot(context.directory)
     pairs: dict[str, StackPair] = {}
-    left_out, problems, ends = [], [], []
+    left_out = []
+    problems = []
+    ends = []
     for change in comparisons:
         if not (change.new.stacks or change.new.directories or change.changed
                 or os.environ.get("PRE_COMMIT")):
@@ -22523,7 +22882,8 @@ def cmd_review(context: Setting) -> int:
     With -since or -plan, also show what that change destroys or replaces.
     To silence a block's findings, put "# minigraph:ignore REASON" above it.
     """
-    options, whole = context.options, context.options["all"]
+    options = context.options
+    whole = context.options["all"]
     question = review_changes if options["since"] else review_files
     answer = review_plan(context) if options["plan"] else question(context)
     context.view.diagnostics(answer.result.problems)
@@ -22570,7 +22930,8 @@ class DiffAnswer(NamedTuple):
 def stack_diff(pair: StackPair, since: str, whole: bool,
                not_compared: Sequence[NotCompared]) -> DiffAnswer:
     """Return the difference between two revisions of a stack."""
-    earlier, causes = reading_errors(pair.old), shared_graph(pair.new)[1]
+    earlier = reading_errors(pair.old)
+    causes = shared_graph(pair.new)[1]
     is_there = pair.new.sources and not is_unreadable(pair.new)
     order = order_change(pair.old if is_there else pair.new, pair.new)
     findings = [each for each in merged_reviews([(pair.directory, pair.review)]).findings
@@ -22655,7 +23016,9 @@ def asked_causes(context: Setting) -> Question:
                         lambda edge: rules(*edge))
     below = stacks_below(context.directory, context.variables)
     if below:
-        config, deps, causes = below.files, below.deps, below.causes
+        config = below.files
+        deps = below.deps
+        causes = below.causes
         named = set().union(*(named_nodes(name, deps) for name in context.arguments))
         # Only a loop that holds all the stacks in question keeps us from answering.
         asked = [node for members in tangles(deps) if named <= set(members) for node in members]
@@ -22707,20 +23070,23 @@ def switch_lines(node: str, switch: Term) -> list[str]:
     state = {"count": "0", "for_each": "empty", "enabled": "false"}[switch.path[-1]]
     lines = [f"{node} is switched off: {whose} {switch.path[-1]} is {state} ({switch.place})."]
     for term in deciding_terms(switch):
-        value, name = term.value, term.name + steps_text(term.steps)
+        value = term.value
+        name = term.name + steps_text(term.steps)
         if term.node.kind == "reference":
             name = term.node.text
         elif term.block is switch.block:
             continue
         if holds_secret([value, switch.value]):
-            value, name = Sensitive(value), without_keys(term.module.address_of(term.block))
+            value = Sensitive(value)
+            name = without_keys(term.module.address_of(term.block))
         lines.append(f"  {name} is {shown_text(value, name)} ({term.place})")
     return [*dict.fromkeys(lines)][:1 + MOST_NOTES]
 
 
 def doubt_lines(node: str, switch: Term, value: Unknown) -> list[str]:
     """Return why the instances of a block are not known, with the way to the unknown value."""
-    origin, delay = value.origin, value.origin.delay
+    origin = value.origin
+    delay = value.origin.delay
     lines = [f"{node} cannot be planned until {origin.resource} exists:" if origin.resource
              else f"The files do not tell which instances {node} has:"]
     lines += [f"  {term._replace(within=()).name} uses {term.node.value.text} ({term.place})"
@@ -22742,7 +23108,8 @@ def open_between(context: Setting, question: Question, first: set[str],
     possible = {node: set(found) for node, found in deps.items()}
     for end in question.causes.open:
         possible[end.node] |= end.possible
-    before, after = first | reachable(deps, *first), second | reachable(invert(possible), *second)
+    before = first | reachable(deps, *first)
+    after = second | reachable(invert(possible), *second)
     return [end for end in dict.fromkeys(question.causes.open)
             if end.node in before - second and (end.possible - deps[end.node]) & after]
 
@@ -22869,26 +23236,35 @@ def paths_answer(context: Setting, question: Question, first: set[str],
     unknown = {beyond[edge] for path in edges for edge in path if edge in beyond}
     modules = {doubtful[edge] for path in paths + back for edge in zip(path, path[1:])
                if edge in doubtful}
-    answer, texts, status = "waits", [], 0
+    answer = "waits"
+    texts = []
+    status = 0
     ends = [] if paths else open_between(context, question, first, second)
     if ends:
-        answer, status, edges = "not known", 2, []
+        answer = "not known"
+        status = 2
+        edges = []
         texts = ["The files do not tell. It depends on:\n"
                  + "\n".join(f"  {end.node}: {end.text}" for end in ends), BRING_VALUES]
     elif paths and back and modules and (unknown or modules.intersection(paths[0], back[0])):
-        answer, status = "refer to each other", 2
+        answer = "refer to each other"
+        status = 2
         edges += [list(zip(path, path[1:])) for path in back]
         texts = ["They refer to each other:",
                  wrapped(f"Not here yet: {some(sorted(modules))}. {AFTER_INIT}")]
     elif unknown:
-        answer, status = "likely" if paths else "likely the other way round", 2 if paths else 1
+        answer = "likely" if paths else "likely the other way round"
+        status = 2 if paths else 1
         texts = ["Likely, but not certain:" if paths else "Likely it is the other way round:",
                  wrapped(f"Only the files of {some(sorted(unknown))} can confirm it."
                          f" {BRING_MODULES}") if question.root else BRING_VALUES]
     elif back and not paths:
-        answer, texts, status = "other way round", ["It is the other way round:"], 1
+        answer = "other way round"
+        texts = ["It is the other way round:"]
+        status = 1
     elif not paths:
-        answer, status = "neither", 1
+        answer = "neither"
+        status = 1
         texts = [apart]
     existence = instance_lines(question, first) + instance_lines(question, second)
     return WhyAnswer(answer, status, edges, [*texts[:1], *edges, *texts[1:], "\n".join(existence)],
@@ -22922,7 +23298,8 @@ class Validated(NamedTuple):
 def validation_of(asked: Checked, here: str) -> Validated:
     """Check each stack. The files of all but the one in ``here`` are named with their directory."""
     notes: list[str] = []
-    found, faulty = asked.problems, 0
+    found = asked.problems
+    faulty = 0
     for directory, load in asked.stacks:
         try:
             config = load()
@@ -23172,7 +23549,8 @@ def read_options(name: str, words: Sequence[str]) -> tuple[Document, list[str]]:
             raise MinigraphError(f"minigraph {name} has no option -{option}.{hint}", advice)
         if option == "plan" and options[option]:
             raise MinigraphError("-plan is given twice", "Ask about one plan at a time.")
-        default, read = known[option].default, known[option].read
+        default = known[option].default
+        read = known[option].read
         try:
             if not equals:  # the next word is the value, unless the option is a boolean flag
                 text = "true" if isinstance(default, bool) else next(rest)
@@ -23203,7 +23581,8 @@ def words_in_environment(name: str) -> list[str]:
 
 def count_arguments(name: str, arguments: list[str]) -> None:
     """Reject too few or too many arguments. The ``version`` command ignores extra ones."""
-    shown, hint = COMMANDS[name].arguments, f'Run "minigraph {name} -help" for usage.'
+    shown = COMMANDS[name].arguments
+    hint = f'Run "minigraph {name} -help" for usage.'
     if shown and not shown.startswith("[") and not arguments:
         raise MinigraphError(f"minigraph {name} needs {shown}", hint)
     most = len(shown.split())
@@ -23213,7 +23592,8 @@ def count_arguments(name: str, arguments: list[str]) -> None:
 
 def run_command(argv: Sequence[str]) -> int:
     """Run the command in ``argv`` and return its exit status. Show errors that the user can fix."""
-    words, directory = list(argv), ""
+    words = list(argv)
+    directory = ""
     if len(words) > 2 and words[0].lstrip("-") == "chdir" != words[0]:
         words[:2] = [f"-chdir={words[1]}"]
     for word in [word for word in words if re.match("--?chdir=", word)][:1]:
