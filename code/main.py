@@ -75,9 +75,11 @@ import time
 from collections import Counter, namedtuple
 from contextlib import ExitStack, suppress
 from decimal import Context, Decimal
-from functools import partial
+from functools import cached_property, partial
 from heapq import heapify, heappop, heappush
 from json.encoder import encode_basestring  # writes a string as JSON and keeps non-ASCII characters
+from os.path import (abspath, basename, commonprefix, dirname, isdir, isfile, normpath, realpath,
+                     relpath)
 from typing import (TYPE_CHECKING, AbstractSet, Any, BinaryIO, Callable, Collection, Iterable,
                     Iterator, Mapping, Optional, Sequence, TypeVar, Union, cast)
 
@@ -135,11 +137,21 @@ MAX_BACKTRACKING = 200_000_000  # the ways in which a regular expression could s
 # --- names, values, errors ------------------------------------------------------------
 # "local_file.a" needs "local.dir"  ->  Deps {"local_file.a": {"local.dir"}, "local.dir": set()}
 
-Deps = dict[str, set[str]]  # a graph: maps each address to the addresses that it needs
+Nodes = list[str]  # addresses of blocks, steps or stacks
+NodeSet = set[str]
+NodeMap = dict[str, str]  # maps each node to one other
+Deps = dict[str, NodeSet]  # a graph: maps each address to the addresses that it needs
 # A value is None, a bool, int, Decimal, str (a template), list, dict, Map, Typed or Unknown.
 Value = Any
+Values = list[Value]
 Document = dict[str, Value]  # a JSON object
+AttributeNames = set[str]
 Path = tuple[Any, ...]  # keys that lead to a part of a value: ("keepers", "a") or ("input", 0)
+Paths = tuple[Path, ...]
+Lines = list[str]  # text for people, without line ends
+FileNames = list[str]  # of files or directories
+FileSet = set[str]
+FileTexts = dict[str, str]  # the text of each file, by its name
 
 
 class Spot(NamedTuple):
@@ -171,6 +183,9 @@ class Diagnostic(NamedTuple):
     address: str = ""  # the block at fault, printed on a line such as "with aws_vpc.main,"
     severity: str = "error"
     rows: int = 0  # how many lines at the start of ``detail`` form a list, so they are not wrapped
+
+
+Diagnostics = list[Diagnostic]
 
 
 class MinigraphError(Exception):
@@ -288,7 +303,7 @@ def pairs_in(table: str) -> dict[str, str]:
 
 def path_in(directory: str, *names: str) -> str:
     """Return the path that names lead to from a directory, without "." and "x/.." in it."""
-    return os.path.normpath(os.path.join(directory, *names))
+    return normpath(os.path.join(directory, *names))
 
 
 def present(**pairs: Value) -> Document:
@@ -1193,7 +1208,7 @@ def read_address(written: str) -> Address:
     """Read an address in any of its spellings, such as a.b.0, a.b[ "x" ] or ${a.b[each.key]}."""
     text = bare_text(written) if written.startswith("${") else written
     levels: list[list[str]] = [[]]
-    keys: list[Value] = [None]
+    keys: Values = [None]
     position = 0
     with suppress(SyntaxProblem):
         while step := ADDRESS_STEP.search(text, position):
@@ -1232,6 +1247,7 @@ class WrittenBody(dict[str, Any]):
         self[name] = value
         self.spots[name] = spot
         return self
+
 
 class WrittenList(list[Any]):
     """A parsed list that remembers where each element is in the file."""
@@ -1581,7 +1597,7 @@ def place_of(spot: Spot, text: str) -> Place:
     return Place(spot.file, number, offset - start + 1, source, byte)
 
 
-def placed(diagnostics: Iterable[Diagnostic], sources: dict[str, str]) -> list[Diagnostic]:
+def placed(diagnostics: Iterable[Diagnostic], sources: FileTexts) -> Diagnostics:
     """Add a line and column to each diagnostic, drop duplicates, and sort by file and line."""
     found: dict[Diagnostic, None] = {}
     for diagnostic in diagnostics:
@@ -1687,7 +1703,7 @@ def wrong(block: Block, path: Path, summary: str, detail: str) -> Diagnostic:
 class Config:
     """The configuration of one directory: its blocks, their references, and any errors."""
 
-    def __init__(self, sources: dict[str, str]) -> None:
+    def __init__(self, sources: FileTexts) -> None:
         self.sources = sources  # maps each file name to the file's text; shared by all modules
         self.blocks: dict[str, Block] = {}
         self.uses: dict[str, list[Use]] = {}  # the references of each block
@@ -1695,7 +1711,7 @@ class Config:
         self.modules: dict[str, Optional["Config"]] = {}  # a module with missing files maps to None
         self.others: list[Block] = []  # unnamed blocks: terraform, import, moved, removed
         self.expressions: list[tuple[Block, Path]] = []  # templates that minigraph cannot evaluate
-        self.problems: list[Diagnostic] = []
+        self.problems: Diagnostics = []
         self.incomplete = False  # whether blocks may be missing because a file is unreadable
         self.handed: set[str] = set()  # provider configurations that callers pass to this module
         self.unfetched: set[Optional[Spot]] = set()  # the sources that lie in an empty submodule
@@ -1724,15 +1740,15 @@ class Disk:
 
     def real(self, path: str) -> str:
         """Return a full path without links."""
-        return os.path.realpath(path)
+        return realpath(path)
 
     def is_file(self, path: str) -> bool:
         """Return whether a path leads to a regular file."""
-        return os.path.isfile(path)
+        return isfile(path)
 
     def is_directory(self, path: str) -> bool:
         """Return whether a path leads to a directory."""
-        return os.path.isdir(path)
+        return isdir(path)
 
     def exists(self, path: str) -> bool:
         """Return whether a path leads to a file or a directory."""
@@ -1748,7 +1764,7 @@ class Disk:
     def listing(self, directory: str) -> dict[str, bool]:
         """Map each name in a directory to whether it leads to a directory."""
         with suppress(FileNotFoundError, NotADirectoryError), os.scandir(directory) as entries:
-            return {each.name: os.path.isdir(each) if each.is_symlink() else each.is_dir()
+            return {each.name: isdir(each) if each.is_symlink() else each.is_dir()
                     for each in entries}
         return {}
 
@@ -1756,7 +1772,7 @@ class Disk:
         """Return whether the last part of a path is a symbolic link."""
         return os.path.islink(path)
 
-    def walk(self, top: str) -> Iterator[tuple[str, list[str], list[str]]]:
+    def walk(self, top: str) -> Iterator[tuple[str, FileNames, FileNames]]:
         """Yield what os.walk() would, in the order of the names."""
         pending = [top]
         while pending:
@@ -1772,7 +1788,7 @@ class Disk:
 DISK = Disk()
 
 
-def configuration_files(directory: str, disk: Disk = DISK) -> list[str]:
+def configuration_files(directory: str, disk: Disk = DISK) -> FileNames:
     """Return the names of the configuration files in reading order: override files come last."""
     try:
         found = {name for name, is_directory in disk.listing(directory).items() if not is_directory}
@@ -1800,7 +1816,7 @@ def read_bytes(path: str) -> bytes:
 
 def is_waiting(path: str) -> bool:
     """Return whether a file is a fifo, a socket or a device, so that reading it may never end."""
-    return os.path.exists(path) and not (os.path.isfile(path) or os.path.isdir(path))
+    return os.path.exists(path) and not (isfile(path) or isdir(path))
 
 
 def reason_of(error: Exception) -> str:
@@ -1821,7 +1837,7 @@ def decoded_text(data: bytes) -> str:
     return data.decode(encoding_of(data), "replace").removeprefix("\ufeff")
 
 
-def read_directory(disk: Disk, directory: str, config: Config, shown: str) -> dict[str, str]:
+def read_directory(disk: Disk, directory: str, config: Config, shown: str) -> FileTexts:
     """Map each configuration file's name to its text, and report unreadable files."""
     texts = {}
     for name in configuration_files(directory, disk):
@@ -1887,7 +1903,7 @@ def parsed_file(text: str, file: str) -> Value:
     return read_native(text, file)
 
 
-def declare_files(config: Config, texts: dict[str, str], shown: str) -> None:
+def declare_files(config: Config, texts: FileTexts, shown: str) -> None:
     """Parse the files and add their blocks. ``shown`` is the directory's name in messages."""
     for name, text in texts.items():
         file = os.path.join(shown, name)
@@ -1906,7 +1922,7 @@ def declare_files(config: Config, texts: dict[str, str], shown: str) -> None:
             config.incomplete = True
 
 
-def read_files(config: Config, texts: dict[str, str], shown: str) -> None:
+def read_files(config: Config, texts: FileTexts, shown: str) -> None:
     """Add the blocks that the files of a directory declare, and the references in them."""
     declare_files(config, texts, shown)
     for block in [*config.blocks.values(), *config.of_kind("import")]:
@@ -2391,7 +2407,7 @@ def sample_of(value: Value) -> Value:
     return value.sample if isinstance(value, (Unknown, Null)) else value
 
 
-def leaves_of(value: Value) -> list[Value]:
+def leaves_of(value: Value) -> Values:
     """Return all that a value holds except for collections. A mark comes before what it wraps."""
     found = []
     pending = [value]
@@ -2580,7 +2596,7 @@ def without_credentials(text: str) -> str:
                   without_logins(text))
 
 
-def secret_entries(value: Value) -> list[Value]:
+def secret_entries(value: Value) -> Values:
     """Return each x in a value that stands as in { name = "DB_PASSWORD", value = x }."""
     found = []
     pending = [value]
@@ -2773,7 +2789,7 @@ def type_outline(kind: Value) -> Value:
     return None if kind is ANY else type(kind)
 
 
-def set_of(items: list[Value], kind: Value) -> Value:
+def set_of(items: Values, kind: Value) -> Value:
     """Return a set. An unknown element may equal another one, so it makes the set unknown."""
     if holds_secret(items):
         return Sensitive(set_of(wholly_unmarked(items), kind))
@@ -2863,8 +2879,8 @@ class MissingElement(InvalidValue):
         self.text = text
         self.trail = []
 
-    @functools.cached_property
-    def diagnostics(self) -> list[Diagnostic]:  # type: ignore[override]
+    @cached_property
+    def diagnostics(self) -> Diagnostics:  # type: ignore[override]
         """The error, with a similar key if there is one."""
         hint = did_you_mean(str(self.key), as_map(self.collection))
         return [Diagnostic("Unsupported attribute", f"{self.text} does not exist: there is no"
@@ -3017,7 +3033,7 @@ def single_letters(text: str) -> str:
 
 def formatted(pattern: str, *values: Value) -> Value:
     """Return the result of format()."""
-    pieces: list[Value] = []
+    pieces: Values = []
     position = used = 0
     for match in re.finditer(r"(?s)[^%]+|%%|%([-+0]*)(\d*)(\.\d+)?(?:\[(\d+)\])?(.?)", pattern):
         flags, width, precision, index, verb = match.groups()
@@ -3224,7 +3240,7 @@ class YamlReader:
         start = self.at
         margin = self.margin()
         is_inline &= "\n" not in self.text[start:self.at]  # then no list or mapping can begin here
-        items: list[Value] = []
+        items: Values = []
         members: Document = {}
         if not is_inline and margin >= 0:
             while self.margin() == margin and (  # a list may be level with its key
@@ -3273,7 +3289,7 @@ class YamlReader:
         if scalar := self.take(rf"(!!\w+ +)?({YAML_QUOTED}|{YAML_START}{plain})"):
             return yaml_text(scalar[2], scalar[1])
         opening = self.take(r"[\[{]")
-        items: list[Value] = []
+        items: Values = []
         members: Document = {}
         while opening and self.take(YAML_BLANKS):
             if self.take(re.escape(CLOSING[opening[0]])):
@@ -3426,7 +3442,7 @@ def checked_arguments(function: Function, values: Sequence[Value]) -> Iterator[V
         yield value
 
 
-def without_nulls(items: Iterable[Value]) -> list[Value]:
+def without_nulls(items: Iterable[Value]) -> Values:
     """Return the elements of a list, or raise InvalidValue if one is null."""
     found = list(items)
     require(all(unmarked(item) is not None for item in found), "a list without null")
@@ -3798,7 +3814,7 @@ FUNCTIONS = functions_from({
     "base64decode(string) -> string": decoded_base64,
     "base64encode(string) -> string": partial(encoded_bytes, "base64"),
     "basename(string) -> string":
-        lambda path: os.path.basename(path.rstrip("/")) or path[:1] or ".",
+        lambda path: basename(path.rstrip("/")) or path[:1] or ".",
     "ceil(number) -> number": math.ceil,
     "chomp(string) -> string": lambda text: text.rstrip("\r\n"),
     "chunklist(list whole) -> list, outline": in_chunks,
@@ -3815,7 +3831,7 @@ FUNCTIONS = functions_from({
     "contains(value nullable) -> bool, outline": has_element,
     "csvdecode(string) -> list": decode_csv,
     "dirname(string) -> string":
-        lambda path: os.path.normpath(os.path.dirname(path)).replace("//", "/"),
+        lambda path: normpath(dirname(path)).replace("//", "/"),
     "distinct(list) -> list":
         lambda items: collection_like(items, {identity_of(item): item for item in items}.values()),
     "element(sequence whole) -> value, outline": element_at,
@@ -3891,9 +3907,9 @@ SEEING_MORE = {"alltrue", "anytrue", "contains", "keys", "matchkeys", "reverse",
 def found_above(directory: str, name: str) -> str:
     """Find ``name`` in a directory or its parents. Return its path, or "" if it is not found."""
     while not os.path.exists(os.path.join(directory, name)):
-        if directory == os.path.dirname(directory):
+        if directory == dirname(directory):
             return ""
-        directory = os.path.dirname(directory)
+        directory = dirname(directory)
     return os.path.join(directory, name)
 
 
@@ -3902,24 +3918,24 @@ class Files:
 
     def __init__(self, directory: str, top: str = "", disk: Disk = DISK) -> None:
         self.disk = disk
-        self.directory = os.path.abspath(directory)  # where relative paths begin
-        self.top = os.path.dirname(found_above(self.directory, ".git")) or top or self.directory
+        self.directory = abspath(directory)  # where relative paths begin
+        self.top = dirname(found_above(self.directory, ".git")) or top or self.directory
         self.roots = {self.top}
         self.overlay = ""  # the directory of a unit, whose files Terragrunt copies over these
-        self.made: list[str] = []  # the files that Terragrunt generates here
-        self.asked: set[str] = set()  # the files and directories that expressions have named
+        self.made: FileNames = []  # the files that Terragrunt generates here
+        self.asked: FileSet = set()  # the files and directories that expressions have named
 
     def path(self, name: str) -> str:
         """Return where a file really is, if it may be read."""
         written = os.path.join(self.directory, name)
-        inside = os.path.relpath(written, self.directory)
+        inside = relpath(written, self.directory)
         above = os.path.join(self.overlay, inside) if self.overlay and inside[:2] != ".." else ""
         if above and self.disk.is_directory(above) and self.disk.is_directory(written) or any(
-                inside == "." or is_inside(os.path.normpath(each), inside) for each in self.made):
+                inside == "." or is_inside(normpath(each), inside) for each in self.made):
             raise NotComputed
         written = above if above and self.disk.exists(above) else written
         path = self.disk.real(written)
-        self.asked.update((os.path.normpath(written), path))
+        self.asked.update((normpath(written), path))
         if name.startswith("~") or ".git" in path.split(os.sep) or is_waiting(path) or not any(
                 is_inside(path, self.disk.real(root)) for root in self.roots):
             raise NotComputed
@@ -3947,7 +3963,7 @@ class Files:
 
     def matching(self, directory: str, pattern: str) -> Value:
         """Return the result of fileset()."""
-        fixed = os.path.dirname(re.split(r"[*?\[{]", pattern)[0])
+        fixed = dirname(re.split(r"[*?\[{]", pattern)[0])
         rest = pattern[len(fixed):].lstrip("/")
         found = []
         start = self.path(f"{directory or '.'}/{fixed}")
@@ -3964,7 +3980,7 @@ class Files:
             if any(self.disk.is_link(os.path.join(place, name)) for name in below):
                 raise NotComputed
             base = os.path.join(self.directory, directory)
-            found += [os.path.relpath(f"{base}/{fixed}{inside}/{name}", base) for name in names
+            found += [relpath(f"{base}/{fixed}{inside}/{name}", base) for name in names
                       if re.fullmatch(form, f"{inside}/{name}"[1:])
                       and self.disk.is_file(os.path.join(place, name))]
         return SetValue(sorted(found))
@@ -4116,13 +4132,13 @@ class Evaluator:
 
     def __init__(self, cwd: str = "", work: Optional[Work] = None) -> None:
         self.values: Document = {}  # values by address; a missing address counts as unknown
-        self.marks: dict[str, tuple[Path, ...]] = {}  # address -> the sensitive parts of its value
+        self.marks: dict[str, Paths] = {}  # address -> the sensitive parts of its value
         self.known_before: Document = {
             "module": ".", "root": ".", "cwd": cwd, "workspace": "default"}
         self.work = work or Work()
         self.functions: dict[str, Function] = {}  # functions besides those in FUNCTIONS
 
-    def learn(self, address: str, value: Value, sensitive: tuple[Path, ...]) -> None:
+    def learn(self, address: str, value: Value, sensitive: Paths) -> None:
         """Store the value of an address, for the expressions that refer to it."""
         self.values[address] = value
         if sensitive:
@@ -4205,11 +4221,11 @@ class Evaluator:
         work.saw_secret = outside
         return Sensitive(inner) if is_secret else value
 
-    def ingredients(self, tree: Expression, bound: Bound) -> list[Value]:
+    def ingredients(self, tree: Expression, bound: Bound) -> Values:
         """Return all that decides a value which we cannot compute: its form, inputs and files."""
         def checksum(path: Expression) -> Value:
             return self.apply("filesha1", [self.operand(path, bound)])
-        found: list[Value] = []
+        found: Values = []
         variables: list[str] = []  # those of a "for" count by their position, not by their name
         for node in nodes_in(tree):
             value = node.value if node.kind in ("literal", "call", "operator") else None
@@ -4485,7 +4501,7 @@ class Evaluator:
         require(node.value == "can", "an argument that succeeds")
         return False
 
-    def apply(self, name: str, values: list[Value]) -> Value:
+    def apply(self, name: str, values: Values) -> Value:
         """Call a function. The result is unknown if too little is known of its arguments."""
         function = self.functions.get(name) or FUNCTIONS.get(name)
         if name in ("templatefile", "templatestring"):
@@ -4518,7 +4534,7 @@ class Evaluator:
             error.origin = Origin(where, f"is broken, so {name}() fails")
             raise
         if name in ("file", "templatefile") and isinstance(found, str) and not self.work.saw_secret:
-            self.work.files[composed(found)] = os.path.normpath(values[0])
+            self.work.files[composed(found)] = normpath(values[0])
         if isinstance(found, str):
             check_size(len(found))
             self.work.go_through(found)
@@ -4534,7 +4550,7 @@ class Evaluator:
         return self.compute(tree, variables)
 
 
-def object_of(keys: list[Value], values: list[Value]) -> Value:
+def object_of(keys: Values, values: Values) -> Value:
     """Return an object. It is unknown or sensitive if one of its keys is."""
     if all(isinstance(key, str) for key in keys):
         return dict(sorted(dict(zip(keys, values)).items()))
@@ -4570,6 +4586,7 @@ def either_of(holds: Unknown, one: Value, other: Value) -> Value:
 # --- inputs ---------------------------------------------------------------------------
 # TF_VAR_zones=2 minigraph order -var=zones=3  ->  Inputs.variables {"zones": Given("3", "-var")}
 
+VariableOptions = Sequence[tuple[str, str]]  # as in [("var", "a=1"), ("var-file", "prod.tfvars")]
 VARIABLE_FILE = lazy_pattern(r"(?!.*(example|sample|template)\.).*\.tfvars(\.json)?")
 READ_ALWAYS = lazy_pattern(r"terraform\.tfvars(\.json)?|.*\.auto\.tfvars(\.json)?")
 NOT_GIVEN = "has no value: pass it with -var or -var-file"
@@ -4636,21 +4653,21 @@ class Inputs:
         self.variables: dict[str, Given] = {}
         self.others: Optional[Origin] = None  # set if any other variable may have a value too
         self.workspace = selected_workspace(directory)
-        self.sources: dict[str, str] = {}  # the text of each file of variables
-        self.unchosen: list[str] = []  # the files that only a -var-file would bring in
+        self.sources: FileTexts = {}  # the text of each file of variables
+        self.unchosen: FileNames = []  # the files that only a -var-file would bring in
         self.releases: Document = {}  # the source and version of each remote module, by its key
         self.installed: Document = {}  # those that init has fetched, if it ran on another revision
         self.chosen = {"-var"}  # the sources that the command line names
-        self.problems: list[Diagnostic] = []
+        self.problems: Diagnostics = []
         self.objects: Mapping[str, Document] = {}  # the attributes of objects, if a plan has them
-        self.generated: dict[str, str] = {}  # the files that Terragrunt adds to the root module
+        self.generated: FileTexts = {}  # the files that Terragrunt adds to the root module
 
     def give_up(self, reason: str) -> None:
         """Note that something which we cannot read may set any variable."""
         self.variables = {}
         self.others = Origin("", reason)
 
-    def add_usual(self, options: Sequence[tuple[str, str]] = ()) -> "Inputs":
+    def add_usual(self, options: VariableOptions = ()) -> "Inputs":
         """Add the environment, the files that are always read, and then -var and -var-file."""
         for name, text in os.environ.items():
             if name.startswith("TF_VAR_"):
@@ -4661,10 +4678,10 @@ class Inputs:
         for name in self.disk.listing(self.files.directory) if self.files.overlay else ():
             if READ_ALWAYS.fullmatch(name):  # it is in the module of a unit
                 path = os.path.join(self.files.directory, name)
-                paths.setdefault(name, os.path.relpath(path, self.directory))
+                paths.setdefault(name, relpath(path, self.directory))
         for name in sorted(paths, key=lambda name: (".auto." in name, name)):
             self.add_file(paths[name])
-        above = os.path.dirname(os.path.abspath(self.directory))
+        above = dirname(abspath(self.directory))
         shared = [os.path.join("..", name) for name in self.disk.listing(above)
                   if ".tfvars" in name] if is_inside(above, self.files.top) else []
         names += sorted(shared) if shared and not configuration_files(above, self.disk) else []
@@ -4696,7 +4713,7 @@ class Inputs:
     def add_file(self, name: str) -> None:
         """Add a file of variables. An error never quotes it, because it may hold secrets."""
         path = os.path.join(self.directory, name)
-        self.files.asked.add(os.path.abspath(path))
+        self.files.asked.add(abspath(path))
         is_only_here = name in self.chosen and not self.disk.exists(path)
         body, text, problem = read_settings(DISK if is_only_here else self.disk, path)
         self.sources[name] = text
@@ -4729,13 +4746,13 @@ def selected_workspace(directory: str) -> str:
     """Return the name of the workspace that is selected, or "" if none is."""
     file = os.path.join(directory, os.environ.get("TF_DATA_DIR") or ".terraform", "environment")
     name = os.environ.get("TF_WORKSPACE", "")
-    if name or not os.path.isfile(file):
+    if name or not isfile(file):
         return name
     return read_bytes(file).decode("utf-8", "replace").strip()
 
 
 def variable_files(disk: Disk, directory: str,
-                   endings: tuple[str, ...] = (".tfvars", ".tfvars.json")) -> list[str]:
+                   endings: tuple[str, ...] = (".tfvars", ".tfvars.json")) -> FileNames:
     """Return the .tfvars files of a stack, also in folders like env/ that are not stacks."""
     found = []
     for place, below, names in disk.walk(directory):
@@ -4829,7 +4846,7 @@ SURELY_COMPUTED = (
 KNOWN_EARLY = ("time_static.", "time_offset.", "time_rotating.")  # their id can be in the plan
 
 
-def argument_names(body: Body) -> set[str]:
+def argument_names(body: Body) -> AttributeNames:
     """Return the names of a block's arguments and inner blocks, dynamic ones too."""
     return {*body, *(found.labels[0] for found in nested_blocks(body, "dynamic", 1))}
 
@@ -4847,7 +4864,7 @@ def is_under(path: Path, others: Collection[Path]) -> bool:
     return any(path[:size] in others for size in range(len(path) + 1))
 
 
-def ignored_arguments(body: Body) -> set[str]:
+def ignored_arguments(body: Body) -> AttributeNames:
     """Return the arguments of which ignore_changes names the whole or a part."""
     return {name for path in ignored_paths(body) for name in path[:1] or body}
 
@@ -5025,7 +5042,7 @@ class ModuleInstance(Evaluator):
                 unknown_from("each.value", [source], blamed=blamed))
         return {"each": {"key": key, "value": value}, "count": {"index": key}}
 
-    def keys_of(self, block: Block) -> list[Value]:
+    def keys_of(self, block: Block) -> Values:
         """Return the keys of a block's instances, or [SOME_KEY] if they are not known."""
         instances = self.instances(block)
         return [SOME_KEY] if isinstance(instances, Unknown) else list(instances)
@@ -5130,8 +5147,8 @@ class ModuleInstance(Evaluator):
         return block.kind == "resource" and (
             without_keys(self.address_of(block)) not in root.imported)
 
-    @functools.cached_property
-    def imported(self) -> set[str]:
+    @cached_property
+    def imported(self) -> NodeSet:
         """The resources that the import blocks of this module name."""
         return {block.address for block in self.config.others if block.kind == "import"}
 
@@ -5176,7 +5193,7 @@ def root_instance(config: Config) -> ModuleInstance:
     return ModuleInstance(config, config.inputs)
 
 
-def input_problems(root: ModuleInstance) -> list[Diagnostic]:
+def input_problems(root: ModuleInstance) -> Diagnostics:
     """Return an error for each value from outside that the real tools would refuse."""
     found = list(root.inputs.problems)
     for name, given in root.inputs.variables.items():
@@ -5303,6 +5320,10 @@ class Term(NamedTuple):
                              steps=steps)
 
 
+Terms = list[Term]
+Member = tuple[Value, Term]  # an element of a collection, with its key
+
+
 def term_at(module: ModuleInstance, block: Block, path: Path, key: Value = None) -> Term:
     """Return the term of an argument. ``path`` may go on into its value."""
     written, rest = written_part(block.body, path)
@@ -5310,7 +5331,7 @@ def term_at(module: ModuleInstance, block: Block, path: Path, key: Value = None)
                 module.bound_in(block, key))
 
 
-def definitions_of(term: Term) -> list[Term]:
+def definitions_of(term: Term) -> Terms:
     """Return the terms that define what a reference names. A computed attribute has none."""
     module = term.module
     reference = term.node.value
@@ -5389,9 +5410,9 @@ def outermost_gone(root: ModuleInstance, address: Address) -> Optional[Address]:
 class Sources(NamedTuple):
     """What the value of a term comes from."""
 
-    inputs: list[Term]
+    inputs: Terms
     is_copy: bool = False  # whether the value is that of the only input, unchanged
-    choosers: list[Term] = []  # the conditions and keys that chose the inputs
+    choosers: Terms = []  # the conditions and keys that chose the inputs
 
 
 def sources_of(term: Term) -> Sources:
@@ -5432,13 +5453,13 @@ def key_from(term: Term) -> Value:
     return unmarked(value) if type(value) in TYPES or type(unmarked(value)) is bool else SOME_KEY
 
 
-def call_sources(term: Term, arguments: list[Term]) -> Sources:
+def call_sources(term: Term, arguments: Terms) -> Sources:
     """Return the argument of a call that gave the part that matters, or else all arguments."""
     steps = term.steps
     if term.calls(*PASSING_ON):
         return Sources([arguments[0]._replace(steps=steps)], True)
     if term.calls("merge") and steps:
-        unsure: list[Term] = []
+        unsure: Terms = []
         for argument in reversed(arguments):
             table = unmarked(argument.value)
             if argument.node.kind == "spread" and isinstance(table, list):
@@ -5484,11 +5505,11 @@ def collection_sources(term: Term) -> Sources:
                    choosers)
 
 
-def collection_members(term: Term) -> tuple[list[tuple[Value, Term]], list[Term]]:
+def collection_members(term: Term) -> tuple[list[Member], Terms]:
     """Return the (key, term) of each element of a collection, and what chose the keys."""
     node = term.node
-    members: list[tuple[Value, Term]] = []
-    choosers: list[Term] = []
+    members: list[Member] = []
+    choosers: Terms = []
     if node.kind == "for":
         members, choosers = loop_members(term)
     elif node.kind == "written" and isinstance(node.value, list):
@@ -5509,7 +5530,7 @@ def collection_members(term: Term) -> tuple[list[tuple[Value, Term]], list[Term]
     return members, choosers
 
 
-def loop_members(term: Term) -> tuple[list[tuple[Value, Term]], list[Term]]:
+def loop_members(term: Term) -> tuple[list[Member], Terms]:
     """Return the (key, term) of each element that a "for" makes, and what chose the elements."""
     source, test, label, body = term.node.parts
     loop = term.node.value
@@ -5518,7 +5539,7 @@ def loop_members(term: Term) -> tuple[list[tuple[Value, Term]], list[Term]]:
         (SOME_KEY, {**term.bound, loop.key: UNKNOWN, loop.value: UNKNOWN}, UNKNOWN)]
     with suppress(ConfigError, *CORNERS):
         rounds = list(term.module.rounds(term.node, collection, term.bound))
-    members: list[tuple[Value, Term]] = []
+    members: list[Member] = []
     choosers = [term.part(source)]
     for position, bound, is_kept in rounds:
         element = term.part(source, *([] if isinstance(collection, SetValue) else [position]))
@@ -5531,7 +5552,7 @@ def loop_members(term: Term) -> tuple[list[tuple[Value, Term]], list[Term]]:
     return members, choosers[:MOST_ROUNDS]
 
 
-def deciding_terms(start: Term) -> list[Term]:
+def deciding_terms(start: Term) -> Terms:
     """Return the written values that make a count 0, a condition false or a for_each empty."""
     found = []
     pending = [start]
@@ -5557,7 +5578,7 @@ def deciding_terms(start: Term) -> list[Term]:
     return found
 
 
-def way_to_origin(start: Term, origin: Origin) -> list[Term]:
+def way_to_origin(start: Term, origin: Origin) -> Terms:
     """Return the references through which an unknown value reaches a term, nearest first."""
     way = []
     seen = {start.identity}
@@ -5572,7 +5593,7 @@ def way_to_origin(start: Term, origin: Origin) -> list[Term]:
     return way
 
 
-def awaited_objects(value: Unknown) -> list[str]:
+def awaited_objects(value: Unknown) -> Nodes:
     """Return all blocks that have to be applied before a value is known."""
     found = [value]
     seen = {value}
@@ -5590,13 +5611,13 @@ def awaited_objects(value: Unknown) -> list[str]:
 # module "net" { source = "./net" }  ->  config.modules {"module.net": the configuration in ./net}
 
 # Maps each module path to its files: {"eks.kms": {"main.tf": "..."}}. The root has an empty path.
-ModuleTexts = dict[str, dict[str, str]]
+ModuleTexts = dict[str, FileTexts]
 
 
 def empty_directory_around(disk: Disk, directory: str, place: str) -> str:
     """Return the empty directory that a missing module would be in, as a git submodule leaves."""
     while place and not disk.is_directory(os.path.join(directory, place)):
-        place = os.path.dirname(place)
+        place = dirname(place)
     return place if place and not disk.listing(os.path.join(directory, place)) else ""
 
 
@@ -5711,7 +5732,7 @@ def invert(deps: Deps) -> Deps:
     return needed_by
 
 
-def waves(deps: Deps) -> list[list[str]]:
+def waves(deps: Deps) -> list[Nodes]:
     """Group the nodes into waves (sorted lists). A node depends only on nodes in earlier waves.
 
     Kahn's algorithm, O(V log V + E). Raises CycleError with a loop, such as ["a", "b", "a"].
@@ -5734,23 +5755,23 @@ def waves(deps: Deps) -> list[list[str]]:
     return result
 
 
-def topological_order(deps: Deps) -> list[str]:
+def topological_order(deps: Deps) -> Nodes:
     """Return all nodes, ordered so that each node comes after its dependencies."""
     return [node for wave in waves(deps) for node in wave]
 
 
-def critical_path(deps: Deps) -> list[str]:
+def critical_path(deps: Deps) -> Nodes:
     """Return the longest dependency chain, in execution order. Ties are broken alphabetically."""
-    path: list[str] = []
+    path: Nodes = []
     for wave in reversed(waves(deps)):
         found = deps[path[-1]].intersection(wave) if path else wave
         path.append(min(found))
     return path[::-1]
 
 
-def reachable(deps: Deps, *nodes: str, through: Optional[Callable[[str], bool]] = None) -> set[str]:
+def reachable(deps: Deps, *nodes: str, through: Optional[Callable[[str], bool]] = None) -> NodeSet:
     """Return everything that the nodes need, directly or ``through`` others: by default, any."""
-    found: set[str] = set()
+    found: NodeSet = set()
     pending = list(nodes)
     while pending:
         new = deps.get(pending.pop(), set()) - found
@@ -5787,8 +5808,8 @@ def closure(deps: Deps, limit: int) -> Optional[dict[str, tuple[str, ...]]]:
     return result
 
 
-def shortest_paths(deps: Deps, starts: set[str], goals: set[str], most: int,
-                   needed_by: Optional[Deps] = None) -> list[list[str]]:
+def shortest_paths(deps: Deps, starts: NodeSet, goals: NodeSet, most: int,
+                   needed_by: Optional[Deps] = None) -> list[Nodes]:
     """Return up to ``most`` paths from one of the starts to one of the goals, shortest first."""
     needed_by = needed_by or invert(deps)  # callers can pass this in to avoid recomputing it
     tangled = {node for members in (tangles(deps) if most > 1 else ()) for node in members}
@@ -5799,14 +5820,14 @@ def shortest_paths(deps: Deps, starts: set[str], goals: set[str], most: int,
             if user not in distance:
                 distance[user] = distance[node] + 1
                 found.append(user)
-    paths: list[list[str]] = []
+    paths: list[Nodes] = []
     steps = [("", 0)]  # the search tree, as (node, index of its parent in this list)
     ahead = [(distance[start], distance[start], start, 0)
              for start in starts - goals if start in distance]
     heapify(ahead)  # items: (length of the path, edges left to go, node, index of the step before)
     while ahead and len(paths) < most:
         length, left, node, step = heappop(ahead)
-        passed: list[str] = []
+        passed: Nodes = []
         if left == 0 or node in tangled:
             before = step
             while before:
@@ -5822,19 +5843,19 @@ def shortest_paths(deps: Deps, starts: set[str], goals: set[str], most: int,
     return paths
 
 
-def shortest_path(deps: Deps, start: str, goal: str, needed_by: Optional[Deps] = None) -> list[str]:
+def shortest_path(deps: Deps, start: str, goal: str, needed_by: Optional[Deps] = None) -> Nodes:
     """Return the shortest dependency path from ``start`` to ``goal``, or [] if there is none."""
     found = shortest_paths(deps, {start}, {goal}, 1, needed_by)
     return found[0] if found else [start] if start == goal else []
 
 
-def find_cycle(deps: Deps) -> Optional[list[str]]:
+def find_cycle(deps: Deps) -> Optional[Nodes]:
     """Return any loop, such as ["a", "b", "a"], or None. ``find_cycles`` finds shorter ones.
 
     This is a depth-first search. Reaching a node that is still on the current path closes a loop.
     """
     status: dict[str, str] = {}
-    path: list[str] = []
+    path: Nodes = []
     pending: list[Optional[str]] = [*sorted(deps, reverse=True)]
     while pending:
         node = pending.pop()
@@ -5849,10 +5870,10 @@ def find_cycle(deps: Deps) -> Optional[list[str]]:
     return None
 
 
-def left_behind(graph: Mapping[str, Collection[str]]) -> list[str]:
+def left_behind(graph: Mapping[str, Collection[str]]) -> Nodes:
     """Return the nodes of a graph in depth-first postorder."""
-    left: list[str] = []
-    seen: set[str] = set()
+    left: Nodes = []
+    seen: NodeSet = set()
     pending = [(node, False) for node in graph]
     while pending:
         node, is_left = pending.pop()
@@ -5865,7 +5886,7 @@ def left_behind(graph: Mapping[str, Collection[str]]) -> list[str]:
     return left
 
 
-def components(deps: Deps) -> list[list[str]]:
+def components(deps: Deps) -> list[Nodes]:
     """Return the strongly connected components, with dependencies before their dependents.
 
     This is Kosaraju's algorithm, which takes O(V + E).
@@ -5905,7 +5926,7 @@ class Order:
         return self.behind[name] & self.bits[other] > 0
 
 
-def tangles(deps: Deps) -> list[list[str]]:
+def tangles(deps: Deps) -> list[Nodes]:
     """Return the strongly connected components that contain a loop, as sorted lists."""
     if find_cycle(deps) is None:  # twice as fast as looking for components
         return []
@@ -5913,7 +5934,7 @@ def tangles(deps: Deps) -> list[list[str]]:
                   if len(members) > 1 or members[0] in deps.get(members[0], ()))
 
 
-def condensed(deps: Deps) -> tuple[Deps, dict[str, list[str]]]:
+def condensed(deps: Deps) -> tuple[Deps, dict[str, Nodes]]:
     """Merge each loop into a node like "a <-> b". Return (new graph, {merged node: members})."""
     knots = {" <-> ".join(members): members for members in tangles(deps)}
     if not knots:
@@ -5939,9 +5960,9 @@ def loop_edges(deps: Deps) -> set[Edge]:
             for node, found in within(deps, members).items() for dep in found}
 
 
-def find_cycles(deps: Deps) -> list[list[str]]:
+def find_cycles(deps: Deps) -> list[Nodes]:
     """Return the loops, shortest first, at most 20 per strongly connected component."""
-    loops: list[list[str]] = []
+    loops: list[Nodes] = []
     for members in tangles(deps):
         tangle = within(deps, members)
         uncovered = loop_edges(tangle)
@@ -5962,7 +5983,7 @@ def contract(deps: Deps, keep: Iterable[str]) -> Deps:
     others = {node: found - kept for node, found in deps.items() if node not in kept}
     through: Deps = {}  # maps each dropped node to the kept nodes that it leads to
     for members in components(others):  # dependencies come first
-        beyond: set[str] = set()
+        beyond: NodeSet = set()
         for member in members:
             beyond |= deps.get(member, set()) & kept
             beyond.update(*(through[dep] for dep in others.get(member, ()) if dep in through))
@@ -5989,7 +6010,7 @@ def deciding_edges(deps: Deps, keep: AbstractSet[str]) -> Deps:
     return found
 
 
-def contracted_around(deps: Deps, keep: AbstractSet[str], named: Sequence[set[str]]) -> Deps:
+def contracted_around(deps: Deps, keep: AbstractSet[str], named: Sequence[NodeSet]) -> Deps:
     """Return those edges of the contracted graph that touch one group, or lie between two."""
     found: Deps = {node: set() for node in keep}
     ends = set().union(*named)
@@ -6082,11 +6103,11 @@ class Causes:
         """The root module."""
         return self.scopes[""].config
 
-    def edges(self, node: str, needed: Iterable[Needed]) -> set[str]:
+    def edges(self, node: str, needed: Iterable[Needed]) -> NodeSet:
         """Return a node's dependencies, and record the first reference to each as the edge's cause.
         A depends_on entry counts as the cause only if no other reference creates the same edge.
         """
-        found: set[str] = set()
+        found: NodeSet = set()
         for target, use in needed:
             edge = node, target
             if use and target != node and (
@@ -6254,7 +6275,7 @@ def provider_of(block: Block) -> str:
     return provider_name(named) if isinstance(named, str) else kind.partition("_")[0]
 
 
-def providers_at_hand(scope: Scope, call: Block) -> set[str]:
+def providers_at_hand(scope: Scope, call: Block) -> NodeSet:
     """Return the provider configurations that a module may use, passed by its call or inherited."""
     names = set(handed_over(call).values())
     # Assume a source like "acme/vpc/aws" uses only aws. A source with "addon" may use any provider.
@@ -6349,7 +6370,7 @@ def cycle_error(config: Config, deps: Deps, causes: Causes) -> Optional[CycleErr
     return CycleError(paths[0], [found[path] for path in paths]) if found else None
 
 
-def own_cuts(tangle: Deps, loop: list[str], config: Config, causes: Causes) -> list[str]:
+def own_cuts(tangle: Deps, loop: Nodes, config: Config, causes: Causes) -> Nodes:
     """Return the lines in the user's own files where removing one reference breaks all loops."""
     spots = {edge: causes[edge].spot for edge in zip(loop, loop[1:])}
     own = {edge: spot for edge, spot in spots.items()
@@ -6360,7 +6381,7 @@ def own_cuts(tangle: Deps, loop: list[str], config: Config, causes: Causes) -> l
             if not find_cycle({**tangle, node: tangle[node] - {need}})]
 
 
-def loop_shown(loop: list[str], config: Config, causes: Causes, cuts: list[str]) -> Diagnostic:
+def loop_shown(loop: Nodes, config: Config, causes: Causes, cuts: Nodes) -> Diagnostic:
     """Return the error for one loop. It explains each edge and suggests how to break the loop."""
     lines = []
     hint = ("To break the loop, let both sides read a common local value, or split a resource in"
@@ -6482,7 +6503,7 @@ def render_dot(deps: Deps, explicit: Collection[Edge] = (), red: Collection[Edge
 BRING_MODULES = '"terraform init" or "terraform get" downloads them.'
 
 
-def near_nodes(deps: Deps, nodes: Iterable[str], depth: int) -> set[str]:
+def near_nodes(deps: Deps, nodes: Iterable[str], depth: int) -> NodeSet:
     """Return these nodes and their neighbors in both directions, up to ``depth`` edges away."""
     found = set(nodes)
     for graph in (deps, invert(deps)):
@@ -6497,7 +6518,7 @@ def near_nodes(deps: Deps, nodes: Iterable[str], depth: int) -> set[str]:
     return found
 
 
-def places(named: set[str], deps: Deps, found: list[list[str]]) -> list[Document]:
+def places(named: NodeSet, deps: Deps, found: list[Nodes]) -> list[Document]:
     """Return the wave number, all dependencies and all dependents of each node in ``named``."""
     result: list[Document] = []
     needed_by = invert(deps)
@@ -6510,7 +6531,7 @@ def places(named: set[str], deps: Deps, found: list[list[str]]) -> list[Document
     return result
 
 
-def matching(name: str, deps: Deps) -> set[str]:
+def matching(name: str, deps: Deps) -> NodeSet:
     """Return the nodes that match ``name``: an address, a module, or a suffix of an address."""
     typed, name = name, name.rstrip("/")  # shells complete the name of a directory with a slash
     if name in deps:
@@ -6595,7 +6616,7 @@ class Drawn(NamedTuple):
 MOST_BOXES = 80  # a picture with more boxes is too hard to read
 
 
-def modules_around(node: str) -> list[str]:
+def modules_around(node: str) -> Nodes:
     """Return the modules that contain a node, outermost first: ["module.a", "module.b[0]"]."""
     return re.findall(rf"module\.[^.\[]+(?:{KEY})?", module_of(node)[0])
 
@@ -6605,10 +6626,10 @@ def module_paths(node: str) -> Iterator[str]:
     return itertools.accumulate(modules_around(node), "{}.{}".format)
 
 
-def foldings(nodes: Iterable[str], opened: Sequence[Any] = ()) -> Iterator[dict[str, str]]:
+def foldings(nodes: Iterable[str], opened: Sequence[Any] = ()) -> Iterator[NodeMap]:
     """Yield {node: name of its box} dicts, each with one more level of modules folded."""
     modules = {node: modules_around(node) for node in nodes}
-    least = {node: max((len(os.path.commonprefix([found, path])) for path in opened), default=0)
+    least = {node: max((len(commonprefix([found, path])) for path in opened), default=0)
              for node, found in modules.items()}  # how many module levels -focus keeps expanded
     for depth in range(max([1, *map(len, modules.values())]), 0, -1):
         cut = {node: max(depth, least[node] + 1) for node in modules}
@@ -6616,14 +6637,14 @@ def foldings(nodes: Iterable[str], opened: Sequence[Any] = ()) -> Iterator[dict[
                for node, found in modules.items()}
 
 
-def folded(drawn: Drawn, focus: Sequence[set[str]] = ()) -> Drawn:
+def folded(drawn: Drawn, focus: Sequence[NodeSet] = ()) -> Drawn:
     """Shrink a large graph by dropping data sources and folding modules into single boxes."""
     if len(drawn.deps) <= MOST_BOXES or drawn.red:
         return drawn
     kept = {node for node in drawn.deps if not is_data(node)}
     only_data = [nodes for nodes in focus if kept.isdisjoint(nodes)]  # a focus must not vanish
     deps = contract(drawn.deps, kept.union(*only_data))
-    opened = [os.path.commonprefix([modules_around(node) for node in nodes]) for nodes in focus]
+    opened = [commonprefix([modules_around(node) for node in nodes]) for nodes in focus]
     for box in foldings(deps, opened):
         if len(set(box.values())) <= MOST_BOXES:
             break
@@ -6639,7 +6660,7 @@ def folded(drawn: Drawn, focus: Sequence[set[str]] = ()) -> Drawn:
                           critical=[box.get(node, node) for node in drawn.critical])
 
 
-def critical_nodes(drawn: Drawn) -> list[str]:
+def critical_nodes(drawn: Drawn) -> Nodes:
     """Return the critical path that ``order`` shows, with the data sources that lie on it."""
     steps = {node for node in drawn.deps if drawn.actions or not is_data(node)}
     deps, knots = condensed(deciding_edges(drawn.deps, steps))
@@ -6716,7 +6737,7 @@ class Picture:
         self.critical = set(drawn.critical)
         self.alone = self.column.keys() - {node for link in self.links for node in link}
         # bands[module][column] lists the nodes that have a box or lane in that column.
-        self.bands: dict[str, dict[int, list[str]]] = {}
+        self.bands: dict[str, dict[int, Nodes]] = {}
         for node in sorted(self.column, key=sort_key):
             band = self.bands.setdefault(module_of(node)[0], {})
             for column in range(self.column[node], last[node] + 1):
@@ -6894,6 +6915,7 @@ def render_mermaid(drawn: Drawn) -> str:
 # module "net" { cidr = "..." }, but the files of the module declare no variable "cidr"
 #   ->  Diagnostic("Unsupported argument", ...)
 
+Flaws = Iterator[tuple[Path, str, str]]  # the place, summary and detail of each problem in a block
 REPEATED_BY = {"each": "for_each", "count": "count"}
 SELF_PLACES = {"provisioner", "connection", "postcondition"}
 ROOT_HINTS = {  # advice for references with a mistaken prefix, such as "vars.x"
@@ -6927,7 +6949,7 @@ RESERVED = {"source", "version", "count", "for_each", "depends_on", "providers",
             "locals", "provider", "_"}  # module blocks use these names, so variables cannot
 
 
-def unexpected(body: Body, names: list[str], path: Path) -> Iterator[tuple[Path, str, str]]:
+def unexpected(body: Body, names: list[str], path: Path) -> Flaws:
     """Yield a problem for each argument that is not one of the allowed ``names``."""
     for name in body:
         if name not in names:
@@ -6935,7 +6957,7 @@ def unexpected(body: Body, names: list[str], path: Path) -> Iterator[tuple[Path,
                    f'An argument named "{name}" is not expected here.{did_you_mean(name, names)}')
 
 
-def form_problems(kind: str, body: Body, path: Path = ()) -> Iterator[tuple[Path, str, str]]:
+def form_problems(kind: str, body: Body, path: Path = ()) -> Flaws:
     """Check a block against ``FORMS``, and yield (path, summary, detail) for each problem."""
     words = FORMS[kind].split()
     names = [word.rstrip("!?*+") for word in words] + ["//"]
@@ -6957,7 +6979,7 @@ def form_problems(kind: str, body: Body, path: Path = ()) -> Iterator[tuple[Path
                 yield from form_problems(name, found.body, (*path, *found.path))
 
 
-def check_names(config: Config) -> list[Diagnostic]:
+def check_names(config: Config) -> Diagnostics:
     """Return the errors in the arguments and references of one directory."""
     found = []
     for block in [*config.blocks.values(), *config.others]:
@@ -6969,7 +6991,7 @@ def check_names(config: Config) -> list[Diagnostic]:
     return [*found, *check_once(config), *(() if config.incomplete else lacking_providers(config))]
 
 
-def check_arguments_of(config: Config, block: Block) -> Iterator[tuple[Path, str, str]]:
+def check_arguments_of(config: Config, block: Block) -> Flaws:
     """Check the arguments of a block, and yield (path, summary, detail) for each problem."""
     if block.kind in FORMS:
         yield from form_problems(block.kind, block.body)
@@ -6993,7 +7015,7 @@ def check_arguments_of(config: Config, block: Block) -> Iterator[tuple[Path, str
         yield ("for_each",), "count and for_each together", "A block can have only one of the two."
 
 
-def constant_conditions(config: Config, block: Block) -> Iterator[tuple[Path, str, str]]:
+def constant_conditions(config: Config, block: Block) -> Flaws:
     """Yield the conditions that refer to nothing, and so always have the same result."""
     places = [(name, body, path) for name in ("validation", "precondition", "assert")
               for _, body, path in nested_blocks(block.body, name)]
@@ -7033,7 +7055,7 @@ def aliases_wanted(config: Config) -> set[str]:
     return found
 
 
-def check_call(call: Block, child: Config) -> Iterator[tuple[Path, str, str]]:
+def check_call(call: Block, child: Config) -> Flaws:
     """Check a module call for unknown arguments, missing arguments and missing providers."""
     variables = {block.name: block for block in child.of_kind("variable")}
     names = [*variables, *(word.rstrip("!?*+") for word in FORMS["module"].split()), "//"]
@@ -7049,7 +7071,7 @@ def check_call(call: Block, child: Config) -> Iterator[tuple[Path, str, str]]:
                f"Add this to the module block: providers = {{ {name} = ... }}.")
 
 
-def variable_problems(variable: Block) -> Iterator[tuple[Path, str, str]]:
+def variable_problems(variable: Block) -> Flaws:
     """Yield what is wrong with the name of a variable or with its type."""
     name = variable.name
     kind = str(variable.body.get("type", ""))
@@ -7071,7 +7093,7 @@ def check_once(config: Config) -> Iterator[Diagnostic]:
         for name in ("backend", "cloud", "required_providers"):
             for found in nested_blocks(block.body, name, int(name == "backend")):
                 spot = spot_inside(block, found.path)
-                overrides = is_override(os.path.basename(spot.file))
+                overrides = is_override(basename(spot.file))
                 first = spot if overrides else seen.setdefault(name, spot)
                 if first is not spot:
                     yield Diagnostic(f"Duplicate {name} block",
@@ -7180,12 +7202,12 @@ class Schema(NamedTuple):
     """What a resource type accepts and returns, as the current provider releases declare it."""
 
     arguments: Attributes  # argument -> its default
-    required: set[str]
-    force_new: set[str]  # changing one of these arguments replaces the object
-    computed: set[str]  # set by the provider, so read-only in a configuration
-    stable: set[str] = set()  # computed attributes that an in-place update does not change
+    required: AttributeNames
+    force_new: AttributeNames  # changing one of these arguments replaces the object
+    computed: AttributeNames  # set by the provider, so read-only in a configuration
+    stable: AttributeNames = set()  # computed attributes that an in-place update does not change
     kinds: dict[str, str] = {}  # every attribute -> "string", "number", "map" or "dynamic"
-    sensitive: set[str] = set()
+    sensitive: AttributeNames = set()
     source: str = ""  # "hashicorp/local", or "" for terraform_data, which is built in
     forms: dict[str, tuple[str, str]] = {}  # argument -> (regex to match, description for errors)
     choice: Sequence[str] = ()  # at least one of these arguments must be set
@@ -7337,7 +7359,7 @@ class Instance(NamedTuple):
     tainted: bool = False
     dependencies: tuple[str, ...] = ()
     create_before_destroy: bool = False
-    sensitive: tuple[Path, ...] = ()  # paths of the values that are not shown
+    sensitive: Paths = ()  # paths of the values that are not shown
     provider: str = ""
     extra: Optional[Document] = None  # keys that minigraph does not use, but writes back
 
@@ -7350,6 +7372,9 @@ class OutputValue(NamedTuple):
     extra: Document = {}
 
 
+Outputs = dict[str, OutputValue]
+
+
 class State:
     """A state file in memory. Parts that minigraph does not know are written back unchanged."""
 
@@ -7359,7 +7384,7 @@ class State:
         self.terraform_version = TERRAFORM_VERSION
         self.objects: dict[str, Instance] = {}
         self.deposed: dict[str, dict[str, Instance]] = {}  # address -> deposed key -> object
-        self.outputs: dict[str, OutputValue] = {}
+        self.outputs: Outputs = {}
         self.foreign: list[Document] = []  # resources that minigraph cannot plan or apply
         self.rest: Document = {"check_results": None}  # other top-level keys, written back as read
         self.direct = False  # True if indirect dependencies are omitted (see RECORDED_LIMIT)
@@ -7536,7 +7561,7 @@ def plain(value: Value) -> Value:
     return [plain(item) for item in value] if isinstance(value, list) else value
 
 
-def read_paths(raw: Value) -> tuple[Path, ...]:
+def read_paths(raw: Value) -> Paths:
     """Return the paths in "sensitive_attributes" as tuples such as ("input", "password", 0)."""
     return tuple(
         tuple(step["value"]["value"] if step["type"] == "index" else step["value"] for step in path)
@@ -7545,7 +7570,7 @@ def read_paths(raw: Value) -> tuple[Path, ...]:
 
 def write_path(path: Path) -> Value:
     """Return a path such as ("input", "password", 0) in the form that state files use."""
-    steps: list[Value] = [{"type": "get_attr", "value": path[0]}]
+    steps: Values = [{"type": "get_attr", "value": path[0]}]
     for step in path[1:]:
         kind = "number" if isinstance(step, int) else "string"
         steps.append({"type": "index", "value": {"value": step, "type": kind}})
@@ -7701,11 +7726,11 @@ class Resource(NamedTuple):
     block: Block
     create_before_destroy: bool = False
     prevent_destroy: bool = False
-    ignored: tuple[Path, ...] = ()  # the paths to the arguments in ignore_changes
+    ignored: Paths = ()  # the paths to the arguments in ignore_changes
     triggers: tuple[Use, ...] = ()
 
 
-def parse_resource(config: Config, block: Block) -> tuple[Resource, list[Diagnostic]]:
+def parse_resource(config: Config, block: Block) -> tuple[Resource, Diagnostics]:
     """Parse a resource block. Return the resource and the errors for any invalid arguments."""
     kind = block.type
     names = SCHEMAS[kind].kinds
@@ -7724,7 +7749,7 @@ def parse_resource(config: Config, block: Block) -> tuple[Resource, list[Diagnos
     return resource, problems
 
 
-def with_lifecycle(config: Config, resource: Resource) -> tuple[Resource, list[Diagnostic]]:
+def with_lifecycle(config: Config, resource: Resource) -> tuple[Resource, Diagnostics]:
     """Return the resource with its lifecycle settings added, and the errors in these settings."""
     block = resource.block
     if block.body.get("lifecycle") in (None, []):
@@ -7756,7 +7781,7 @@ def with_lifecycle(config: Config, resource: Resource) -> tuple[Resource, list[D
 
 
 def read_ignored(block: Block, settings: Body,
-                 path: Path) -> tuple[tuple[Path, ...], list[Diagnostic]]:
+                 path: Path) -> tuple[Paths, Diagnostics]:
     """Parse ignore_changes. Return the ignored paths and the errors for any unknown names."""
     names = settings.get("ignore_changes", [])
     found = []
@@ -7825,7 +7850,7 @@ def plannable(config: Config) -> Stack:
                  {block.address: block for block in config.of_kind("output")})
 
 
-def refusals(found: Sequence[Outside]) -> list[Diagnostic]:
+def refusals(found: Sequence[Outside]) -> Diagnostics:
     """Return one error for each unsupported feature in ``found``, pointing at its first use."""
     groups = grouped(found, lambda item: item.what)
     problems = []
@@ -7880,13 +7905,13 @@ def outside_in(block: Block) -> list[Outside]:
 # resource "random_pet" "p" { length = [1] }  ->  Diagnostic("Incorrect attribute value type", ...)
 
 
-def errors_among(found: Iterable[Diagnostic]) -> list[Diagnostic]:
+def errors_among(found: Iterable[Diagnostic]) -> Diagnostics:
     """Return the diagnostics that are errors."""
     return [item for item in found if item.severity == "error"]
 
 
 def at_fault(error: MinigraphError, address: str, block: Optional[Block],
-             path: Path = ()) -> list[Diagnostic]:
+             path: Path = ()) -> Diagnostics:
     """Return the diagnostics of an error, pointing at the argument that caused it."""
     spot = spot_inside(block, tuple(error.trail) or path) if block else None
     return [item if item.spot else item._replace(spot=spot, address=address)
@@ -7904,11 +7929,11 @@ def evaluate_argument(evaluator: Evaluator, block: Block, name: str) -> tuple[Va
 
 
 def evaluate_arguments(evaluator: Evaluator,
-                       resource: Resource) -> tuple[Attributes, tuple[Path, ...]]:
+                       resource: Resource) -> tuple[Attributes, Paths]:
     """Return the values of a resource's arguments, and the paths to their sensitive parts."""
     body: Attributes = {}
     paths: set[Path] = set()
-    errors: list[Diagnostic] = []
+    errors: Diagnostics = []
     for name in resource.body:
         try:
             body[name], hidden = evaluate_argument(evaluator, resource.block, name)
@@ -7957,7 +7982,7 @@ class PlainEvaluator(Evaluator):
         return joined_text(pieces) if Unknown not in map(type, pieces) else Unknown(STRING)
 
 
-def check_values(config: Config) -> list[Diagnostic]:
+def check_values(config: Config) -> Diagnostics:
     """Return the errors in all values that minigraph can compute before anything runs."""
     evaluator = PlainEvaluator()
     found = []
@@ -7985,9 +8010,9 @@ def check_values(config: Config) -> list[Diagnostic]:
     return found
 
 
-def check_config(config: Config, causes: Causes, values: bool = True) -> list[Diagnostic]:
+def check_config(config: Config, causes: Causes, values: bool = True) -> Diagnostics:
     """Return the errors and warnings in all modules. With ``values``, also check values."""
-    found: list[Diagnostic] = []
+    found: Diagnostics = []
     for module in {id(scope.config): scope.config for scope in causes.scopes.values()}.values():
         problems = module.problems + check_names(module)
         known = {item.spot._replace(near="") for item in problems if item.spot}
@@ -7998,7 +8023,7 @@ def check_config(config: Config, causes: Causes, values: bool = True) -> list[Di
     return placed(found, config.sources)
 
 
-def validated(config: Config, deps: Deps, causes: Causes, values: bool) -> list[Diagnostic]:
+def validated(config: Config, deps: Deps, causes: Causes, values: bool) -> Diagnostics:
     """Return the warnings about a configuration. If it has errors, raise them instead."""
     cycle = cycle_error(config, deps, causes)
     if cycle:
@@ -8026,8 +8051,8 @@ class Change(NamedTuple):
     forced: Sequence[str] = ()  # the arguments that force a replacement
     deposed: str = ""  # the object's key if it is deposed
     action_reason: str = ""  # as in the JSON of a plan, such as "replace_because_tainted"
-    before_sensitive: tuple[Path, ...] = ()
-    after_sensitive: tuple[Path, ...] = ()
+    before_sensitive: Paths = ()
+    after_sensitive: Paths = ()
 
 
 class OutputChange(NamedTuple):
@@ -8058,7 +8083,7 @@ def with_unknown_computed(type_name: str, args: Attributes,
     return dict(sorted(attributes.items()))
 
 
-def hidden_paths(type_name: str, paths: Iterable[Path]) -> tuple[Path, ...]:
+def hidden_paths(type_name: str, paths: Iterable[Path]) -> Paths:
     """Return ``paths`` plus the paths that the type's schema marks as sensitive, sorted."""
     own = [(name,) for name in SCHEMAS[type_name].sensitive]
     found = {repr(path): path for path in [*own, *paths]}
@@ -8171,16 +8196,16 @@ class Plan:
         self.changes: list[Change] = []
         self.drift: list[Change] = []
         self.outputs: list[OutputChange] = []
-        self.errors: list[Diagnostic] = []
-        self.warnings: list[Diagnostic] = []
-        self.notes: list[str] = []  # messages about dependencies that were dropped to break loops
+        self.errors: Diagnostics = []
+        self.warnings: Diagnostics = []
+        self.notes: Lines = []  # messages about dependencies that were dropped to break loops
         self.timestamp = ""
-        self.kept: set[str] = set()  # the nodes that remain after -target or -exclude
+        self.kept: NodeSet = set()  # the nodes that remain after -target or -exclude
         self.deps: Deps = {}  # what each resource, local and output needs
         self.configured: Deps = {}  # dependencies between resources, direct or through locals
-        self.uses_configured: set[str] = set()  # objects ordered by their configured dependencies
-        self.uses_stored: set[str] = set()  # objects ordered by their dependencies in the state
-        self.create_before_destroy: set[str] = set()
+        self.uses_configured: NodeSet = set()  # objects ordered by their configured dependencies
+        self.uses_stored: NodeSet = set()  # objects ordered by their dependencies in the state
+        self.create_before_destroy: NodeSet = set()
         self.evaluator = PlainEvaluator(cwd)
         self.steps: Optional[StepGraph] = None
 
@@ -8233,7 +8258,7 @@ def make_plan(stack: Stack, state: State, options: PlanOptions, read: Read, cwd:
     return plan
 
 
-def plan_warnings(options: PlanOptions, stack: Stack, state: State) -> list[Diagnostic]:
+def plan_warnings(options: PlanOptions, stack: Stack, state: State) -> Diagnostics:
     """Return warnings about options, and about objects that minigraph does not plan.
 
     Two cases are dangerous enough to raise an error: an -exclude that matches nothing, and a
@@ -8273,7 +8298,7 @@ def plan_warnings(options: PlanOptions, stack: Stack, state: State) -> list[Diag
     return [item._replace(severity="warning") for item in found]
 
 
-def effective_cbd(stack: Stack, deps: Deps, kept: Optional[set[str]] = None) -> set[str]:
+def effective_cbd(stack: Stack, deps: Deps, kept: Optional[NodeSet] = None) -> NodeSet:
     """Return the resources that are replaced with create_before_destroy.
 
     A resource's dependencies inherit the setting, even if they set it to false. Otherwise the
@@ -8285,7 +8310,7 @@ def effective_cbd(stack: Stack, deps: Deps, kept: Optional[set[str]] = None) -> 
     return asking | reachable(deps, *asking)
 
 
-def kept_nodes(plan: Plan) -> set[str]:
+def kept_nodes(plan: Plan) -> NodeSet:
     """Return the nodes to plan: all, or those that remain after -target or -exclude.
 
     -target keeps the targets and their dependencies. -exclude drops the named resources and their
@@ -8308,16 +8333,16 @@ def kept_nodes(plan: Plan) -> set[str]:
     return kept
 
 
-def selected(plan: Plan, everything: set[str], taken_along: Deps) -> set[str]:
+def selected(plan: Plan, everything: NodeSet, taken_along: Deps) -> NodeSet:
     """Apply -target or -exclude to the named nodes and all nodes they reach in ``taken_along``."""
     named = plan.options.excludes or plan.options.targets
     found = reachable(taken_along, *named).union(named)
     return everything - found if plan.options.excludes else everything & found
 
 
-def refresh(plan: Plan, read: Read) -> set[str]:
+def refresh(plan: Plan, read: Read) -> NodeSet:
     """Reread the objects to detect deleted ones. Return the addresses that could not be read."""
-    failed: set[str] = set()
+    failed: NodeSet = set()
     objects = [item for item in plan.prior.every_object() if item[0] in plan.kept]
     for address, key, instance in sorted(objects, key=lambda item: (sort_key(item[0]), item[1])):
         try:
@@ -8330,7 +8355,7 @@ def refresh(plan: Plan, read: Read) -> set[str]:
     return failed
 
 
-def plan_nodes(plan: Plan, failed: set[str]) -> None:
+def plan_nodes(plan: Plan, failed: NodeSet) -> None:
     """Plan the kept nodes in dependency order. Skip a node if one of its dependencies failed."""
     planned: dict[str, Change] = {}
     only_shown = plan.mode == "refresh-only"
@@ -8403,7 +8428,7 @@ def is_triggered(resource: Resource, planned: dict[str, Change], new: bool) -> b
             continue
         if not reference.steps or change.before is None:
             return True
-        found: list[Value] = []
+        found: Values = []
         for side in (change.before, change.after):
             try:
                 found.append(follow(side, reference.steps, reference.text))
@@ -8545,7 +8570,7 @@ class StepGraph(NamedTuple):
     deps: Deps  # contains the steps, plus helper nodes that each represent a group of steps
     steps: dict[str, Step]
     rules: dict[str, Deps]  # maps each rule to the edges that it adds
-    notes: list[str]  # messages about dependencies that were dropped to break loops
+    notes: Lines  # messages about dependencies that were dropped to break loops
 
     def wait(self, step: Step, others: Iterable[str], rule: str) -> None:
         """Make ``step`` wait for ``others``, and record ``rule`` as the reason."""
@@ -8718,7 +8743,7 @@ def break_loops(graph: StepGraph) -> StepGraph:
     return graph._replace(deps=deps, notes=notes)
 
 
-def give_way(waits: Deps, loop: set[str], passing: Deps) -> set[Edge]:
+def give_way(waits: Deps, loop: NodeSet, passing: Deps) -> set[Edge]:
     """Remove from ``waits`` the edges between members of ``loop``, and return those edges."""
     given_up = set()
     for name in loop & waits.keys():
@@ -8787,11 +8812,11 @@ class Walk:
         self.waiting = {node: len(found) for node, found in deps.items()}
         self.ready = [(-self.chains[node], node) for node in deps if not deps[node]]
         heapify(self.ready)
-        self.running: set[str] = set()
-        self.completed: list[str] = []
+        self.running: NodeSet = set()
+        self.completed: Nodes = []
         self.failed: dict[str, BaseException] = {}
-        self.skipped: dict[str, str] = {}  # maps each skipped node to the failed node it needs
-        self.unstarted: list[str] = []  # nodes that never ran because the walk was stopped
+        self.skipped: NodeMap = {}  # maps each skipped node to the failed node it needs
+        self.unstarted: Nodes = []  # nodes that never ran because the walk was stopped
 
     def start(self) -> str:
         """Start the ready node with the longest chain of dependents, and return it."""
@@ -8813,7 +8838,7 @@ class Walk:
 
     def close(self) -> None:
         """Classify each node that never ran as skipped (a dependency failed) or unstarted."""
-        causes: dict[str, str] = {}
+        causes: NodeMap = {}
         for cause in sorted(self.failed):
             pending = [cause]
             while pending:
@@ -8970,8 +8995,8 @@ class LocalFile(Provider):
         try:
             if not planned["filename"]:
                 raise FileNotFoundError(errno.ENOENT, "No such file or directory")
-            make_directories(os.path.dirname(path), int(planned["directory_permission"], 8))
-            if runtime.shared and os.path.isfile(path):
+            make_directories(dirname(path), int(planned["directory_permission"], 8))
+            if runtime.shared and isfile(path):
                 os.unlink(path)  # recreate the file so that it gets this resource's permissions
             with open(os.open(path, flags, int(planned["file_permission"], 8)), "wb") as file:
                 file.write(content)
@@ -9066,11 +9091,11 @@ def read_file(filename: str, runtime: Runtime) -> bytes:
 
 def make_directories(path: str, mode: int) -> None:
     """Make a directory and its missing parents; only new directories get the mode."""
-    path = os.path.normpath(path)
+    path = normpath(path)
     missing = []
     while path and not os.path.exists(path):
         missing.append(path)
-        path = os.path.dirname(path)
+        path = dirname(path)
     for path in reversed(missing):
         os.mkdir(path, mode)
 
@@ -9309,7 +9334,7 @@ class StateFile:
         if self.locked:
             remove_quietly(self.info_path)
         if self.made and not self.size():
-            remove_quietly(os.path.realpath(self.path))  # remove the file, not a link to it
+            remove_quietly(realpath(self.path))  # remove the file, not a link to it
         self.file.close()
         self.locked = False
 
@@ -9442,7 +9467,7 @@ def plan_of_first_release(data: bytes) -> Document:
 # If a run is killed, its state is rebuilt from the journal and from the files it was writing.
 
 
-def recover(path: str, known: bytes, runtime: Runtime) -> Optional[tuple[State, list[str]]]:
+def recover(path: str, known: bytes, runtime: Runtime) -> Optional[tuple[State, Lines]]:
     """Rebuild the state of a killed run. Return (state, messages), or None if there is no journal.
 
     ``path`` is the journal, and ``known`` is the content of the state file. If the state file is
@@ -9490,7 +9515,7 @@ def read_entry(document: Document) -> Entry:
     return entry._replace(instance=read_instance(kind, document["instance"], provider))
 
 
-def replay(state: State, entries: list[Entry], runtime: Runtime) -> list[str]:
+def replay(state: State, entries: list[Entry], runtime: Runtime) -> Lines:
     """Apply the journal's entries to the state, and return summary lines for the user."""
     for entry in entries:
         record(state, entry)
@@ -9535,7 +9560,7 @@ def newer_state(known: bytes, base: State) -> Optional[State]:
     return found if found.serial > base.serial else None
 
 
-def add_missing(newer: State, rebuilt: State, made: set[str]) -> list[str]:
+def add_missing(newer: State, rebuilt: State, made: NodeSet) -> Lines:
     """Add to ``newer`` any missing objects that the killed run created. Return a note for each."""
     remarks = []
     for address in sorted(made & rebuilt.objects.keys()):
@@ -9653,10 +9678,10 @@ class Apply:
         self.cbd = effective_cbd(plan.stack, plan.configured)  # includes untargeted resources
         self.owners: dict[str, int] = {}  # the number of objects that manage each file path
         self.new_keys: dict[str, str] = {}  # the deposed keys assigned in this run, by address
-        self.settled: set[str] = set()  # the locals that are already evaluated
+        self.settled: NodeSet = set()  # the locals that are already evaluated
         self.tasks: dict[str, Task] = {}
         self.counts = {"create": 0, "update": 0, "delete": 0}
-        self.errors: list[Diagnostic] = []
+        self.errors: Diagnostics = []
         self.journal: Optional[Journal] = None
         self.broken: Optional[OSError] = None  # why the journal or the state could not be written
 
@@ -9727,7 +9752,7 @@ class Apply:
 
     def own(self, instance: Instance, number: int) -> int:
         """Adjust the owner count of the object's file. Return the number of other owners."""
-        path = os.path.normpath(instance.attributes.get("filename") or "")
+        path = normpath(instance.attributes.get("filename") or "")
         before = self.owners.get(path, 0)
         self.owners[path] = before + number
         return min(before, before + number)
@@ -10002,7 +10027,7 @@ class Planned(NamedTuple):
     reason: str = ""  # the "action_reason" field in the plan's JSON
     forced: tuple[str, ...] = ()  # the arguments that force a replacement
     secret: frozenset[str] = frozenset()  # the attributes that contain something sensitive
-    marks: tuple[Path, ...] = ()  # the paths of the sensitive values, if the plan has them
+    marks: Paths = ()  # the paths of the sensitive values, if the plan has them
     doubt: str = ""  # why a forecast is not sure of this change: MAY_HAPPEN or MAY_EXIST
     differences: Sequence["Difference"] = ()  # what a forecast has found, the weightiest first
 
@@ -10017,7 +10042,7 @@ class Planned(NamedTuple):
         return read_address(self.address).kind
 
     @property
-    def secret_paths(self) -> tuple[Path, ...]:
+    def secret_paths(self) -> Paths:
         """The paths of the values that must not be shown."""
         return self.marks or tuple((name,) for name in sorted(self.secret))
 
@@ -10037,7 +10062,7 @@ class RealPlan(NamedTuple):
     objects: dict[str, Recorded]  # each object's metadata from the state, by address
     files: ModuleTexts  # the configuration
     targets: list[str]  # the addresses passed to -target
-    notes: list[str]  # warnings about information missing from the plan
+    notes: Lines  # warnings about information missing from the plan
     is_shown: bool = False  # whether the plan was read from the output of show -json
     drift: Sequence[Planned] = ()  # changes made outside Terraform, and changed data sources
     variables: Attributes = {}  # the values given for the root module's variables
@@ -10340,7 +10365,7 @@ def read_plan_members(members: Mapping[str, bytes]) -> RealPlan:
                if number == RESOURCE_CHANGES]
     targets = [content.decode() for number, content in plan if number == TARGETS]
     files: ModuleTexts = {}
-    for member in sorted(members, key=lambda path: (is_override(os.path.basename(path)), path)):
+    for member in sorted(members, key=lambda path: (is_override(basename(path)), path)):
         folder, file = os.path.split(member)
         if folder.startswith("tfconfig/m-"):
             text = members[member].decode("utf-8", "replace")
@@ -10635,7 +10660,7 @@ def decoded_log(data: bytes, name: str) -> str:
     return text
 
 
-def plan_lines(text: str) -> list[str]:
+def plan_lines(text: str) -> Lines:
     """Return the lines of a plan without colors, and without what a CI system puts before them."""
     text = re.sub(TERMINAL, "", unit_lines(text)).replace("\u00a0", " ")
     lines = re.split(r"\r*\n|\r", text)
@@ -10654,14 +10679,14 @@ def printed_value(text: str) -> Value:
 
 
 def printed_sides(lines: Iterator[str], is_list: bool, marks: Deps,
-                  argument: str = "") -> list[Value]:
+                  argument: str = "") -> Values:
     """Read lines up to a closing bracket. Return the old and the new value, and that last line.
 
     ``marks`` collects the arguments that force a replacement or hold a secret.
     """
-    sides: list[Value] = [[], []] if is_list else [{}, {}]
+    sides: Values = [[], []] if is_list else [{}, {}]
     blocks: set[str] = set()
-    values: list[Value]
+    values: Values
     for line in lines:
         parts = PLAN_LINE.match(line)
         assert parts
@@ -10706,7 +10731,7 @@ def printed_sides(lines: Iterator[str], is_list: bool, marks: Deps,
     return [*sides, ""]
 
 
-def printed_heredoc(lines: Iterator[str], column: int) -> list[Value]:
+def printed_heredoc(lines: Iterator[str], column: int) -> Values:
     """Read the lines after <<-EOT. Return the old and the new text, and the last line."""
     found = []
     line = ""
@@ -10816,8 +10841,8 @@ class PlannedConfig(NamedTuple):
     """The dependency graph of a plan's configuration, and the provider each resource uses."""
 
     deps: Deps
-    settings: dict[str, str]  # maps each resource block to its provider's graph node
-    providers: dict[str, str]  # maps a name like provider["hashicorp/aws"] to its graph node
+    settings: NodeMap  # maps each resource block to its provider's graph node
+    providers: NodeMap  # maps a name like provider["hashicorp/aws"] to its graph node
     causes: Causes
 
 
@@ -10944,7 +10969,7 @@ def action_steps(plan: RealPlan, config: PlannedConfig, configured: Deps) -> lis
     return steps
 
 
-def step_loops(graph: StepGraph, config: PlannedConfig) -> list[Diagnostic]:
+def step_loops(graph: StepGraph, config: PlannedConfig) -> Diagnostics:
     """Return an error for each loop among the steps of a plan, with the reason for each edge."""
     found = []
     for members in tangles(graph.deps):
@@ -13101,6 +13126,9 @@ class Finding(NamedTuple):
     line: int = 0
 
 
+Findings = list[Finding]
+
+
 class PlanReview(NamedTuple):
     """The input shared by the rules that check a plan for dangers, such as ``name_taken``."""
 
@@ -13119,7 +13147,7 @@ class PlanReview(NamedTuple):
 
 
 def plan_findings(plan: RealPlan, graph: StepGraph, config: PlannedConfig,
-                  renamed: Collection[Address] = ()) -> list[Finding]:
+                  renamed: Collection[Address] = ()) -> Findings:
     """Return the dangers in a plan, rule by rule."""
     gone = real_changes(plan, *DESTROYING)
     holders: dict[str, list[Planned]] = {}
@@ -13135,7 +13163,7 @@ def plan_findings(plan: RealPlan, graph: StepGraph, config: PlannedConfig,
     return one_a_block(finding for rule in rules for finding in rule(review))
 
 
-def one_a_block(findings: Iterable[Finding]) -> list[Finding]:
+def one_a_block(findings: Iterable[Finding]) -> Findings:
     """Merge findings that report the same problem for several instances of a block."""
     groups = grouped(findings, lambda each: (
         each.rule, read_address(each.address).block, read_address(each.needs).block))
@@ -13846,6 +13874,7 @@ class Delay(NamedTuple):
 
 
 Behind = Union[Lead, Edit, Delay, str]  # the direct cause of a change; a str is an object's address
+DirectCauses = list[Behind]
 UNEXPLAINED = Edit("Neither the plan nor the configuration", "shows why")
 
 
@@ -13886,7 +13915,7 @@ class PlanFacts:
         self.root = self.evaluator(config.causes.config, "after")
         self.old = self.evaluator(old, "before") if old else None
         self.losses = Losses(plan, self.root, self.old)
-        self.renamed: dict[str, str] = {}  # the former name of each new block or module call
+        self.renamed: NodeMap = {}  # the former name of each new block or module call
         for former, address in self.losses.renamed.items():
             gone = outermost_gone(self.root, former)
             new = [level.block for level in address.inwards()
@@ -13904,7 +13933,7 @@ class PlanFacts:
         root.work.steps += STEPS_FOR_AN_OBJECT * len(self.objects)
         return root
 
-    @functools.cached_property
+    @cached_property
     def secrets(self) -> set[str]:
         """The sensitive texts. Providers copy some of them into attributes without a mark."""
         values = [written_part(side, path) for change in self.objects.values()
@@ -13916,7 +13945,7 @@ class PlanFacts:
         return {text for value, rest in values if not rest for text in leaves_of(value)
                 if isinstance(text, str) and len(text) > 4}.union(map(str, leaves_of(entries)))
 
-    @functools.cached_property
+    @cached_property
     def unchanged(self) -> set[Path]:
         """The named values that cannot have changed, because an unchanged argument uses them."""
         pending = []
@@ -13945,7 +13974,7 @@ class PlanFacts:
         return found
 
     @cached_for_one_command
-    def sorted_keys(self, level: Address) -> list[list[Value]]:
+    def sorted_keys(self, level: Address) -> list[Values]:
         """Return the keys of a block's instances before and after the plan."""
         return [sorted(side, key=key_text) for side in self.keys[level]]
 
@@ -13986,7 +14015,7 @@ def differences(was: Value, becomes: Value, path: Path = (),
         yield path, old, new
 
 
-def what_changed(facts: PlanFacts, change: Planned) -> list[list[Behind]]:
+def what_changed(facts: PlanFacts, change: Planned) -> list[DirectCauses]:
     """Return the possible causes of each thing that changes in an object."""
     address = change.address
     drift = facts.drift.get(change.address)
@@ -13997,7 +14026,7 @@ def what_changed(facts: PlanFacts, change: Planned) -> list[list[Behind]]:
         return [[Edit(address, "was removed outside of Terraform")]]
     if body is None or change.action in ("create", "delete", "forget"):
         return [changed_instances(facts, change)]
-    found: list[list[Behind]] = []
+    found: list[DirectCauses] = []
     if change.reason == "replace_by_triggers":
         found.append([
             Lead(term_at(body.module, body.block, use.path, body.key).part(
@@ -14018,15 +14047,15 @@ def edit_in(body: Term, name: str, what: str, rank: int = RECORDED) -> Edit:
     return Edit(name, what, Lead(body, UNSEEN, UNSEEN), rank)
 
 
-def changed_arguments(facts: PlanFacts, change: Planned, body: Term) -> list[Behind]:
+def changed_arguments(facts: PlanFacts, change: Planned, body: Term) -> DirectCauses:
     """Return a lead for each changed part of an argument, or else what the provider changes."""
     written = body.block.body
     marks = change.secret_paths
     names = argument_names(written)
     skipped = ignored_paths(written).union(zip(META_ARGUMENTS))
     drift = None if is_data(change.address) else facts.drift.get(change.address)
-    found: list[Behind] = []
-    unwritten: list[Behind] = []
+    found: DirectCauses = []
+    unwritten: DirectCauses = []
     for path, was, becomes in differences(change.before, change.after, (), set(marks) - {()}):
         name = path[0]
         lead = Lead(body._replace(steps=path), was, becomes if change.before else LATER,
@@ -14070,7 +14099,7 @@ def provider_term(body: Term) -> Optional[Term]:
     return None
 
 
-def changed_instances(facts: PlanFacts, change: Planned) -> list[Behind]:
+def changed_instances(facts: PlanFacts, change: Planned) -> DirectCauses:
     """Return the reasons why an object is added or removed, such as a changed count."""
     address = read_address(change.address)
     if gone := outermost_gone(facts.root, address):
@@ -14082,7 +14111,7 @@ def changed_instances(facts: PlanFacts, change: Planned) -> list[Behind]:
     side = 0 if change.action == "create" else 1
     # Blame the outermost module of which a whole instance comes or goes. What is inside it may
     # have been switched on or off too.
-    found: list[Behind] = []
+    found: DirectCauses = []
     for level in address.inwards():
         whole = level.with_key(None)
         if level.key not in facts.keys[whole][side] and (body := term_of(facts.root, whole)):
@@ -14094,7 +14123,7 @@ def changed_instances(facts: PlanFacts, change: Planned) -> list[Behind]:
     return found
 
 
-def changed_keys(facts: PlanFacts, level: Address, body: Term) -> list[Behind]:
+def changed_keys(facts: PlanFacts, level: Address, body: Term) -> DirectCauses:
     """Return why a block or a module call has other instances than before."""
     before, after = facts.sorted_keys(level)
     forms = {int: "count", str: "for_each", Unknown: "for_each"}
@@ -14109,7 +14138,7 @@ def changed_keys(facts: PlanFacts, level: Address, body: Term) -> list[Behind]:
     if facts.old and not before and not term_of(facts.old, level):
         return [edit_in(body, body.name, "is new", SETTLED)]
     path = repetition_of(body.block)
-    found: list[Behind] = []
+    found: DirectCauses = []
     if not before and not facts.old:
         found.append(edit_in(body, body.name, "is new", SUSPECTED))
     if path:
@@ -14136,7 +14165,7 @@ OWN_KEYS = ("count.index", "each.key")  # these cannot change within an object
 IMPURE = ("timestamp", "plantimestamp", "uuid", "bcrypt")
 
 
-def behind_lead(facts: PlanFacts, lead: Lead) -> list[Behind]:
+def behind_lead(facts: PlanFacts, lead: Lead) -> DirectCauses:
     """Take one step back from a changed value: to its inputs, to an object, or to an edit."""
     term = lead.term
     node = lead.term.node
@@ -14179,7 +14208,7 @@ def is_argument(term: Term) -> bool:
         term.node == tree_of(written_part(term.block.body, term.path)[0]))
 
 
-def edit_at(lead: Lead, by_default: bool = False) -> list[Behind]:
+def edit_at(lead: Lead, by_default: bool = False) -> DirectCauses:
     """Return the edit of a lead's own place. A mere suspect is not blamed ``by_default``."""
     term = lead.term
     is_providers = term.block.kind in RESOURCES and term.node.kind == "written" and (
@@ -14190,10 +14219,10 @@ def edit_at(lead: Lead, by_default: bool = False) -> list[Behind]:
     return [Edit(lead_name(lead), "", lead, lead.rank)]
 
 
-def changed_objects(facts: PlanFacts, lead: Lead, block: Block) -> list[Behind]:
+def changed_objects(facts: PlanFacts, lead: Lead, block: Block) -> DirectCauses:
     """Return the changed objects, or arguments of objects, that a reference names."""
     module = lead.term.module
-    found: list[Behind] = []
+    found: DirectCauses = []
     for key, steps in instances_named(lead.term, block):
         address = module.address_of(block, key)
         body = term_at(module, block, (), key)
@@ -14233,7 +14262,7 @@ def argument_of(cause: Behind) -> str:
     return cause.name.rpartition(".")[2] if isinstance(cause, Edit) else ""
 
 
-def copied_from(lead: Lead, sources: Sources) -> list[Behind]:
+def copied_from(lead: Lead, sources: Sources) -> DirectCauses:
     """Follow a value that was passed on. If the old one is still there, the choice has changed."""
     term = lead.term
     (source,) = sources.inputs
@@ -14241,7 +14270,7 @@ def copied_from(lead: Lead, sources: Sources) -> list[Behind]:
     if choosers and choosers[0].node.text in OWN_KEYS:
         choosers = []
     onward = lead.to(source)
-    suspects: list[Behind] = [lead.suspect(each)
+    suspects: DirectCauses = [lead.suspect(each)
                               for each in choosers if each.node.kind != "literal"]
     if lead.was is UNSEEN:
         return [onward, *suspects]
@@ -14263,7 +14292,7 @@ def copied_from(lead: Lead, sources: Sources) -> list[Behind]:
     return [each._replace(rank=SUSPECTED) for each in [onward, *suspects] if isinstance(each, Lead)]
 
 
-def elements_beside(table: Term, steps: Path) -> list[Term]:
+def elements_beside(table: Term, steps: Path) -> Terms:
     """Return the elements of a table that could have been chosen instead."""
     value = unmarked(table.value)
     keys = value if isinstance(value, dict) else range(len(value) if isinstance(value, list) else 0)
@@ -14276,7 +14305,7 @@ def compared_part(lead: Lead, term: Term) -> Value:
     return list(value) if lead.is_keys and isinstance(value, dict) else value
 
 
-def computed_from(lead: Lead, sources: Sources) -> list[Behind]:
+def computed_from(lead: Lead, sources: Sources) -> DirectCauses:
     """Return the inputs whose change shows in a result, or else all of them as suspects."""
     term = lead.term
     (inputs, _, choosers) = sources
@@ -14309,18 +14338,18 @@ def computed_from(lead: Lead, sources: Sources) -> list[Behind]:
             *(edit_at(lead._replace(rank=SUSPECTED)) if inputs else ())]
 
 
-def read_files_of(lead: Lead, rank: int) -> list[Behind]:
+def read_files_of(lead: Lead, rank: int) -> DirectCauses:
     """Return the file that a call such as templatefile() reads, as a cause."""
     term = lead.term
     if term.node.kind != "call" or "file" not in term.node.value or not term.node.parts:
         return []
     name = term.part(term.node.parts[0]).value
-    name = os.path.normpath(name) if isinstance(name, str) else f"that {term.name} reads"
+    name = normpath(name) if isinstance(name, str) else f"that {term.name} reads"
     return [Edit(f"the file {name}", "was edited" if rank == SETTLED else "may have been edited",
                  None, rank)]
 
 
-def changed_lists(lead: Lead, inputs: list[Term]) -> list[Behind]:
+def changed_lists(lead: Lead, inputs: Terms) -> DirectCauses:
     """Return the inputs that hold what is new in a list."""
     was = lead.was
     becomes = lead.becomes
@@ -14335,7 +14364,7 @@ def changed_lists(lead: Lead, inputs: list[Term]) -> list[Behind]:
                 or value and essence_of(value) == essence_of(becomes))]
 
 
-def changed_holes(lead: Lead, parts: list[Term]) -> Optional[list[Behind]]:
+def changed_holes(lead: Lead, parts: Terms) -> Optional[DirectCauses]:
     """Lay a template over its old result. Return the one input that is enough to explain it.
 
     The list is empty if no inputs could make the template give that result. None means doubt.
@@ -14356,7 +14385,7 @@ def changed_holes(lead: Lead, parts: list[Term]) -> Optional[list[Behind]]:
     return [lead.to(hole, old, hole.value)]
 
 
-def made_blocks(body: Term) -> tuple[list[Term], list[Term]]:
+def made_blocks(body: Term) -> tuple[Terms, Terms]:
     """Return the inner blocks that ``body.steps`` begin with, and the for_each of dynamic ones."""
     def inner(*path: Any) -> Term:
         return term_at(body.module, body.block, (*body.path, *path), body.key)._replace(
@@ -14381,8 +14410,8 @@ def made_blocks(body: Term) -> tuple[list[Term], list[Term]]:
     return blocks, choosers
 
 
-def changed_elements(lead: Lead, members: list[Term], choosers: list[Term],
-                     steps: Path = ()) -> list[Behind]:
+def changed_elements(lead: Lead, members: Terms, choosers: Terms,
+                     steps: Path = ()) -> DirectCauses:
     """Follow the elements of a list that differ. A plan may list them in another order."""
     if lead.rank == SETTLED or lead.becomes is LATER or steps and len(members) == 1:
         return [lead.to(each) for each in [*(each._replace(steps=steps[1:]) for each in members),
@@ -14396,7 +14425,7 @@ def changed_elements(lead: Lead, members: list[Term], choosers: list[Term],
         is_resized = len(was) != len(becomes) and not choosers
         return [*map(lead.suspect, choosers), *(edit_at(lead) if is_resized else late)]
     values = [each.value for each in members]
-    found: list[Behind] = []
+    found: DirectCauses = []
     for item in came:
         member = members[most_alike(item, values)]
         for path, before, after in differences(gone.pop(most_alike(item, gone)), item):
@@ -14405,7 +14434,7 @@ def changed_elements(lead: Lead, members: list[Term], choosers: list[Term],
     return found
 
 
-def most_alike(value: Value, others: list[Value]) -> int:
+def most_alike(value: Value, others: Values) -> int:
     """Return the position of the value among ``others`` that has most in common with this one."""
     def parts(item: Value) -> frozenset[Value]:
         essence = essence_of(item)
@@ -14414,7 +14443,7 @@ def most_alike(value: Value, others: list[Value]) -> int:
     return max(range(len(others)), key=lambda at: len(own & parts(others[at])))
 
 
-def compared_with_old(facts: PlanFacts, lead: Lead) -> Optional[list[Behind]]:
+def compared_with_old(facts: PlanFacts, lead: Lead) -> Optional[DirectCauses]:
     """Return the edits that git shows at a lead's place, or None if we have to look further."""
     term = lead.term
     module = facts.old
@@ -14440,7 +14469,7 @@ def compared_with_old(facts: PlanFacts, lead: Lead) -> Optional[list[Behind]]:
     return edits_between(lead, old)
 
 
-def edits_between(lead: Lead, old: Term) -> Optional[list[Behind]]:
+def edits_between(lead: Lead, old: Term) -> Optional[DirectCauses]:
     """Compare what is written for a value in two revisions. None means that it reads the same."""
     term = lead.term
     node = lead.term.node
@@ -14472,7 +14501,7 @@ def edits_between(lead: Lead, old: Term) -> Optional[list[Behind]]:
     return [Edit(lead_name(each), "", each, SETTLED) for each in found]
 
 
-def tree_outline(tree: Expression) -> list[Value]:
+def tree_outline(tree: Expression) -> Values:
     """Return a tree in a form that does not change with spacing or comments."""
     return [(node.kind, node.value, len(node.parts)) for node in nodes_in(tree)]
 
@@ -14493,8 +14522,8 @@ class WayBack:
         self.nodes: dict[str, Behind] = {}
         self.names: dict[Any, str] = {}  # the node of each cause, by what identifies the cause
         self.edits: dict[str, list[Edit]] = {}  # the ways on which each edit was reached
-        self.heads: dict[str, str] = {}  # maps the node of each change to its object's address
-        self.pending: list[str] = []
+        self.heads: NodeMap = {}  # maps the node of each change to its object's address
+        self.pending: Nodes = []
         for address, change in self.objects.items() if not whole_cause(self) else ():
             if change.action != "no-op":
                 self.add_object(address, change)
@@ -14646,7 +14675,7 @@ def shown_values(was: Value, becomes: Value) -> list[str]:
             return shown_values(sides[0][0], sides[1][0])
         if shared and any(sides):
             return [f"[..., {shown_text(side)[1:]}" if side else "[...]" for side in sides]
-    start = max(0, len(os.path.commonprefix(texts)) - 20)
+    start = max(0, len(commonprefix(texts)) - 20)
     return [("..." if start else "") + text[start:start + MOST_SHOWN]
             + ("..." if text[start + MOST_SHOWN:] else "") for text in texts]
 
@@ -14738,7 +14767,7 @@ def explanation(way: WayBack) -> list[Document]:
     return sorted(found, key=lambda cause: {"replaces", "updates"}.isdisjoint(cause))
 
 
-def chain_of(way: WayBack, address: str, config: Config) -> tuple[list[str], str]:
+def chain_of(way: WayBack, address: str, config: Config) -> tuple[Lines, str]:
     """Trace a change back to the edit that caused it. Return the steps and a summary sentence."""
     state = fate_text(way.objects[address])
     whole = whole_cause(way)
@@ -14780,7 +14809,7 @@ def chain_of(way: WayBack, address: str, config: Config) -> tuple[list[str], str
     return lines, f"{address} {state} because {because}{late}."
 
 
-def order_asked(change: Planned, planned: PlannedConfig, config: Config) -> list[str]:
+def order_asked(change: Planned, planned: PlannedConfig, config: Config) -> Lines:
     """If an object inherits create_before_destroy, explain from where and suggest a fix."""
     asking = who_asks(planned, change.block) if change.action == "create, delete" else ""
     block = planned.causes.block_of(asking)
@@ -14838,7 +14867,7 @@ def is_late(value: Value) -> bool:
     return any(each.origin.resource for each in unknowns_in(value))
 
 
-def without_common(was: list[Value], becomes: list[Value]) -> list[list[tuple[int, Value]]]:
+def without_common(was: Values, becomes: Values) -> list[list[tuple[int, Value]]]:
     """Return the elements that only one of two lists has, each with its position."""
     common = set(map(value_symbol, was)).intersection(map(value_symbol, becomes))
     return [[(at, item) for at, item in enumerate(side) if value_symbol(item) not in common]
@@ -14886,7 +14915,7 @@ def how_texts_differ(was: str, becomes: str) -> int:
         return MAY_DIFFER  # both may name the same object
     sides = [re.findall(rf"{SYMBOL}|\S", text.lower().rstrip("./")) for text in (was, becomes)]
     for _ in ("start", "end"):
-        shared = len(os.path.commonprefix(sides))
+        shared = len(commonprefix(sides))
         sides = [side[shared:][::-1] for side in sides]
     patterns = (re.sub(SYMBOL, WILDCARD, "".join(side)) for side in sides)
     return MAY_DIFFER if may_be_same(*patterns) else DIFFERS
@@ -15030,7 +15059,7 @@ class ForecastInstance(ModuleInstance):
     symbol as long as that object stays.
     """
 
-    @functools.cached_property
+    @cached_property
     def forecast(self) -> "Forecast":
         """The forecast that this belongs to. A root module is told, and the others inherit it."""
         return cast(ForecastInstance, self.parent).forecast
@@ -15041,7 +15070,7 @@ class ForecastInstance(ModuleInstance):
         parent = cast(ForecastInstance, self.parent)
         return parent.address(self.call, self.key).joined(own) if self.call else own
 
-    def keys_of(self, block: Block) -> list[Value]:
+    def keys_of(self, block: Block) -> Values:
         """Return the keys of a block. Under an unknown count, return those that it may have."""
         found = self.instances(block)
         if not isinstance(found, Unknown) or "for_each" in block.body:
@@ -15087,7 +15116,7 @@ class ForecastInstance(ModuleInstance):
 
     def block_value(self, block: Block) -> Value:
         """Return a block's value. The symbol of a whole object changes with what it holds."""
-        def signs(keys: list[Value]) -> list[Value]:
+        def signs(keys: Values) -> Values:
             if block.kind != "module":
                 return [[self.attribute(block, key, "id"),
                          not is_open and self.arguments(block, key)]
@@ -15114,7 +15143,7 @@ class ForecastInstance(ModuleInstance):
             iterator = bare_text(settings.get("iterator", name))
             is_listed = isinstance(items, (dict, list))
             pairs = pairs_of(items) if is_listed else [(UNKNOWN, unknown_from("each", [items]))]
-            blocks: list[Value] = [self.body_values(settings_of(settings, "content"), {
+            blocks: Values = [self.body_values(settings_of(settings, "content"), {
                 **bound, iterator: as_sensitive(each) if marked is not items else each})
                 for each in ({"key": key, "value": item} for key, item in pairs)]
             if not is_listed:
@@ -15268,7 +15297,7 @@ class Forecast:
         # Only what is edited, or needs something that is, can change. The rest is not evaluated.
         edited = {node for node in {**then, **now} if then.get(node) != now.get(node)
                   or has_new_data and "file" in now[node]}
-        self.asked: dict[Address, set[str]] = {}  # the attributes that something refers to
+        self.asked: dict[Address, AttributeNames] = {}  # the attributes that something refers to
         self.objects = {address: body for block in old_blocks if edited or self.moves
                         for address, body in bodies_of(self.old, block).items()
                         if body.block.kind in ("resource", "module")}
@@ -15461,7 +15490,7 @@ def without_first_index(address: Address) -> Address:
     return Address(address.names, tuple(key or None for key in address.keys))
 
 
-def created_first(deps: Deps, causes: Causes) -> set[str]:
+def created_first(deps: Deps, causes: Causes) -> NodeSet:
     """Return the blocks that have create_before_destroy or inherit it, as in ``effective_cbd``."""
     asking = {prefix + block.address for prefix, scope in causes.scopes.items()
               for block in scope.config.of_kind("resource")
@@ -15805,7 +15834,7 @@ class Found(NamedTuple):
         return value_symbol(typical_instance(self.scope).known_argument(self.block, path))
 
     @property
-    def arguments(self) -> set[str]:
+    def arguments(self) -> AttributeNames:
         """The names of the block's arguments and inner blocks."""
         return argument_names(self.block.body)
 
@@ -15904,12 +15933,12 @@ class Survey:
             self.found[node] = Found(scope, call, made_by(str(call.body.get("source"))))
         self.texts = functools.cache(self.texts_of)
 
-    @functools.cached_property
+    @cached_property
     def possible(self) -> Instances:
         """The instances of each block, as far as they do not depend on root variables."""
         return instances_of(typical_instance(self.causes.scopes[""], is_open=True))
 
-    @functools.cached_property
+    @cached_property
     def root(self) -> ModuleInstance:
         """The evaluator of the stack, with the values that a plan would get."""
         return root_instance(self.causes.config)
@@ -15918,12 +15947,12 @@ class Survey:
         """Return False for a resource that is switched off, whatever the root variables are."""
         return bool(self.possible.get(node))
 
-    def of_type(self, pattern: str) -> list[str]:
+    def of_type(self, pattern: str) -> Nodes:
         """Return the resources whose type matches a pattern."""
         matches = re.compile(pattern).fullmatch
         return [node for kind, nodes in self.types.items() if matches(kind) for node in nodes]
 
-    def users(self, shared: str, passed: set[str]) -> set[str]:
+    def users(self, shared: str, passed: NodeSet) -> NodeSet:
         """Return the resources that use ``shared``, directly or through those in ``passed``."""
         return reachable(self.used_by, shared, through=passed.__contains__)
 
@@ -16168,11 +16197,11 @@ def by_file(survey: Survey) -> Iterator[Missing]:
         found = survey.found[waiter]
         commands = [comparable_text(found.value(text)) for argument, text in texts_in(
             found.block.body.get("provisioner")) if argument in ("command", "interpreter")]
-        paths = {os.path.normpath(comparable_text(found.value(text)))
+        paths = {normpath(comparable_text(found.value(text)))
                  for argument, text in texts_in(
             found.block.body) if argument in ("source", "source_file", "filename")}
         for needed, file in files.items():
-            if len(file) > 4 and (os.path.normpath(file) in paths
+            if len(file) > 4 and (normpath(file) in paths
                                   or any(file in command for command in commands)):
                 yield Missing(BY_FILE, waiter, needed)
 
@@ -16185,9 +16214,9 @@ def needs_api(name: str, api: str) -> bool:
     return api in (named or itertools.accumulate(re.findall("[a-z]+", name)))
 
 
-def apis_switched_on(survey: Survey) -> dict[str, set[str]]:
+def apis_switched_on(survey: Survey) -> dict[str, NodeSet]:
     """Return which resources enable each Google API: {"run": {"google_project_service.run"}}."""
-    found: dict[str, set[str]] = {}
+    found: dict[str, NodeSet] = {}
     for node in survey.of_type("google_project_services?"):
         said = everything_said(survey.found[node], "service", "services", "for_each")
         ending = r"\.googleapis\.com"
@@ -16703,9 +16732,9 @@ IGNORE = r"(#|//)\s*minigraph:ignore\b"
 class Reviewed(NamedTuple):
     """The result of a review: findings, how many resources were checked, and errors in files."""
 
-    findings: list[Finding]
+    findings: Findings
     checked: int
-    problems: list[Diagnostic]
+    problems: Diagnostics
     missing: int = 0  # how many modules were not checked, as their files are missing
     data_sources: int = 0  # how many of the checked blocks are data sources
 
@@ -16715,7 +16744,7 @@ def file_and_line(spot: Spot, config: Config) -> tuple[str, int]:
     if spot.at < 0:
         return spot.file, 0
     if spot.file not in config.sources:
-        return os.path.basename(spot.file), 0
+        return basename(spot.file), 0
     return spot.file, place_of(spot, config.sources[spot.file]).line
 
 
@@ -16757,7 +16786,7 @@ def earlier_comments(old: Config, new: Config) -> set[IgnoreComment]:
             if known & {(each.text, each.block), (each.text, None)}}
 
 
-def reading_errors(config: Config) -> list[Diagnostic]:
+def reading_errors(config: Config) -> Diagnostics:
     """Return the errors that were found while reading a configuration and its modules."""
     problems = [item for scope in scopes_in(config) for item in scope.config.problems]
     return placed(errors_among(problems), config.sources)
@@ -16795,7 +16824,7 @@ def review_config(config: Config, losses: Sequence[Located] = (),
             found.append(finding._replace(file=file, line=line))
     for file, line in sorted({(each.file, each.line) for each in ignored.values()}
                              - {(each.file, each.line) for each in used if each}):
-        if not os.path.dirname(file):  # modules get this check when they are reviewed themselves
+        if not dirname(file):  # modules get this check when they are reviewed themselves
             found.append(Finding(
                 "unused-ignore", "warning", "", "", "minigraph:ignore has no finding to silence.",
                 "Remove this comment.", file, line))
@@ -16840,14 +16869,14 @@ def from_outside(item: Diagnostic, directory: str) -> Diagnostic:
     return item._replace(place=item.place._replace(file=file))
 
 
-def alike(findings: Iterable[Finding]) -> list[list[Finding]]:
+def alike(findings: Iterable[Finding]) -> list[Findings]:
     """Group findings that have the same fix or the same cause, so they can be shown together."""
     blocks = grouped(findings, operator.attrgetter("file", "line", "level", "address", "fix"))
-    groups: dict[tuple[str, ...], list[Finding]] = {}
+    groups: dict[tuple[str, ...], Findings] = {}
     for (file, _, level, address, _), found in blocks.items():
         lacks = [f"{item.needs} {item.message.partition('. ')[2]}" for item in found]
         own = "" if found[0].rule == "hidden-dependency" else address
-        module = os.path.dirname(file)
+        module = dirname(file)
         groups.setdefault((module, level, found[0].rule, own, *sorted(lacks)), []).extend(found)
     return list(groups.values())
 
@@ -16938,13 +16967,13 @@ class UnitFile(Evaluator):
         return LazyObject(self.path, lambda name: self.work.remembered(
             self, name, partial(section, name)))
 
-    def apply(self, name: str, values: list[Value]) -> Value:
+    def apply(self, name: str, values: Values) -> Value:
         """Call a function. Few files need all of Terragrunt's, so the rows are made on demand."""
         if name in UNIT_FUNCTIONS:
             row = UNIT_FUNCTIONS[name]
             self.functions[name] = row._replace(run=partial(row.run, self))
         elif name not in FUNCTIONS and "file" not in self.functions:
-            files = Files(os.path.dirname(self.path), self.unit.top, self.unit.disk)
+            files = Files(dirname(self.path), self.unit.top, self.unit.disk)
             files.asked = self.unit.asked
             self.functions.update(files.functions())
         return super().apply(name, values)
@@ -16953,17 +16982,17 @@ class UnitFile(Evaluator):
         """Return the directory of the included file that path_relative_to_include() means."""
         included = self.unit.included
         if self in included.values():
-            return os.path.dirname(self.path)
+            return dirname(self.path)
         if self is not self.unit.own or not included:
             return self.directory
         file, = [included[label[0]]] if label else included.values()
-        return os.path.dirname(file.path)
+        return dirname(file.path)
 
     def in_parent_folders(self, name: str = UNIT, *fallback: str) -> str:
         """Return the result of find_in_parent_folders()."""
         place = self.directory
-        while place != os.path.dirname(place):
-            place = os.path.dirname(place)
+        while place != dirname(place):
+            place = dirname(place)
             path = path_in(place, name)
             if self.unit.disk.exists(path):
                 return path
@@ -16978,7 +17007,7 @@ class UnitFile(Evaluator):
         if not self.unit.disk.exists(self.unit.readable.path(path)):
             return default[0]
         if path not in self.unit.read:
-            self.unit.read[path] = UnitFile(path, self.unit, os.path.dirname(path))
+            self.unit.read[path] = UnitFile(path, self.unit, dirname(path))
         return self.unit.read[path].exposed()
 
     def environment(self, name: str, *default: str) -> Value:
@@ -16995,17 +17024,17 @@ UNIT_FUNCTIONS = functions_from({
     "get_original_terragrunt_dir() -> string": lambda file: file.unit.directory,
     "get_parent_terragrunt_dir(string?) -> string": UnitFile.parent_directory,
     "get_path_from_repo_root() -> string":
-        lambda file: os.path.relpath(file.directory, file.unit.top),
+        lambda file: relpath(file.directory, file.unit.top),
     "get_path_to_repo_root() -> string":
-        lambda file: os.path.relpath(file.unit.top, file.directory),
+        lambda file: relpath(file.unit.top, file.directory),
     "get_repo_root() -> string": lambda file: file.unit.top,
     "get_terraform_commands_that_need_vars() -> strings": lambda file: TAKING_VARIABLES,
     "get_terragrunt_dir() -> string": lambda file: file.directory,
     "mark_as_read(string) -> string": lambda file, name: file.unit.readable.path(name) and name,
     "path_relative_from_include(string?) -> string":
-        lambda file, *label: os.path.relpath(file.parent_directory(*label), file.directory),
+        lambda file, *label: relpath(file.parent_directory(*label), file.directory),
     "path_relative_to_include(string?) -> string":
-        lambda file, *label: os.path.relpath(file.directory, file.parent_directory(*label)),
+        lambda file, *label: relpath(file.directory, file.parent_directory(*label)),
     "read_terragrunt_config(string nullable?) -> value": UnitFile.other_file,
     "read_tfvars_file(string) -> string": lambda file, name: encode_json(constant_value(
         read_settings(file.unit.disk, file.unit.readable.path(name)).body or UNKNOWN))})
@@ -17101,15 +17130,15 @@ class Unit:
             return Need(unmarked(path) or UNKNOWN, cause, is_sure)
         target = path_in(self.directory, unmarked(path))
         if isinstance(path, str):
-            cause = cause._replace(text=os.path.relpath(target, self.directory))
-        return Need(os.path.dirname(target) if target.endswith(".hcl") else target, cause, is_sure)
+            cause = cause._replace(text=relpath(target, self.directory))
+        return Need(dirname(target) if target.endswith(".hcl") else target, cause, is_sure)
 
-    @functools.cached_property
+    @cached_property
     def module(self) -> str:
         """The directory of the module that the unit runs, or "" if that module is not here."""
         source = unmarked(self.setting("terraform", "source"))
         if source is None:
-            return os.path.dirname(self.own.path)
+            return dirname(self.own.path)
         # A condition may choose between a remote source and a local one.
         for each in source.recipe[2:] if operation_of(source) == "?" else [source]:
             if isinstance(each, str):
@@ -17126,7 +17155,7 @@ class Unit:
             return unmarked(self.setting("exclude", "if"))
         return unmarked(self.own.value(self.own.body.get("skip")))
 
-    @functools.cached_property
+    @cached_property
     def generated(self) -> dict[str, Optional[str]]:
         """The files that ``generate`` blocks write, with None for those that we cannot compute."""
         found: dict[str, Optional[str]] = {}
@@ -17141,12 +17170,12 @@ class Unit:
         return found
 
     @property
-    def uncomputed(self) -> list[str]:
+    def uncomputed(self) -> FileNames:
         """The generated configuration files whose content we cannot compute."""
         return [name for name, text in self.generated.items()
                 if text is None and ".tfvars" not in name]
 
-    def inputs(self, options: Sequence[tuple[str, str]] = ()) -> Inputs:
+    def inputs(self, options: VariableOptions = ()) -> Inputs:
         """Return what the unit gives its module. Terragrunt passes ``inputs`` as TF_VAR_NAME."""
         inputs = Inputs(self.directory, self.top, self.disk)
         inputs.files.directory = self.module or self.directory
@@ -17174,7 +17203,7 @@ class Unit:
 
     def add_inputs(self, inputs: Inputs, file: UnitFile) -> None:
         """Add the ``inputs`` of one file."""
-        name = os.path.relpath(file.path, self.directory)
+        name = relpath(file.path, self.directory)
         written = file.body.get("inputs", {})
         inputs.sources[name] = file.settings.text
         spot = spot_inside(Block("", "", file.body, Spot(name)), ("inputs",))
@@ -17211,7 +17240,7 @@ class Unit:
                 self.asked.update(paths)
                 path = max(paths, key=self.disk.is_file)
                 if not read_settings(self.disk, path).problem:
-                    found.append(("var-file", os.path.relpath(path, self.directory)))
+                    found.append(("var-file", relpath(path, self.directory)))
                 elif name in leaves_of(settings.get("required_var_files")):
                     return None
         return found
@@ -17220,10 +17249,10 @@ class Unit:
 def outermost_settings(directory: str) -> str:
     """Return the highest directory above a unit that has .hcl files. Without git, it is the top."""
     top = directory
-    while directory != os.path.dirname(directory):
+    while directory != dirname(directory):
         with suppress(OSError):
             top = directory if any(name.endswith(".hcl") for name in os.listdir(directory)) else top
-        directory = os.path.dirname(directory)
+        directory = dirname(directory)
     return top
 
 
@@ -17261,7 +17290,7 @@ def units_made(stack: Unit, above: tuple[str, ...] = ()) -> Iterator[Unit]:
     for kind, label, body, path, place in made:
         name = UNIT if kind == "unit" else UNITS
         source = file.value(body.get("source"))
-        own = path_in(os.path.dirname(file.path), str(source), name)
+        own = path_in(dirname(file.path), str(source), name)
         own = own if stack.disk.is_file(own) else os.path.join(place, name)  # it may be generated
         unit = Unit(stack.disk, place, stack.top, own, file.value(body.get("values")))
         unit.asked |= stack.asked
@@ -17424,7 +17453,7 @@ class GitDisk(Disk):
         # Git tells the size before the filters. So a request for nothing has to mark the end.
         reader = self.readers[repository]
         end = os.urandom(20).hex()
-        name = "-" if mode == LINK else os.path.relpath(path, repository).replace("\n", "?")
+        name = "-" if mode == LINK else relpath(path, repository).replace("\n", "?")
         reader.stdin.write(os.fsencode(f"{checksum} {name}\n{end} -\n"))
         reader.stdin.flush()
         lines: list[bytes] = []
@@ -17442,7 +17471,7 @@ class GitDisk(Disk):
         """Return git's mode of a path whose directory is real, or "" if the work tree decides."""
         around = place
         while around not in self.entries and len(around) > len(self.top):
-            around = os.path.dirname(around)
+            around = dirname(around)
         return self.entries.get(place, GitEntry()).mode if around in self.entries else ""
 
     def is_link(self, path: str) -> bool:
@@ -17454,25 +17483,25 @@ class GitDisk(Disk):
         """Follow the links of this version. A loop of links ends where it began."""
         parent, name = os.path.split(path)
         if parent == path:
-            return os.path.realpath(path)
+            return realpath(path)
         if path not in self.places:
             place = self.places[path] = path_in(self.real(parent), name)
             if self.is_link(place):
                 target = self.content(place) if self.mode(place) else os.readlink(place)
                 self.places[path] = self.real(
-                    os.path.join(os.path.dirname(place), os.fsdecode(target)))
+                    os.path.join(dirname(place), os.fsdecode(target)))
         return self.places[path]
 
     def is_file(self, path: str) -> bool:
         """Return whether this version has a regular file at a path."""
         mode = self.mode(self.real(path))
-        return mode.startswith("100") if mode else os.path.isfile(self.real(path))
+        return mode.startswith("100") if mode else isfile(self.real(path))
 
     def is_directory(self, path: str) -> bool:
         """Return whether there is a directory. One that holds only newer files is empty."""
         place = self.real(path)
         return place in self.folders or (
-            self.mode(place) == SUBMODULE if self.mode(place) else os.path.isdir(place))
+            self.mode(place) == SUBMODULE if self.mode(place) else isdir(place))
 
     def read(self, path: str) -> bytes:
         """Return a file's content in this version, or raise OSError."""
@@ -17529,7 +17558,7 @@ class StackOrder(NamedTuple):
     deps: Deps
     causes: Causes
     files: Config  # source texts and errors, used to show the file and line of each cause
-    notes: dict[str, list[str]]  # notes for the user, as lines grouped by heading
+    notes: dict[str, Lines]  # notes for the user, as lines grouped by heading
     snapshot: "Snapshot"
 
 
@@ -17613,19 +17642,19 @@ def states_read(module: ModuleInstance, block: Block, directory: str) -> Iterato
 class Snapshot:
     """The stacks in and below a directory, as the work tree, the index or a commit has them."""
 
-    def __init__(self, directory: str, options: Sequence[tuple[str, str]] = (),
+    def __init__(self, directory: str, options: VariableOptions = (),
                  disk: Disk = DISK) -> None:
         self.directory = directory
         self.options = options
         self.disk = disk
-        self.top = os.path.realpath(directory)
+        self.top = realpath(directory)
         self.files = Config({})
         self.configs: dict[str, Config] = {}  # the blocks of each directory, without references
-        self.settings: dict[str, list[str]] = {}  # .tfvars files of a directory and its subfolders
-        self.samples: list[str] = []  # what looks like a stack, but has the name of something else
-        self.reading: set[str] = set()  # directories whose expressions may name other files
-        self.directories: list[str] = []  # all that have configuration files
-        self.called: set[str] = set()  # those of them that serve as a module
+        self.settings: dict[str, FileNames] = {}  # .tfvars files of a directory and its subfolders
+        self.samples: FileNames = []  # what looks like a stack, but has the name of something else
+        self.reading: FileSet = set()  # directories whose expressions may name other files
+        self.directories: FileNames = []  # all that have configuration files
+        self.called: FileSet = set()  # those of them that serve as a module
         self.units: dict[str, Unit] = {}
 
     def __enter__(self) -> "Snapshot":
@@ -17634,7 +17663,7 @@ class Snapshot:
     def __exit__(self, *_: object) -> None:
         self.disk.close()
 
-    @functools.cached_property
+    @cached_property
     def repository(self) -> str:
         """The highest directory that Terragrunt's files may read from."""
         return Files(self.top, outermost_settings(self.top)).top
@@ -17656,7 +17685,7 @@ class Snapshot:
         config = self.config_in(place)
         return config.incomplete or any(config.of_kind("resource", "data", "module", "output"))
 
-    @functools.cached_property
+    @cached_property
     def is_stack(self) -> bool:
         """Whether the top is a stack. Data sources do not count, as it may hold them for others."""
         texts = read_directory(self.disk, self.top, unread := Config({}), "")
@@ -17672,7 +17701,7 @@ class Snapshot:
         """Whether questions are about the stacks below the top."""
         return not self.is_stack and bool(self.stacks.keys() - {self.top})
 
-    @functools.cached_property
+    @cached_property
     def stacks(self) -> dict[str, str]:
         """Maps the directory of each stack to that of its module, or to "" if that is not here."""
         makers = []
@@ -17687,7 +17716,7 @@ class Snapshot:
             elif is_module and not unit and 'backend "' in "".join(
                     read_directory(self.disk, place, Config({}), "").values()):
                 self.samples.append(self.name(place))
-            around = place if is_module or unit else os.path.dirname(place)
+            around = place if is_module or unit else dirname(place)
             self.settings.setdefault(around, []).extend(
                 os.path.join(place, name) for name in names if VARIABLE_FILE.fullmatch(name))
             if UNITS in names:
@@ -17708,9 +17737,9 @@ class Snapshot:
 
     def shown(self, path: str) -> str:
         """Return a path as it is reached from where the command runs."""
-        return path_in(self.directory, os.path.relpath(path, self.top))
+        return path_in(self.directory, relpath(path, self.top))
 
-    def add_made(self, makers: list[Unit]) -> set[str]:
+    def add_made(self, makers: list[Unit]) -> FileSet:
         """Add the units of stack files. Return the directories that only serve as templates."""
         made = {maker: [*itertools.islice(units_made(maker), MAX_MADE_UNITS + 1)]
                 for maker in makers}
@@ -17724,13 +17753,13 @@ class Snapshot:
                 units = [maker]
             if maker.own.path not in used:
                 self.units.update((unit.directory, unit) for unit in units)
-        return {os.path.dirname(unit.own.path) for units in made.values() for unit in units
-                if os.path.dirname(unit.own.path) != unit.directory}
+        return {dirname(unit.own.path) for units in made.values() for unit in units
+                if dirname(unit.own.path) != unit.directory}
 
     def name(self, path: str) -> str:
         """Return a path as users see it: relative to ``top``, and without .terragrunt-stack."""
         inside = path[len(self.top) + 1:] if path.startswith(self.top + os.sep) else (
-            os.path.relpath(path, self.top))
+            relpath(path, self.top))
         return inside.replace(os.sep, "/").replace(f"{GENERATED}/", "")
 
     def config_in(self, directory: str) -> Config:
@@ -17758,12 +17787,12 @@ class Snapshot:
                       if child and child not in found]
         return found
 
-    @functools.cached_property
+    @cached_property
     def no_inputs(self) -> Inputs:
         """The inputs with which the source of a module is computed: defaults only."""
         return Inputs(self.top, "", self.disk)
 
-    def applied(self, plain: list[str], patterns: set[str]) -> dict[str, str]:
+    def applied(self, plain: FileNames, patterns: FileSet) -> dict[str, str]:
         """Find the stacks: Terragrunt units, modules with a backend, and modules nobody calls."""
         parents = set()  # the directories whose terragrunt.hcl is only there to be included
         for place, unit in self.units.items():
@@ -17844,7 +17873,7 @@ class Snapshot:
                 elif block and any(value != block.body.get("default") for value in values):
                     inputs.variables[name] = Given(unknown_because(block.address, NOT_GIVEN), "")
                 taken.add(name)
-            directory = os.path.dirname(directory)
+            directory = dirname(directory)
         return inputs
 
     @cached_for_one_command
@@ -17852,7 +17881,7 @@ class Snapshot:
         """Return the evaluator of a stack's root module."""
         return ModuleInstance(config, self.inputs_of(stack, config))
 
-    @functools.cached_property
+    @cached_property
     def backends(self) -> list[tuple[str, Backend]]:
         """Each place where a stack may keep its state, with the name of the stack."""
         return [(self.name(stack), backend) for stack in self.stacks
@@ -17905,7 +17934,7 @@ class Snapshot:
                     if block.address.startswith(READERS):
                         yield from states_read(module, block, stack)
 
-    def keepers(self, node: str, state: StateName) -> tuple[str, list[str], list[str]]:
+    def keepers(self, node: str, state: StateName) -> tuple[str, Nodes, Nodes]:
         """Return (why it is not sure, the stacks that keep a state, those that might keep it)."""
         found = {name: backend.state for name, backend in self.backends if backend.keeps(state)}
         if len(found) == 1 or len(set(found.values())) == 1 and (
@@ -17917,12 +17946,12 @@ class Snapshot:
         fitting = [name for name, kept in found.items() if wanted and telling_words(kept[-1]) and (
             WILDCARD not in kept[-1] or telling_words(kept[-1]) <= wanted)]
         fitting = fitting or [name for name in found
-                              if wanted and telling_words(os.path.basename(name)) == wanted]
+                              if wanted and telling_words(basename(name)) == wanted]
         if len(fitting) == 1:
             return LIKELY, fitting, [*found]
         return UNDETERMINED if found else ELSEWHERE, [], [*found]
 
-    def targets(self, node: str, need: Need) -> tuple[str, list[str], list[str]]:
+    def targets(self, node: str, need: Need) -> tuple[str, Nodes, Nodes]:
         """Return (why it is not sure, the stacks that a dependency names, those that it might)."""
         target = need.target
         if isinstance(target, tuple):
@@ -17933,7 +17962,7 @@ class Snapshot:
                                       if stack.endswith(end) or end.endswith(".hcl")]
         found = [target] if target in self.stacks else [
             stack for stack in self.stacks if is_inside(stack, os.path.join(target, GENERATED))
-            or stack == os.path.realpath(target)]
+            or stack == realpath(target)]
         if not found and need.is_sure and need.cause.spot and not any(
                 self.disk.exists(os.path.join(target, name)) for name in (UNIT, UNITS)):
             self.files.problems.append(Diagnostic(
@@ -17941,9 +17970,9 @@ class Snapshot:
                 f" {UNIT} there. Correct the path.", need.cause.spot, severity="warning"))
         return "" if found else DANGLING, [*map(self.name, found)], []
 
-    def repeated(self) -> list[str]:
+    def repeated(self) -> Nodes:
         """Return the stacks that use terraform.workspace or have more than one .tfvars file."""
-        by_workspace = {os.path.dirname(file) for file, text in self.files.sources.items()
+        by_workspace = {dirname(file) for file, text in self.files.sources.items()
                         if "terraform.workspace" in text}
         return sorted(self.name(stack) for stack, module in self.stacks.items()
                       if self.name(module or stack) in by_workspace
@@ -17955,7 +17984,7 @@ def telling_words(name: str) -> set[str]:
     return set(re.findall(r"[^\W_]+", name)) - {"terraform", "tfstate", "state", "env"}
 
 
-def stacks_below(directory: str, options: Sequence[tuple[str, str]] = ()) -> Optional[StackOrder]:
+def stacks_below(directory: str, options: VariableOptions = ()) -> Optional[StackOrder]:
     """Order the stacks under a directory. Return None if it has none or is itself a stack."""
     snapshot = Snapshot(directory, options)
     return stack_order(snapshot) if snapshot.is_above else None
@@ -17994,7 +18023,7 @@ def stack_order(below: Snapshot) -> StackOrder:
         below)
 
 
-def problems_between(order: StackOrder, known: AbstractSet[Edge] = frozenset()) -> list[Diagnostic]:
+def problems_between(order: StackOrder, known: AbstractSet[Edge] = frozenset()) -> Diagnostics:
     """Return the errors in Terragrunt's files, and each loop with an edge that is not ``known``."""
     members = [name for tangle in tangles(order.deps)
                if loop_edges(within(order.deps, tangle)) - known for name in tangle]
@@ -18005,7 +18034,7 @@ def problems_between(order: StackOrder, known: AbstractSet[Edge] = frozenset()) 
         if item.spot and ".hcl" in item.spot.file]
 
 
-def load_stack(directory: str, options: Sequence[tuple[str, str]] = (), unit: Optional[Unit] = None,
+def load_stack(directory: str, options: VariableOptions = (), unit: Optional[Unit] = None,
                disk: Disk = DISK, newer: Optional[Config] = None) -> Config:
     """Return the configuration in a directory, with its inputs and what ``unit`` adds to it."""
     inputs = unit.inputs(options) if unit else Inputs(directory, "", disk).add_usual(options)
@@ -18021,7 +18050,7 @@ def module_of_unit(directory: str, unit: Optional[Unit]) -> str:
     """Return the directory of a Terragrunt unit's local source module, or "" if there is none."""
     if unit is None or unit.module in ("", unit.directory):
         return ""
-    return path_in(directory, os.path.relpath(unit.module, unit.directory))
+    return path_in(directory, relpath(unit.module, unit.directory))
 
 
 # --- two revisions --------------------------------------------------------------------
@@ -18044,8 +18073,8 @@ class OrderChange(NamedTuple):
     gone: list[Told]
     now_waits: Deps  # maps each resource to the resources it waits for now but did not before
     no_longer: Deps  # what each resource no longer waits for
-    added: list[str]  # new resources that are not part of any edge in ``came``
-    removed: list[str]
+    added: Nodes  # new resources that are not part of any edge in ``came``
+    removed: Nodes
 
 
 def order_change(old: Config, new: Config) -> OrderChange:
@@ -18082,16 +18111,16 @@ def order_change(old: Config, new: Config) -> OrderChange:
         waits[0], waits[1], added, removed)
 
 
-def new_findings(now: list[Finding], then: list[Finding], config: Config) -> list[Finding]:
+def new_findings(now: Findings, then: Findings, config: Config) -> Findings:
     """Return a stack's findings that it did not have before, even under other addresses."""
     def short(address: str) -> str:
         return module_of(without_keys(address))[1]
     moved = {move.old.resource: move.new.resource for move in moves_in(config)}
-    exact = {(os.path.dirname(each.file), each.rule, each.address, each.needs) for each in then}
+    exact = {(dirname(each.file), each.rule, each.address, each.needs) for each in then}
     known = Counter((each.rule, *(moved.get(short(name), short(name))
                                   for name in (each.address, each.needs))) for each in then)
     found = []
-    for is_new, each in sorted(((os.path.dirname(each.file), each.rule, each.address, each.needs)
+    for is_new, each in sorted(((dirname(each.file), each.rule, each.address, each.needs)
                                 not in exact, each) for each in now):
         key = each.rule, short(each.address), short(each.needs)
         known[key] -= 1
@@ -18100,7 +18129,7 @@ def new_findings(now: list[Finding], then: list[Finding], config: Config) -> lis
     return found
 
 
-def new_errors(now: list[Diagnostic], then: list[Diagnostic]) -> list[Diagnostic]:
+def new_errors(now: Diagnostics, then: Diagnostics) -> Diagnostics:
     """Return the errors that an earlier revision did not have, even at another place."""
     def kind(item: Diagnostic) -> str:
         first_sentence = item.detail.partition(". ")[0].rstrip(".")  # hints depend on other blocks
@@ -18115,7 +18144,7 @@ def new_errors(now: list[Diagnostic], then: list[Diagnostic]) -> list[Diagnostic
     return found
 
 
-def validation_errors(config: Config) -> list[Diagnostic]:
+def validation_errors(config: Config) -> Diagnostics:
     """Return the errors in a stack and its inputs, except for loops and empty submodules."""
     found = check_config(config, shared_graph(config)[1]) + input_problems(root_instance(config))
     return [item for item in errors_among(found) if item.spot not in config.unfetched]
@@ -18161,11 +18190,11 @@ def touched_stacks(tree: Snapshot, changed: Sequence[str]) -> dict[str, list[Tou
                             for scope in scopes_in(tree.load(stack))]
         homes[stack] = [stack, *(each.directory for each in modules)]
     owners = {*tree.configs, *tree.units}
-    owned: dict[str, list[str]] = {}  # the changed files of each module or unit, and its folders
+    owned: dict[str, FileNames] = {}  # the changed files of each module or unit, and its folders
     for path in changed:
         place = path  # a submodule of git is listed as a directory
-        while place not in owners and place != os.path.dirname(place):
-            place = os.path.dirname(place)
+        while place not in owners and place != dirname(place):
+            place = dirname(place)
         if not DOCUMENTS.search(path):
             owned.setdefault(place, []).append(path)
     shared = [(path, stacks_around(tree, path)) for place in sorted(owned) for path in owned[place]
@@ -18193,15 +18222,15 @@ def touched_stacks(tree: Snapshot, changed: Sequence[str]) -> dict[str, list[Tou
 def stacks_around(tree: Snapshot, path: str) -> str:
     """Return the nearest directory above a file that has stacks in it."""
     while tree.stacks and not any(is_inside(stack, path) for stack in tree.stacks):
-        path = os.path.dirname(path)
+        path = dirname(path)
     return path
 
 
-def module_touches(disk: Disk, place: str, owned: dict[str, list[str]], changed: set[str],
+def module_touches(disk: Disk, place: str, owned: dict[str, FileNames], changed: FileSet,
                    reason: str) -> Iterator[Touch]:
     """Yield the changed files in the directory of a module or unit, also through links."""
     for path in owned.get(place, ()):
-        is_beside = os.path.dirname(path) == place
+        is_beside = dirname(path) == place
         if SETTINGS_FILES.search(path) and (is_beside or ".tfvars" in path):
             yield Touch(path, reason)
         elif not re.search(rf"{CONFIG_FILE}\Z|/{UNIT}\Z", path):
@@ -18210,18 +18239,18 @@ def module_touches(disk: Disk, place: str, owned: dict[str, list[str]], changed:
         if disk.real(path) != path and disk.real(path) in changed:
             yield Touch(disk.real(path), f"{reason}, through a link")
     for around in (place, disk.real(place)):
-        while around != os.path.dirname(around):
+        while around != dirname(around):
             if around in changed:
                 yield Touch(around, "a link or a submodule of git that it uses")
-            around = os.path.dirname(around)
+            around = dirname(around)
 
 
-def read_touches(tree: Snapshot, stack: str, changed: set[str],
-                 others: list[str]) -> Iterator[Touch]:
+def read_touches(tree: Snapshot, stack: str, changed: FileSet,
+                 others: FileNames) -> Iterator[Touch]:
     """Yield the changed files that a stack includes or reads. ``others`` are not configuration."""
     unit = tree.units.get(stack)
     home = tree.stacks[stack] or stack
-    patterns: set[str] = set()
+    patterns: FileSet = set()
     if unit:
         unit.variable_options()
         for file in {*unit.files, *unit.included.values()}:
@@ -18229,7 +18258,7 @@ def read_touches(tree: Snapshot, stack: str, changed: set[str],
         for file in {*unit.files, *unit.included.values(), *unit.read.values()}:
             hooks = {**settings_of(file.body, "terraform"), "source": None}
             body = [file.locals, hooks, *map(file.body.get, ("inputs", "generate"))]
-            for place in {os.path.dirname(file.path), stack} if others else ():
+            for place in {dirname(file.path), stack} if others else ():
                 patterns.update(paths_named(file, body, UNBOUND, place))
         for path in sorted(unit.asked & changed):
             yield Touch(path, "it includes or reads this file")
@@ -18237,7 +18266,7 @@ def read_touches(tree: Snapshot, stack: str, changed: set[str],
         if unit.unread or not unit.module and source.startswith((WILDCARD, ".", "/")):
             yield from (Touch(path, "not all of its files are known, so it may use this one", False)
                         for path in sorted(changed) if SETTINGS_FILES.search(path)
-                        and os.path.dirname(path) not in tree.stacks)
+                        and dirname(path) not in tree.stacks)
     config = tree.config_of(stack)
     modules = tree.modules_in(config) if any(map(is_data_file, others)) else []
     if modules and (tree.settings.get(stack)
@@ -18304,7 +18333,7 @@ def path_pattern(directory: str, name: str) -> str:
     if name.startswith(WILDCARD):
         return WILDCARD + name.rpartition("..")[2].lstrip(WILDCARD)
     path = path_in(directory, name)
-    return path if WILDCARD in path else os.path.realpath(path)
+    return path if WILDCARD in path else realpath(path)
 
 
 # --- comparing two snapshots ----------------------------------------------------------
@@ -18401,9 +18430,9 @@ class StackPair:
         self.name = change.new.name(stack)
         self.files = {touch.file for touch in change.touches.get(stack, ())}
         self.not_compared: list[NotCompared] = []
-        self.read: set[str] = set()  # the files that the forecasts have seen
+        self.read: FileSet = set()  # the files that the forecasts have seen
         self.forecasts: dict[str, AskedChange] = {}  # one for each file of variables, or for ""
-        self.errors: list[Diagnostic] = []  # those that the change brings in its inputs
+        self.errors: Diagnostics = []  # those that the change brings in its inputs
         self.old = self.new = self.nothing = load_config(stack, {"": {}})
         try:
             self.old, self.new = self.loaded()
@@ -18466,7 +18495,7 @@ class StackPair:
                            'Take the state along with "terraform init -migrate-state".')
         for name in sorted(self.old.inputs.chosen - {"-var", os.devnull}):
             if not change.old.disk.exists(os.path.join(self.former, name)):
-                self.leave_out(os.path.basename(name), "The old revision lacks this file, so its"
+                self.leave_out(basename(name), "The old revision lacks this file, so its"
                                " present values count for both.")
         return True
 
@@ -18506,7 +18535,7 @@ class StackPair:
     def add_forecast(self, var_file: str, old: Config, new: Config) -> None:
         """Make the forecast for one set of inputs."""
         inputs = new.inputs
-        own = {os.path.abspath(os.path.join(inputs.files.directory, name))
+        own = {abspath(os.path.join(inputs.files.directory, name))
                for name in (*new.sources, *old.sources)}
         data = self.files - own
         lock = read_settings(inputs.disk, os.path.join(inputs.directory, ".terraform.lock.hcl"))
@@ -18543,18 +18572,18 @@ class StackPair:
         for address, reason, fix in blind_spots(forecast, plan, lock.body):
             self.leave_out(address, reason, fix)
 
-    @functools.cached_property
+    @cached_property
     def ways(self) -> dict[str, WayBack]:
         """The forecasts with their causes."""
         return {name: WayBack(*each) for name, each in self.forecasts.items()}
 
-    @functools.cached_property
+    @cached_property
     def changes(self) -> list[ToldChange]:
         """What happens to the objects, with each file of variables."""
         return [each for name, way in self.ways.items()
                 for each in told_changes(way, self.name, name)]
 
-    @functools.cached_property
+    @cached_property
     def review(self) -> Reviewed:
         """The findings and the errors that the change brings."""
         change = self.change
@@ -18564,7 +18593,7 @@ class StackPair:
             where = f" This is in {self.name}." if self.directory != change.new.shown(
                 self.stack) else ""
             where += name and f" This is with -var-file={name}."
-            places = {*change.new.configs, *map(os.path.dirname, change.changed)}
+            places = {*change.new.configs, *map(dirname, change.changed)}
             imports = [block for place in sorted(places - {new.inputs.files.directory})
                        if way.facts.losses.gone for block in change.new.config_in(place).others
                        if block.kind == "import"]
@@ -18648,9 +18677,9 @@ class Comparison:
         self.new = new
         self.changed = self.differing_files()
         self.touches = touched_stacks(new, self.changed) if self.changed else {}
-        self.removed: list[str] = []
+        self.removed: FileNames = []
         settings = [path for path in self.changed if SETTINGS_FILES.search(path)]
-        places = {os.path.dirname(path) for path in settings}
+        places = {dirname(path) for path in settings}
         self.models = self.moved_directories(places)
         # Finding all the old stacks takes time, and they can differ only in these cases.
         if any(path.endswith(UNITS) for path in settings) or any(
@@ -18660,7 +18689,7 @@ class Comparison:
             for former in old.stacks:
                 stack = new.top + former[len(old.top):]
                 own = [Touch(path, "its own file") for path in settings
-                       if stack not in new.stacks and os.path.dirname(path) == stack]
+                       if stack not in new.stacks and dirname(path) == stack]
                 if own and new.has_files(stack) and stack not in new.called:
                     new.stacks[stack], self.touches[stack] = stack, own  # it has been emptied
                 elif own or stack not in new.stacks and not configuration_files(stack, new.disk):
@@ -18668,9 +18697,9 @@ class Comparison:
 
     def in_old(self, path: str) -> str:
         """Return what a path of the new snapshot is in the old one."""
-        return path_in(self.old.top, os.path.relpath(path, self.new.top))
+        return path_in(self.old.top, relpath(path, self.new.top))
 
-    def differing_files(self) -> list[str]:
+    def differing_files(self) -> FileNames:
         """Return the paths of the files that differ, new and deleted ones too."""
         old = self.old
         new = self.new
@@ -18681,11 +18710,11 @@ class Comparison:
         for top in (old.top, new.top):
             for place, below, files in DISK.walk(top):
                 below[:] = [name for name in below if name not in TOOL_FOLDERS]
-                names |= {os.path.relpath(os.path.join(place, name), top) for name in files}
+                names |= {relpath(os.path.join(place, name), top) for name in files}
         same = filecmp.cmpfiles(old.top, new.top, names, shallow=False)[0]
         return [os.path.join(new.top, name) for name in sorted(names.difference(same))]
 
-    def moved_directories(self, places: set[str]) -> dict[str, str]:
+    def moved_directories(self, places: FileSet) -> dict[str, str]:
         """Map each new directory to one that is gone and had most of the same words."""
         def words(side: Snapshot, place: str) -> set[str]:
             texts = read_directory(side.disk, place, Config({}), "").values()
@@ -18713,19 +18742,19 @@ class Comparison:
             return model
         return self.in_old(stack) if self.old.has_files(self.in_old(stack)) else ""
 
-    @functools.cached_property
+    @cached_property
     def is_above(self) -> bool:
         """Whether questions are about the stacks below the top."""
         return (self.new.is_above or not self.new.stacks and self.old.is_above) and (
             not self.old.is_stack)
 
-    @functools.cached_property
+    @cached_property
     def pairs(self) -> dict[str, StackPair]:
         """The touched and the removed stacks, by their directory."""
         # A stack does not read a file of variables from afar, unless the command line says so.
         formers = {stack: self.former(stack) for stack, touches in sorted(self.touches.items())
                    if any(each.is_sure or ".tfvars" not in each.file
-                          or is_inside(stack, os.path.dirname(each.file)) for each in touches)}
+                          or is_inside(stack, dirname(each.file)) for each in touches)}
         formers.update({stack: self.in_old(stack) for stack in self.removed
                         if self.in_old(stack) not in formers.values()})
         return {stack: StackPair(self, stack, former, stack in self.removed)
@@ -18738,7 +18767,7 @@ class Comparison:
             self.pairs[top] = StackPair(self, top, self.former(top), False)
         return self.pairs[top]
 
-    def unused_files(self) -> list[str]:
+    def unused_files(self) -> FileNames:
         """Return the changed configuration and variable files that no stack here has read."""
         used = set()
         homes = set(self.removed)
@@ -18746,11 +18775,11 @@ class Comparison:
             used |= pair.read | {path for path in pair.files if not CHOSEN_FILES.search(path)}
             homes.update(path_in(side.inputs.files.directory, place)
                          for side in (pair.old, pair.new)
-                         for place in map(os.path.dirname, side.sources))
+                         for place in map(dirname, side.sources))
         return [path for path in self.changed if path not in used and not (
             is_data_file(path) or path.endswith(".lock.hcl")
             or not CHOSEN_FILES.search(path)
-            and homes & {*map(os.path.dirname, (path, self.in_old(path)))})]
+            and homes & {*map(dirname, (path, self.in_old(path)))})]
 
     def not_compared(self, skipped: Collection[str] = ()) -> list[NotCompared]:
         """Return all that was not compared. The caller takes care of the ``skipped`` files."""
@@ -18764,13 +18793,13 @@ class Comparison:
         for path in sorted(set(self.unused_files()).difference(skipped)):
             fix = "Choose it with -var-file. If it sets up a backend, check that by hand."
             if not CHOSEN_FILES.search(path):
-                path = os.path.dirname(path)
+                path = dirname(path)
                 fix = "Ask there, or above the stacks that use it."
             found.append(NotCompared(".", new.name(path),
                                      "It has changed, but no stack here is known to use it.", fix))
-        names = {os.path.basename(path) for path in self.changed
+        names = {basename(path) for path in self.changed
                  if is_data_file(path) and not DOCUMENTS.search(path)}
-        for place in sorted({*map(os.path.dirname, self.changed)} & new.called - new.stacks.keys()):
+        for place in sorted({*map(dirname, self.changed)} & new.called - new.stacks.keys()):
             if not (new.units or LIBRARY.search(place)) and any(
                     self.old.config_in(self.in_old(place)).of_kind("provider")):
                 found.append(NotCompared(".", new.name(place), "It was compared as a module, but"
@@ -18782,7 +18811,7 @@ class Comparison:
                                          " but it is not a stack from here.", "Ask there."))
         return [*dict.fromkeys(found)]
 
-    def problems(self) -> list[Diagnostic]:
+    def problems(self) -> Diagnostics:
         """Return the problems between the stacks that the old revision did not have."""
         if not ((self.touches or self.removed) and problems_between(stack_order(self.new))):
             return []
@@ -18881,6 +18910,9 @@ class Timed(NamedTuple):
         return self.end is None and not self.failed
 
 
+Timeline = dict[str, Timed]  # the steps of an apply, by name
+
+
 class LoggedApply(NamedTuple):
     """What a log says about one apply."""
 
@@ -18949,7 +18981,7 @@ def unescaped(text: str) -> str:
                   lambda sign: chr(int(sign[1], 16)) if sign[1] else sign[2], text)
 
 
-def lines_within(line: str) -> list[str]:
+def lines_within(line: str) -> Lines:
     """Return the log lines that were joined into one ``line``, for example in a JSON string."""
     # Real line breaks have the fewest backslashes. Those with more are inside a quoted value.
     least = min(map(len, re.findall(r"(\\+)[nr]", line)), default=1)
@@ -19221,21 +19253,21 @@ WORKERS = (1, 2, 4, 6, 10, 20, 30, 50)
 class Timings(NamedTuple):
     """An apply's timing analysis. The fields from ``needs`` on are empty without a graph."""
 
-    steps: dict[str, Timed]  # by name, such as aws_vpc.a or aws_vpc.a (destroy)
+    steps: Timeline  # by name, such as aws_vpc.a or aws_vpc.a (destroy)
     total: float
     work: float
     rows: dict[str, int]  # maps each step to its row in the timeline (one row per worker)
     needs: Deps = {}
     waited: dict[str, float] = {}  # how long a step waited for a worker
     slack: dict[str, float] = {}  # how much later a step could end without delaying the apply
-    chain: list[str] = []  # the critical path: each step in it waited for the previous one
+    chain: Nodes = []  # the critical path: each step in it waited for the previous one
     workers: dict[int, float] = {}  # maps a worker count to the predicted duration of the apply
 
 
 def timings_of(logged: Sequence[Timed], graph: Optional[Deps] = None,
                tool: Tool = ANY_TOOL) -> Timings:
     """Return where an apply spent its time. ``graph`` says what each resource or local needs."""
-    steps: dict[str, Timed] = {}
+    steps: Timeline = {}
     seen: dict[str, int] = {}
     for step in logged:
         name = step_name(step)
@@ -19244,7 +19276,7 @@ def timings_of(logged: Sequence[Timed], graph: Optional[Deps] = None,
             name = f"{name} #{seen[name]}"
         steps[name] = step
     needs: Deps = {}
-    decided: dict[str, str] = {}
+    decided: NodeMap = {}
     if graph and any(without_keys(step.address) in graph for step in logged):
         needs = believed_needs(logged_needs(steps, graph, tool), steps)
         decided = last_needs(needs, steps)
@@ -19275,7 +19307,7 @@ def step_name(step: Timed) -> str:
     return step.address
 
 
-def worker_rows(steps: dict[str, Timed]) -> dict[str, int]:
+def worker_rows(steps: Timeline) -> dict[str, int]:
     """Assign each step a timeline row (1, 2, ...) so that steps in the same row never overlap."""
     busy: list[tuple[float, int]] = []  # a heap of (when the row becomes free, row number)
     free: list[int] = []
@@ -19288,7 +19320,7 @@ def worker_rows(steps: dict[str, Timed]) -> dict[str, int]:
     return rows
 
 
-def rebuilt_from_ends(steps: dict[str, Timed], decided: dict[str, str]) -> dict[str, Timed]:
+def rebuilt_from_ends(steps: Timeline, decided: NodeMap) -> Timeline:
     """Estimate step times when the log has only completion lines, respecting dependency order."""
     result = dict(steps)
     now = 0.0
@@ -19301,7 +19333,7 @@ def rebuilt_from_ends(steps: dict[str, Timed], decided: dict[str, str]) -> dict[
     return result
 
 
-def believed_needs(needs: Deps, steps: dict[str, Timed]) -> Deps:
+def believed_needs(needs: Deps, steps: Timeline) -> Deps:
     """Return a graph in topological order, without the waits that the log contradicts."""
     believed: Deps = {}
     ends: dict[str, tuple[float, float]] = {}  # the line and the time by which a node was done
@@ -19324,7 +19356,7 @@ def believed_needs(needs: Deps, steps: dict[str, Timed]) -> Deps:
     return believed
 
 
-def logged_needs(steps: dict[str, Timed], graph: Deps, tool: Tool = ANY_TOOL) -> Deps:
+def logged_needs(steps: Timeline, graph: Deps, tool: Tool = ANY_TOOL) -> Deps:
     """Build the dependency graph of the logged steps, including the destroy steps."""
     found = []
     closing = []
@@ -19351,12 +19383,12 @@ def logged_needs(steps: dict[str, Timed], graph: Deps, tool: Tool = ANY_TOOL) ->
     return {**needs, **runs}
 
 
-def last_needs(needs: Deps, steps: dict[str, Timed]) -> dict[str, str]:
+def last_needs(needs: Deps, steps: Timeline) -> NodeMap:
     """Map each node to the last step it waited for, or to an empty string if there was none."""
     ends = {name: (step.ended if step.end is None else step.seen, step.ended, name)
             for name, step in steps.items()}
     last: dict[str, tuple[float, float, str]] = {}
-    decided: dict[str, str] = {}
+    decided: NodeMap = {}
     for name in needs:
         began = float("inf")
         if name in steps and steps[name].began < steps[name].ended:  # its start is known
@@ -19369,7 +19401,7 @@ def last_needs(needs: Deps, steps: dict[str, Timed]) -> dict[str, str]:
     return decided
 
 
-def slack_of(steps: dict[str, Timed], needs: Deps, total: float) -> dict[str, float]:
+def slack_of(steps: Timeline, needs: Deps, total: float) -> dict[str, float]:
     """Return how much time each step had to spare. ``needs`` is in topological order."""
     latest = dict.fromkeys(needs, total)
     for name in reversed(list(needs)):
@@ -19459,7 +19491,7 @@ class Failure(NamedTuple):
     name: str
     seconds: Optional[float]  # None if the log does not say
     error: str  # the first line of the error message
-    not_begun: list[str]  # the steps that could not begin because this one failed
+    not_begun: Nodes  # the steps that could not begin because this one failed
     is_sure: bool  # False if the log just stops, without an error for this step
     races: list[Race] = []
 
@@ -19467,9 +19499,9 @@ class Failure(NamedTuple):
 class Ending(NamedTuple):
     """How a failed apply ended."""
 
-    done: list[str]
+    done: Nodes
     failures: list[Failure]
-    others: list[str]  # planned steps that never began but do not depend on a failed step
+    others: Nodes  # planned steps that never began but do not depend on a failed step
     sure: bool  # True if the log includes the plan, so the planned steps are known
     errors: list[str]  # error messages that are not tied to any step
 
@@ -19482,7 +19514,7 @@ def listed_in(text: str) -> dict[str, str]:
     return {address: {"destroyed": "delete"}.get(word, word.rstrip("d")) for address, word in pairs}
 
 
-def not_begun(steps: dict[str, Timed], listed: dict[str, str]) -> dict[str, Timed]:
+def not_begun(steps: Timeline, listed: dict[str, str]) -> Timeline:
     """Return the planned steps that never began, by name."""
     begun = {(step.address, "delete" if step.action == "delete" else "create")
              for step in steps.values()}
@@ -19532,7 +19564,7 @@ def ending_of(apply: LoggedApply, timings: Timings, text: str, graph: Deps,
     return Ending(done, failures, others, sure, unnamed)
 
 
-def races_lost(step: Timed, steps: dict[str, Timed], skipped: Collection[str],
+def races_lost(step: Timed, steps: Timeline, skipped: Collection[str],
                survey: Survey) -> list[Race]:
     """Find resources that a failed step needed but did not wait for, and that were not ready."""
     found = []
@@ -19593,7 +19625,7 @@ def unknown_part(value: Value, inside: bool = False) -> Value:
     return isinstance(value, Unknown)
 
 
-def hidden_names(type_name: str, paths: Iterable[Path]) -> set[str]:
+def hidden_names(type_name: str, paths: Iterable[Path]) -> AttributeNames:
     """Return the names of the attributes to hide. If "input" is hidden, so is its copy "output"."""
     names = {str(path[0]) for path in paths}
     if type_name in SCHEMAS:
@@ -19618,7 +19650,7 @@ def object_head(address: str, provider: str) -> Document:
         "provider_name": provider_source(provider)}
 
 
-def output_forms(outputs: dict[str, OutputValue]) -> Document:
+def output_forms(outputs: Outputs) -> Document:
     """Return outputs with their values and types."""
     return {name: {"sensitive": output.sensitive, "type": type_of(output.value),
                    "value": plain(output.value)} for name, output in sorted(outputs.items())}
@@ -19769,18 +19801,18 @@ def text_of(lines: Iterable[str]) -> str:
     return "".join(f"{line}\n" for line in lines)
 
 
-def indented(lines: Iterable[str]) -> list[str]:
+def indented(lines: Iterable[str]) -> Lines:
     """Return lines indented by four spaces."""
     return [f"    {line}" for line in lines]
 
 
-def value_lines(value: Value) -> list[str]:
+def value_lines(value: Value) -> Lines:
     """Format a value as lines of Terraform code. A multi-line string becomes a heredoc."""
     if isinstance(value, Unknown):
         return ["(known after apply)"]
     if isinstance(value, str) and "\n" in value:
         return ["<<-EOT", *indented(value.removesuffix("\n").split("\n")), "EOT"]
-    lines: list[str] = []
+    lines: Lines = []
     if value and isinstance(value, dict):
         for name, item in sorted(value.items()):
             first, *others = value_lines(item)
@@ -19794,7 +19826,7 @@ def value_lines(value: Value) -> list[str]:
     return [json_text(value)]
 
 
-def change_lines(before: Value, after: Value) -> list[str]:
+def change_lines(before: Value, after: Value) -> Lines:
     """Format a change as "old -> new", or as a diff for multi-line values of the same type."""
     old = value_lines(before)
     new = value_lines(after)
@@ -19806,10 +19838,10 @@ def change_lines(before: Value, after: Value) -> list[str]:
     return [*old[:-1], f"{old[-1]} -> {new[0]}", *new[1:]]
 
 
-def line_changes(old: list[str], new: list[str]) -> list[str]:
+def line_changes(old: Lines, new: Lines) -> Lines:
     """Return indented lines, with "-" before removed ones and "+" before new ones."""
     import difflib
-    lines: list[str] = []
+    lines: Lines = []
     for tag, start, end, first, last in difflib.SequenceMatcher(None, old, new).get_opcodes():
         there = old[start:end]
         if tag != "equal":
@@ -19841,10 +19873,10 @@ class Row(NamedTuple):
     remark: str = ""
 
 
-def row_lines(rows: Sequence[Row]) -> list[str]:
+def row_lines(rows: Sequence[Row]) -> Lines:
     """Return the lines of attributes or outputs, with + for new, - for removed, ~ for changed."""
     width = max((len(row.name) for row in rows), default=0)
-    lines: list[str] = []
+    lines: Lines = []
     for name, before, after, hidden, remark in rows:
         if before is None:
             sign = "+"
@@ -19932,7 +19964,7 @@ def change_text(change: Change) -> str:
     return text_of([*lines, *indented(attribute_lines(change)), "    }"])
 
 
-def attribute_lines(change: Change) -> list[str]:
+def attribute_lines(change: Change) -> Lines:
     """Return the lines that show the attributes of a change. Unchanged ones are only counted."""
     before = change.before or {}
     after = change.after or {}
@@ -19964,7 +19996,7 @@ def plan_counts(plan: Plan) -> tuple[int, int, int]:
 
 def plan_text(plan: Plan) -> str:
     """Return a plan as text: changes made outside minigraph, planned changes, counts, outputs."""
-    parts: list[str] = []
+    parts: Lines = []
     if plan.drift:
         gone = [f"  # {with_key(change.address, change.deposed)} has been deleted"
                 for change in plan.drift]
@@ -19982,7 +20014,7 @@ def plan_text(plan: Plan) -> str:
     return "".join(f"\n{part}" for part in parts)
 
 
-def action_texts(plan: Plan, changes: list[Change]) -> list[str]:
+def action_texts(plan: Plan, changes: list[Change]) -> Lines:
     """Return a legend of symbols, a block of text for each change, the counts and the notes."""
     used = set(map(symbol_of, changes))
     legend = [" ".join(symbol) for symbol in SYMBOLS.values() if symbol in used]
@@ -19996,16 +20028,16 @@ def action_texts(plan: Plan, changes: list[Change]) -> list[str]:
         *(wrapped(f"Note: {note}") + "\n" for note in plan.notes)]
 
 
-def output_changes(outputs: Sequence[OutputChange]) -> list[str]:
+def output_changes(outputs: Sequence[OutputChange]) -> Lines:
     """Return the lines below "Changes to Outputs:"."""
     return row_lines([
         Row(output.name, plain(output.before), plain(output.after), is_hidden(output))
         for output in outputs if output.verb != "noop"])
 
 
-def outputs_text(outputs: dict[str, OutputValue]) -> str:
+def outputs_text(outputs: Outputs) -> str:
     """Return "name = value" for each output."""
-    lines: list[str] = []
+    lines: Lines = []
     for name, output in sorted(outputs.items()):
         value = ["(sensitive value)"] if output.sensitive else value_lines(plain(output.value))
         lines += [f"{name} = {value[0]}", *value[1:]]
@@ -20097,7 +20129,7 @@ WAVE_LINES = 6  # target number of lines per wave, when output is shortened
 LONG_TEXT = 60  # shorten the output if the waves take more lines than this
 
 
-def order_lines(found: list[list[str]], path: list[str], noun: str, whole: bool) -> list[str]:
+def order_lines(found: list[Nodes], path: Nodes, noun: str, whole: bool) -> Lines:
     """Return the waves and the critical path as lines. With ``whole``, show every name."""
     total = sum(map(len, found))
     steps = counted(len(path), "step")
@@ -20118,13 +20150,13 @@ def order_lines(found: list[list[str]], path: list[str], noun: str, whole: bool)
     return lines if shown == full else [*lines, "", "Use -all to show every name."]
 
 
-def wave_lines(wave: list[str], whole: bool) -> list[str]:
+def wave_lines(wave: Nodes, whole: bool) -> Lines:
     """Return lines with the names in a sorted wave, grouped by module."""
     return [line for module, nodes in frames(wave)
             for line in module_lines(module, [*nodes], whole)]
 
 
-def short_wave(wave: list[str]) -> list[str]:
+def short_wave(wave: Nodes) -> Lines:
     """Shorten a wave by folding modules to a name and a node count, such as "module.a (7)"."""
     lines = wave_lines(wave, False)
     boxes = foldings(wave)
@@ -20135,7 +20167,7 @@ def short_wave(wave: list[str]) -> list[str]:
     return lines
 
 
-def module_lines(module: str, nodes: list[str], whole: bool) -> list[str]:
+def module_lines(module: str, nodes: Nodes, whole: bool) -> Lines:
     """List one module's nodes as wrapped lines. Truncate a long list unless ``whole`` is true."""
     import textwrap
     names = []
@@ -20160,7 +20192,7 @@ def module_lines(module: str, nodes: list[str], whole: bool) -> list[str]:
     return ([f"  {module}:"] if module else []) + [line.replace("\0", " ") for line in lines]
 
 
-def place_lines(name: str, found: list[Document], total: int) -> list[str]:
+def place_lines(name: str, found: list[Document], total: int) -> Lines:
     """Format the result of ``places`` as lines of text. ``total`` is the number of waves."""
     names, numbers = ([place[key] for place in found] for key in ("address", "wave"))
     lines = [f"{names[0]} is in wave {numbers[0]} of {total}."]
@@ -20179,9 +20211,9 @@ class OrderAnswer(NamedTuple):
     """The waves and the critical path of a graph. Each loop is one node, listed in ``knots``."""
 
     drawn: Drawn
-    waves: list[list[str]]
-    path: list[str]
-    knots: dict[str, list[str]]
+    waves: list[Nodes]
+    path: Nodes
+    knots: dict[str, Nodes]
 
     def document(self) -> Document:
         """Return the answer as JSON."""
@@ -20251,7 +20283,7 @@ class ReviewAnswer(NamedTuple):
     not_compared: Sequence[NotCompared] = ()
     ways: Mapping[str, Sequence[WayBack]] = {}  # the plans of each stack, in the order of stacks
 
-    def shown(self, whole: bool) -> list[Finding]:
+    def shown(self, whole: bool) -> Findings:
         """Return the findings, with the notes only if ``whole`` is set."""
         return [item for item in self.result.findings if whole or item.level != "note"]
 
@@ -20318,7 +20350,7 @@ def danger_of(change: ToldChange) -> tuple[int, bool]:
     return [*ACTION_SIGNS].index(change.action), not change.sure
 
 
-def signed_lines(changes: Iterable[ToldChange]) -> list[str]:
+def signed_lines(changes: Iterable[ToldChange]) -> Lines:
     """Return a line for each change, the most dangerous first."""
     return [f"{ACTION_SIGNS[each.action]} {each.address}{'' if each.sure else ' (may)'}"
             + (each.cause and f": {each.cause}") for each in sorted(changes, key=danger_of)]
@@ -20329,7 +20361,7 @@ def left_out_text(item: NotCompared) -> str:
     return ": ".join(part for part in (item.stack, item.address, item.reason) if part.strip("."))
 
 
-def left_out_lines(items: Sequence[NotCompared]) -> list[str]:
+def left_out_lines(items: Sequence[NotCompared]) -> Lines:
     """Return the lines that list what was not compared. Those with the same remedy share it."""
     lines = []
     for fix in dict.fromkeys(item.fix for item in items):
@@ -20338,7 +20370,7 @@ def left_out_lines(items: Sequence[NotCompared]) -> list[str]:
     return lines and ["Not compared:", *lines, ""]
 
 
-def forecast_lines(pair: StackPair, since: str, not_compared: Sequence[NotCompared]) -> list[str]:
+def forecast_lines(pair: StackPair, since: str, not_compared: Sequence[NotCompared]) -> Lines:
     """Return the changes of a stack under a heading for each file of variables."""
     lines = []
     for name, group in itertools.groupby(pair.changes, lambda each: each.var_file):
@@ -20353,7 +20385,7 @@ def forecast_lines(pair: StackPair, since: str, not_compared: Sequence[NotCompar
 
 def findings_text(findings: Iterable[Finding]) -> str:
     """Return findings as text, grouped by file. Similar ones share one message."""
-    lines: list[str] = []
+    lines: Lines = []
     file = None
     for group in alike(findings):
         first = group[0]
@@ -20369,12 +20401,12 @@ def findings_text(findings: Iterable[Finding]) -> str:
         fixes = {item.fix for item in places.values()}
         for item in places.values() if len(places) > 1 else ():
             own = f" -> {item.fix}" if len(fixes) > 1 else ""
-            lines.append(f"      {os.path.basename(item.file)}:{item.line} {item.address}{own}")
+            lines.append(f"      {basename(item.file)}:{item.line} {item.address}{own}")
         lines += ["    -> " + first.fix.replace("\n", "\n       "), ""] if len(fixes) == 1 else [""]
     return "\n".join(lines)
 
 
-def said_of(group: list[Finding]) -> list[str]:
+def said_of(group: Findings) -> Lines:
     """Merge the messages of similar findings, such as "3 routes can run before ..."."""
     pairs, _, wrongs = zip(*(finding.message.partition(". ") for finding in group))
     waiters = {finding.address for finding in group}
@@ -20412,9 +20444,9 @@ RULES_TOLD = pairs_in("""
 
 def from_top(file: str) -> str:
     """Return a file's path relative to the repository root, as GitHub code scanning expects."""
-    path = os.path.abspath(file)
-    git_directory = found_above(os.path.dirname(path), ".git")
-    return os.path.relpath(path, os.path.dirname(git_directory)) if git_directory else file
+    path = abspath(file)
+    git_directory = found_above(dirname(path), ".git")
+    return relpath(path, dirname(git_directory)) if git_directory else file
 
 
 def region_of(file: str, line: int) -> Document:
@@ -20449,7 +20481,7 @@ def sarif_document(findings: Sequence[Finding]) -> Document:
             "runs": [{"tool": {"driver": driver}, "results": results}]}
 
 
-def edge_changes(change: OrderChange) -> list[str]:
+def edge_changes(change: OrderChange) -> Lines:
     """Return the lines that list the edges that come and go."""
     lines = []
     for title, told in (("New edges:", change.came), ("Edges that are gone:", change.gone)):
@@ -20486,7 +20518,7 @@ def change_document(change: OrderChange) -> Document:
             "added": change.added, "removed": change.removed}
 
 
-def touched_lines(document: Document) -> list[str]:
+def touched_lines(document: Document) -> Lines:
     """Return the text for a ``touched_document``."""
     lines = [] if document["touched"] else ["The change touches no stack."]
     for number, wave in itertools.groupby(document["touched"], lambda each: each["wave"]):
@@ -20990,7 +21022,7 @@ def plan_events(plan: Plan) -> Iterator[Document]:
         yield event("outputs", f"Outputs: {len(outputs)}", outputs=outputs)
 
 
-def outputs_event(outputs: dict[str, OutputValue]) -> Document:
+def outputs_event(outputs: Outputs) -> Document:
     """Return the log line with all outputs after an apply, but without sensitive values."""
     forms = output_forms(outputs)
     for form in forms.values():
@@ -21181,13 +21213,13 @@ NO_GRAPH = (
     "how long the apply would take with more or fewer workers.")
 
 
-def whole_steps(names: Sequence[str]) -> list[str]:
+def whole_steps(names: Sequence[str]) -> Nodes:
     """Name each replacement only once: leave out "X (destroy)" if ``names`` also has X."""
     return [name for name in names if name.replace(" (destroy)", "") == name
             or name.replace(" (destroy)", "") not in names]
 
 
-def ending_lines(ending: Ending) -> list[str]:
+def ending_lines(ending: Ending) -> Lines:
     """Return the lines that say how a failed apply ended."""
     lines = ["", wrapped(f"Done: {some(ending.done)}.")] if ending.done else []
     for failure in ending.failures:
@@ -21274,7 +21306,7 @@ def units_failure(text: str, applies: Sequence[LoggedApply]) -> Document:
     return present(failed_units=failed, units_not_run=sorted(skipped))
 
 
-def failure_lines(failure: Document) -> list[str]:
+def failure_lines(failure: Document) -> Lines:
     """Return the lines with which the report on a failed Terragrunt run begins."""
     lines = [f"{unit} failed: {error}".rstrip(": ")
              for unit, error in failure.get("failed_units", {}).items()]
@@ -21295,7 +21327,7 @@ def units_report(logged: Sequence[LoggedApply], graph: Optional[Deps],
                  order: Deps) -> tuple[str, Document, Document]:
     """Return the report on a log in which several applies ran side by side."""
     units: dict[str, Timings] = {}
-    whole: dict[str, Timed] = {}
+    whole: Timeline = {}
     latest = {apply.unit: apply for apply in logged}
     applies = sorted(latest.values(), key=lambda apply: apply.steps[0].began)
     fitting = [apply.unit for apply in applies if graph and {
@@ -21328,7 +21360,7 @@ def units_report(logged: Sequence[LoggedApply], graph: Optional[Deps],
             {"displayTimeUnit": "ms", "traceEvents": events})
 
 
-def gaps_in(apply: LoggedApply) -> list[str]:
+def gaps_in(apply: LoggedApply) -> Lines:
     """Return notes on what a log lacks, such as masked durations or missing lines."""
     gaps = ["This log hides how long some steps took."] if apply.masked else []
     ended = [step.action for step in apply.steps if step.end is not None and not step.failed]
@@ -21413,7 +21445,7 @@ def render_timings(timings: Timings, remarks: Sequence[str] = (),
     return text_of(lines)
 
 
-def bar_lines(timings: Timings, names: Sequence[str]) -> list[str]:
+def bar_lines(timings: Timings, names: Sequence[str]) -> Lines:
     """Return a bar chart line for each step, in start order. Truncate long names on the left."""
     room = 80 - BAR - 9
     lines = []
@@ -21478,11 +21510,11 @@ class Setting(NamedTuple):
         return bool(self.options["plan"] or self.options["since"])
 
     def comparison(self, old: str, new: str = WORK_TREE,
-                   options: Sequence[tuple[str, str]] = ()) -> Comparison:
+                   options: VariableOptions = ()) -> Comparison:
         """Return the comparison of two revisions. ``options`` come before those of the user."""
         key = f"{self.directory} {old} {new} {options}"
         if key not in self.kept:
-            top = os.path.realpath(git(self.directory, "rev-parse", "--show-toplevel"))
+            top = realpath(git(self.directory, "rev-parse", "--show-toplevel"))
             for name in (old, new):
                 if top + name not in self.kept:  # several directories of a repository share it
                     self.kept[top + name] = GitDisk(
@@ -21543,7 +21575,7 @@ def piped_or_saved(context: Setting, name: str) -> bytes:
 
 def refuse_to_write(path: str) -> None:
     """Raise StateError if an output path is named like a configuration, lock or journal file."""
-    if re.search(PROTECTED, os.path.realpath(path)):
+    if re.search(PROTECTED, realpath(path)):
         raise StateError(
             f"Refusing to write {path}",
             "This name is reserved for configuration, lock or journal files. Choose another name.")
@@ -21572,7 +21604,7 @@ def warn_of_generated(view: View, units: Iterable[Optional[Unit]]) -> None:
 
 def unit_here(context: Setting) -> Optional[Unit]:
     """Return the Terragrunt unit in whose directory a command runs, or None."""
-    return Snapshot(context.directory).unit_in(os.path.abspath(context.directory))
+    return Snapshot(context.directory).unit_in(abspath(context.directory))
 
 
 def in_module(context: Setting) -> Setting:
@@ -21580,7 +21612,7 @@ def in_module(context: Setting) -> Setting:
     context = context._replace(unit=unit_here(context))
     warn_of_generated(context.view, [context.unit])
     if context.unit and context.options.get("destroy"):
-        above = shell_word(f"-chdir={os.path.relpath(context.unit.top)}")
+        above = shell_word(f"-chdir={relpath(context.unit.top)}")
         context.view.note("Other units that need this one have to go first. To see them, run:\n"
                           f"  minigraph {above} order -destroy\n\n")
     module = module_of_unit(context.directory, context.unit)
@@ -21607,13 +21639,13 @@ def what_is_here(directory: str) -> str:
     return "No file here ends with .tf, .tofu or .tf.json. Is this the right directory?"
 
 
-def directories_below(directory: str) -> list[str]:
+def directories_below(directory: str) -> FileNames:
     """Return the subdirectories that hold configuration, nearest first."""
     found = []
     for place, inner, files in os.walk(directory):
         inner[:] = sorted(name for name in inner if not name.startswith("."))
         if any(re.search(rf"{CONFIG_FILE}\Z", name) for name in files):
-            found.append(os.path.relpath(place, directory))
+            found.append(relpath(place, directory))
     return sorted(found, key=lambda place: (place.count(os.sep), place))
 
 
@@ -21638,7 +21670,7 @@ def is_locked(path: str) -> bool:
         import fcntl
     except ImportError:  # on Windows, minigraph cannot lock files
         return False
-    if not os.path.isfile(path):
+    if not isfile(path):
         return False
     with open(path, "rb") as file:
         try:
@@ -21713,9 +21745,9 @@ def backup_path(context: Setting, timed: bool = False) -> str:
     if given:
         path = context.path(given)
         refuse_to_write(path)
-    is_state = os.path.realpath(path) == os.path.realpath(state)
-    has_place = os.path.isdir(os.path.dirname(path) or ".")
-    if is_state or not has_place or is_waiting(path) or os.path.isdir(path):
+    is_state = realpath(path) == realpath(state)
+    has_place = isdir(dirname(path) or ".")
+    if is_state or not has_place or is_waiting(path) or isdir(path):
         raise StateError("The backup cannot be written",
                          f"{path} must be a normal file in a directory that exists, and not the"
                          " state file itself. Nothing was changed.")
@@ -21776,7 +21808,7 @@ def write_plan_file(path: str, plan: Plan) -> None:
         "state": state_text(plan.before_refresh),
         "gone": [[change.address, change.deposed] for change in plan.drift],
         "timestamp": plan.timestamp, "shown": fingerprint(plan)}).encode("utf-8", "replace")
-    if os.path.isfile(path):
+    if isfile(path):
         os.chmod(path, 0o600)  # an existing file may have another mode
     with open_private(path) as file:
         file.write(sealed(content) + b"\n" + content)
@@ -21845,7 +21877,7 @@ def refuse_output_path(context: Setting, name: str, starts: tuple[bytes, ...]) -
     """Refuse to overwrite the state, or a file that does not begin with one of ``starts``."""
     path = context.path(name)
     refuse_to_write(path)
-    if os.path.realpath(path) == os.path.realpath(context.state_path()):
+    if realpath(path) == realpath(context.state_path()):
         raise StateError(f"{name} is the state file", "Choose another name.")
     start = first_bytes(path)
     if start and not start.startswith(starts):
@@ -21855,7 +21887,7 @@ def refuse_output_path(context: Setting, name: str, starts: tuple[bytes, ...]) -
 
 def first_bytes(path: str) -> bytes:
     """Return the first bytes of a regular file, or b"" if there is no such file."""
-    if not os.path.isfile(path):
+    if not isfile(path):
         return b""
     with open(path, "rb") as file:
         return file.read(len(PLAN_START))
@@ -22084,7 +22116,7 @@ def open_facts(causes: Causes) -> Document:
         for end in dict.fromkeys(causes.open)])
 
 
-def what_runs(context: Setting, root: ModuleInstance, nodes: set[str], drawn: Drawn) -> Drawn:
+def what_runs(context: Setting, root: ModuleInstance, nodes: NodeSet, drawn: Drawn) -> Drawn:
     """Add to a graph which of its blocks have no instances, several, or an unknown number."""
     every = instances_of(root)
     found = {node: every.get(node, []) for node in sorted(nodes)}
@@ -22137,9 +22169,9 @@ def turned_round(drawn: Drawn) -> Drawn:
                           marks={destroy_node(node): mark for node, mark in drawn.marks.items()})
 
 
-def note_on_stacks(context: Setting, ends: list[OpenEnd], more_notes: dict[str, list[str]]) -> None:
+def note_on_stacks(context: Setting, ends: list[OpenEnd], more_notes: dict[str, Lines]) -> None:
     """Print what the files do not tell about some stacks, and other notes under their headings."""
-    notes: dict[str, list[str]] = {}
+    notes: dict[str, Lines] = {}
     for end in dict.fromkeys(ends):
         needs = f" needs {some(end.likely)}" if end.likely else ""
         notes.setdefault(end.reason, []).append(f"{end.node}{needs}: {end.text}")
@@ -22168,7 +22200,7 @@ def asked_stacks(context: Setting, below: StackOrder) -> tuple[Drawn, int]:
     return drawn, 1 if errors_among(found) else 0
 
 
-def unchecked(causes: Causes) -> list[str]:
+def unchecked(causes: Causes) -> Lines:
     """Return notes on what validate did not check, and on modules whose files are missing."""
     others = {block.address.split(".")[-2] for scope in causes.scopes.values()
               for block in scope.config.of_kind(*RESOURCES)} - SCHEMAS.keys()
@@ -22179,7 +22211,7 @@ def unchecked(causes: Causes) -> list[str]:
     return [*notes, missing_note(causes.missing)] if causes.missing else notes
 
 
-def named_nodes(name: str, deps: Deps) -> set[str]:
+def named_nodes(name: str, deps: Deps) -> NodeSet:
     """Return the nodes that match a name. A module's name matches every node inside it."""
     known = [each for each in (name, destroy_node(name)) if each in deps]
     found = matching(known[0] if known else without_keys(name), deps)
@@ -22187,7 +22219,7 @@ def named_nodes(name: str, deps: Deps) -> set[str]:
     return found | {node for node in deps if node.startswith(modules)}
 
 
-def asked_nodes(context: Setting, name: str, deps: Deps) -> set[str]:
+def asked_nodes(context: Setting, name: str, deps: Deps) -> NodeSet:
     """Like ``named_nodes``, but with a clearer error for a resource that the plan omits."""
     try:
         return named_nodes(name, deps)
@@ -22200,7 +22232,7 @@ def asked_nodes(context: Setting, name: str, deps: Deps) -> set[str]:
         raise
 
 
-def show_place(context: Setting, drawn: Drawn, found: list[list[str]], name: str) -> None:
+def show_place(context: Setting, drawn: Drawn, found: list[Nodes], name: str) -> None:
     """Show what runs before and after a resource, or what a variable or a local reaches."""
     if is_data(name):
         raise ConfigError('"minigraph order" does not show data sources',
@@ -22289,7 +22321,7 @@ def cmd_graph(context: Setting) -> int:
     return status
 
 
-def drawn_part(context: Setting) -> tuple[Drawn, Deps, list[set[str]], int]:
+def drawn_part(context: Setting) -> tuple[Drawn, Deps, list[NodeSet], int]:
     """Return what to draw, the graph that it is part of, the nodes in focus and the exit status."""
     options = context.options
     is_picture = options["format"] in ("svg", "mermaid", "html")
@@ -22317,7 +22349,7 @@ def page_of(context: Setting, drawn: Drawn, order: Deps) -> str:
     return render_page(drawn, order, changes, context.options["full"])
 
 
-def picture_of(context: Setting, drawn: Drawn, focus: list[set[str]]) -> str:
+def picture_of(context: Setting, drawn: Drawn, focus: list[NodeSet]) -> str:
     """Return a graph in one of the FORMATS. Fold a large picture, and say so."""
     form = context.options["format"]
     note = context.view.note
@@ -22347,7 +22379,7 @@ def folding_note(whole: Deps, small: Drawn) -> str:
             " Use -focus=ADDRESS to draw one part, or -full to draw everything.\n")
 
 
-def objects_in_state(context: Setting) -> list[str]:
+def objects_in_state(context: Setting) -> Nodes:
     """Return the managed resources in the state. A graph shows them even if their block is gone."""
     try:
         state = present_state(context) or State()
@@ -22403,7 +22435,7 @@ def cmd_output(context: Setting) -> int:
     return 0
 
 
-def output_text(name: str, outputs: dict[str, OutputValue], options: Document) -> str:
+def output_text(name: str, outputs: Outputs, options: Document) -> str:
     """Return the value of one output, in the form that -json or -raw asks for."""
     if name not in outputs:
         hint = did_you_mean(name, outputs)
@@ -22669,7 +22701,7 @@ class Checked(NamedTuple):
                                   for end in open_facts(below.causes).get("not_known", ())])
 
     @property
-    def problems(self) -> list[Diagnostic]:
+    def problems(self) -> Diagnostics:
         """The loops between stacks, paths that lead nowhere, and errors in Terragrunt's files."""
         return [item for _, below in self.orders for item in problems_between(below)]
 
@@ -22731,8 +22763,8 @@ def asked_directories(context: Setting) -> Checked:
     for path in paths:
         if not os.path.exists(path):
             raise MinigraphError(f"{path} does not exist", "Name an existing directory or file.")
-    for directory in dict.fromkeys(os.path.normpath(
-            path if os.path.isdir(path) else os.path.dirname(path)) for path in paths):
+    for directory in dict.fromkeys(normpath(
+            path if isdir(path) else dirname(path)) for path in paths):
         below = stacks_below(directory, context.variables)
         if below is None:
             units.append(unit_here(context._replace(directory=directory)))
@@ -22756,8 +22788,8 @@ def asked_directories(context: Setting) -> Checked:
     return found
 
 
-def plan_failures(plan: RealPlan, loops: list[Diagnostic],
-                  others: list[Finding]) -> Iterator[Finding]:
+def plan_failures(plan: RealPlan, loops: Diagnostics,
+                  others: Findings) -> Iterator[Finding]:
     """Report that the real tool could not finish a plan. The cause may be among the ``others``."""
     for loop in loops:
         edges, _, advice = loop.detail.partition("\n\n")
@@ -22810,7 +22842,7 @@ def review_files(context: Setting) -> ReviewAnswer:
     return ReviewAnswer(with_problems_between(result, asked.problems), scope, asked.facts)
 
 
-def with_problems_between(result: Reviewed, problems: list[Diagnostic]) -> Reviewed:
+def with_problems_between(result: Reviewed, problems: Diagnostics) -> Reviewed:
     """Return a review with the problems between its stacks."""
     return result._replace(problems=result.problems + errors_among(problems), findings=[
         *result.findings, *(finding_from(each, "between-stacks") for each in problems)])
@@ -22835,8 +22867,8 @@ def asked_comparisons(context: Setting) -> list[Comparison]:
         path = place = path_in(here.top, name)
         if is_hook and path not in unused:
             continue
-        while not (os.path.isdir(path) or here.has_files(place) or is_inside(here.top, place)):
-            place = os.path.dirname(place)  # as for env/prod.tfvars
+        while not (isdir(path) or here.has_files(place) or is_inside(here.top, place)):
+            place = dirname(place)  # as for env/prod.tfvars
         found.append(context._replace(directory=here.shown(place)).comparison(since, new))
         if not (os.path.exists(path) or found[-1].old.disk.exists(path)):
             raise MinigraphError(f"{name} does not exist", "Name an existing directory or file.")
@@ -22860,7 +22892,7 @@ def review_changes(context: Setting) -> ReviewAnswer:
         for pair in sorted(change.pairs.values(), key=lambda each: rank.get(each.name, math.inf)):
             pairs[here.name(pair.stack)] = pair
         others = {each.new.top for each in comparisons} - {change.new.top}
-        skipped = {path for path in change.changed if os.path.dirname(path) in others
+        skipped = {path for path in change.changed if dirname(path) in others
                    or context.arguments and not is_inside(path, change.new.top)}
         left_out += [each._replace(stack=here.name(path_in(change.new.top, each.stack)))
                      for each in change.not_compared(skipped)]
@@ -22923,8 +22955,8 @@ class DiffAnswer(NamedTuple):
     """The difference between two revisions, as JSON and as text, with the errors in the new one."""
 
     document: Document
-    lines: list[str]
-    errors: list[Diagnostic]
+    lines: Lines
+    errors: Diagnostics
 
 
 def stack_diff(pair: StackPair, since: str, whole: bool,
@@ -22991,7 +23023,7 @@ def cmd_diff(context: Setting) -> int:
     end = re.fullmatch(r"[^.].*?\.\.\.?([^.].*)", names[0])
     if end and len(names) == 1 and end[1] != "HEAD":  # main...topic compares two commits
         names = [names[0], end[1]]
-    if len(names) == 2 and all(os.path.isdir(context.path(name)) for name in names):
+    if len(names) == 2 and all(isdir(context.path(name)) for name in names):
         change = Comparison(*(Snapshot(context.path(name), context.variables) for name in names))
     else:
         change = context.comparison(names[0], [*names, WORK_TREE][1])
@@ -23041,13 +23073,13 @@ def asked_causes(context: Setting) -> Question:
     return question._replace(causes=causes, root=root_instance(config))
 
 
-def instance_lines(question: Question, nodes: set[str]) -> list[str]:
+def instance_lines(question: Question, nodes: NodeSet) -> Lines:
     """Say what switches a block or a module off, or why its instances are not known."""
     node = min(nodes, key=len)
     block = question.causes.block_of(node)
     if not question.root or not block or block.kind not in ("module", *RESOURCES):
         return []
-    lines: list[str] = []
+    lines: Lines = []
     for module in question.root.inwards():
         prefix = without_keys(module.prefix)
         for each in module.config.of_kind("module", *RESOURCES) if node.startswith(prefix) else ():
@@ -23063,7 +23095,7 @@ def instance_lines(question: Question, nodes: set[str]) -> list[str]:
     return lines
 
 
-def switch_lines(node: str, switch: Term) -> list[str]:
+def switch_lines(node: str, switch: Term) -> Lines:
     """Return the count, for_each or enabled that leaves no instance, and the values behind it."""
     is_own = without_keys(switch.module.address_of(switch.block)) == node
     whose = "its" if is_own else f"{switch.module.address_of(switch.block)}'s"
@@ -23083,7 +23115,7 @@ def switch_lines(node: str, switch: Term) -> list[str]:
     return [*dict.fromkeys(lines)][:1 + MOST_NOTES]
 
 
-def doubt_lines(node: str, switch: Term, value: Unknown) -> list[str]:
+def doubt_lines(node: str, switch: Term, value: Unknown) -> Lines:
     """Return why the instances of a block are not known, with the way to the unknown value."""
     origin = value.origin
     delay = value.origin.delay
@@ -23099,8 +23131,8 @@ def doubt_lines(node: str, switch: Term, value: Unknown) -> list[str]:
     return lines
 
 
-def open_between(context: Setting, question: Question, first: set[str],
-                 second: set[str]) -> list[OpenEnd]:
+def open_between(context: Setting, question: Question, first: NodeSet,
+                 second: NodeSet) -> list[OpenEnd]:
     """Return the unknown dependencies through which ``first`` might wait for ``second``."""
     deps = question.deps
     if context.options["destroy"]:
@@ -23114,7 +23146,7 @@ def open_between(context: Setting, question: Question, first: set[str],
             if end.node in before - second and (end.possible - deps[end.node]) & after]
 
 
-def edges_out(deps: Deps, nodes: set[str]) -> list[Edge]:
+def edges_out(deps: Deps, nodes: NodeSet) -> list[Edge]:
     """Return the edges that start inside the set ``nodes`` and end outside it."""
     return [(node, need) for node in sorted(nodes) for need in sorted(deps[node] - nodes)]
 
@@ -23185,7 +23217,7 @@ class WhyAnswer(NamedTuple):
     status: int
     edges: list[list[Edge]]  # the paths, or what one name needs and what needs it
     paragraphs: list[Union[str, list[Edge]]]
-    existence: list[str]  # what switches one of the blocks off, or leaves its instances open
+    existence: Lines  # what switches one of the blocks off, or leaves its instances open
 
     def document(self, cause: EdgeCause) -> Document:
         """Return the answer as JSON."""
@@ -23200,7 +23232,7 @@ class WhyAnswer(NamedTuple):
                            for each in self.paragraphs if each) + "\n"
 
 
-def neighbors_answer(context: Setting, question: Question, first: set[str],
+def neighbors_answer(context: Setting, question: Question, first: NodeSet,
                      changed: Document) -> WhyAnswer:
     """Return what the nodes of one name need and what needs them. ``changed`` is from a plan."""
     deps = question.deps
@@ -23221,8 +23253,8 @@ def neighbors_answer(context: Setting, question: Question, first: set[str],
         existence)
 
 
-def paths_answer(context: Setting, question: Question, first: set[str],
-                 second: set[str]) -> WhyAnswer:
+def paths_answer(context: Setting, question: Question, first: NodeSet,
+                 second: NodeSet) -> WhyAnswer:
     """Return why ``first`` waits for ``second``. The status is 0 for yes, 1 for no, else 2."""
     deps, _, doubtful, guessed, apart, *_ = question
     beyond = {edge: module for edge, module in doubtful.items()
@@ -23274,10 +23306,10 @@ def paths_answer(context: Setting, question: Question, first: set[str],
 class Validated(NamedTuple):
     """The verdict on some stacks."""
 
-    diagnostics: list[Diagnostic]
+    diagnostics: Diagnostics
     total: int
     faulty: int
-    notes: list[str]  # what was not checked
+    notes: Lines  # what was not checked
 
     def document(self) -> Document:
         """Return the verdict in the format of "terraform validate -json"."""
@@ -23297,7 +23329,7 @@ class Validated(NamedTuple):
 
 def validation_of(asked: Checked, here: str) -> Validated:
     """Check each stack. The files of all but the one in ``here`` are named with their directory."""
-    notes: list[str] = []
+    notes: Lines = []
     found = asked.problems
     faulty = 0
     for directory, load in asked.stacks:
@@ -23321,7 +23353,7 @@ def validation_of(asked: Checked, here: str) -> Validated:
 def cmd_validate(context: Setting) -> int:
     """Check syntax, names, blocks and loops, but not argument types or values."""
     asked = asked_directories(context)
-    verdict = validation_of(asked, "" if context.arguments else os.path.normpath(context.directory))
+    verdict = validation_of(asked, "" if context.arguments else normpath(context.directory))
     if not context.options["json"]:
         context.view.diagnostics(verdict.diagnostics)
     context.answer({**verdict.document(), **asked.facts}, verdict.text())
@@ -23624,7 +23656,7 @@ def run_command(argv: Sequence[str]) -> int:
         if "var" in options or name == "timings":  # a key in any address may be a URL
             view.hidden = without_logins
         view.compact = options.get("compact-warnings", False)
-        if directory and not os.path.isdir(directory):
+        if directory and not isdir(directory):
             advice = "This is a file. Name its directory." if os.path.exists(directory) else (
                 "There is no such directory.")
             raise MinigraphError(f"-chdir={directory} is not a directory", advice)
