@@ -3475,12 +3475,11 @@ def looked_up(table: Value, key: Value, *default: Value) -> Value:
 
 def first_present(*values: Value) -> Value:
     """Return the result of coalesce()."""
-    kind = common_type(values)
     for value in values:
         if isinstance(value, Unknown):
-            return unknown_from("coalesce", values, kind, value).but(not_null=True)
+            return unknown_from("coalesce", values, common_type(values), value).but(not_null=True)
         if unmarked(value) not in (None, ""):
-            return convert_beside(value, values)
+            return convert_beside(value, [each for each in values if each is not value])
     raise InvalidValue("Unsuitable value", "an argument that is not empty is required")
 
 
@@ -5302,7 +5301,8 @@ class Term(NamedTuple):
     @property
     def identity(self) -> tuple[Any, ...]:
         """Something hashable that is equal for equal terms."""
-        rounds = tuple(loop.steps for loop in self.loops.values())
+        rounds = tuple((loop.steps, comparable_text(self.bound.get(name)))  # a set has no positions
+                       for name, loop in self.loops.items())
         return (id(self.module), self.block.address, self.key, self.path, self.node.kind,
                 self.node.source, self.node.start, self.node.end, self.steps, rounds)
 
@@ -13681,8 +13681,13 @@ class Losses:
                      and not is_part(address.block, intended)}
         self.replaced = {address: change for address, change in self.changes.items()
                          if change.action in DESTROYING[1:] and change.before and not change.doubt}
-        self.renamed = renamed_objects(self.gone, {
-            address: each for address, each in self.after.items() if address not in self.before})
+        # No moved block keeps an object that would be replaced along with one that it names.
+        lost = {text for each in self.replaced.values()
+                for text in identities(each.before) - identities(each.after)}
+        self.renamed = renamed_objects(
+            {address: each for address, each in self.gone.items() if lost.isdisjoint(
+                leaves_of([*map(each.arguments.get, type_row(each.kind).get("always", ()))]))},
+            {address: each for address, each in self.after.items() if address not in self.before})
 
     def finding(self, rule: str, lost: Sequence[Address], other: Address, told: str, fix: str,
                 place: Address) -> Located:
@@ -14341,7 +14346,7 @@ def computed_from(lead: Lead, sources: Sources) -> DirectCauses:
 def read_files_of(lead: Lead, rank: int) -> DirectCauses:
     """Return the file that a call such as templatefile() reads, as a cause."""
     term = lead.term
-    if term.node.kind != "call" or "file" not in term.node.value or not term.node.parts:
+    if not term.calls(term.node.value) or not re.search("file(?!set)", term.node.value):
         return []
     name = term.part(term.node.parts[0]).value
     name = normpath(name) if isinstance(name, str) else f"that {term.name} reads"
@@ -14610,6 +14615,13 @@ def doubt_of(edit: Edit) -> int:
     return (2 if term.module.parent else 0) + (0 if is_value and edit.what != DOUBTED else 1)
 
 
+def is_edit_of_key(edit: Edit, change: Planned) -> bool:
+    """Return whether an edit adds or removes the very key of an object that comes or goes."""
+    return change.action in ("create", "delete") and any(
+        type(key) is str and edit.name.endswith(steps_text((key,)))
+        for key in read_address(change.address).keys)
+
+
 def explain(way: WayBack) -> list[tuple[Edit, list[Planned]]]:
     """Return a few edits that explain the whole plan, each with the changes that it explains.
 
@@ -14657,6 +14669,11 @@ def explain(way: WayBack) -> list[tuple[Edit, list[Planned]]]:
             heappush(ahead, (-len(heads), doubt, node))
     found = [(edits[node], {way.heads[head] for head in explains[node]})
              for node in sorted(explains)]
+    own = [{address for address in addresses if is_edit_of_key(edit, way.objects[address])}
+           for edit, addresses in found]
+    claimed = set().union(*own)
+    for (_, addresses), kept in zip(found, own):
+        addresses -= claimed - kept
     found.append((UNEXPLAINED, set(way.heads.values()).difference(*(each for _, each in found))))
     return [(edit, [way.objects[address] for address in sorted(addresses)])
             for edit, addresses in sorted(found, key=lambda cause: -len(cause[1])) if addresses]
@@ -14774,7 +14791,8 @@ def chain_of(way: WayBack, address: str, config: Config) -> tuple[Lines, str]:
     if whole:
         return [], f"{address} {state} because {edit_sentence(way, whole)}."
     ends = sorted(reachable(way.deps, address) & way.edits.keys())
-    found = next(((edit, node) for edit, _ in explain(way) for node in ends
+    explained = sorted(explain(way), key=lambda cause: way.objects[address] not in cause[1])
+    found = next(((edit, node) for edit, _ in explained for node in ends
                   if edit_place(edit) == edit_place(way.edits[node][0])
                   or is_part(edit.name, [way.edits[node][0].name])), None)
     if found is None:
@@ -15096,7 +15114,8 @@ class ForecastInstance(ModuleInstance):
             return self.compute(tree_of(written), bound)
         except InvalidValue as error:
             self.forecast.broken += filter(None, [error.origin])
-            return unknown_from("opaque", [partial(self.ingredients, tree_of(written), bound)])
+            return unknown_from("opaque", [partial(self.ingredients, tree_of(written), bound)],
+                                blamed=unknown_because(NO_ORIGIN.name, HAS_ERROR))
 
     def argument(self, block: Block, path: Path, key: Value = None) -> Value:
         """Return the value of an argument, or a symbol for it."""
@@ -15439,6 +15458,8 @@ class Forecast:
         """Yield a change for each old object that has no place any more, or may have none."""
         forgotten = [name for name, settings in removed_blocks(self.new.config).items()
                      if settings.get("destroy", self.tool.destroys_removed) is False]
+        taken = [*forgotten, *(".".join(names) for names, _ in self.moves)]
+        emptied = {module for name in taken for module in module_paths(name)}
         for start, former in self.objects.items():
             if start.block not in self.affected:
                 continue
@@ -15450,10 +15471,12 @@ class Forecast:
             if kept is None:
                 is_forgotten = is_part(end.block, forgotten) or body and (
                     settings_of(body.block.body, "lifecycle").get("destroy") is False)
+                doubt = MAY_EXIST if then else ""
+                if end.block in emptied:  # it is a missing module, so it may have held nothing else
+                    doubt = MAY_HAPPEN
                 yield self.with_attributes(Planned(
                     str(end), "forget" if is_forgotten else "delete",
-                    reason="" if body else BLOCK_GONE[0], doubt=MAY_EXIST if then else ""),
-                    former, None)
+                    reason="" if body else BLOCK_GONE[0], doubt=doubt), former, None)
             elif body and (now or SOME_KEY in start.keys) and (
                     value_symbol(then) != value_symbol(now)):
                 yield self.with_attributes(Planned(str(kept), "delete", doubt=MAY_HAPPEN), former,
@@ -16574,7 +16597,17 @@ def loops_of_moves(survey: Survey) -> Iterator[Located]:
     """Yield a finding for each loop of moved blocks, which the real tools refuse to plan."""
     deps: Deps = {}
     spots = {}
-    for move, block in moves_in(survey.root.config).items():
+    moves = moves_in(survey.root.config)
+    for move, block in moves.items():
+        for one, other in itertools.product(move.old.inwards()[:-1], move.new.inwards()[:-1]):
+            for ends in ((one, other), (one.with_key(None), other.with_key(None))):
+                if {Move(move.home, *ends), Move(move.home, *ends[::-1])} & moves.keys():
+                    yield block.spot, Finding(
+                        "loop", "error", str(move.old), str(move.new),
+                        f"This moved block has to run both before and after the one between {one}"
+                        f" and {other}, so no plan can be made.",
+                        "Remove it, or write both of its addresses inside the same module.")
+                    break
         old, new = (".".join([*move.home, str(side)]) for side in (move.old, move.new))
         deps.setdefault(old, set()).add(new)
         deps.setdefault(new, set())
@@ -18650,8 +18683,11 @@ def blind_spots(forecast: Forecast, plan: RealPlan, lock: Body) -> Iterator[tupl
             yield block, f"It gets another {some(names)}, but its files are not here.", (
                 'Fetch them with "terraform get" or "git submodule update --init".')
         elif change.action == "delete" and change.doubt == MAY_HAPPEN:
-            yield block, ("It may be destroyed, because what decides its instances has changed and"
-                          " is not known."), PLAN_SETTLES
+            body = term_of(forecast.new, change.address)
+            needs = [f" That needs {each.origin.told}."
+                     for each in (open_switches(body) if body else ())]
+            yield block, ("It may be destroyed, because the files do not tell which of its objects"
+                          f" stay.{''.join(needs[:1])}"), PLAN_SETTLES
         elif change.action in DESTROYING[1:] and change.doubt and holds_data(kind):
             yield block, ("It holds data and may be replaced, because of"
                           f" {some(change.forced or names)}."), PLAN_SETTLES
@@ -20289,9 +20325,10 @@ class ReviewAnswer(NamedTuple):
 
     @property
     def destroyed(self) -> list[ToldChange]:
-        """The objects that are deleted or may be, and those that are surely replaced."""
-        return [each for each in self.changes or ()
-                if each.action == "delete" or each.action == "replace" and each.sure]
+        """What is deleted or replaced, or may be. Data in doubt has a line in ``not_compared``."""
+        return [each for each in self.changes or () if each.action == "delete" or (
+            each.action == "replace"
+            and (each.sure or not holds_data(read_address(each.address).kind)))]
 
     def verdict(self, whole: bool) -> str:
         """Return the line that sums the review up."""
