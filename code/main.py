@@ -116,12 +116,12 @@ __all__ = [
 
 MAX_EXPONENT = 100_000  # limits the digits of a number, because numbers are printed in full
 MAX_NESTING = 100  # levels of brackets in one expression
-MAX_MODULE_BLOCKS = 500_000  # blocks in called modules, counted once for each call
+MAX_MODULE_BLOCKS = 150_000  # blocks in called modules, counted once for each call
 MAX_VARYING_MODULES = 10_000  # calls of modules that compute the source of another module
 MAX_INSTANCES = 100_000  # instances of one block, and of all modules together
 MAX_VALUE_SIZE = 20_000_000  # characters in one value, where an element counts as ELEMENT_SIZE
 ELEMENT_SIZE = 40
-MAX_UNPACKED = 256 << 20  # bytes in a zip or gzip file, once it is unpacked
+MAX_UNPACKED = 64 << 20  # bytes in a zip or gzip file, once it is unpacked
 RECORDED_LIMIT = 1_000_000  # above this many dependencies, a state records only the direct ones
 MOST_ROUNDS = 50  # how many rounds of a "for" are searched for where its result comes from
 MOST_COMPARED = 300  # above this many new objects of a type, only equal ones count as renamed
@@ -4614,6 +4614,8 @@ def parsed_settings(data: bytes, path: str) -> Settings:
     """Parse the content of a file of settings."""
     text = decoded_text(data)
     try:
+        if data.startswith(b"\0GITCRYPT"):
+            raise SyntaxProblem(0, "git-crypt has encrypted it")
         if encoding_of(data) != "utf-8":
             return Settings({}, text, encoding_problem(data))
         if path.endswith(".json"):
@@ -7348,7 +7350,7 @@ def check_arguments(type_name: str, args: Attributes) -> list[Problem]:
 
 DIRECT = "minigraph_dependencies"  # a state file with this key records only direct dependencies
 TERRAFORM_VERSION = "1.11.4"  # state files and JSON output have the format of this release
-VERSION = "1.2.0"  # minigraph's own version, also used in the package metadata
+VERSION = "1.3.0"  # minigraph's own version, also used in the package metadata
 
 
 class Instance(NamedTuple):
@@ -7991,11 +7993,10 @@ def check_values(config: Config) -> Diagnostics:
              for address in config.blocks}
     for address in topological_order(needs):
         block = config.blocks[address]
-        kind, _ = type_and_name(address)
         try:
-            if block.kind == "resource" and kind in SCHEMAS:
+            if block.kind == "resource" and block.type in SCHEMAS:
                 if block.body.keys().isdisjoint(("count", "for_each", "store")):
-                    evaluator.values[address] = unknown_object(kind)
+                    evaluator.values[address] = unknown_object(block.type)
                 resource, problems = parse_resource(config, block)
                 found += problems
                 for use in resource.triggers:
@@ -10087,6 +10088,7 @@ NOT_PLANS = {  # files often mistaken for a plan, each with a regex that recogni
     "a JSON log without a plan": r'(?s).{0,500}\{"@level"',
     'a piece of a plan without the lines "# ADDRESS will be ..."': (
         r'(?s).*( -> \(known after|[-+~] resource "|the following actions)'),
+    "the output of a plan that failed before its first change": r"(?s).*Planning failed",
     'the log of an apply (try "minigraph timings")': r"(?s).*(Apply complete!|: Creating\.\.\.)"}
 
 
@@ -10630,8 +10632,11 @@ TEXT_LACKS = ("The text of a plan has neither the state nor the variables, so th
               " files here. What a deleted block depended on is known only with -since.")
 STREAM_LACKS = 'The output of "plan -json" has no values, so it does not show what was edited.'
 INCOMPLETE = 'The plan is incomplete: its changes do not add up to a "Plan:" line.'
-TERMINAL = (  # matches ANSI color codes (even without the ESC character) and hidden CI markers
-    r"(?:\x1b|\^\[|\\{1,4}(?:u001[bB]|x1[bB]|033|e))\[[\d;?]*[A-Za-z]"
+# Matches ANSI color codes (even without the ESC character) and hidden CI markers. Each choice
+# begins with one fixed character, because then Python skips other text twenty times as fast.
+TERMINAL = (
+    r"\x1b\[[\d;?]*[A-Za-z]|\^\[\[[\d;?]*[A-Za-z]"
+    r"|\\\\{0,3}(?:u001[bB]|x1[bB]|033|e)\[[\d;?]*[A-Za-z]"
     r"|\x1b[_\]][^\x07\x1b\r\n]*\x07?|\[\d\d?(?:;\d\d?)*m(?!\d)")
 
 
@@ -10660,9 +10665,20 @@ def decoded_log(data: bytes, name: str) -> str:
     return text
 
 
+def unescaped(text: str) -> str:
+    """Undo one level of escaping: CSV's doubled quotes or JSON's backslashes."""
+    if '[""' in text:
+        return text.replace('""', '"')
+    text = re.sub(r"(?<!\\)\\[nrt]", "\n", text)
+    return re.sub(r"\\(?:u([0-9a-fA-F]{4})|(.))",
+                  lambda sign: chr(int(sign[1], 16)) if sign[1] else sign[2], text)
+
+
 def plan_lines(text: str) -> Lines:
     """Return the lines of a plan without colors, and without what a CI system puts before them."""
     text = re.sub(TERMINAL, "", unit_lines(text)).replace("\u00a0", " ")
+    if "\n" not in text.strip() and "@level" not in text:  # as in the output of a step of CI
+        text = unescaped(text.replace("%0A", "\n"))
     lines = re.split(r"\r*\n|\r", text)
     prefix = next((line[:found.start()] for line in lines if (found := PLAN_HEADING.search(line))),
                   "").rstrip(" \t-+~!")
@@ -11224,6 +11240,8 @@ aws_api_gateway_stage | tagged | always rest_api_id stage_name
 aws_apigatewayv2_api | tagged | always credentials_arn protocol_type route_key target | kept
     ip_address_type route_selection_expression | defaults
     api_key_selection_expression=$request.header.x-api-key
+aws_apigatewayv2_api_mapping | always api_id domain_name
+aws_apigatewayv2_domain_name | tagged | always domain_name | kept routing_mode
 aws_apigatewayv2_integration | always api_id integration_subtype integration_type | kept
     timeout_milliseconds | defaults connection_type=INTERNET passthrough_behavior=WHEN_NO_MATCH
     payload_format_version=1.0
@@ -11337,6 +11355,8 @@ aws_ec2_transit_gateway_route | always blackhole destination_cidr_block
 aws_ec2_transit_gateway_route_table_association | always transit_gateway_attachment_id
     transit_gateway_route_table_id
 aws_ecr_lifecycle_policy | always policy repository
+aws_ecr_pull_through_cache_rule | always ecr_repository_prefix upstream_registry_url
+    upstream_repository_prefix
 aws_ecr_repository | data | unique | tagged | always encryption_configuration name | kept
     encryption_configuration encryption_configuration.kms_key | defaults
     encryption_configuration.encryption_type=AES256 image_tag_mutability=MUTABLE | id name
@@ -11480,6 +11500,7 @@ aws_iam_role_policy | always name name_prefix role | kept name name_prefix
 aws_iam_role_policy_attachment | always policy_arn role
 aws_iam_service_linked_role | tagged | always aws_service_name | sometimes custom_suffix
 aws_iam_user | unique | tagged | defaults path=/
+aws_iam_user_group_membership | always user
 aws_iam_user_policy | always name name_prefix user | kept name name_prefix
 aws_iam_user_policy_attachment | always policy_arn user
 aws_identitystore_group | always identity_store_id
@@ -11561,6 +11582,7 @@ aws_kms_key | data | tagged | always custom_key_store_id customer_master_key_spe
     multi_region xks_key_id | kept description multi_region policy rotation_period_in_days
     | defaults customer_master_key_spec=SYMMETRIC_DEFAULT is_enabled=true key_usage=ENCRYPT_DECRYPT
     multi_region=false
+aws_kms_key_policy
 aws_lambda_alias | unique | always name | sometimes function_name
 aws_lambda_event_source_mapping | tagged | always amazon_managed_kafka_event_source_config
     event_source_arn queues self_managed_kafka_event_source_config starting_position
@@ -11581,6 +11603,7 @@ aws_lambda_layer_version | always compatible_architectures compatible_runtimes d
 aws_lambda_permission | always action event_source_token function_name function_url_auth_type
     invoked_via_function_url principal principal_org_id qualifier source_account source_arn
     statement_id statement_id_prefix | kept statement_id statement_id_prefix
+aws_lambda_provisioned_concurrency_config | always function_name qualifier
 aws_launch_configuration | unique | always associate_public_ip_address ebs_block_device
     ebs_optimized enable_monitoring ephemeral_block_device iam_instance_profile image_id
     instance_type key_name metadata_options name name_prefix placement_tenancy root_block_device
@@ -11700,6 +11723,8 @@ aws_organizations_account | tagged | always email iam_user_access_to_billing rol
     parent_id
 aws_organizations_organization | sometimes feature_set | defaults feature_set=ALL
 aws_organizations_organizational_unit | tagged | always parent_id
+aws_organizations_policy | tagged | always type | defaults type=SERVICE_CONTROL_POLICY
+aws_organizations_policy_attachment | always policy_id target_id
 aws_rds_cluster | data | unique | tagged | always availability_zones cluster_identifier
     cluster_identifier_prefix cluster_scalability_type database_name db_subnet_group_name
     db_system_id engine kms_key_id master_username restore_to_point_in_time s3_import source_region
@@ -11780,6 +11805,9 @@ aws_security_group | unique | tagged | always description name name_prefix vpc_i
 aws_security_group_rule | always cidr_blocks from_port ipv6_cidr_blocks prefix_list_ids
     security_group_id self source_security_group_id to_port type | sometimes protocol | kept
     source_security_group_id
+aws_service_discovery_service | tagged | always dns_config.dns_records.type dns_config.namespace_id
+    dns_config.routing_policy health_check_config.type health_check_custom_config.failure_threshold
+    name namespace_id | sometimes type | kept namespace_id type
 aws_ses_domain_dkim | always domain
 aws_ses_domain_identity | always domain
 aws_sfn_state_machine | unique | tagged | always name name_prefix type | kept
@@ -13373,7 +13401,8 @@ def same_name(address: str, before: Attributes, after: Attributes) -> str:
     before = with_metadata(before)
     after = with_metadata(after)
     for place in PLACES:
-        if after.get(place) and before.get(place) and after[place] != before[place]:
+        if after.get(place) and before.get(place) and after[place] != before[place] and not (
+                place == "path" and "aws_iam_" in address):  # there, names are unique in an account
             return ""
     kind = read_address(address).kind
     same = [before[name] for name in (*NAMES, *named_after(kind, before))
@@ -13471,7 +13500,7 @@ def kept_as(root: ModuleInstance, address: Address,
     module: Optional[ModuleInstance] = root
     kept = list(address.keys)
     for at, (name, key) in enumerate(zip(*address)):
-        if module is None or module.config.incomplete and name not in module.config.blocks:
+        if module is None:
             break
         block = module.config.blocks.get(name)
         if block is None:
@@ -13636,8 +13665,8 @@ def shifted_objects(before: Objects, after: Objects
             if isinstance(level.key, int):
                 rows.setdefault((level.with_key(None), address.part(size)), {})[level.key] = address
     for row in rows.values():
-        then, now = ({each: side[each].details() for _, each in sorted(row.items()) if each in side}
-                     for side in (before, after))
+        then, now = ({each: side[each].details() for _, each in sorted(row.items())
+                      if each in side and side[each].traits} for side in (before, after))
         shifts = []
         for name in sorted(next(iter(then.values()), ())):
             places = {details.get(name): each for each, details in then.items()}
@@ -14426,8 +14455,11 @@ def changed_elements(lead: Lead, members: Terms, choosers: Terms,
     gone = [old[key] for key in old if key not in new]
     came = [new[key] for key in new if key not in old]
     if not members or not came or len(came) != len(gone) or len(came) > MOST_ROUNDS:
-        late = [lead.to(each, UNSEEN, LATER) for each in members if not is_known(came)]
+        late: DirectCauses = [lead.to(each, UNSEEN, LATER)
+                              for each in members if not is_known(came)]
         is_resized = len(was) != len(becomes) and not choosers
+        if choosers and not was:
+            late.append(edit_in(lead.term, lead_name(lead), "may be new", SUSPECTED))
         return [*map(lead.suspect, choosers), *(edit_at(lead) if is_resized else late)]
     values = [each.value for each in members]
     found: DirectCauses = []
@@ -15330,6 +15362,8 @@ class Forecast:
         self.arrivals = grouped(self.moved, lambda start: without_first_index(self.moved[start]))
         self.open_blocks = {(end.block, SOME_KEY in end.keys) for end in self.moved.values()}
         self.affected = edited.union(*(reachable(invert(deps), *edited) for deps, _ in self.graphs))
+        self.switched_off = {node for node in old_blocks if node in edited and not is_data(node)}
+        self.switched_off -= {start.block for start in self.objects}
         self.imports = {read_address(str(each.body.get("to"))) for each in new.of_kind("import")}
 
     def kept(self, start: Address) -> Optional[Address]:
@@ -15338,6 +15372,7 @@ class Forecast:
         implied = self.tool.moves_by_itself if end.part(-1) == start.part(-1) else ()
         return kept_as(self.new, end, implied)
 
+    @cached_for_one_command
     def former(self, address: Address) -> Optional[Term]:
         """Return the body of the old object that will have an address, or None."""
         return next((self.objects[start]
@@ -15472,7 +15507,9 @@ class Forecast:
                 is_forgotten = is_part(end.block, forgotten) or body and (
                     settings_of(body.block.body, "lifecycle").get("destroy") is False)
                 doubt = MAY_EXIST if then else ""
-                if end.block in emptied:  # it is a missing module, so it may have held nothing else
+                # A missing module may have held nothing else, and Terragrunt may still generate it.
+                if end.block in emptied or self.new.config.incomplete and (
+                        former.block.spot.file in self.old.inputs.generated):
                     doubt = MAY_HAPPEN
                 yield self.with_attributes(Planned(
                     str(end), "forget" if is_forgotten else "delete",
@@ -16171,6 +16208,7 @@ def project_of(found: Found) -> str:
     return own or (Found(found.scope, provider).text("project") if provider else "")
 
 
+@cached_for_one_command
 def named_in(argument: str, text: str) -> tuple[str, str, str]:
     """Parse a hard-coded name or ARN into (type, name, attribute), like ("role", "app", "arn")."""
     for pattern, attribute in WITH_NAMES.items():
@@ -17047,6 +17085,7 @@ class UnitFile(Evaluator):
         """Return the result of get_env(). A variable of the environment may hold a secret."""
         if name in os.environ:
             return Sensitive(os.environ[name])
+        self.unit.unset.add(f"${name}")
         return default[0] if default else Unknown(STRING, Origin(f"${name}", "is not set"))
 
 
@@ -17100,6 +17139,7 @@ class Unit:
         self.included: dict[str, UnitFile] = {}  # by label
         self.deep: set[UnitFile] = set()  # the includes with merge_strategy = "deep"
         self.read: dict[str, UnitFile] = {}  # by path
+        self.unset: set[str] = set()  # the variables of the environment that it asks for in vain
         self.unread: list[Cause] = []  # the places that name a file which we cannot read
         self.own = UnitFile(path, self, directory)
         self.files = [self.own]
@@ -17861,8 +17901,11 @@ class Snapshot:
         for part in (config, self.config_in(stack)):
             whole.blocks.update(part.blocks)
             whole.others += part.others
-        declare_files(whole, {name: text for name, text in self.units[stack].generated.items()
-                              if text}, self.name(stack))
+        for name, text in self.units[stack].generated.items():
+            # Units share the parsed file, unless an answer may have to say which one it is in.
+            if text:
+                is_cited = re.search("remote_state|tfe_outputs|workspace", text)
+                declare_files(whole, {name: text}, self.name(stack) if is_cited else GENERATED)
         return whole
 
     def options_for(self, stack: str) -> list[tuple[str, str]]:
@@ -18142,6 +18185,24 @@ def order_change(old: Config, new: Config) -> OrderChange:
         [Told(*edge, cause_text(cause_from(edges[1][edge]), new)) for edge in sorted(came)],
         [Told(*edge, cause_text(cause_from(edges[0][edge]), old)) for edge in sorted(gone)],
         waits[0], waits[1], added, removed)
+
+
+def references_lost(old: Config, new: Config) -> Iterator[Located]:
+    """Report a reference to a missing module that has given way to a name which the module gets.
+
+    ``by_name`` cannot know what such a module makes, but here the old reference tells.
+    """
+    deps, causes = shared_graph(new)
+    for (node, need), use in shared_graph(old)[1].uses.items():
+        if need in causes.missing and (block := causes.block_of(node)):
+            text, call = written_part(block.body, use.path)[0], causes.block_of(need)
+            if call and block.kind == "resource" and any(
+                    name.endswith("name") and text == given for name, given in call.body.items()
+            ) and need not in reachable(deps, node):
+                yield block.spot, Finding(
+                    "hidden-dependency", "warning", block.address, call.address,
+                    f"{block.address} can run before {call.address}. {BY_NAME.wrong}",
+                    depends_on(block, [call.address]))
 
 
 def new_findings(now: Findings, then: Findings, config: Config) -> Findings:
@@ -18499,8 +18560,9 @@ class StackPair:
         self.errors += errors
         if errors:
             raise ConfigError(errors)
-        if old.inputs.problems:
-            self.leave_out(var_file, "The old revision has variables that cannot be read.")
+        for problem in old.inputs.problems:
+            self.leave_out(var_file, "The old revision has variables that cannot be read:"
+                           f" {problem.detail}")
         if var_file:
             self.errors += new_errors(*(input_problems(root_instance(each)) for each in (new, old)))
         return old, new
@@ -18602,6 +18664,11 @@ class StackPair:
                 re.search(r"data\.\w+_file\.", block) for block in forecast.blocks)):
             self.leave_out("", f"It may read {some([*map(self.change.new.name, unread)], 2)} in a"
                            " way that minigraph cannot follow.")
+        unit = self.change.old.units.get(self.former)
+        if unit and unit.unset and forecast.switched_off:
+            self.leave_out(some(sorted(forecast.switched_off)),
+                           f"It has no instances while {some(sorted(unit.unset))} is not set.",
+                           "Set the environment as your pipeline does.")
         for address, reason, fix in blind_spots(forecast, plan, lock.body):
             self.leave_out(address, reason, fix)
 
@@ -18635,7 +18702,7 @@ class StackPair:
             for spot, each in change_findings(way, imports) if is_there else ():
                 losses[each.rule, each.address, each.fix] = spot, each._replace(
                     message=each.message + where)
-        result = review_config(new, [*losses.values()], self.old)
+        result = review_config(new, [*losses.values(), *references_lost(self.old, new)], self.old)
         findings = result.findings
         errors = validation_errors(new)
         if findings or errors:
@@ -18680,7 +18747,7 @@ def blind_spots(forecast: Forecast, plan: RealPlan, lock: Body) -> Iterator[tupl
         if kind == "module" and {"source", "version"}.intersection(names):
             yield block, other_version, PLAN_SETTLES
         elif kind == "module" and names:
-            yield block, f"It gets another {some(names)}, but its files are not here.", (
+            yield block, f"It gets another value for {some(names)}, but its files are not here.", (
                 'Fetch them with "terraform get" or "git submodule update --init".')
         elif change.action == "delete" and change.doubt == MAY_HAPPEN:
             body = term_of(forecast.new, change.address)
@@ -18692,8 +18759,8 @@ def blind_spots(forecast: Forecast, plan: RealPlan, lock: Body) -> Iterator[tupl
             yield block, ("It holds data and may be replaced, because of"
                           f" {some(change.forced or names)}."), PLAN_SETTLES
         elif change.action == "update" and not type_row(kind):
-            yield block, (f"minigraph does not know whether another {some(names)} replaces this"
-                          " type."), PLAN_SETTLES
+            yield block, (f"minigraph does not know whether a change of {some(names)} replaces"
+                          " this type."), PLAN_SETTLES
 
 
 def state_home(snapshot: Snapshot, stack: str) -> StateName:
@@ -19006,15 +19073,6 @@ def event_lines(text: str) -> str:
             lines.append(f"{found['@timestamp']} {before} {message}")
             lines.append(f"{before} with {found['diagnostic']['address']},")
     return "\n".join(lines)
-
-
-def unescaped(text: str) -> str:
-    """Undo one level of escaping: CSV's doubled quotes or JSON's backslashes."""
-    if '[""' in text:
-        return text.replace('""', '"')
-    text = re.sub(r"(?<!\\)\\[nrt]", "\n", text)
-    return re.sub(r"\\(?:u([0-9a-fA-F]{4})|(.))",
-                  lambda sign: chr(int(sign[1], 16)) if sign[1] else sign[2], text)
 
 
 def lines_within(line: str) -> Lines:
@@ -20428,7 +20486,8 @@ def findings_text(findings: Iterable[Finding]) -> str:
         first = group[0]
         if first.file != file:
             file = first.file
-            lines += [file or ("No longer in the configuration" if first.address else "The plan"),
+            is_about_plan = first.rule in ("loop", "failed-plan")
+            lines += [file or ("The plan" if is_about_plan else "No longer in the configuration"),
                       ""]
         places = {(item.file, item.line): item for item in group}
         where = f"line {first.line}, " if first.line else ""
@@ -23064,8 +23123,8 @@ def cmd_diff(context: Setting) -> int:
         change = Comparison(*(Snapshot(context.path(name), context.variables) for name in names))
     else:
         change = context.comparison(names[0], [*names, WORK_TREE][1])
-    document, lines, errors = whole_diff(change, names[0].removesuffix("..."),
-                                         context.options["all"])
+        names = [names[0].partition("..")[0] or "HEAD"]
+    document, lines, errors = whole_diff(change, names[0], context.options["all"])
     status = note_on_touched(context, change) if change.is_above else 0
     context.view.diagnostics(errors)
     context.answer(document, text_of(lines))

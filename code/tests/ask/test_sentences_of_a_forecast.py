@@ -64,3 +64,36 @@ class MovesInsideEachOther(Edited):
             with self.subTest(row):
                 self.assertEqual(rule, self.rules(
                     block("terraform_data.other") + f"«¦{moved(outer, to_outer)}{moved(inner, to_inner)}»").split())
+
+
+class AGeneratedFileThatIsNotKnown(Edited):
+    UNIT = block("terraform", 'source = "./module"') + block('generate "more"', 'path = "more.tf"', "contents = %s")
+
+    def test_it_hides_no_deleted_block(self):
+        self.assertEqual("delete db", self.forecast({
+            "terragrunt.hcl": self.UNIT % 'run_cmd("make")',
+            "module/main.tf": block("terraform_data.other") + f"«{block('aws_db_instance.db')}¦»"}))
+
+    def test_what_it_held_before_may_still_be_in_it(self):
+        self.assertEqual("delete? db", self.forecast({
+            "terragrunt.hcl": self.UNIT % r'«"resource \"aws_db_instance\" \"db\" {}"¦run_cmd("make")»',
+            "module/main.tf": block("terraform_data.other")}))
+
+
+class ADefaultOfTheEnvironmentIsOnlyOneCase(Edited):
+
+    def test_an_edited_block_that_it_switches_off_is_named_as_not_compared(self):
+        database = block("aws_db_instance.db", 'count = var.stage == "test" ? 0 : 1')
+        self.assertEqual("aws_db_instance.db: It has no instances while $NO_SUCH_STAGE is not set.", self.left_out({
+            "terragrunt.hcl": block("terraform", 'source = "./module"') + 'inputs = { stage = get_env("NO_SUCH_STAGE", "test") }',
+            "module/main.tf": block('variable "stage"') + block("terraform_data.other") + f"«{database}¦»"}))
+
+
+class AReferenceThatGivesWayToAName(Edited):
+
+    def test_the_order_is_lost_if_a_missing_module_gets_that_name(self):
+        call = block('module "role"', 'source = "example/role/aws"', 'role_name = "app"')
+        for lines, rules in ((['role = «module.role.name¦"app"»'], "hidden-dependency"),
+                             (['role = «module.role.name¦"other"»'], ""), (['role = "app"«¦ # as before»'], ""),
+                             (['role = «module.role.name¦"app"»', "depends_on = [module.role]"], "")):
+            self.assertEqual(rules, self.rules(call + block("aws_iam_role_policy_attachment.a", *lines)))

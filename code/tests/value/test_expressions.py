@@ -127,4 +127,4 @@ class Limits(Valued):
     def test_modules_that_double_are_refused_with_the_limit(self):
         calls = 'module "a" {{ source = "{0}" }}\nmodule "b" {{ source = "{0}" }}\n'
         self.root(calls.format("./m0"), m30="", **{f"m{n}": calls.format(f"../m{n + 1}") for n in range(30)})
-        self.assertIn("The limit is 500,000 blocks", self.refused("order"))
+        self.assertIn("The limit is 150,000 blocks", self.refused("order"))
