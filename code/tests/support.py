@@ -3,6 +3,7 @@ and a process of their own for specs that take long."""
 from __future__ import annotations
 
 import contextlib
+import gc
 import io
 import json
 import os
@@ -20,6 +21,8 @@ sys.path[:0] = [str(CODE), str(CODE / "tools")]
 
 import cases  # noqa: E402
 import main  # noqa: E402
+
+gc.set_threshold(100_000)  # the program runs without the collector; at its usual rate it slows the specs down
 
 
 def config(content: Any, **others: Any) -> main.Config:

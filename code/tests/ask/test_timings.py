@@ -7,12 +7,11 @@ import io
 import json
 import re
 import subprocess
-import sys
 import unittest
 import zipfile
 from typing import Any, Optional
 
-from support import CODE, InStack, deps, write
+from support import InStack, deps, write
 
 import cases
 import main
@@ -504,7 +503,7 @@ class ALogCanComeThroughAPipe(InStack):
 
     def timings(self, *words: str, **source: Any) -> subprocess.CompletedProcess[str]:
         """Run timings as a process, because it looks at its real standard input."""
-        return subprocess.run([sys.executable, cases.compiled(CODE / "main.py"), "timings", *words],
+        return subprocess.run([*cases.program().command, "timings", *words],
                               cwd=self.directory, capture_output=True, text=True, **source)
 
     def test_the_pipe_can_have_no_name_a_dash_or_a_path(self) -> None:

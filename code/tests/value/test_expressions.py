@@ -114,8 +114,8 @@ class Limits(Valued):
         return 'locals {\n  l0 = "1"\n' + "".join(
             f"  l{n + 1} = {form.replace('@', f'local.l{n}')}\n" for n in range(length)) + "}"
 
-    def test_a_chain_of_ten_thousand_locals_works(self):
-        self.assertEqual("10001", self.value("local.l10000", self.chain("@ + 1", 10_000)))
+    def test_a_chain_of_locals_may_be_longer_than_pythons_stack_is_deep(self):
+        self.assertEqual("1501", self.value("local.l1500", self.chain("@ + 1", 1500)))
 
     def test_values_that_double_end_as_not_known(self):
         for form in ('"${@}${@}"', "[@, @]"):

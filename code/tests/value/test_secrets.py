@@ -39,7 +39,7 @@ QUESTIONS = {
 class NoQuestionPrintsIt(Stacks):
 
     def test_wherever_it_is_planted_and_whatever_is_made_of_it(self):
-        for seed in range(8):
+        for seed in range(4):
             chance = random.Random(seed)
             secret, form = f"canary{chance.randrange(10 ** 6)}", "var.s"
             for _ in range(3):

@@ -12,7 +12,7 @@ import cases
 import differential
 import support
 
-STACKS = int(os.environ.get("MINIGRAPH_STACKS", "8"))
+STACKS = int(os.environ.get("MINIGRAPH_STACKS", "2"))  # CI asks for more
 
 
 def load_tests(loader: unittest.TestLoader, tests: unittest.TestSuite, pattern: Any) -> unittest.TestSuite:

@@ -81,8 +81,10 @@ def clone(directory: Path, short: bool) -> dict[str, str]:
     """Lay out a clone with an empty home directory and short pauses; return the environment of its shell."""
     for name in ("code/tests", "home", "bin", "tmp"):
         (directory / name).mkdir(parents=True)
-    (directory / "code" / "main.py").symlink_to(CODE / "main.py")
     compiled = shlex.join(cases.program().command)
+    (directory / "code" / "main.py").write_text(  # the file itself would be compiled anew for each command
+        f"import os, sys\nos.execv(sys.executable, {cases.program().command!r} + sys.argv[1:])\n")
+    (directory / "bin" / "python3").symlink_to(sys.executable)
     (directory / "bin" / "minigraph").write_text(f'#!/bin/sh\nexec {compiled} "$@"\n')  # as pip installs it
     (directory / "bin" / "minigraph").chmod(0o755)
     shutil.copytree(FIXTURES, directory / "code" / "tests" / "fixtures")
