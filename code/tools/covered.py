@@ -1,11 +1,13 @@
 #!/usr/bin/env python3
-"""Run the specs under branch coverage; fail below 95 % of main.py, or below 90 % of any of its sections.
+"""Run the specs under branch coverage; fail below 95 % of main.py, or 90 % of any section.
 
     python3 code/tools/covered.py [--keep FILE]      needs `pip install coverage`
 
-Lines and branches count alike, as in `coverage report`. What a spec runs in a process of its own does not count.
-FILE records which spec ran which line, for `mutate.py --measured FILE` and `coverage html --data-file FILE`.
+Lines and branches count alike, as in `coverage report`. What a spec runs in another process does
+not count. FILE records which spec ran which line, for `mutate.py --measured FILE` and
+`coverage html --data-file FILE`.
 """
+
 from __future__ import annotations
 
 import argparse
@@ -39,25 +41,31 @@ class Share(NamedTuple):
 def banners(source: str, rule: str) -> Iterator[tuple[str, range]]:
     """Yield the name and the lines of each part (the rule is "=") or section ("-")."""
     lines = source.splitlines()
-    starts = [(number, found[1]) for number, line in enumerate(lines, 1)
-              if (found := re.fullmatch(f"# {rule * 3} (.+?) {rule}+", line))]
+    starts = [
+        (number, found[1])
+        for number, line in enumerate(lines, 1)
+        if (found := re.fullmatch(f"# {rule * 3} (.+?) {rule}+", line))
+    ]
     for (start, name), (end, _) in zip(starts, [*starts[1:], (len(lines) + 1, "")]):
         yield name, range(start, end)
 
 
-def all_specs(code: Path, pattern: str = "test*.py") -> list[unittest.TestCase]:
+def all_specs(code: Path) -> list[unittest.TestCase]:
     """Return the specs of a directory such as code/, all to be run in this process."""
     sys.path.insert(0, str(code / "tests"))
     import support
+
     with mock.patch.object(support, "beside", lambda specs, lanes=1: specs):
-        return list(support.single(unittest.defaultTestLoader.discover(str(code / "tests"), pattern)))
+        return list(support.single(unittest.defaultTestLoader.discover(str(code / "tests"))))
 
 
-def measured(data_file: str, pattern: str = "test*.py") -> Any:
-    """Run the specs and return their coverage, in which each spec is a context. Exit if one fails."""
+def measured(data_file: str) -> Any:
+    """Run the specs and return their coverage, with a context for each. Exit if one fails."""
     import coverage
+
     measure = coverage.Coverage(data_file, branch=True, include=[str(MAIN)], config_file=False)
     seconds: dict[str, float] = {}
+    start = 0.0
 
     class Result(unittest.TextTestResult):
         def stopTest(self, test: unittest.TestCase) -> None:
@@ -68,10 +76,11 @@ def measured(data_file: str, pattern: str = "test*.py") -> Any:
 
     measure.erase()
     measure.start()
-    specs = all_specs(CODE, pattern)
+    specs = all_specs(CODE)
     names, start = iter([spec.id() for spec in specs]), time.monotonic()
     measure.switch_context(next(names))
-    result = unittest.TextTestRunner(resultclass=Result).run(unittest.TestSuite(specs))
+    runner = unittest.TextTestRunner(resultclass=Result)  # type: ignore[arg-type]
+    result = runner.run(unittest.TestSuite(specs))
     measure.stop()
     measure.save()
     Path(f"{data_file}.seconds").write_text(json.dumps(seconds), encoding="utf-8")
@@ -84,24 +93,28 @@ def shares(measure: Any, scratch: str) -> list[Share]:
     """Return the share of each section, and last that of the whole file."""
     report = Path(scratch, "report.json")
     measure.json_report(outfile=str(report))
-    found, = json.loads(report.read_text(encoding="utf-8"))["files"].values()
+    (found,) = json.loads(report.read_text(encoding="utf-8"))["files"].values()
     run = found["executed_lines"] + [start for start, _ in found["executed_branches"]]
     missed = found["missing_lines"] + [start for start, _ in found["missing_branches"]]
     sections = [*banners(MAIN.read_text(encoding="utf-8"), "-"), (MAIN.name, range(sys.maxsize))]
-    return [Share(name, sum(line in lines for line in run), sum(line in lines for line in run + missed))
-            for name, lines in sections]
+    return [
+        Share(name, sum(line in lines for line in run), sum(line in lines for line in run + missed))
+        for name, lines in sections
+    ]
 
 
 def main() -> int:
     """Print the least covered sections and the whole; return 1 if one is too low."""
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
+    parser = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawTextHelpFormatter
+    )
     parser.add_argument("--keep", metavar="FILE")
     keep = parser.parse_args().keep
     with tempfile.TemporaryDirectory() as scratch:
         *sections, whole = shares(measured(keep or f"{scratch}/coverage"), scratch)
     low = [each for each in sections if each.percent < LEAST_IN_A_SECTION]
     low += [whole] if whole.percent < LEAST_IN_ALL else []
-    for each in [*sorted(sections, key=lambda each: each.percent)[:max(10, len(low))], whole]:
+    for each in [*sorted(sections, key=lambda each: each.percent)[: max(10, len(low))], whole]:
         print(f"{each.percent:5.1f} %  {each.name}{'  <- too low' if each in low else ''}")
     return 1 if low else 0
 

@@ -1,12 +1,14 @@
 #!/usr/bin/env python3
-"""Put small faults into the functions of VALUE and ASK, one at a time, and print those that no spec notices.
+"""Put small faults into the functions of VALUE and ASK, and print those that no spec notices.
 
     python3 code/tools/mutate.py [COUNT] [--seed N] [--only NAME] [--measured FILE]
 
-It works on a copy, and runs only the specs that reach the changed line, the quickest first, until one fails.
-To know them it measures the suite first (`pip install coverage`), unless FILE is from `covered.py --keep FILE`.
-NAME is a part or a section. A survivor may be harmless, such as a changed size of a cache: read each one.
+It works on a copy, one fault at a time. It runs only the specs that reach the changed line, the
+quickest first, until one fails. To know them it measures the suite (`pip install coverage`), unless
+FILE is from `covered.py --keep FILE` on the same main.py. NAME is a part or a section.
+A survivor may be harmless, such as another size of a cache: read each one.
 """
+
 from __future__ import annotations
 
 import argparse
@@ -22,12 +24,21 @@ import sys
 import tempfile
 import unittest
 from pathlib import Path
-from typing import Iterator, NamedTuple
+from typing import Any, Iterator, NamedTuple
 
 import covered
 
-PAIRS = [(ast.Eq, ast.NotEq), (ast.Lt, ast.LtE), (ast.Gt, ast.GtE), (ast.In, ast.NotIn), (ast.Is, ast.IsNot),
-         (ast.And, ast.Or), (ast.Add, ast.Sub), ("min", "max"), ("any", "all")]
+PAIRS: list[tuple[Any, Any]] = [
+    (ast.Eq, ast.NotEq),
+    (ast.Lt, ast.LtE),
+    (ast.Gt, ast.GtE),
+    (ast.In, ast.NotIn),
+    (ast.Is, ast.IsNot),
+    (ast.And, ast.Or),
+    (ast.Add, ast.Sub),
+    ("min", "max"),
+    ("any", "all"),
+]
 OPPOSITE = {**dict(PAIRS), **{second: first for first, second in PAIRS}}
 MOST_MEMORY = 2 << 30  # a fault can make a list grow without end
 
@@ -43,9 +54,15 @@ class Mutation(NamedTuple):
         """Return main.py with the fault in it."""
         lines, node = source.encode().splitlines(keepends=True), self.node
         assert node.end_lineno
-        return b"".join([*lines[:node.lineno - 1], lines[node.lineno - 1][:node.col_offset],
-                         f"({ast.unparse(self.new)})".encode(),
-                         lines[node.end_lineno - 1][node.end_col_offset:], *lines[node.end_lineno:]])
+        return b"".join(
+            [
+                *lines[: node.lineno - 1],
+                lines[node.lineno - 1][: node.col_offset],
+                f"({ast.unparse(self.new)})".encode(),
+                lines[node.end_lineno - 1][node.end_col_offset :],
+                *lines[node.end_lineno :],
+            ]
+        )
 
 
 def faults(node: ast.AST) -> Iterator[ast.expr]:
@@ -53,7 +70,7 @@ def faults(node: ast.AST) -> Iterator[ast.expr]:
     if isinstance(node, ast.Compare):
         for at, sign in enumerate(node.ops):
             if type(sign) in OPPOSITE:
-                signs = [*node.ops[:at], OPPOSITE[type(sign)](), *node.ops[at + 1:]]
+                signs = [*node.ops[:at], OPPOSITE[type(sign)](), *node.ops[at + 1 :]]
                 yield ast.Compare(node.left, signs, node.comparators)
     elif isinstance(node, (ast.BoolOp, ast.BinOp)) and type(node.op) in OPPOSITE:
         changed = copy.copy(node)
@@ -67,17 +84,21 @@ def faults(node: ast.AST) -> Iterator[ast.expr]:
         yield ast.Name(OPPOSITE[node.id])
 
 
-def mutations(node: ast.AST, statement: ast.stmt, is_in_function: bool = False) -> Iterator[Mutation]:
-    """Yield every mutation in the functions under a node. Before Python 3.12, f-strings have no exact places."""
+def mutations(
+    node: ast.AST, statement: ast.stmt, is_in_function: bool = False
+) -> Iterator[Mutation]:
+    """Yield each mutation in the functions under a node, but not in f-strings: they lack places."""
     statement = node if isinstance(node, ast.stmt) else statement
     if is_in_function and isinstance(node, ast.expr):
         yield from (Mutation(node, statement, new) for new in faults(node))
     for child in () if isinstance(node, ast.JoinedStr) else ast.iter_child_nodes(node):
-        yield from mutations(child, statement, is_in_function or isinstance(node, (ast.FunctionDef, ast.Lambda)))
+        yield from mutations(
+            child, statement, is_in_function or isinstance(node, (ast.FunctionDef, ast.Lambda))
+        )
 
 
 def specs_of(mutation: Mutation, by_line: dict[int, list[str]]) -> set[str]:
-    """Return the specs that reach a mutation. The line of a constant or a "def" may never count as run."""
+    """Return the specs that reach a mutation. The line of a constant may never count as run."""
     for node in (mutation.node, mutation.statement):
         lines = range(node.lineno, (node.end_lineno or 0) + 1)
         if found := {name for line in lines for name in by_line.get(line, ()) if name}:
@@ -87,9 +108,15 @@ def specs_of(mutation: Mutation, by_line: dict[int, list[str]]) -> set[str]:
 
 def is_noticed(code: Path, names: list[str], seconds: float) -> bool:
     """Return whether one of these specs fails in a copy of code/, or they do not end in time."""
-    with subprocess.Popen([sys.executable, str(code / "tools" / "mutate.py"), "--run"], stdin=subprocess.PIPE,
-                          stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, cwd=code, text=True,
-                          start_new_session=True) as child:
+    with subprocess.Popen(
+        [sys.executable, str(code / "tools" / "mutate.py"), "--run"],
+        stdin=subprocess.PIPE,
+        stdout=subprocess.DEVNULL,
+        stderr=subprocess.DEVNULL,
+        cwd=code,
+        text=True,
+        start_new_session=True,
+    ) as child:
         try:
             child.communicate("\n".join(names), timeout=seconds)
         except subprocess.TimeoutExpired:
@@ -100,24 +127,38 @@ def is_noticed(code: Path, names: list[str], seconds: float) -> bool:
 def run_specs(names: list[str]) -> int:
     """Run specs until one fails; return 1 if one does."""
     import resource
+
     if sys.platform == "linux":
         resource.setrlimit(resource.RLIMIT_DATA, (MOST_MEMORY, MOST_MEMORY))
     sys.path.insert(0, str(covered.CODE / "tests"))
     for name in names:
-        if not unittest.defaultTestLoader.loadTestsFromName(name).run(unittest.TestResult()).wasSuccessful():
+        if (
+            not unittest.defaultTestLoader.loadTestsFromName(name)
+            .run(unittest.TestResult())
+            .wasSuccessful()
+        ):
             return 1
     return 0
 
 
-def survivors(drawn: list[Mutation], source: str, data_file: str, scratch: str) -> Iterator[Mutation]:
+def survivors(
+    drawn: list[Mutation], source: str, data_file: str, scratch: str
+) -> Iterator[Mutation]:
     """Yield the mutations that no spec notices."""
     import coverage
+
     data = coverage.CoverageData(data_file)
     data.read()
     by_line = data.contexts_by_lineno(str(covered.MAIN))
     seconds = json.loads(Path(f"{data_file}.seconds").read_text(encoding="utf-8"))
-    code = Path(shutil.copytree(covered.CODE.parent, f"{scratch}/copy", ignore=shutil.ignore_patterns(
-        ".git", ".*_cache", "__pycache__")), covered.CODE.name)
+    code = Path(
+        shutil.copytree(
+            covered.CODE.parent,
+            f"{scratch}/copy",
+            ignore=shutil.ignore_patterns(".git", ".*_cache", "__pycache__"),
+        ),
+        covered.CODE.name,
+    )
     if is_noticed(code, sorted(seconds, key=seconds.get)[:50], 120):
         sys.exit("The specs fail in the copy even without a fault. Measure them again.")
     for mutation in drawn:
@@ -130,9 +171,11 @@ def survivors(drawn: list[Mutation], source: str, data_file: str, scratch: str) 
 
 def main() -> int:
     """Draw the mutations, and print each survivor and the count."""
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
+    parser = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawTextHelpFormatter
+    )
     parser.add_argument("count", nargs="?", type=int, default=40)
-    parser.add_argument("--seed", type=int, default=random.randrange(10 ** 6))
+    parser.add_argument("--seed", type=int, default=random.randrange(10**6))
     parser.add_argument("--only", metavar="NAME", action="append")
     parser.add_argument("--measured", metavar="FILE")
     parser.add_argument("--run", action="store_true", help=argparse.SUPPRESS)
@@ -140,9 +183,19 @@ def main() -> int:
     if options.run:
         return run_specs(sys.stdin.read().split())
     source = covered.MAIN.read_text(encoding="utf-8")
-    chosen = {line for rule in "=-" for name, lines in covered.banners(source, rule)
-              if name in (options.only or ("VALUE", "ASK")) for line in lines}
-    found = [each for top in ast.parse(source).body if top.lineno in chosen for each in mutations(top, top)]
+    chosen = {
+        line
+        for rule in "=-"
+        for name, lines in covered.banners(source, rule)
+        if name in (options.only or ("VALUE", "ASK"))
+        for line in lines
+    }
+    found = [
+        each
+        for top in ast.parse(source).body
+        if top.lineno in chosen
+        for each in mutations(top, top)
+    ]
     drawn = random.Random(options.seed).sample(found, min(options.count, len(found)))
     with tempfile.TemporaryDirectory() as scratch:
         data_file, count = options.measured or f"{scratch}/coverage", 0
@@ -150,8 +203,9 @@ def main() -> int:
             covered.measured(data_file)
         for node, _, new in survivors(drawn, source, data_file, scratch):
             count += 1
-            print(f"main.py:{node.lineno}:{node.col_offset + 1}  {ast.unparse(node)}  ->  {ast.unparse(new)}", flush=True)
-    print(f"{count} of {len(drawn)} mutations survive (seed {options.seed}, drawn from {len(found):,}).")
+            place = f"main.py:{node.lineno}:{node.col_offset + 1}"
+            print(f"{place}  {ast.unparse(node)}  ->  {ast.unparse(new)}", flush=True)
+    print(f"{count} of {len(drawn)} survive (seed {options.seed}, {len(found):,} possible).")
     return 0
 
 

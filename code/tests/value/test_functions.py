@@ -1,4 +1,4 @@
-"""The functions of the language, refusals included. Results other than "open" are those of OpenTofu 1.11.5."""
+"""The functions, refusals included. Results but "open" are those of OpenTofu 1.11.5."""
 from __future__ import annotations
 
 from tables import Values
@@ -30,7 +30,8 @@ class Texts(Values):
 
     def test_parts_of_a_text(self):
         self.check(r"""
-            [substr("hello", 1, 2), substr("hello", -2, -1), substr("hello", 0, 0), substr("a", 5, 1)]
+            [substr("hello", 1, 2), substr("hello", -2, -1), substr("hello", 0, 0), substr("a", 5,
+                1)]
                 ->  ["el","lo","",""]
             substr("hello", -1, 0)  ->  open
             substr("hello", -3, 1)  ->  "l"
@@ -137,7 +138,8 @@ class Patterns(Values):
 
     def test_groups_decide_the_form_of_a_result(self):
         self.check(r"""
-            [regex("b+", "abbc"), regex("(a)(x)?", "a"), regex("(?P<n>b)", "ab"), regex("(?<n>b)", "ab")]
+            [regex("b+", "abbc"), regex("(a)(x)?", "a"), regex("(?P<n>b)", "ab"), regex("(?<n>b)",
+                "ab")]
                 ->  ["bb",["a",null],{"n":"b"},{"n":"b"}]
             regex("x", "a")  ->  error
             regex("(?P<n>a)(b)", "ab")  ->  error
@@ -169,7 +171,8 @@ class Patterns(Values):
 
     def test_replace_takes_a_pattern_between_slashes(self):
         self.check(r"""
-            [replace("a.b", ".", "-"), replace("a/b", "/", "-"), replace("/a", "/a", "-"), replace("a/", "a/", "-")]
+            [replace("a.b", ".", "-"), replace("a/b", "/", "-"), replace("/a", "/a", "-"),
+                replace("a/", "a/", "-")]
                 ->  ["a-b","a-b","-","-"]
             [replace("a.b", "/./", "-"), replace("ab", "//", "-")]  ->  ["---","-a-b-"]
             replace("xaby", "/(a)(?P<n>b)/", "$n$${1}$0$$$9.")  ->  "xbaab$.y"
@@ -215,7 +218,8 @@ class Networks(Values):
 
     def test_subnets_and_hosts(self):
         self.check(r"""
-            [cidrsubnet("10.0.0.9/16", 8, 255), cidrsubnet("10.0.0.0/24", 8, 1), cidrsubnet("10.0.0.0/8", 0, 0)]
+            [cidrsubnet("10.0.0.9/16", 8, 255), cidrsubnet("10.0.0.0/24", 8, 1),
+                cidrsubnet("10.0.0.0/8", 0, 0)]
                 ->  ["10.0.255.0/24","10.0.0.1/32","10.0.0.0/8"]
             cidrsubnet("fd00::/56", 8, 2)  ->  "fd00:0:0:2::/64"
             cidrsubnets("10.0.0.0/24", 2, 2, 1)  ->  ["10.0.0.0/26","10.0.0.64/26","10.0.0.128/25"]
@@ -223,7 +227,8 @@ class Networks(Values):
             cidrsubnets("fd00::/16", 32)  ->  ["fd00::/48"]
             [cidrhost("10.0.0.0/24", 5), cidrhost("10.0.0.0/24", -1), cidrnetmask("10.0.0.0/12")]
                 ->  ["10.0.0.5","10.0.0.255","255.240.0.0"]
-            [cidrcontains("10.0.0.0/8", "10.1.2.3"), cidrcontains("10.0.0.0/8", "10.0.0.0/7"), cidrcontains("10.0.0.0/8", "10.0.0.1/9")]
+            [cidrcontains("10.0.0.0/8", "10.1.2.3"), cidrcontains("10.0.0.0/8", "10.0.0.0/7"),
+                cidrcontains("10.0.0.0/8", "10.0.0.1/9")]
                 ->  [true,false,true]""")
 
     def test_what_does_not_fit_is_refused(self):
@@ -273,7 +278,8 @@ class Lists(Values):
 
     def test_questions(self):
         self.check(r"""
-            [contains(["a"], "a"), contains(["a"], "b"), contains([1], "1"), contains([[1]], [1]), contains([1, 2], 2)]
+            [contains(["a"], "a"), contains(["a"], "b"), contains([1], "1"), contains([[1]], [1]),
+                contains([1, 2], 2)]
                 ->  [true,false,false,true,true]
             contains("a", "a")  ->  error
             contains([1], null)  ->  open
@@ -321,7 +327,8 @@ class Maps(Values):
 
     def test_lookup_converts_its_default_to_the_type_of_a_map(self):
         self.check(r"""
-            [lookup({ a = 1 }, "a"), lookup({ a = 1 }, "b", "2"), lookup(tomap({ a = 1 }), "b", "2")]
+            [lookup({ a = 1 }, "a"), lookup({ a = 1 }, "b", "2"), lookup(tomap({ a = 1 }), "b",
+                "2")]
                 ->  [1,"2",2]
             lookup({}, "a", null)  ->  null
             lookup({}, "a")  ->  error

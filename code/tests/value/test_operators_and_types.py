@@ -1,4 +1,4 @@
-"""Operators, conversions and loops, refusals included. Results other than "open" are those of OpenTofu 1.11.5."""
+"""Operators, conversions and loops. Results but "open" are those of OpenTofu 1.11.5."""
 from __future__ import annotations
 
 from stacks import block
@@ -150,15 +150,19 @@ class Conversions(Values):
             tolist([null, [1]])  ->  open""")
 
 
+def variable(name, kind, default):
+    return block(f'variable "{name}"', f"type = {kind}", f"default = {default}")
+
+
 class TypedVariables(Values):
 
-    scope = Values.scope + "".join(block(f'variable "{name}"', f"type = {kind}", f"default = {value}")
-                                   for name, (kind, value) in {
-        "pair": ("tuple([string, number])", '[1, "2"]'),
-        "wide": ("object({ a = bool })", '{ a = "true", more = 1 }'),
-        "deep": ("object({ a = optional(object({ b = optional(number, 1) }), {}) })", "{ a = null }"),
-        "loose": ("list(any)", '[1, "a"]'),
-        "nothing": ("list(string)", "null")}.items())
+    scope = Values.scope + "".join([
+        variable("pair", "tuple([string, number])", '[1, "2"]'),
+        variable("wide", "object({ a = bool })", '{ a = "true", more = 1 }'),
+        variable("deep", "object({ a = optional(object({ b = optional(number, 1) }), {}) })",
+                 "{ a = null }"),
+        variable("loose", "list(any)", '[1, "a"]'),
+        variable("nothing", "list(string)", "null")])
 
     def test_a_default_is_converted(self):
         self.check(r"""
@@ -293,16 +297,20 @@ class Files(Values):
 class Modules(Values):
 
     scope = (Values.scope + block('module "one"', 'source = "./m"', "size = 2", "name = null")
-             + block('module "each"', 'source = "./m"', "for_each = { a = 1, b = 3 }", "size = each.value")
-             + block('module "counted"', 'source = "./m"', "count = 2", 'size = "${count.index}"', "name = local.u"))
+             + block('module "each"', 'source = "./m"', "for_each = { a = 1, b = 3 }",
+                     "size = each.value")
+             + block('module "counted"', 'source = "./m"', "count = 2", 'size = "${count.index}"',
+                     "name = local.u"))
 
     def setUp(self):
         super().setUp()
         self.files({"m/main.tf": (
             block('variable "size"', "type = number") + block("terraform_data.a")
             + block('variable "name"', 'default = "web"', "nullable = false")
-            + block('output "double"', "value = 2 * var.size") + block('output "name"', "value = var.name")
-            + block('output "id"', "value = terraform_data.a.id") + block('output "home"', "value = path.module")
+            + block('output "double"', "value = 2 * var.size")
+            + block('output "name"', "value = var.name")
+            + block('output "id"', "value = terraform_data.a.id")
+            + block('output "home"', "value = path.module")
             + block('output "key"', 'value = "k"', "sensitive = true"))})
 
     def test_an_output_is_computed_from_the_arguments_of_its_instance(self):

@@ -1,0 +1,252 @@
+"""Which edit a change is traced to, in a forecast and in a plan. «OLD¦NEW» marks it."""
+from __future__ import annotations
+
+import json
+
+from stacks import Committed, block
+from tables import Specs
+
+LOCALS = """\
+variable "env" { default = "prod" }
+variable "on" { default = true }
+variable "x" {}
+locals {
+  name  = "shop"
+  sizes = {
+    dev  = 1
+    prod = 3
+  }
+  ports = [80, 443]
+  tags  = { Team = "web" }
+  off   = false
+}
+"""
+
+
+class InTheTextOfAPlan(Specs):
+    """A row is WHAT IS WRITTEN | WHAT THE PLAN PRINTS. Only the new files are there."""
+
+    def causes(self, row, *words):
+        written, printed = (side.split("; ") for side in row.split(" | "))
+        self.files({"main.tf": LOCALS + block("x_y.a", *written), "plan.txt": (
+            "  # x_y.a will be updated in-place\n" + block('~ resource "x_y" "a"', *printed)
+            + "Plan: 0 to add, 1 to change, 0 to destroy.\n")})
+        found = json.loads(self.done("why", "-plan=plan.txt", "-json", *words))["causes"]
+        return "; ".join(each["text"] for each in found).replace("main.tf:", "line ")
+
+    def test_if_the_old_value_is_still_there_the_choice_has_changed(self):
+        self.agree("""
+            v = local.sizes[var.env] | ~ v = 1 -> 3  ->  var.env may have been edited (line 1)
+            v = local.sizes[var.env] | ~ v = 2 -> 3
+                ->  x_y.a.v: 2 is now 3, from local.sizes.prod (line 8)
+            v = var.on ? 3 : 1 | ~ v = 1 -> 3  ->  x_y.a.v: 1 is now 3, from var.on (line 2)
+            v = var.on ? 3 : 1 | ~ v = 2 -> 3  ->  x_y.a.v: 2 is now 3 (line 15)
+            v = var.on ? local.name : null | + v = "shop"
+                ->  local.name may have been edited (line 5), or var.on may have been edited (line
+                2)
+            v = local.ports[1] | ~ v = 80 -> 443  ->  x_y.a.v: 80 is now 443 (line 15)
+            v = local.ports[1] | ~ v = 81 -> 443
+                ->  x_y.a.v: 81 is now 443, from local.ports[1] (line 10)
+            v = coalesce(null, local.name) | ~ v = "a" -> "shop"
+                ->  x_y.a.v: "a" is now "shop", from local.name (line 5)""", self.causes)
+
+    def test_a_condition_is_traced_to_the_sides_that_can_have_flipped(self):
+        self.agree("""
+            v = !var.on | ~ v = true -> false  ->  x_y.a.v: true is now false, from var.on (line 2)
+            v = var.on && local.off | ~ v = true -> false
+                ->  x_y.a.v: true is now false, from local.off (line 12)
+            v = var.on || local.off | ~ v = false -> true
+                ->  x_y.a.v: false is now true, from var.on (line 2)
+            v = var.on && !local.off | ~ v = false -> true
+                ->  var.on may have been edited (line 2), or local.off may have been edited (line
+                12)""", self.causes)
+
+    def test_a_template_is_laid_over_its_old_result(self):
+        self.agree("""
+            v = "${local.name}-${var.env}" | ~ v = "shop-dev" -> "shop-prod"
+                ->  x_y.a.v: "shop-dev" is now "shop-prod", from var.env (line 1)
+            v = "${local.name}-${var.env}" | ~ v = "a-b" -> "shop-prod"
+                ->  x_y.a.v: "a-b" is now "shop-prod", so local.name may have been edited (line 5),
+                or var.env may have been edited (line 1)
+            v = "${local.name}-${var.env}" | ~ v = "shop_prod" -> "shop-prod"
+                ->  x_y.a.v: "shop_prod" is now "shop-prod" (line 15)
+            v = "${var.env}.${var.env}" | ~ v = "dev.dev" -> "prod.prod"
+                ->  x_y.a.v: "dev.dev" is now "prod.prod", from var.env (line 1)
+            v = upper(local.name) | ~ v = "A" -> "SHOP"
+                ->  x_y.a.v: "A" is now "SHOP", so local.name may have been edited (line 5)
+            v = file("a.txt") | ~ v = "a" -> "b"  ->  the file a.txt may have been edited
+            """, self.causes)
+
+    def test_an_element_leads_to_the_collection_that_holds_it(self):
+        self.agree("""
+            v = concat(local.ports, [22]) | ~ v = [; 80,; + 443,; 22,; ]
+                ->  x_y.a.v: [80,22] is now [80,443,22], from local.ports (line 10)
+            v = sort(local.ports) | ~ v = [; 443,; - 22,; 80,; ]
+                ->  x_y.a.v: [443,22,80] is now [443,80], from local.ports (line 10)
+            v = [local.name, "b"] | ~ v = [; - "a",; + "shop",; "b",; ]
+                ->  x_y.a.v: ["a","b"] is now ["shop","b"], from local.name (line 5)
+            v = [local.name] | ~ v = [; - "a",; "shop",; ]
+                ->  x_y.a.v: ["a","shop"] is now ["shop"] (line 15)
+            v = [for p in local.ports : p] | ~ v = [; 80,; - 22,; + 443,; ]
+                ->  x_y.a.v: [80,22] is now [80,443], from local.ports[1] (line 10)
+            v = merge(local.tags, {}) | ~ v = {; - "Old" = "a" -> null; }
+                ->  x_y.a.v.Old: "a" is gone, so local.tags.Old may have been edited (line 11)
+            v = merge(local.tags, var.x) | ~ v = {; ~ "Team" = "a" -> "web"; }
+                ->  x_y.a.v.Team: "a" is now "web", so local.tags.Team may have been edited (line
+                11), or var.x may have been edited (line 3)
+            v = jsonencode({ n = local.name }) | ~ v = jsonencode(; ~ {; ~ n = "a" -> "shop"; }; )
+                ->  x_y.a.v.n: "a" is now "shop", from local.name (line 5)""", self.causes)
+
+    def test_an_inner_block_leads_to_what_makes_it(self):
+        dynamic = 'dynamic "r" {; for_each = local.ports; content {; port = r.value; }; }; '
+        self.agree("""
+            name = 1 | r {; port = 80; }; ~ r {; ~ port = 22 -> 443; }
+                ->  x_y.a.r: [{"port":80},{"port":22}] is now [{"port":80},{"port":443}], from
+                local.ports[1] (line 10)
+            name = 1 | r {; port = 80; }; + r {; + port = 443; }
+                ->  local.ports may have been edited (line 10)
+            s {; n = local.name; } | ~ s {; ~ n = "a" -> "shop"; }
+                ->  x_y.a.s[0].n: "a" is now "shop", from local.name (line 5)
+            """, lambda row: self.causes(dynamic + row))
+
+    def test_an_argument_that_is_not_written(self):
+        self.agree("""
+            v = 1 | - w = 1 -> null  ->  x_y.a.w is no longer set (line 14)
+            v = 1 | ~ w = 1 -> 2  ->  x_y.a.w gets another value from the provider (line 14)
+            v = 1 | ~ w = 1 -> (known after apply)
+                ->  Neither the plan nor the configuration shows why""", self.causes)
+
+    def test_a_given_value_leads_to_its_option(self):
+        self.says(self.causes('v = var.env | ~ v = "dev" -> "test"', "-var=env=test"), """
+            x_y.a.v: "dev" is now "test", from var.env (-var)""")
+
+    def test_of_long_values_only_the_part_that_differs_is_shown(self):
+        old, new = (f'"{"a" * 40}{middle}{"z" * 45}"' for middle in "12")
+        self.says(self.causes(f"v = {new} | ~ v = {old} -> {new}"), """
+            x_y.a.v: ...aaaaaaaaaaaaaaaaaaaa1zzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzz... is now
+                ...aaaaaaaaaaaaaaaaaaaa2zzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzz... (line 15)""")
+        same = f'"{"a" * 70}",'
+        self.agree("""
+            - 1,; + 2,  ->  x_y.a.v: 1 is now 2 (line 15)
+            + 2,  ->  x_y.a.v: [...] is now [..., 2] (line 15)
+            - 1,; + 2,; + 3,  ->  x_y.a.v: [..., 1] is now [..., 2,3] (line 15)
+            """, lambda lines: self.causes(f"v = [] | ~ v = [; {same}; {lines}; ]"))
+
+    def test_deletions_without_a_reason_are_a_destroy(self):
+        self.files({"main.tf": block("x_y.a"), "plan.txt": (
+            "  # x_y.a will be destroyed\n" + block('- resource "x_y" "a"'))})
+        self.says(self.done("why", "-plan=plan.txt", "x_y.a"), """
+            x_y.a is destroyed because the plan destroys every object and gives no reason, as with
+                -destroy.
+
+            x_y.a waits for nothing.
+
+            Nothing waits for x_y.a.""")
+
+
+class InAForecast(Specs):
+
+    def causes(self, texts):
+        return "; ".join(f"{each['action']} {each['address']}: {each['cause'] or 'no cause'}"
+                         for each in self.answer(texts)["changes"]).replace("main.tf:", "line ")
+
+    def through_locals(self, row):
+        code, *values = row.split("; ")
+        return self.causes(block("locals", *values) + block("aws_vpc.a", *code.split(" & ")))
+
+    def test_the_place_is_the_line_that_was_edited(self):
+        self.agree(r"""
+            v = local.b; a = «1¦2»; b = local.a  ->  update aws_vpc.a: v 1 -> 2 (line 2)
+            v = local.«a¦b»; a = 1; b = 2  ->  update aws_vpc.a: v 1 -> 2 (line 6)
+            v = local.a.y; a = {; x = «1¦2»; y = «3¦4»; }  ->  update aws_vpc.a: v 3 -> 4 (line 4)
+            v = local.a; a = {; x = 1; y = [«3¦4»]; }  ->  update aws_vpc.a: v.y [3] -> [4] (line 4)
+            v = local.a ? 1 : 2; b = 0; a = «true¦false»  ->  update aws_vpc.a: v 1 -> 2 (line 3)
+            v = "${local.a}-${local.b}"; a = 1; b = «1¦2»
+                ->  update aws_vpc.a: v "1-1" -> "1-2" (line 3)
+            v = local.a; a = <<-T; one; «two¦three»; T
+                ->  update aws_vpc.a: v "one\ntwo\n" -> "one\nthree\n" (line 2)
+            v = local.a & w = local.b; a = «1¦2»; b = «3¦4»  ->  update aws_vpc.a: v 1 -> 2 (line 2)
+            v = local.a & cidr_block = local.b; a = «1¦2»; b = «3¦4»
+                ->  replace aws_vpc.a: cidr_block 3 -> 4 (line 3)
+            «v = 1¦»; a = 1  ->  update aws_vpc.a: v 1 -> null (line 4)
+            v = sensitive(local.a); a = «1¦2»
+                ->  update aws_vpc.a: v gets another sensitive value (line 2)
+            password = local.a; a = "«a¦b»"
+                ->  update aws_vpc.a: password gets another sensitive value (line 2)
+            """, self.through_locals)
+
+    def test_instances_come_and_go_with_what_decides_them(self):
+        self.agree("""
+            count = local.n; n = «1¦2»  ->  create aws_vpc.a[1]: local.n: 1 is now 2 (line 2)
+            count = local.on ? 1 : 0; on = «true¦false»
+                ->  delete aws_vpc.a[0]: local.on: true is now false (line 2)
+            for_each = local.m; m = {; a = 1; «¦b = 2»; }
+                ->  create aws_vpc.a["b"]: local.m.b: now 2 (line 4)
+            «count = 1¦for_each = { a = 1 }»; a = 1
+                ->  create aws_vpc.a["a"]: no cause; delete aws_vpc.a[0]: aws_vpc.a now has for_each
+                instead of count; to keep the object, write a moved block (line 4)
+            lifecycle { enabled = local.on }; on = «true¦false»
+                ->  delete aws_vpc.a: local.on: true is now false (line 2)""", self.through_locals)
+
+    def test_an_argument_that_a_module_no_longer_gets(self):
+        self.says(self.causes({
+            "main.tf": block('module "m"', 'source = "./m"', "«size = 2¦»"),
+            "m/main.tf": block('variable "size"', "default = 1")
+            + block("aws_vpc.a", "v = var.size")}), """
+            update module.m.aws_vpc.a: v 2 -> 1 (line 1)""")
+
+    def test_a_file_that_a_function_reads(self):
+        self.says(self.causes({"main.tf": block("aws_vpc.a", 'count = length(file("n"))'),
+                               "n": "a«b¦»"}), "delete aws_vpc.a[1]: the file n was edited")
+
+    def test_a_data_source_with_other_arguments_may_give_another_result(self):
+        self.says(self.causes(block("data.x_y.d", "name = «1¦2»")
+                              + block("aws_vpc.a", "v = data.x_y.d.id")), """
+            update aws_vpc.a: v gets another value (line 2)""")
+
+    def test_a_policy_counts_by_its_content(self):
+        def policy(row):
+            return self.forecast(block('variable "x"') + block("aws_iam_policy.a", row))
+        self.agree("""
+            policy = jsonencode({ a = var.x, b = «1¦2» })  ->  update a
+            policy = jsonencode({ a = var.x«¦.a», b = 1 })  ->  update? a
+            policy = jsonencode({ a = var.x, b = [«¦1»] })  ->  update a
+            policy = «"a"¦var.x»  ->  update? a
+            description = "«a¦b»${var.x}«¦.»"  ->  replace a
+            tags = { a = «1¦2», at = timestamp() }  ->  update? a""", policy)
+
+
+class TheWayBackInAForecast(Committed, Specs):
+
+    def test_it_names_each_object_and_reference_down_to_the_edit(self):
+        stack = (block("locals", 'cidr = "%s"') + block("aws_vpc.v", "cidr_block = local.cidr")
+                 + block("aws_subnet.s", "vpc_id = aws_vpc.v.id")
+                 + block("data.x_y.d", "depends_on = [aws_subnet.s]")
+                 + block("aws_instance.i", "ami = data.x_y.d.id"))
+        self.commit({"main.tf": stack % "a"})
+        self.root(stack % "b" + block("x_y.new"))
+        self.says(self.done("why", "-since=HEAD"), """
+            4 changes, 2 causes:
+            local.cidr: "a" is now "b" (main.tf:2)
+              replaces 3: aws_instance.i, aws_subnet.s, aws_vpc.v
+            x_y.new is new (main.tf:16)
+              adds 1: x_y.new""")
+        self.says(self.done("why", "-since=HEAD", "aws_instance.i"), """
+            aws_instance.i is replaced: ami = data.x_y.d.id (main.tf:14)
+            data.x_y.d is read during apply: depends_on = aws_subnet.s (main.tf:11)
+            aws_vpc.v is replaced: cidr_block = local.cidr (main.tf:5)
+            local.cidr: "a" is now "b" (main.tf:2)
+
+            aws_instance.i is replaced because local.cidr changed: "a" is now "b" (main.tf:2);
+                data.x_y.d is read during apply, because of depends_on = aws_subnet.s (main.tf:11).
+
+            aws_instance.i waits for aws_instance.i (destroy): a replacement destroys the old object
+                first
+            aws_instance.i waits for aws_subnet.s (destroy): a create or update waits for the
+                destroy of the old objects that it needs or needed
+            aws_instance.i waits for aws_vpc.v (destroy): a create or update waits for the destroy
+                of the old objects that it needs or needed
+            aws_instance.i waits for data.x_y.d: an object is created or updated after everything
+                that it needs
+
+            Nothing waits for aws_instance.i.""")

@@ -1,0 +1,301 @@
+"""Where moved blocks take objects, and what a change destroys. «OLD¦NEW» marks an edit."""
+from __future__ import annotations
+
+import re
+
+from stacks import block
+from tables import Specs
+
+
+def declared(address, body=()):
+    """Return a block for "a", "a[2]" (a count) or 'a["k"]' (a for_each). "m..." calls a module."""
+    name, _, key = address.rstrip("]").partition("[")
+    lines = [f"count = {key}" if key.isdigit() else f"for_each = toset([{key}])"] if key else []
+    if name.startswith("m"):
+        return block(f'module "{name}"', 'source = "./m"', *lines)
+    return block(f"aws_vpc.{name}", *lines, *body)
+
+
+def edit(old, new, moves=""):
+    """Return the files in which blocks are replaced by others, and moved blocks are added."""
+    moves = re.sub(r"(?<![\w\"])(?=[a-c]\b)", "aws_vpc.", re.sub(r"\b(?=m\d?\b)", "module.", moves))
+    added = "".join(block("moved", f"from = {source}", f"to = {target}")
+                    for source, target in re.findall(r"(\S+) to ([^\s,]+)", moves))
+    sides = ("".join(map(declared, side.split())) for side in (old, new))
+    return {"main.tf": "«{}¦{}{}»".format(*sides, added), "m/main.tf": declared("a")}
+
+
+class AMovedBlock(Specs):
+    """A row is OLD BLOCKS | NEW BLOCKS | MOVES."""
+
+    def changes(self, row):
+        return self.forecast(edit(*row.split("|"))) or "nothing"
+
+    def test_without_keys_it_moves_all_instances(self):
+        self.agree("""
+            a[2] | b[2] | a to b  ->  nothing
+            a[2] | b[1] | a to b  ->  delete b[1]
+            a["k"] | b["k"] | a to b  ->  nothing
+            m[2] | m2[2] | m to m2  ->  nothing
+            a | c | b to c, a to b  ->  nothing""", self.changes)
+
+    def test_with_a_key_it_moves_one(self):
+        self.agree("""
+            a[2] | b["k"] | a[1] to b["k"]  ->  delete a[0]
+            a | a["k"] | a to a["k"]  ->  nothing
+            a[2] | b[1] c | a to b, a[1] to c  ->  nothing
+            m[2] | m["k"] | m[0] to m["k"]  ->  delete module.m[1].a
+            a | m | a to m.a  ->  nothing
+            m[2] | a | m[1].a to a  ->  delete module.m[0].a""", self.changes)
+
+    def test_it_moves_nothing_else_and_nothing_onto_an_object_that_is_there(self):
+        self.agree("""
+            a | b | c to b  ->  delete a, create b
+            a[1] | b | a[1] to b  ->  delete a[0], create b
+            a b | b | a to b  ->  delete a
+            m | b | a to b  ->  create b, delete module.m.a""", self.changes)
+
+    def test_only_a_resource_gets_or_loses_index_0_without_one(self):
+        self.agree("""
+            a | a[2]  ->  create a[1]
+            a[2] | a  ->  delete a[1]
+            a | a["k"]  ->  delete a, create a["k"]
+            a["k"] | a  ->  create a, delete a["k"]
+            m | m[1]  ->  delete module.m.a, create module.m[0].a""", self.changes)
+
+
+class TheMovedBlockThatIsProposed(Specs):
+
+    def proposed(self, row):
+        fixes = [each["fix"] for each in self.answer(edit(*row.split("|")))["findings"]]
+        moves = re.findall(r"from = (.*)\n +to += (.*)", "\n".join(fixes).replace("aws_vpc.", ""))
+        return ", ".join(map(" to ".join, moves)) or "none"
+
+    def test_it_is_as_general_as_it_can_be(self):
+        self.agree("""
+            a[2] | b[2]  ->  a to b
+            a[2] | b[3]  ->  a to b
+            a[1] | b["k"]  ->  a[0] to b["k"]
+            m[2] | m2[2]  ->  module.m to module.m2
+            m | a  ->  module.m.a to a
+            a | m["k"]  ->  a to module.m["k"].a
+            a b[1] | b[2]  ->  a to b[1]
+            a |  ->  none""", self.proposed)
+
+    def test_a_guess_is_called_one(self):
+        self.says(self.findings(edit("a b", "c d")), """
+            renamed (warning): aws_vpc.a is destroyed, and aws_vpc.c is created. If that is a
+                rename, a moved block in this file keeps it. Other objects look the same from here,
+                so check that this is the right pair. -> moved {
+              from = aws_vpc.a
+              to   = aws_vpc.c
+            }
+            renamed (warning): aws_vpc.b is destroyed, and aws_vpc.d is created. If that is a
+                rename, a moved block in this file keeps it. Other objects look the same from here,
+                so check that this is the right pair. -> moved {
+              from = aws_vpc.b
+              to   = aws_vpc.d
+            }""")
+
+    def test_the_tools_differ_on_a_count_for_a_module(self):
+        self.says(self.findings(edit("m", "m[1]")), """
+            renamed (warning): module.m is destroyed, and module.m[0] is created. If that is a
+                rename, a moved block in this file keeps it. OpenTofu 1.11 makes this move by
+                itself, but Terraform does not. -> moved {
+              from = module.m
+              to   = module.m[0]
+            }""")
+
+    def test_a_key_that_is_not_known_is_left_to_fill_in(self):
+        self.says(self.findings(block('variable "x"')
+                                + block("aws_vpc.a", "«¦for_each = var.x»")), """
+            renamed (warning): aws_vpc.a is destroyed, and aws_vpc.a[KEY] is created. If that is a
+                rename, a moved block in this file keeps it. Put in the key, which the files do not
+                tell. -> moved {
+              from = aws_vpc.a
+              to   = aws_vpc.a[KEY]
+            }""")
+
+    def test_a_move_inside_a_module_is_written_there(self):
+        self.says(self.compared({"main.tf": declared("m[2]"),
+                                 "m/main.tf": block("aws_vpc.«a¦b»")}).out, """
+            Forecast, if old is what was applied: 2 to delete, 2 to create.
+              - module.m[0].aws_vpc.a: no longer in m/main.tf
+              - module.m[1].aws_vpc.a: no longer in m/main.tf
+              + module.m[0].aws_vpc.b
+              + module.m[1].aws_vpc.b
+
+            New:
+              module.m.aws_vpc.b
+
+            Gone:
+              module.m.aws_vpc.a
+
+            What was there before runs in the same order.
+
+            New findings:
+
+            new/m/main.tf
+
+              line 1, warning:
+                aws_vpc.a is destroyed, and aws_vpc.b is created
+                If that is a rename, a moved block in this file keeps its 2 objects
+                -> moved {
+                     from = aws_vpc.a
+                     to   = aws_vpc.b
+                   }""")
+
+    def test_objects_are_paired_if_enough_is_alike_and_the_new_one_needs_no_replacement(self):
+        def rules(row):
+            kind, *lines = row.split("; ")
+            return self.rules(block(f"{kind}.«a¦b»", *lines)) or "none"
+        self.agree("""
+            x_y; size = 1; zone = «1¦2»  ->  renamed
+            x_y; size = «1¦2»; zone = «1¦2»; disk = 1  ->  none
+            x_y; size = 1; «¦zone = 2»  ->  renamed
+            x_y; name = "n"; size = «1¦2»; zone_a = «1¦2»  ->  renamed
+            x_y; name = "«n¦o»"; size = 1; disk = 1  ->  none
+            aws_vpc; cidr_block = "«a¦b»"; size = 1; disk = 1  ->  none""", rules)
+
+
+class LostData(Specs):
+
+    BUCKET = block("aws_s3_bucket.a", 'bucket = "logs"')
+
+    def test_a_deleted_block_is_accepted_or_kept_by_a_removed_block(self):
+        self.says(self.findings(block("x_y.z") + f"«{self.BUCKET}¦»"), """
+            data-loss (error): aws_s3_bucket.a is destroyed. The data in aws_s3_bucket.a would be
+                lost. -> If you mean it and have a backup, add to the root module:
+            removed {
+              from = aws_s3_bucket.a
+              lifecycle { destroy = true }
+            }
+            To keep the object, add to the root module:
+            removed {
+              from = aws_s3_bucket.a
+              lifecycle { destroy = false }
+            }""")
+
+    def test_an_instance_is_taken_out_of_the_state_by_hand(self):
+        buckets = block("aws_s3_bucket.a", 'for_each = toset([«"a b", "c", ¦»"d"])')
+        self.says(self.findings(buckets), """
+            data-loss (error): aws_s3_bucket.a["a b"] is destroyed. The data in aws_s3_bucket.a["a
+                b"], aws_s3_bucket.a["c"] would be lost. -> If you mean it and have a backup, write
+                "# minigraph:ignore REASON" above the block.
+            A comment that is there already needs a new reason.
+            To keep the object, take it out of the state first:
+            terraform state rm 'aws_s3_bucket.a["a b"]' 'aws_s3_bucket.a["c"]'""")
+
+    def test_a_moved_block_that_leads_nowhere_is_named_first(self):
+        moved = block("moved", "from = aws_s3_bucket.a", "to = aws_s3_bucket.b")
+        self.says(self.findings(f"«{self.BUCKET}¦{moved}»").partition("If you")[0], """
+            data-loss (error): aws_s3_bucket.b is destroyed. The data in aws_s3_bucket.b would be
+                lost. -> First check the moved block that takes aws_s3_bucket.a there.""")
+
+    def test_an_import_in_another_stack_changes_the_advice(self):
+        def advice(row):
+            imported = block("import", *row.split("; "))
+            return self.findings({"a/main.tf": block("x_y.z") + f"«{self.BUCKET}¦»",
+                                  "b/main.tf": block("x_y.z") + f"«¦{imported}»"}).count("import")
+        self.agree("""
+            to = aws_s3_bucket.b; id = "logs"  ->  named
+            to = aws_s3_bucket.a; id = "other"  ->  named
+            to = aws_s3_bucket.b; id = var.id  ->  named
+            to = aws_s3_bucket.b; id = "other"  ->  not named
+            to = aws_vpc.a; id = "logs"  ->  not named
+            """, lambda row: "named" if advice(row) else "not named")
+
+    def test_a_trigger_is_named_as_the_reason(self):
+        text = block("terraform_data.t", "input = «1¦2»") + block(
+            "aws_s3_bucket.a", block("lifecycle", "replace_triggered_by = [terraform_data.t]"))
+        self.says(self.findings(text), """
+            data-loss (error): aws_s3_bucket.a is replaced, because it has replace_triggered_by. The
+                data in aws_s3_bucket.a would be lost. -> If you mean it and have a backup, write "#
+                minigraph:ignore REASON" above the block.
+            A comment that is there already needs a new reason.""")
+
+    def test_a_shift_is_harmless_if_it_only_updates(self):
+        names = block("locals", 'names = [«"a", "b"¦"b", "a"»]')
+        self.assertEqual("", self.rules(
+            names + block("aws_vpc.a", "count = 2", "tags = { a = local.names[count.index] }")))
+        self.says(self.findings(
+            names + block("aws_s3_bucket.a", "count = 2", "bucket = local.names[count.index]")), """
+            index-shift (error): The elements of aws_s3_bucket.a shift, which can replace objects.
+                aws_s3_bucket.a[0] gets the values of aws_s3_bucket.a[1], aws_s3_bucket.a[1] gets
+                the values of aws_s3_bucket.a[0]. The data in aws_s3_bucket.a[0], aws_s3_bucket.a[1]
+                would be lost. -> First change count to for_each, with a moved block for each index.
+                Then edit the list.""")
+
+
+FIRST = block("lifecycle", "create_before_destroy = true")
+
+
+class DangersOfAReplacement(Specs):
+
+    def test_what_is_gone_while_it_is_used(self):
+        self.says(self.findings(
+            block("aws_vpc.v") + block("aws_security_group.g", "count = 2", 'name = "web"',
+                                       'description = "«a¦b»"', "vpc_id = aws_vpc.v.id")
+            + block("aws_instance.i", "vpc_security_group_ids = aws_security_group.g[*].id")), """
+            gone-while-used (warning): aws_security_group.g[0] is gone while in use by
+                aws_instance.i: it is destroyed first, then recreated. The same holds for another
+                instance. -> lifecycle { create_before_destroy = true } in aws_security_group.g; it
+                then applies to aws_vpc.v too. Two objects cannot both be named "web": vary the
+                name, e.g. with name_prefix.""")
+
+    def test_a_user_that_the_plan_does_not_mention(self):
+        self.says(self.findings(block("aws_iam_role.r", 'name = "r"', 'path = "/«a¦b»/"')
+                                + block("x_y.user", "role = aws_iam_role.r.name")), """
+            gone-while-used (warning): aws_iam_role.r is gone while in use by x_y.user: it is
+                destroyed first, then recreated. The plan's text does not mention x_y.user. ->
+                lifecycle { create_before_destroy = true } in aws_iam_role.r.""")
+
+    def test_a_name_that_the_old_object_still_has(self):
+        def finding(row):
+            kind, *lines = row.split("; ")
+            found = self.findings(block(f"{kind}.a", *lines, FIRST), "-all")
+            return found.partition(" -> ")[0] or "none"
+        self.agree("""
+            local_file; filename = "f"; content = "«a¦b»"
+                ->  name-taken (warning): The new local_file.a is created while the old one is still
+                named "f". Destroying the old one then deletes the new file.
+            aws_iam_role; name = "r"; description = "d"; name_prefix = "«a¦b»"
+                ->  name-taken (warning): The new aws_iam_role.a is created while the old one is
+                still named "r". That fails, because the name has to be unique.
+            aws_iam_role; name = "«a¦b»"  ->  none
+            google_compute_network; name = "n"; project = "«a¦b»"  ->  none
+            aws_iam_role; name = sensitive("r"); name_prefix = "«a¦b»"
+                ->  name-taken (warning): The new aws_iam_role.a is created while the old one is
+                still named (sensitive value). That fails, because the name has to be unique.
+            """, finding)
+
+    def test_prevent_destroy_stops_only_what_is_sure(self):
+        guard = block("lifecycle", "prevent_destroy = true")
+        self.agree("""
+            cidr_block = "«a¦b»"
+                ->  prevent-destroy (error): aws_vpc.a would be replaced, so prevent_destroy stops
+                the plan.
+            count = «2¦1»
+                ->  prevent-destroy (error): aws_vpc.a[1] would be destroyed, so prevent_destroy
+                stops the plan.
+            cidr_block = «"a"¦var.x»  ->  none
+            tags = { a = «1¦2» }  ->  none""", lambda line: self.findings(
+            block('variable "x"') + block("aws_vpc.a", line, guard)).partition(" -> ")[0] or "none")
+
+    def test_a_provider_that_loses_its_settings(self):
+        self.says(self.findings(
+            block("aws_eks_cluster.c", 'name = "«a¦b»"') + block("helm_release.r")
+            + block('provider "helm"', "host = aws_eks_cluster.c.endpoint")), """
+            lost-with-provider (error): provider.helm gets its settings from aws_eks_cluster.c. Once
+                that resource is destroyed, the provider can no longer manage helm_release.r. ->
+                Apply twice: first remove what provider.helm manages, then change aws_eks_cluster.c.
+            """)
+
+    def test_an_object_that_goes_before_its_user_is_updated(self):
+        self.says(self.findings(
+            f"«{block('aws_security_group.g')}¦»"
+            + block("aws_instance.i", "vpc_security_group_ids = [«aws_security_group.g.id¦»]")), """
+            removed-too-early (warning): aws_security_group.g is destroyed before the update that
+                makes aws_instance.i stop using it. Most clouds refuse to destroy an object that is
+                in use. -> Apply twice: first keep aws_security_group.g and add "lifecycle {
+                create_before_destroy = true }" to it, then remove aws_security_group.g.""")

@@ -1,0 +1,154 @@
+"""The way back from a value to where it is written, as `why` and `review` tell it."""
+from __future__ import annotations
+
+import json
+
+from stacks import block
+from tables import Specs
+
+AROUND = """\
+variable "on" { default = true }
+variable "off" { default = false }
+variable "env" { default = "dev" }
+locals {
+  zero  = 0
+  sizes = {
+    dev  = 0
+    prod = 3
+  }
+  list  = [1, local.zero]
+  teams = { a = { on = var.off }, b = { on = false } }
+  rows  = [{ n = 1 }, { n = local.zero }]
+}
+resource "x_y" "b" { size = local.zero }
+variable "x" {}
+"""
+
+
+class WhatSwitchesABlockOff(Specs):
+
+    def reasons(self, line):
+        self.root(AROUND + block("x_y.a", line))
+        _, *lines = self.done("why", "x_y.a").partition("\n\n")[0].splitlines()
+        return ", ".join(map(str.strip, lines)).replace("main.tf:", "line ") or "itself"
+
+    def test_the_side_of_a_condition_that_decides(self):
+        self.agree("""
+            count = 0  ->  itself
+            count = var.off ? 1 : 0  ->  var.off is false (line 2)
+            count = var.on ? local.zero : 1  ->  local.zero is 0 (line 5)
+            count = var.on && var.off ? 1 : 0  ->  var.off is false (line 2)
+            count = var.off || var.on ? 0 : 1  ->  var.on is true (line 1)
+            count = var.off || !var.on ? 1 : 0
+                ->  var.off is false (line 2), var.on is true (line 1)
+            count = var.env == "prod" ? 1 : 0  ->  var.env is "dev" (line 3)
+            count = local.zero + local.zero  ->  local.zero is 0 (line 5)
+            lifecycle { enabled = var.off }  ->  var.off is false (line 2)""", self.reasons)
+
+    def test_the_element_that_was_chosen(self):
+        self.agree("""
+            count = local.sizes[var.env]  ->  local.sizes.dev is 0 (line 7)
+            count = lookup(local.sizes, "dev", 1)  ->  local.sizes.dev is 0 (line 7)
+            count = lookup(local.sizes, "test", local.zero)  ->  local.zero is 0 (line 5)
+            count = element(local.list, 3)  ->  local.zero is 0 (line 5)
+            count = (local.rows[*].n)[1]  ->  local.zero is 0 (line 5)
+            count = { (var.env) = local.zero, b = 1 }.dev  ->  local.zero is 0 (line 5)
+            count = x_y.b.size  ->  local.zero is 0 (line 5)""", self.reasons)
+
+    def test_the_argument_that_a_function_took(self):
+        self.agree("""
+            count = tonumber(local.sizes.dev)  ->  local.sizes.dev is 0 (line 7)
+            count = merge({ dev = 1 }, local.sizes, { b = 1 }).dev
+                ->  local.sizes.dev is 0 (line 7)
+            count = merge([{ dev = 1 }, local.sizes, {}]...).dev  ->  local.sizes.dev is 0 (line 7)
+            count = try(local.sizes.test, local.zero, 1)  ->  local.zero is 0 (line 5)
+            count = coalesce(null, local.zero, 1)  ->  local.zero is 0 (line 5)""", self.reasons)
+
+    def test_the_condition_or_the_element_of_a_loop(self):
+        self.agree("""
+            for_each = toset([for k, v in local.teams : k if v.on])
+                ->  var.off is false (line 2), local.teams.b.on is false (line 11)
+            count = [for row in local.rows : row.n][1]  ->  local.zero is 0 (line 5)
+            count = [for row in local.rows : row.n if row.n < 1][0]  ->  local.zero is 0 (line 5)
+            count = { for k, v in local.sizes : upper(k) => v }.DEV
+                ->  local.sizes.dev is 0 (line 7)""", self.reasons)
+
+    def test_null_for_a_variable_that_is_not_nullable_leads_to_its_default(self):
+        inner = block('variable "n"', "default = 0", "nullable = false") + block(
+            "x_y.a", "count = var.n")
+
+        def reasons(code):
+            self.root(block('module "m"', 'source = "./m"', f"n = {code}"), m=inner)
+            return self.done("why", "module.m.x_y.a").splitlines()[1].strip()
+        self.agree("""
+            null  ->  module.m.var.n is 0 (m/main.tf:2)
+            0  ->  module.m.n is 0 (main.tf:3)""", reasons)
+
+
+class WhatKeepsABlockFromBeingPlanned(Specs):
+
+    def finding(self, line, *data):
+        self.root(block("x_y.new") + block("x_y.off", "count = 0") + block("data.x_y.d", *data)
+                  + block("locals", "ids = [x_y.new.id]") + block("x_y.a", line))
+        found = json.loads(self.run_main("review", "-json").out)["findings"]
+        return " ".join(f"{each['message'].partition('. ')[2]} {each['fix'].partition(', or')[0]}."
+                        for each in found) or "nothing"
+
+    def test_the_advice_fits_the_expression(self):
+        self.agree("""
+            for_each = toset(local.ids)
+                ->  Its for_each (main.tf:12) takes its keys from local.ids, which holds x_y.new.id.
+                Give the elements fixed keys.
+            for_each = try({ a = x_y.new.id }, {})
+                ->  Its for_each (main.tf:12) takes its keys from x_y.new.id. Read the value without
+                try(), which makes all of it unknown.
+            for_each = { for k in ["a"] : k => 1 if x_y.new.id != "" }
+                ->  Its for_each (main.tf:12) takes its keys from x_y.new.id. Filter the elements by
+                a boolean of their own.
+            for_each = x_y.new.id == "" ? {} : { a = 1 }
+                ->  Its for_each (main.tf:12) takes its keys from x_y.new.id. Let a boolean of its
+                own decide.
+            count = length(compact(local.ids))
+                ->  Its count (main.tf:12) depends on local.ids, which holds x_y.new.id. Count
+                something that is written in the files.
+            count = length(local.ids)  ->  nothing""", self.finding)
+
+    def test_a_data_source_waits_for_new_objects_and_for_unknown_arguments(self):
+        self.agree("""
+            depends_on = [x_y.new]
+                ->  Its count (main.tf:13) depends on data.x_y.d.n. That is not read until apply,
+                because data.x_y.d has x_y.new in its depends_on. Remove depends_on from data.x_y.d.
+            depends_on = [x_y.off]  ->  nothing
+            name = x_y.new.id
+                ->  Its count (main.tf:13) depends on data.x_y.d.n. That is not read until apply,
+                because data.x_y.d has x_y.new.id in its name. Pass the values in instead of looking
+                them up.
+            name = local.ids[0]
+                ->  Its count (main.tf:13) depends on data.x_y.d.n. That is not read until apply,
+                because one of its arguments is unknown. Pass the values in instead of looking them
+                up.
+            name = "a"  ->  nothing""", lambda line: self.finding("count = data.x_y.d.n", line))
+
+    def test_an_imported_object_is_not_new(self):
+        self.root(block("x_y.new") + block("import", "to = x_y.new", 'id = "a"')
+                  + block("x_y.a", "for_each = toset([x_y.new.id])"))
+        self.says(self.told("review"), "No findings in 2 resources.")
+
+    def test_why_names_each_reference_on_the_way(self):
+        self.root(block("x_y.new") + block("locals", "a = { k = x_y.new.id, other = 1 }",
+                                           "b = merge(local.a, { more = 2 })")
+                  + block('module "m"', 'source = "./m"', "for_each = toset([local.b.k])"),
+                  m=block("x_y.a"))
+        self.says(self.told("why", "module.m.x_y.a").partition("\n\n")[0], """
+            module.m.x_y.a cannot be planned until x_y.new exists:
+              module.m.for_each uses local.b.k (main.tf:9)
+              local.b uses local.a (main.tf:5)
+              local.a.k uses x_y.new.id (main.tf:4)
+              It needs x_y.new.id, which is unknown until apply.""")
+        self.says(self.told("order"), """
+            wave 1: x_y.new
+            wave 2: module.m.x_y.a (?)
+            critical path (2 steps): x_y.new -> module.m.x_y.a (?)
+
+            (?) marks 1 block whose instances are not known. It needs x_y.new.id, which
+            is unknown until apply.""")
