@@ -248,7 +248,8 @@ class DangersOfAReplacement(Specs):
                                 + block("x_y.user", "role = aws_iam_role.r.name")), """
             gone-while-used (warning): aws_iam_role.r is gone while in use by x_y.user: it is
                 destroyed first, then recreated. The plan's text does not mention x_y.user. ->
-                lifecycle { create_before_destroy = true } in aws_iam_role.r.""")
+                lifecycle { create_before_destroy = true } in aws_iam_role.r. Two objects cannot
+                both be named "r": vary the name, e.g. with name_prefix.""")
 
     def test_a_name_that_the_old_object_still_has(self):
         def finding(row):

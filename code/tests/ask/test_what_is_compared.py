@@ -101,7 +101,8 @@ class FilesOfVariables(Specs):
         self.assertIn("Invalid file of variables: a.tfvars:1: Missing value.",
                       self.by_file({"a.tfvars": 'cidr = «"a"¦[»'}, "-var-file=a.tfvars"))
         self.says(self.by_file({"terraform.tfvars": 'cidr = «[¦"a"»'}), """
-            replace? with none; : The old revision has variables that cannot be read.""")
+            replace? with none; : The old revision has variables that cannot be read:
+                terraform.tfvars:1: Missing value.""")
 
 
 class WhatIsLeftOut(Specs):
@@ -121,23 +122,24 @@ class WhatIsLeftOut(Specs):
             source = "a/b/c"; version = "«1¦2»"
                 ->  module.m: Its source or version has changed, and the files of both are not here.
             source = "a/b/c"; size = «1¦2»
-                ->  module.m: It gets another size, but its files are not here.
+                ->  module.m: It gets another value for size, but its files are not here.
             source = "a/b/c"; size = «1¦(1)»  ->  nothing""", left_out)
 
     def test_what_only_a_real_plan_can_tell(self):
         self.agree("""
             x_y.a; size = «1¦2»
-                ->  x_y.a: minigraph does not know whether another size replaces this type.
+                ->  x_y.a: minigraph does not know whether a change of size replaces this type.
             aws_vpc.a; count = «1¦var.x»
-                ->  aws_vpc.a: It may be destroyed, because what decides its instances has changed
-                and is not known.
+                ->  aws_vpc.a: It may be destroyed, because the files do not tell which of its
+                objects stay. That needs var.x, which has no value: pass it with -var or -var-file.
             aws_s3_bucket.a; bucket = «"a"¦var.x»
                 ->  aws_s3_bucket.a: It holds data and may be replaced, because of bucket.
             aws_vpc.a; cidr_block = «"a"¦var.x»  ->  nothing
             aws_vpc.a; count = «1¦100001»
                 ->  : It needs aws_vpc.a's count, which is too large. The limit is 100,000
-                instances. aws_vpc.a: It may be destroyed, because what decides its instances has
-                changed and is not known.""", lambda row: " ".join(self.left_out(
+                instances. aws_vpc.a: It may be destroyed, because the files do not tell which of
+                its objects stay. That needs aws_vpc.a's count, which is too large. The limit is
+                100,000 instances.""", lambda row: " ".join(self.left_out(
             block('variable "x"') + block(*row.split("; "))).split()) or "nothing")
 
     def test_a_value_that_does_not_fit_its_type_is_still_compared(self):

@@ -204,7 +204,7 @@ class Errors(unittest.TestCase):
         edge = f'terraform_data.a needs terraform_data.c: input = "{"x" * 80}" (main.tf.json:3)'
         command = "  minigraph apply " + "long " * 20
         text = main.diagnostic_text(Diagnostic("Cycle", f"{edge}\n{command}\n{'word ' * 40}",
-                                               severity="warning"))
+                                               severity="warning", rows=1))
         self.assertTrue(text.startswith(f"\nWarning: Cycle\n\n{edge}\n{command}\nword"))
         self.assertEqual([line for line in text.split("\n")[5:] if len(line) > 78], [])
 

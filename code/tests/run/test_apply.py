@@ -7,6 +7,7 @@ import io
 import os
 import re
 import threading
+from hashlib import sha1
 from typing import Any, Optional
 from unittest import mock
 
@@ -163,7 +164,7 @@ Destroy complete! Resources: 2 destroyed.
         self.apply(files(v=file("two", lifecycle=FIRST)), provider=Flaky(delete="one"))
         lines = [line for line in self.run_main("plan").out.splitlines() if "Refreshing" in line]
         key, = self.state().deposed["local_file.v"]
-        self.assertEqual([f"local_file.v{marker}: Refreshing state... [id={main.sha1_of(content)}]" for marker, content in (
+        self.assertEqual([f"local_file.v{marker}: Refreshing state... [id={sha1(content).hexdigest()}]" for marker, content in (
             ("", b"two"), (f" (deposed object {key})", b"one"))], lines)
 
     def test_nothing_to_do_has_a_summary_of_noughts(self) -> None:

@@ -63,7 +63,7 @@ class AnInterrupt(Specs):
 
     def test_before_the_first_step_nothing_is_changed(self):
         self.root(STACK)
-        with mock.patch("fcntl.lockf", lambda *_: signal.raise_signal(signal.SIGTERM)), \
+        with mock.patch("main.make_plan", lambda *_: signal.raise_signal(signal.SIGTERM)), \
                 mock.patch("os.write"):
             self.says(self.refused("apply"), """
             Error: Interrupted
