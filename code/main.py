@@ -2591,9 +2591,9 @@ def without_logins(text: str) -> str:
 
 
 def without_credentials(text: str) -> str:
-    """Return a text without the login of any URL in it, and without ?token=..."""
-    return re.sub(r"(?i)((?:password|secret|token|sig|key)=)[^&\s\"]+", r"\1(hidden)",
-                  without_logins(text))
+    """Return a text without the login of any URL in it, ?token=... or "password: ..."."""
+    return re.sub(r"(?i)((?:password|secret|token|sig|key)=|(?:password|secret|token|_key)\"?:"
+                  r"[ \"']+)[^&\s\"]+", r"\1(hidden)", without_logins(text))
 
 
 def secret_entries(value: Value) -> Values:
@@ -3176,10 +3176,10 @@ def replaced_text(text: str, old: str, new: str) -> str:
 
 
 class BrokenData(InvalidValue):
-    """A text is not valid JSON or YAML. The evaluator adds the name of its file."""
+    """A text is not valid JSON, YAML or CSV. The evaluator adds the name of its file."""
 
     def __init__(self, line: int, is_sure: bool = True) -> None:
-        super().__init__("Unsuitable value", "valid JSON or YAML is required")
+        super().__init__("Unsuitable value", "valid JSON, YAML or CSV is required")
         self.line, self.is_sure = line, is_sure  # if not sure, it may be syntax that we lack
 
 
@@ -3382,14 +3382,17 @@ def decode_csv(text: str) -> Value:
     import csv
     if '"' in re.sub(r'(?m)(?:^|(?<=,))"(?:[^"]|"")*"', "", text):  # Go refuses a bare quote
         raise NotComputed
+    reader = csv.reader(re.findall(".*\n|.+", text.replace("\r\n", "\n")), strict=True)
     try:
-        names, *rows = filter(None, csv.reader(
-            re.findall(".*\n|.+", text.replace("\r\n", "\n")), strict=True))
+        rows = [(reader.line_num, row) for row in reader if row]
     except csv.Error:
         raise NotComputed from None
-    require(all(len(row) == len(set(names)) for row in [names, *rows]), "a value for each column")
+    names = rows[0][1]
+    for line, row in rows:
+        if len(row) != len(set(names)):
+            raise BrokenData(line)
     kind = collection_type(ListValue, dict.fromkeys(names, STRING))
-    return collection_like(kind, (dict(zip(names, row)) for row in rows))
+    return collection_like(kind, (dict(zip(names, row)) for _, row in rows[1:]))
 
 
 # --- functions ------------------------------------------------------------------------
@@ -4506,6 +4509,7 @@ class Evaluator:
         if name in ("templatefile", "templatestring"):
             function = Function("string map", ANY, partial(self.rendered, name), "outline")
         if function is None:
+            self.work.has_missed_file |= name in ("sops_decrypt_file", "run_cmd")
             return unknown_from(name, values, blamed=unknown_because(f"{name}()"))
         values = list(checked_arguments(function, values))
         if name not in ("length", "lookup", "element", "contains"):
@@ -6732,7 +6736,7 @@ class Picture:
         self.links: dict[Edge, None] = {}  # edges as (left node, right node), ignoring direction
         last = dict(self.column)  # the rightmost column in which each node needs a box or lane
         for node, found in sorted(drawn.deps.items()):
-            for need in sorted(found):
+            for need in sorted(found - {node}):
                 left, right = sorted((node, need), key=self.column.__getitem__)
                 self.links[left, right] = None
                 last[left] = max(last[left], self.column[right] - 1)
@@ -10633,7 +10637,7 @@ TEXT_LACKS = ("The text of a plan has neither the state nor the variables, so th
 STREAM_LACKS = 'The output of "plan -json" has no values, so it does not show what was edited.'
 INCOMPLETE = 'The plan is incomplete: its changes do not add up to a "Plan:" line.'
 # Matches ANSI color codes (even without the ESC character) and hidden CI markers. Each choice
-# begins with one fixed character, because then Python skips other text twenty times as fast.
+# begins with one fixed character, because then Python skips other text much faster.
 TERMINAL = (
     r"\x1b\[[\d;?]*[A-Za-z]|\^\[\[[\d;?]*[A-Za-z]"
     r"|\\\\{0,3}(?:u001[bB]|x1[bB]|033|e)\[[\d;?]*[A-Za-z]"
@@ -10679,10 +10683,10 @@ def plan_lines(text: str) -> Lines:
     text = re.sub(TERMINAL, "", unit_lines(text)).replace("\u00a0", " ")
     if "\n" not in text.strip() and "@level" not in text:  # as in the output of a step of CI
         text = unescaped(text.replace("%0A", "\n"))
-    lines = re.split(r"\r*\n|\r", text)
+    lines = [line for line in re.split(r"\r*\n|\r", text) if "::debug::" not in line]
     prefix = next((line[:found.start()] for line in lines if (found := PLAN_HEADING.search(line))),
                   "").rstrip(" \t-+~!")
-    form = re.compile(re.sub(r"\d+", r"\\d+", re.escape(prefix[:REACH])))  # its times differ
+    form = re.compile(re.sub(r"(\\ )*\d+", r" *\\d+", re.escape(prefix[:REACH])))  # times differ
     return [(line[found.end():] if (found := form.match(line)) else line).rstrip()
             for line in lines]
 
@@ -10720,13 +10724,15 @@ def printed_sides(lines: Iterator[str], is_list: bool, marks: Deps,
         if text.endswith(("{", "[", "(")):
             *values, end = printed_sides(lines, text[-1] != "{", marks, argument or name)
             values = [[*each, None][0] for each in values] if text[-1] == "(" else values
+            if " -> " in text:  # the value had another type
+                values[0] = printed_value(text.rpartition(" -> ")[0])
         elif text.startswith("<<"):
             *values, end = printed_heredoc(lines, parts.start(2 if key else 4))
         else:
             both = re.fullmatch(rf"({PLAN_STRING}|[^\"]*) -> (.*?),?", text)
             values = [*map(printed_value, both.groups() if both else [text.rstrip(",")] * 2)]
-        if "-> (known after apply)" in end:
-            values[1] = LATER
+        if after := re.search(rf"-> ({PLAN_STRING}|\(known after apply\)|[\d.]+|true|false)", end):
+            values[1] = printed_value(after[1])
         if "# forces replacement" in line[-20:] + end:
             marks["forced"].add(argument or name)
         elif sign == "-" and values in ([{}, None], [[], None]):
@@ -10817,13 +10823,14 @@ def read_plan_text(text: str, name: str) -> Optional[RealPlan]:
     if not (plan.changes or drift or sums or is_quiet):
         return None
     is_repeated = len({(each.address, each.deposed) for each in plan.changes}) < len(plan.changes)
-    if len(sums) > 1 or starts[1:] and plan.changes or is_repeated and (
+    if len(sums) > 1 or starts[1:] and (plan.changes or len({*starts}) > 1) or is_repeated and (
             STREAM_LACKS not in plan.notes):  # a stream does not say which object is deposed
         raise MinigraphError(f"{name} holds several plans", "Cut the text so that it has only one,"
                              " and ask in the directory of that stack.")
     counts = tuple(str(sum(word in each.action for each in plan.changes))
                    for word in ("create", "update", "delete"))
-    if re.search(r"then encountered a problem|Planning failed|\"@level\":\"error", rest):
+    if re.search(r"then encountered a problem|Planning failed|\"@level\":\"error", rest) or (
+            not plan.changes and re.search(r"Error: .*\n[\s│]*on \S+ line", rest)):
         plan.notes.append(CUT_SHORT)
     elif sums != {counts} and (sums or plan.changes or not is_quiet):
         plan.notes.append(INCOMPLETE)
@@ -11172,6 +11179,7 @@ def rule_between(graph: StepGraph, name: str, other: str) -> str:
 #   defaults   PATH=VALUE, unless the default is "", 0 or false; if it is kept, the cloud's default
 #   sets       the order of the elements does not count
 #   renews     an update makes these attributes unknown
+#   renamed    the old and the new name of one argument
 #   id         the argument that is also the id
 #   secret     the provider's schema calls these arguments, or a part of them, sensitive
 TYPE_TABLE = """
@@ -13059,6 +13067,10 @@ kubernetes_persistent_volume_claim | data | always metadata.name metadata.namesp
 kubernetes_persistent_volume_claim_v1 | data | always metadata.name metadata.namespace | sometimes
     spec
 kubernetes_persistent_volume_v1 | data | always metadata.name metadata.namespace | sometimes spec
+kubernetes_secret | always metadata.name metadata.namespace type | sometimes immutable | when
+    binary_data=immutable data=immutable | defaults type=Opaque | secret binary_data data
+kubernetes_secret_v1 | always metadata.name metadata.namespace type | sometimes immutable | when
+    binary_data=immutable data=immutable | defaults type=Opaque | secret binary_data data
 local | version 2.9.0
 local_file | always content content_base64 directory_permission file_permission filename
     sensitive_content source | defaults directory_permission=0777 file_permission=0777 | secret
@@ -13073,12 +13085,12 @@ random_id | always byte_length keepers prefix
 random_integer | always keepers max min seed
 random_password | always keepers length lower min_lower min_numeric min_special min_upper number
     numeric override_special special upper | defaults lower=true number=true numeric=true
-    special=true upper=true
+    special=true upper=true | renamed number numeric
 random_pet | always keepers length prefix separator | defaults length=2 separator=-
 random_shuffle | always input keepers result_count seed
 random_string | always keepers length lower min_lower min_numeric min_special min_upper number
     numeric override_special special upper | defaults lower=true number=true numeric=true
-    special=true upper=true
+    special=true upper=true | renamed number numeric
 random_uuid | always keepers
 random_uuid4 | always keepers
 random_uuid7 | always keepers
@@ -13974,8 +13986,10 @@ class PlanFacts:
                   for path in change.secret_paths for side in (change.before, change.after)]
         values += [(module.value_of(block), ()) for root in filter(None, (self.root, self.old))
                    for module in root.inwards() for block in module.config.of_kind("variable")
-                   if is_set(block, "sensitive")]
-        entries = secret_entries([[each.before, each.after] for each in self.objects.values()])
+                   if is_set(block, "sensitive")
+                   or block.name.endswith(("password", "secret", "token"))]
+        sides = [[each.before, each.after] for each in self.objects.values()]
+        entries = secret_entries(sides) + re.findall(r"://[^/:\s]+:([^/\s@]+)@", str(sides))
         return {text for value, rest in values if not rest for text in leaves_of(value)
                 if isinstance(text, str) and len(text) > 4}.union(map(str, leaves_of(entries)))
 
@@ -14528,7 +14542,8 @@ def edits_between(lead: Lead, old: Term) -> Optional[DirectCauses]:
         return None
     if term.block.kind == "variable" and old.block.kind == "module" and term.module.parent:
         call = term_at(term.module.parent, term.module.call or old.block, ())
-        return [edit_in(call, f"{call.name}.{old.path[0]}", "is no longer set", SETTLED)]
+        what = "now gets its default" if old.path[0] in call.block.body else "is no longer set"
+        return [edit_in(call, f"{call.name}.{old.path[0]}", what, SETTLED)]
     found = []
     for path, before, after in [*differences(was, becomes)] or [((), was, becomes)]:
         inner = term._replace(steps=(*term.steps, *path))
@@ -14566,7 +14581,9 @@ class WayBack:
                 self.add_object(address, change)
         for node in self.pending:  # the list grows in the loop
             cause = self.nodes[node]
-            if isinstance(cause, Lead):
+            # The steps behind a reference grow without end if a value names a part of itself.
+            if isinstance(cause, Lead) and not (
+                    cause.term.steps[10:] and cause.term.node.kind == "reference"):
                 self.deps[node] = set(map(self.node_of, behind_lead(self.facts, cause)))
             elif isinstance(cause, Delay):
                 target = without_keys(cause.module.prefix) + cause.use.reference.target
@@ -15003,12 +15020,12 @@ class ArgumentRules(NamedTuple):
                 becomes is None and dotted_names(path) in type_row(self.kind).get("kept", ())):
             return
         sides = [side for side in (was, becomes) if side is not None]
-        is_exact = path and self.kind == "terraform_data" and not any(
+        is_exact = path and self.kind in ("terraform_data", "module") and not any(
             each[:len(path)] == path for each in self.ignored)
         if is_exact:  # it has no schema, so even 1 and "1" differ
             level = DIFFERS if is_known(sides) else how_different(was, becomes)
         elif all(isinstance(side, dict) for side in sides):
-            level = SAME
+            level = MAY_DIFFER if path[1:] and not (type_row(self.kind) or any(sides)) else SAME
             was = was or {}
             becomes = becomes or {}
             for name in {**becomes, **was}:
@@ -15042,7 +15059,7 @@ class ArgumentRules(NamedTuple):
                 is_open = is_empty
             if is_open and not is_late(value):
                 return MAY_DIFFER
-            if is_empty:
+            if is_empty and not (value == "" and self.kind.startswith("random_")):
                 return SAME
         if isinstance(was, list) and isinstance(becomes, list) and self.field("sets", path) and (
                 not any(without_common(was, becomes))):
@@ -15158,8 +15175,10 @@ class ForecastInstance(ModuleInstance):
         """Return the value of a variable, or a symbol if we cannot convert it to its type."""
         with suppress(InvalidValue, NotComputed):
             value = super().variable(block)
-            defaults = [node.parts[1].text for node in nodes_in(type_tree(block))
-                        if node.value == "optional" and node.parts[1:]] if (
+            # These are the parts of a type that change the value which it is given.
+            defaults = [node.parts[-1].text for node in nodes_in(type_tree(block))
+                        if node.parts[1:] and node.value == "optional"
+                        or node.parts and node.value == "set"] if (
                 isinstance(value, Unknown) and not self.parent) else []
             return value.but(recipe=("defaults", value, defaults)) if defaults else value
         plain = block._replace(body={**block.body, "type": "any"})
@@ -15207,6 +15226,14 @@ class ForecastInstance(ModuleInstance):
         def compute() -> Document:
             found = self.body_values({name: written for name, written in block.body.items()
                                       if name not in META_ARGUMENTS}, self.bound_in(block, key))
+            old_name, new_name = type_row(block.type).get("renamed", ("", ""))
+            if old_name in found:
+                found[new_name] = found.pop(old_name)
+            if block.kind == "module":
+                *_, root = self.outwards()
+                found["the region"] = [*filter(None, (
+                    root.argument(each, ("region",)) for each in root.config.of_kind("provider")
+                    if "alias" not in each.body))]
             provider = block.kind in RESOURCES and provider_term(term_at(self, block, (), key))
             if provider:
                 settings = cast(ForecastInstance, provider.module).arguments(provider.block, None)
@@ -15278,6 +15305,7 @@ class ForecastInstance(ModuleInstance):
             symbol = unknown_because(
                 f"{address}.{name}", "is unknown until apply", str(address) if is_sure else "")
             symbol.recipe = ("new", symbol.origin.name)
+            symbol.not_null = full == "terraform_data.id"
         if is_block and isinstance(value, list) and len(value) == 1:  # as in metadata[0].name
             inner = as_map(value[0])
             one = LazyObject(symbol.origin.name,
@@ -15323,6 +15351,8 @@ def written_forms(causes: Causes, root: ModuleInstance) -> dict[str, str]:
             elif block.kind in RESOURCES:  # a provider without references is no node of the graph
                 home, provider = provider_block(scope, provider_of(block))
                 given = provider and home.config.blocks[provider].body
+            elif prefix + address in causes.missing:
+                given = [each.body for each in root.config.of_kind("provider")]
             found[prefix + address] = f"{shared} {block.body} {given!r}"
     return found
 
@@ -15415,7 +15445,11 @@ class Forecast:
             is_open = (address.block, SOME_KEY not in address.keys) in self.open_blocks
             return Planned(name, "create", doubt=MAY_HAPPEN if is_open else doubt)
         was, becomes = (wholly_unmarked(arguments_of(each)) for each in (former, body))
-        if None in (was.get("provider"), becomes.get("provider")):  # it is configured elsewhere
+        aliases = [provider_of(each.block).partition(".")[2] for each in (former, body)
+                   if each.block.kind == "resource"]
+        if len({*aliases}) > 1:  # the files do not tell whether it is the same account
+            was["provider"], becomes["provider"] = (each or "default" for each in aliases)
+        elif None in (was.get("provider"), becomes.get("provider")):  # it is configured elsewhere
             was["provider"] = becomes["provider"] = None
         is_converted = former.block.type != address.kind
         rules = ArgumentRules("" if is_converted else address.kind, ignored_paths(body.block.body),
@@ -16631,8 +16665,8 @@ def loops(survey: Survey) -> Iterator[Located]:
             'Remove one of these references. Run "minigraph validate" to see where they are.')
 
 
-def loops_of_moves(survey: Survey) -> Iterator[Located]:
-    """Yield a finding for each loop of moved blocks, which the real tools refuse to plan."""
+def refused_moves(survey: Survey) -> Iterator[Located]:
+    """Yield a finding for the moved blocks that the real tools refuse to plan."""
     deps: Deps = {}
     spots = {}
     moves = moves_in(survey.root.config)
@@ -16647,6 +16681,14 @@ def loops_of_moves(survey: Survey) -> Iterator[Located]:
                         "Remove it, or write both of its addresses inside the same module.")
                     break
         old, new = (".".join([*move.home, str(side)]) for side in (move.old, move.new))
+        *calls, source = (survey.causes.block_of(".".join([*move.home, str(level)]))
+                          for level in move.old.inwards())
+        if source and (move.new.keys[-1] is None or not source.is_repeated) and all(
+                call and not call.is_repeated for call in calls):
+            yield block.spot, Finding(
+                "still-declared", "error", old, new,
+                f"This block says that {old} has moved, but it is still declared, so no plan can"
+                " be made.", f"Remove the moved block, or the block of {old}.")
         deps.setdefault(old, set()).add(new)
         deps.setdefault(new, set())
         spots[old] = block.spot
@@ -16790,7 +16832,7 @@ def early_manifests(survey: Survey) -> Iterator[Located]:
                 f"Move the manifest to a later stack, or apply once with -target={cluster}")
 
 
-LOOKS = (loops, loops_of_moves, unknown_instances, early_manifests, hidden_dependencies,
+LOOKS = (loops, refused_moves, unknown_instances, early_manifests, hidden_dependencies,
          written_twice, delayed_reads)
 
 
@@ -17655,6 +17697,7 @@ class Backend(NamedTuple):
 
     state: StateName
     workspaces: str = ""  # how the names of its other workspaces begin, such as "env:/"
+    tags: str = ""  # those that choose its workspaces
 
     def keeps(self, read: StateName) -> bool:
         """Return whether the files say that a state is kept here."""
@@ -17676,10 +17719,12 @@ class Backend(NamedTuple):
 
 def backend_from(kind: Value, settings: Value, directory: str) -> Backend:
     """Return the backend that a block with these settings configures."""
-    prefix = settings_of(as_map(settings), "workspaces").get("prefix")
+    spaces = settings_of(as_map(settings), "workspaces")
+    prefix = spaces.get("prefix")
     if kind == "s3":
         prefix = f"{as_map(settings).get('workspace_key_prefix', 'env:')}/"
-    return Backend(state_name(kind, settings, directory), prefix if isinstance(prefix, str) else "")
+    return Backend(state_name(kind, settings, directory), prefix if isinstance(prefix, str) else "",
+                   str(spaces.get("tags", "")))
 
 
 def states_read(module: ModuleInstance, block: Block, directory: str) -> Iterator[Need]:
@@ -17961,29 +18006,32 @@ class Snapshot:
     def backends(self) -> list[tuple[str, Backend]]:
         """Each place where a stack may keep its state, with the name of the stack."""
         return [(self.name(stack), backend) for stack in self.stacks
-                for backend in self.backends_of(stack)]
+                for backend in self.backends_of(stack, stack)]
 
-    def backends_of(self, stack: str) -> list[Backend]:
-        """Return where a stack keeps its state: one place for each file of backend settings."""
-        unit = self.units.get(stack)
+    def backends_of(self, stack: str, home: str) -> list[Backend]:
+        """Return where a stack keeps its state: one place for each file of backend settings.
+
+        The path of a local state begins at ``home``.
+        """
+        unit = self.unit_in(stack)
         config = self.config_of(stack)
         if unit and (kind := unit.setting("remote_state", "backend")):
-            return [backend_from(kind, unit.setting("remote_state", "config"), stack)]
+            return [backend_from(kind, unit.setting("remote_state", "config"), home)]
         block = backend_block(config)
         if block is None:
             is_open = config.incomplete or unit and (
                 unit.unread or not unit.module or None in unit.generated.values())
-            return [backend_from(UNKNOWN if is_open else "local", {}, stack)]
+            return [backend_from(UNKNOWN if is_open else "local", {}, home)]
         settings = block.body
         if templates_of(("backend",), settings):
             settings = as_map(value_or_unknown(
                 "the backend", partial(self.root_of(stack, config).evaluate, settings)))
-        own = backend_from(block.labels[0], settings, stack)
+        own = backend_from(block.labels[0], settings, home)
         endings = ".tfbackend", ".hcl", ".conf", ".config", ".tfvars"
         names = variable_files(self.disk, stack, endings) if WILDCARD in own.state else []
         files = [read_settings(self.disk, os.path.join(stack, name)).body for name in names
                  if "backend" in name or not name.endswith(".tfvars")]
-        found = [backend_from(block.labels[0], {**settings, **body}, stack) for body in files]
+        found = [backend_from(block.labels[0], {**settings, **body}, home) for body in files]
         return [each for each in found if each != own] or [own]
 
     def needs(self, stack: str) -> Iterator[Need]:
@@ -18496,6 +18544,7 @@ def cause_of_change(way: WayBack, change: Planned, edits: list[Edit]) -> str:
                   if argument_of(way.nodes.get(node, "")) == path[0]]
         edits = sorted((way.edits[node][0] for node in sorted(reachable(way.deps, *starts))
                         if node in way.edits), key=lambda each: each.rank)
+    is_secret |= any(has_secret_values(way, each.lead) for each in edits if each.lead)
     place = edits and place_of_edit(edits[0]) or place_of_edit(Edit("", "", lead))
     return f"{name} {old_and_new(way, lead, is_secret, '->')} ({place})"
 
@@ -18525,6 +18574,7 @@ class StackPair:
         self.files = {touch.file for touch in change.touches.get(stack, ())}
         self.not_compared: list[NotCompared] = []
         self.read: FileSet = set()  # the files that the forecasts have seen
+        self.outputs: NodeSet = set()  # those that get another value
         self.forecasts: dict[str, AskedChange] = {}  # one for each file of variables, or for ""
         self.errors: Diagnostics = []  # those that the change brings in its inputs
         self.old = self.new = self.nothing = load_config(stack, {"": {}})
@@ -18584,8 +18634,9 @@ class StackPair:
             if unit and (config.inputs.others or config.incomplete) and any(
                     path.endswith(".hcl") or path in unit.asked for path in self.files):
                 self.leave_out("", "Some of its inputs or generated files are not known.")
-        if self.old.sources and self.new.sources and state_home(
-                change.old, self.former) != state_home(change.new, self.stack):
+        if self.old.sources and self.new.sources and (
+                {*change.old.backends_of(self.former, "")}
+                - {*change.new.backends_of(self.stack, "")}):
             self.leave_out("", "Its backend has changed, so it may get another state.",
                            'Take the state along with "terraform init -migrate-state".')
         for name in sorted(self.old.inputs.chosen - {"-var", os.devnull}):
@@ -18612,10 +18663,12 @@ class StackPair:
             if layers and paths[name] in self.files:
                 self.leave_out(name, f"It was tried alone, but it may be used with {layers[0]}.",
                                "Choose the files with -var-file.")
-            if came and name not in self.new.inputs.unchosen:
+            is_gone = name not in self.new.inputs.unchosen
+            if came and is_gone:
                 self.leave_out(name, f"It is gone, and was not compared with the new {came[0]}.")
             try:
-                self.add_forecast(name, *self.loaded(name))
+                self.add_forecast(name, *self.loaded(name),
+                                  bool(came) and (is_gone or not self.old.inputs.unchosen))
             except ConfigError as error:
                 self.leave_out(name, f"{error}")
         if not names:
@@ -18627,8 +18680,8 @@ class StackPair:
                                    for name in lacking if f"var.{name}" in old.blocks):
                 self.add_forecast("", old, new)
 
-    def add_forecast(self, var_file: str, old: Config, new: Config) -> None:
-        """Make the forecast for one set of inputs."""
+    def add_forecast(self, var_file: str, old: Config, new: Config, is_guess: bool = False) -> None:
+        """Make the forecast for one set of inputs. It ``is_guess`` which state they belong to."""
         inputs = new.inputs
         own = {abspath(os.path.join(inputs.files.directory, name))
                for name in (*new.sources, *old.sources)}
@@ -18637,6 +18690,14 @@ class StackPair:
         tool = tool_of(lock.text)
         forecast = Forecast(old, new, (old.inputs, inputs), tool, bool(data))
         plan = forecast.plan()
+        if is_guess:
+            plan.changes[:] = [each if new.sources and each.reason == BLOCK_GONE[0]
+                               else each._replace(doubt=MAY_HAPPEN) for each in plan.changes]
+        self.outputs.update(
+            block.name for block in old.of_kind("output") if block.address in forecast.affected
+            and value_symbol(forecast.old.value_of(block)) != value_symbol(
+                forecast.new.value_of(new.blocks[block.address])
+                if block.address in new.blocks else None))
         has_values = any(each.source for each in old.inputs.variables.values())
         if self.forecasts and not var_file:
             # Only what no file shows is news. And nothing says that anyone runs the bare defaults.
@@ -18660,11 +18721,18 @@ class StackPair:
         for side in (old, new):
             self.read.update(map(side.inputs.disk.real, side.inputs.files.asked))
         unread = sorted(filter(is_data_file, data - self.read))
-        if unread and (forecast.new.work.has_missed_file or any(
-                re.search(r"data\.\w+_file\.", block) for block in forecast.blocks)):
+        unit = self.change.old.units.get(self.former)
+        causes = forecast.graphs[1][1]
+        if unread and (forecast.new.work.has_missed_file or unit and unit.work.has_missed_file
+                       or re.search(r"data\.(\w+_file|external)\.", " ".join(forecast.blocks))
+                       or any(re.search(r"path\b|_(dir|file|folder)|'\.\.?/", str(call.body))
+                              for call in map(causes.block_of, causes.missing) if call)):
             self.leave_out("", f"It may read {some([*map(self.change.new.name, unread)], 2)} in a"
                            " way that minigraph cannot follow.")
-        unit = self.change.old.units.get(self.former)
+        newer = self.change.new.units.get(self.stack)
+        if unit and newer and (unset := sorted(newer.unset - unit.unset)):
+            self.leave_out("", f"It now reads {some(unset)}, which is not set here.",
+                           "Set the environment as your pipeline does.")
         if unit and unit.unset and forecast.switched_off:
             self.leave_out(some(sorted(forecast.switched_off)),
                            f"It has no instances while {some(sorted(unit.unset))} is not set.",
@@ -18728,6 +18796,9 @@ def blind_spots(forecast: Forecast, plan: RealPlan, lock: Body) -> Iterator[tupl
         call = moved_block(node, forecast.moves) if forecast.moves else node
         if call in new and (node in then.missing) != (call in now.missing):
             yield call, other_version, PLAN_SETTLES
+    for start, end in forecast.moved.items():
+        if start.block not in then.missing and is_part(end.block, [*now.missing]):
+            yield start.block, "It is moved into a module whose files are not here.", PLAN_SETTLES
     limits = [each.origin for each in forecast.new.work.values.values()
               if operation_of(each) == "limit"]
     for origin in limits[:1] + forecast.broken:
@@ -18761,15 +18832,6 @@ def blind_spots(forecast: Forecast, plan: RealPlan, lock: Body) -> Iterator[tupl
         elif change.action == "update" and not type_row(kind):
             yield block, (f"minigraph does not know whether a change of {some(names)} replaces"
                           " this type."), PLAN_SETTLES
-
-
-def state_home(snapshot: Snapshot, stack: str) -> StateName:
-    """Return where a stack's own files put its state, in a form that two revisions can compare."""
-    unit = snapshot.unit_in(stack)
-    if unit and (kind := unit.setting("remote_state", "backend")):
-        return state_name(kind, unit.setting("remote_state", "config"), "")
-    block = backend_block(snapshot.config_of(stack))
-    return state_name(block.labels[0], block.body, "") if block else state_name("local", {}, "")
 
 
 class Comparison:
@@ -18841,7 +18903,8 @@ class Comparison:
     def former(self, stack: str) -> str:
         """Return the old directory of a stack, or "" if the stack is new."""
         model = self.models.get(stack)
-        if model and state_home(self.old, model) == state_home(self.new, stack):
+        if model and any(WILDCARD not in each.state and each in self.new.backends_of(stack, "")
+                         for each in self.old.backends_of(model, "")):
             return model
         return self.in_old(stack) if self.old.has_files(self.in_old(stack)) else ""
 
@@ -18900,6 +18963,12 @@ class Comparison:
                 fix = "Ask there, or above the stacks that use it."
             found.append(NotCompared(".", new.name(path),
                                      "It has changed, but no stack here is known to use it.", fix))
+        for pair in self.pairs.values():
+            found += [NotCompared(reader, "", f"It reads the outputs of {pair.name}, where"
+                                  f" {some(sorted(pair.outputs))} gets another value.",
+                                  f"Plan it after {pair.name} is applied.")
+                      for reader, needs in (sorted(self.order.deps.items()) if pair.outputs else ())
+                      if pair.name in needs]
         names = {basename(path) for path in self.changed
                  if is_data_file(path) and not DOCUMENTS.search(path)}
         for place in sorted({*map(dirname, self.changed)} & new.called - new.stacks.keys()):
@@ -18914,15 +18983,20 @@ class Comparison:
                                          " but it is not a stack from here.", "Ask there."))
         return [*dict.fromkeys(found)]
 
+    @cached_property
+    def order(self) -> StackOrder:
+        """The order of the stacks after the change."""
+        return stack_order(self.new)
+
     def problems(self) -> Diagnostics:
         """Return the problems between the stacks that the old revision did not have."""
-        if not ((self.touches or self.removed) and problems_between(stack_order(self.new))):
+        if not ((self.touches or self.removed) and problems_between(self.order)):
             return []
         then = stack_order(self.old)
         names = {self.old.name(old): self.new.name(new) for new, old in self.models.items()}
         known = {(names.get(node, node), names.get(need, need))
                  for node, need in loop_edges(then.deps)}
-        return new_errors(problems_between(stack_order(self.new), known),
+        return new_errors(problems_between(self.order, known),
                           problems_between(then, loop_edges(then.deps)))
 
 
@@ -20526,6 +20600,7 @@ RULES_TOLD = pairs_in("""
     invalid | The change brings an error that validate finds.
     prevent-destroy | prevent_destroy will stop the plan.
     loop | Resources or moved blocks form a circle, so no order exists.
+    still-declared | The source of a moved block is still declared, which stops the plan.
     redundant-depends-on | An entry of depends_on adds nothing to the order.
     delayed-read | depends_on delays the reading of a data source until the apply.
     unused-ignore | A minigraph:ignore comment silences nothing.
@@ -20562,7 +20637,7 @@ def sarif_document(findings: Sequence[Finding]) -> Document:
     names = sorted({finding.rule for finding in findings})
     results = []
     for finding in findings:
-        place = {"artifactLocation": {"uri": quote(from_top(finding.file).replace(os.sep, "/"))},
+        place = {"artifactLocation": {"uri": quote(os.fsencode(from_top(finding.file)))},
                  "region": region_of(finding.file, finding.line)}
         results.append({
             "ruleId": finding.rule, "ruleIndex": names.index(finding.rule), "level": finding.level,

@@ -258,7 +258,7 @@ class TheTableOfTypes(unittest.TestCase):
     def test_each_type_stands_once_in_order_and_has_only_known_fields(self):
         kinds = re.findall(r"(?m)^\S+", main.TYPE_TABLE)
         self.assertEqual(sorted(set(kinds)), kinds)
-        self.assertEqual(set("version data unique tagged always sometimes shrinks when kept defaults sets renews id"
+        self.assertEqual(set("version data unique tagged always sometimes shrinks when kept defaults sets renews renamed id"
                              " secret across".split()),
                          set(re.findall(r"\|\s+(\S+)", main.TYPE_TABLE)))
 

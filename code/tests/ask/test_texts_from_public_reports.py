@@ -20,6 +20,30 @@ class ThePlanIsReadOrItsRefusalHasAReason(Stacks):
             self.assertEqual([["x_y.a", "x_y.b (destroy)"], ["x_y.b"]],
                              json.loads(self.run_main("order", "-json", "-plan=plan.txt").out)["waves"])
 
+    def test_padded_times_and_the_debug_copy_of_a_ci_step_change_nothing(self):
+        text = replaced("aws_db_instance.a", '~ db_name = "x" -> "y" # forces replacement')
+        text += "Plan: 1 to add, 0 to change, 1 to destroy.\n"
+        padded = "".join(f"[{7 * number:4}s] {line}\n" for number, line in enumerate(text.splitlines()))
+        self.files({"main.tf": block("aws_db_instance.a"), "plain.txt": text, "padded.txt": padded,
+                    "debug.txt": text + "::debug::stdout: " + text.replace("\n", "%0A")})
+        plain, *others = (self.run_main("review", f"-plan={name}.txt").out for name in ("plain", "padded", "debug"))
+        self.assertIn("db_name", plain)
+        self.assertEqual([plain, plain], others)
+
+    def test_no_changes_does_not_cover_up_a_second_plan_that_is_cut_off_or_has_failed(self):
+        quiet = "No changes. Your infrastructure matches the configuration.\n"
+        self.files({"main.tf": block("x_y.a"), "cut.txt": quiet + "OpenTofu will perform the following actions:\n",
+                    "failed.txt": quiet + "Error: Invalid reference\n\n  on main.tf line 1:\n"})
+        self.assertIn("several plans", self.refused("review", "-plan=cut.txt"))
+        self.assertIn("stopped early", self.run_main("review", "-plan=failed.txt").out)
+
+    def test_a_value_may_get_another_type(self):
+        for written, lines, expected in (('["x"]', ['~ v = "x" -> [', '+ "x",', "]"], '"x" is now ["x"]'),
+                                         ('"x"', ["~ v = [", '- "x",', '] -> "x"'], '["x"] is now "x"')):
+            self.files({"main.tf": block("x_y.a", f"v = {written}"),
+                        "plan.txt": replaced("x_y.a", *lines) + "Plan: 1 to add, 0 to change, 1 to destroy.\n"})
+            self.assertIn(expected, self.run_main("why", "-plan=plan.txt").out)
+
     def test_a_plan_that_failed_at_once_is_called_so(self):
         self.files({"plan.txt": "Planning failed. OpenTofu encountered an error while generating this plan.\n"})
         self.assertIn("a plan that failed", self.refused("order", "-plan=plan.txt"))
@@ -43,6 +67,13 @@ class WhatATextLeavesOut(Stacks):
             "plan.txt": replaced("x_y.t", "+ index { # forces replacement", '+ name = "a"', "}")
             + "Plan: 1 to add, 0 to change, 1 to destroy.\n"})
         self.assertIn("x_y.t.index may be new", self.run_main("why", "-plan=plan.txt").out)
+
+
+class ABrokenTable(Stacks):
+
+    def test_a_short_row_is_named_with_its_file_and_line(self):
+        self.files({"main.tf": block("x_y.a", 'count = length(csvdecode(file("t.csv")))'), "t.csv": "a,b\n1,2\n3\n"})
+        self.assertIn("line 3 of t.csv, which is broken", self.run_main("why", "x_y.a").out)
 
 
 class AFileOfVariablesThatIsEncrypted(Stacks):

@@ -83,7 +83,7 @@ class FilesOfVariables(Specs):
             replace? with none""")
 
     def test_one_that_comes_or_goes(self):
-        self.says(self.by_file({"a.tfvars": '«¦cidr = "b"»'}), "replace with a.tfvars")
+        self.says(self.by_file({"a.tfvars": '«¦cidr = "b"»'}), "replace? with a.tfvars")
         self.says(self.by_file({"a.tfvars": 'cidr = "a"', "b.tfvars": '«¦cidr = "b"»'}), """
             create with b.tfvars""")
         self.assertIn("a.tfvars: It is gone, and was not compared with the new b.tfvars.",

@@ -294,7 +294,7 @@ class Lists(Values):
             [coalesce(null, "", "a"), coalesce(0, 1), coalesce(1, "a"), coalesce(false, true)]
                 ->  ["a",0,"1",false]
             coalesce("", null)  ->  error
-            keys(coalesce({ a = { b = 1 }, c = [] }, tomap({})))  ->  ["a", "c"]
+            keys(coalesce({ a = { b = 1 }, c = [] }, tomap({})))  ->  ["a","c"]
             coalescelist([], [1], [2])  ->  [1]
             coalescelist([], [])  ->  error
             coalescelist(toset([1]))  ->  open""")
