@@ -18725,7 +18725,7 @@ class StackPair:
         causes = forecast.graphs[1][1]
         if unread and (forecast.new.work.has_missed_file or unit and unit.work.has_missed_file
                        or re.search(r"data\.(\w+_file|external)\.", " ".join(forecast.blocks))
-                       or any(re.search(r"path\b|_(dir|file|folder)|'\.\.?/", str(call.body))
+                       or any(re.search(r"path\b|_(dir|file|folder)", str(call.body))
                               for call in map(causes.block_of, causes.missing) if call)):
             self.leave_out("", f"It may read {some([*map(self.change.new.name, unread)], 2)} in a"
                            " way that minigraph cannot follow.")
