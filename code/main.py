@@ -65,7 +65,6 @@ if __name__ == "__main__":
     gc.disable()  # cuts the CPU time of a large apply by a fifth; memory is freed at exit anyway
     if signal.getsignal(signal.SIGINT) is signal.default_int_handler:
         signal.signal(signal.SIGINT, signal.SIG_DFL)  # no traceback for Ctrl-C during the imports
-import functools
 import itertools
 import json
 import math
@@ -75,11 +74,12 @@ import time
 from collections import Counter, namedtuple
 from contextlib import ExitStack, suppress
 from decimal import Context, Decimal
-from functools import cached_property, partial
+from functools import cache, cached_property, lru_cache, partial, reduce
 from heapq import heapify, heappop, heappush
+from itertools import accumulate, filterfalse, groupby, islice, product, takewhile
 from json.encoder import encode_basestring  # writes a string as JSON and keeps non-ASCII characters
-from os.path import (abspath, basename, commonprefix, dirname, isdir, isfile, normpath, realpath,
-                     relpath)
+from os.path import (abspath, basename, commonprefix, dirname, exists, isdir, isfile, join,
+                     normpath, realpath, relpath)
 from typing import (TYPE_CHECKING, AbstractSet, Any, BinaryIO, Callable, Collection, Iterable,
                     Iterator, Mapping, Optional, Sequence, TypeVar, Union, cast)
 
@@ -137,14 +137,27 @@ MAX_BACKTRACKING = 200_000_000  # the ways in which a regular expression could s
 # --- names, values, errors ------------------------------------------------------------
 # "local_file.a" needs "local.dir"  ->  Deps {"local_file.a": {"local.dir"}, "local.dir": set()}
 
+Names = tuple[str, ...]  # the parts of an address, or any other fixed row of names
+Texts = Sequence[str]  # what a function only reads, so that a list and a tuple both do
+Words = list[str]
+WordSet = set[str]
+TextMap = dict[str, str]
+TextPair = tuple[str, str]
+TextPairs = list[TextPair]
+Counts = dict[str, int]  # a whole number for each name
+Durations = dict[str, float]  # seconds, by the name of a step
 Nodes = list[str]  # addresses of blocks, steps or stacks
+NodeLists = list[Nodes]  # waves, paths or loops
+NodeTest = Callable[[str], bool]
 NodeSet = set[str]
 NodeMap = dict[str, str]  # maps each node to one other
 Deps = dict[str, NodeSet]  # a graph: maps each address to the addresses that it needs
 # A value is None, a bool, int, Decimal, str (a template), list, dict, Map, Typed or Unknown.
 Value = Any
 Values = list[Value]
+COLLECTIONS = dict, list  # the values that have elements
 Document = dict[str, Value]  # a JSON object
+Documents = list[Document]
 AttributeNames = set[str]
 Path = tuple[Any, ...]  # keys that lead to a part of a value: ("keepers", "a") or ("input", 0)
 Paths = tuple[Path, ...]
@@ -178,8 +191,8 @@ class Diagnostic(NamedTuple):
 
     summary: str
     detail: str = ""
-    spot: Optional[Spot] = None
-    place: Optional[Place] = None  # the line and column, which ``placed()`` computes from ``spot``
+    spot: Spot | None = None
+    place: Place | None = None  # the line and column, which ``placed()`` computes from ``spot``
     address: str = ""  # the block at fault, printed on a line such as "with aws_vpc.main,"
     severity: str = "error"
     rows: int = 0  # how many lines at the start of ``detail`` form a list, so they are not wrapped
@@ -191,7 +204,7 @@ Diagnostics = list[Diagnostic]
 class MinigraphError(Exception):
     """An error that the user can correct. Any other exception that reaches the user is a bug."""
 
-    def __init__(self, problem: Union[str, Diagnostic, Sequence[Diagnostic]],
+    def __init__(self, problem: str | Diagnostic | Sequence[Diagnostic],
                  detail: str = "") -> None:
         if isinstance(problem, str):
             problem = Diagnostic(problem, detail)
@@ -212,7 +225,7 @@ class StateError(MinigraphError):
 class CycleError(MinigraphError):
     """The graph has a loop, so it cannot be ordered. ``path`` lists the loop: ["a", "b", "a"]."""
 
-    def __init__(self, path: Sequence[str], diagnostics: Sequence[Diagnostic] = ()) -> None:
+    def __init__(self, path: Texts, diagnostics: Sequence[Diagnostic] = ()) -> None:
         self.path = list(path)
         super().__init__(list(diagnostics) or [Diagnostic("Cycle: " + " -> ".join(self.path))])
 
@@ -227,7 +240,7 @@ Result = TypeVar("Result")
 
 def cached_for_one_command(function: Callable[..., Result]) -> Callable[..., Result]:
     """Return a function that remembers its results until the command ends."""
-    CACHES.append(cached := functools.cache(function))
+    CACHES.append(cached := cache(function))
     return cached
 
 
@@ -245,7 +258,7 @@ class LazyPattern:
 lazy_pattern = cast("Callable[..., re.Pattern[str]]", LazyPattern)
 
 
-def module_of(address: str) -> tuple[str, str]:
+def module_of(address: str) -> TextPair:
     """Split off the module path: module.net.aws_vpc.main gives ("module.net", "aws_vpc.main")."""
     if not address.startswith("module."):
         return "", address
@@ -270,7 +283,7 @@ def did_you_mean(name: str, candidates: Collection[str]) -> str:
     return f' Did you mean "{near[0]}"?' if near else ""
 
 
-def some(names: Sequence[str], most: int = 5) -> str:
+def some(names: Texts, most: int = 5) -> str:
     """Join the first ``most`` names with commas and count the rest, as in "a, b and 3 more"."""
     shown = ", ".join(names[:most])
     more = len(names) - most
@@ -291,19 +304,19 @@ def grouped(items: Iterable[Result], key: Callable[[Result], Value]) -> dict[Val
 
 
 @cached_for_one_command
-def table_rows(table: str) -> list[list[str]]:
+def table_rows(table: str) -> list[Words]:
     """Return the cells of a table that is written as text, with "|" between them."""
     return [[cell.strip() for cell in line.split("|")] for line in table.strip().split("\n")]
 
 
-def pairs_in(table: str) -> dict[str, str]:
+def pairs_in(table: str) -> TextMap:
     """Return a table of two columns as a dictionary."""
     return dict(table_rows(table))
 
 
 def path_in(directory: str, *names: str) -> str:
     """Return the path that names lead to from a directory, without "." and "x/.." in it."""
-    return normpath(os.path.join(directory, *names))
+    return normpath(join(directory, *names))
 
 
 def present(**pairs: Value) -> Document:
@@ -311,7 +324,7 @@ def present(**pairs: Value) -> Document:
     return {key: value for key, value in pairs.items() if value}
 
 
-def type_and_name(address: str) -> tuple[str, str]:
+def type_and_name(address: str) -> TextPair:
     """Return the type and the name in an address such as local_file.a."""
     kind, _, name = address.partition(".")
     return kind, name
@@ -369,7 +382,7 @@ class Origin(NamedTuple):
     name: str  # what is unknown, such as aws_vpc.main.id or var.region
     reason: str = "minigraph cannot compute"  # completes the sentence "It needs NAME, which ..."
     resource: str = ""  # the object to wait for; this is empty if the value is not in the files
-    delay: Optional["Use"] = None  # the reference that keeps a data source from being read early
+    delay: Use | None = None  # the reference that keeps a data source from being read early
     place: str = ""  # the file and line, if the name alone does not lead there
 
     @property
@@ -428,7 +441,7 @@ class Unreadable(ValueError):
 PRECISION = Context(prec=154)  # Terraform and OpenTofu keep 512 bits, about 154 decimal digits
 
 
-def read_number(text: str) -> Union[int, Decimal]:
+def read_number(text: str) -> int | Decimal:
     """Return an int if the number is whole and has at most 154 digits, else a Decimal."""
     if len(text) < 16 and text.lstrip("-").isdigit():
         return int(text)
@@ -484,8 +497,8 @@ def code_end(text: str, start: int, stops: str) -> tuple[int, int]:
     Comments can lie between the two. A delimiter is a character in ``stops`` outside of brackets,
     an unmatched closing bracket, or the end of the text.
     """
-    opened: list[tuple[str, int]] = []
-    comments: list[tuple[int, int]] = []
+    opened = []
+    comments = []
     position = start
     while True:
         match = END_MARK.search(text, position)
@@ -631,7 +644,7 @@ def trimmed_template(text: str) -> str:
     return found
 
 
-def template_parts(text: str) -> list[tuple[str, str]]:
+def template_parts(text: str) -> TextPairs:
     """Split a template into ("lit", text), ("ref", expression) and ("directive", "if x") pairs.
 
     An interpolation that trims white space, such as ${~ x ~}, becomes ("trimming", "x").
@@ -665,7 +678,7 @@ BLOCK_OBJECTS = {"action": 3, "data": 3, "ephemeral": 3, "local": 2, "module": 2
 
 def traversal_steps(text: str) -> Path:
     """Return the names and indexes of a traversal: a.b["c"][0] gives ("a", "b", "c", 0)."""
-    steps: list[Any] = re.findall(rf"\A{NAME}", text)
+    steps = re.findall(rf"\A{NAME}", text)
     for name, number, key, star in STEPS.findall(text):
         steps.append(int(number[:18]) if number else name or star or key)
     return tuple(steps)
@@ -675,7 +688,7 @@ def traversal_steps(text: str) -> Path:
 def parse_reference(text: str) -> Reference:
     """Return a traversal as a reference; ``resource.TYPE.NAME`` means the same as ``TYPE.NAME``."""
     if DOTTED.fullmatch(text):
-        steps: Path = tuple(text.split("."))
+        steps = tuple(text.split("."))
         names = len(steps)
     else:  # only the names before the first key or index can belong to the address
         steps = traversal_steps(text)
@@ -1059,7 +1072,7 @@ def tree_of(written: Value) -> Expression:
             return template_tree(written)
         except SyntaxProblem:
             return Expression("invalid")
-    return Expression("written" if isinstance(written, (dict, list)) else "literal", written)
+    return Expression("written" if isinstance(written, COLLECTIONS) else "literal", written)
 
 
 def nodes_in(tree: Expression) -> list[Expression]:
@@ -1123,7 +1136,7 @@ def parse_template(text: str) -> tuple[Part, ...]:
     return (None,)
 
 
-def plain_reference(kind: str, code: str) -> Optional[Reference]:
+def plain_reference(kind: str, code: str) -> Reference | None:
     """Return the reference in a part of a template, if only comments stand around it."""
     match = DOTTED.fullmatch(code) or PLAIN_REFERENCE.fullmatch(code)
     if match and kind == "ref" and match[1] not in CONSTANTS:
@@ -1136,7 +1149,7 @@ def address_tree(written: str) -> Expression:
     return tree_of(written if written.startswith("${") else f"${{{written}}}")
 
 
-def address_in(written: Value) -> Optional[Reference]:
+def address_in(written: Value) -> Reference | None:
     """Return what an argument such as ``from`` names. It may be written with or without ${ }."""
     tree = tree_of(written)
     if tree.kind == "literal" and isinstance(tree.value, str):
@@ -1152,7 +1165,7 @@ def bare_text(written: Value) -> str:
 class Address(NamedTuple):
     """The address of an object, a block or a module. The examples are for module.m["a"].x.y[0]."""
 
-    names: tuple[str, ...] = ()  # ("module.m", "x.y")
+    names: Names = ()  # ("module.m", "x.y")
     keys: Path = ()  # ("a", 0); None stands for no key, and SOME_KEY for one that is not known
 
     def __str__(self) -> str:
@@ -1183,7 +1196,7 @@ class Address(NamedTuple):
         """The last key: 0."""
         return self.keys[-1]
 
-    def part(self, start: int, end: Optional[int] = None) -> "Address":
+    def part(self, start: int, end: int | None = None) -> "Address":
         """Return a slice of the names, with their keys."""
         return Address(self.names[start:end], self.keys[start:end])
 
@@ -1207,7 +1220,7 @@ ADDRESS_STEP = lazy_pattern(r"\[|[^.\[]+")
 def read_address(written: str) -> Address:
     """Read an address in any of its spellings, such as a.b.0, a.b[ "x" ] or ${a.b[each.key]}."""
     text = bare_text(written) if written.startswith("${") else written
-    levels: list[list[str]] = [[]]
+    levels: list[Words] = [[]]
     keys: Values = [None]
     position = 0
     with suppress(SyntaxProblem):
@@ -1311,7 +1324,7 @@ def read_native(text: str, file: str) -> WrittenBody:
     return blocks
 
 
-def labels_in(text: str) -> list[str]:
+def labels_in(text: str) -> Words:
     """Return the labels of a block, which may be written with or without quotes."""
     return [match[1] or match[2] or "" for match in LABEL.finditer(text)
             if not match[0].startswith("/*")]
@@ -1413,7 +1426,7 @@ def native_value(text: str, start: int, file: str, stops: str) -> tuple[Value, i
     """
     start = skip_blanks(text, start, SPACE if "\n" in stops else SKIPPED)
     first = text[start:start + 1]
-    literal: Optional[tuple[Value, int]] = None
+    literal: tuple[Value, int] | None = None
     if first == '"':
         literal = quoted(text, start)
     elif first == "<":
@@ -1475,7 +1488,7 @@ def refuse_constant(text: str) -> None:
     raise Unreadable(text, "is not a JSON value")
 
 
-def exact_json(text: str, make: Optional[Callable[[Any], Value]] = None) -> Value:
+def exact_json(text: str, make: Callable[[Any], Value] | None = None) -> Value:
     """Parse JSON with numbers as int or Decimal, never float. Raise ValueError on bad input."""
     return json.loads(text, object_pairs_hook=make, parse_float=read_number,
                       parse_int=read_number, parse_constant=refuse_constant)
@@ -1688,8 +1701,8 @@ def spot_inside(block: Block, path: Path) -> Spot:
         elif isinstance(value, WrittenList):
             spot = value.spots[step]
         elif spot.file.endswith(".json"):
-            return Spot(spot.file, path=(*spot.path, *path[number:]))
-        if not isinstance(value, (dict, list)) or isinstance(value, dict) and step not in value:
+            return Spot(spot.file, path=spot.path + path[number:])
+        if not isinstance(value, COLLECTIONS) or isinstance(value, dict) and step not in value:
             break
         value = value[step]
     return spot
@@ -1708,13 +1721,13 @@ class Config:
         self.blocks: dict[str, Block] = {}
         self.uses: dict[str, list[Use]] = {}  # the references of each block
         self.triggered: dict[str, list[Use]] = {}  # extra references, caused by action_trigger
-        self.modules: dict[str, Optional["Config"]] = {}  # a module with missing files maps to None
+        self.modules: dict[str, Config | None] = {}  # a module with missing files maps to None
         self.others: list[Block] = []  # unnamed blocks: terraform, import, moved, removed
         self.expressions: list[tuple[Block, Path]] = []  # templates that minigraph cannot evaluate
         self.problems: Diagnostics = []
         self.incomplete = False  # whether blocks may be missing because a file is unreadable
-        self.handed: set[str] = set()  # provider configurations that callers pass to this module
-        self.unfetched: set[Optional[Spot]] = set()  # the sources that lie in an empty submodule
+        self.handed: WordSet = set()  # provider configurations that callers pass to this module
+        self.unfetched: set[Spot | None] = set()  # the sources that lie in an empty submodule
         self.directory = ""  # where the files are, seen from the root module
         self.inputs: "Inputs"  # what a root module gets from outside; ``load_config`` sets it
 
@@ -1781,8 +1794,8 @@ class Disk:
                 names = self.listing(place)
                 below = sorted(filter(names.get, names))
                 yield place, below, sorted(names.keys() - below)
-                pending += itertools.filterfalse(
-                    self.is_link, (os.path.join(place, name) for name in reversed(below)))
+                pending += filterfalse(
+                    self.is_link, (join(place, name) for name in reversed(below)))
 
 
 DISK = Disk()
@@ -1816,7 +1829,7 @@ def read_bytes(path: str) -> bytes:
 
 def is_waiting(path: str) -> bool:
     """Return whether a file is a fifo, a socket or a device, so that reading it may never end."""
-    return os.path.exists(path) and not (isfile(path) or isdir(path))
+    return exists(path) and not (isfile(path) or isdir(path))
 
 
 def reason_of(error: Exception) -> str:
@@ -1841,9 +1854,9 @@ def read_directory(disk: Disk, directory: str, config: Config, shown: str) -> Fi
     """Map each configuration file's name to its text, and report unreadable files."""
     texts = {}
     for name in configuration_files(directory, disk):
-        file = os.path.join(shown, name)
+        file = join(shown, name)
         try:
-            data = disk.read(os.path.join(directory, name))
+            data = disk.read(join(directory, name))
             texts[name] = data.decode(encoding_of(data), "replace")
             problem = encoding_problem(data)
             if problem and (encoding_of(data) != "utf-8" or not name.endswith(".json")):
@@ -1854,7 +1867,7 @@ def read_directory(disk: Disk, directory: str, config: Config, shown: str) -> Fi
     return texts
 
 
-def encoding_problem(data: bytes) -> Optional[SyntaxProblem]:
+def encoding_problem(data: bytes) -> SyntaxProblem | None:
     """Return an error if a configuration file is not valid UTF-8, else None."""
     if encoding_of(data) != "utf-8":
         return SyntaxProblem(0, "The file is UTF-16", "Save the file as UTF-8. In PowerShell, use"
@@ -1906,7 +1919,7 @@ def parsed_file(text: str, file: str) -> Value:
 def declare_files(config: Config, texts: FileTexts, shown: str) -> None:
     """Parse the files and add their blocks. ``shown`` is the directory's name in messages."""
     for name, text in texts.items():
-        file = os.path.join(shown, name)
+        file = join(shown, name)
         native = not name.endswith(".json")
         source = config.sources[file] = text.removeprefix("\ufeff") if native else text
         if any(item.spot and item.spot.file == file for item in config.problems):
@@ -1977,7 +1990,7 @@ def declare_all(config: Config, file: Block, override: bool) -> None:
                               "Write {" + ": {".join(keys) + ": {...}" + "}" * len(keys) + ".")
 
 
-def declare(config: Config, labels: tuple[str, ...], block: Block, override: bool) -> None:
+def declare(config: Config, labels: Names, block: Block, override: bool) -> None:
     """Add one block, under the address that its labels form."""
     _, kind, body, spot = block
     if kind == "locals":
@@ -1999,7 +2012,7 @@ def declare(config: Config, labels: tuple[str, ...], block: Block, override: boo
             declare(config, inner.labels, data, override)
 
 
-def add_block(config: Config, block: Block, names: tuple[str, ...], override: bool) -> None:
+def add_block(config: Config, block: Block, names: Names, override: bool) -> None:
     """Add a named block. With ``override``, it changes the existing block of the same address."""
     for name in names:
         if not is_name(name):
@@ -2054,7 +2067,7 @@ def overridden(base: Block, new: Block) -> Block:
 class Nested(NamedTuple):
     """A block inside another one, with its labels, arguments and path in the outer block."""
 
-    labels: tuple[str, ...]
+    labels: Names
     body: Value
     path: Path
 
@@ -2134,7 +2147,7 @@ def provider_keys(name: str, value: Value) -> Iterator[tuple[Path, Value]]:
 
 def uses_in(block: Block, config: Config) -> list[Use]:
     """Return a block's references."""
-    uses: list[Use] = []
+    uses = []
     for path, value in referring_arguments(block):
         if path[-1] in BARE_REFERENCES:
             uses += bare_references(block, path, value, config)
@@ -2149,7 +2162,7 @@ def uses_in(block: Block, config: Config) -> list[Use]:
 
 def argument_uses(block: Block, path: Path, value: Value, config: Config) -> list[Use]:
     """Return the references in one argument. Invalid templates are reported and skipped."""
-    uses: list[Use] = []
+    uses = []
     for place, text, hidden in templates_of(path, value):
         parts = parse_template(text)
         if None not in parts and not hidden:  # fast path: only text and plain references
@@ -2191,7 +2204,7 @@ def templates_in(value: Value, path: Path, hidden: frozenset[str], found: list[T
                 for labels, body, place in nested_blocks(value, key, 1):
                     names = hidden | {labels[0], bare_text(body.get("iterator", ""))}
                     templates_in(body.get("for_each"), (*path, *place, "for_each"), hidden, found)
-                    templates_in({**body, "for_each": None, "iterator": None}, (*path, *place),
+                    templates_in({**body, "for_each": None, "iterator": None}, path + place,
                                  names, found)
             elif key not in KEYWORDS or path[:1] not in (("provisioner",), ("lifecycle",)):
                 templates_in(item, (*path, key), hidden, found)
@@ -2222,7 +2235,7 @@ def bare_references(block: Block, path: Path, value: Value, config: Config) -> l
 # module.net.id, where the module has an output "id"  ->  the node "module.net.output.id"
 
 
-def declared(config: Config, reference: Reference) -> Optional[Block]:
+def declared(config: Config, reference: Reference) -> Block | None:
     """Return the block that a reference names, or None if there is no such block."""
     block = config.blocks.get(reference.target)
     return None if block and reference.root == "resource" and block.kind != "resource" else block
@@ -2247,7 +2260,7 @@ def reference_target(reference: Reference, config: Config) -> str:
     return reference.target
 
 
-def handed_over(call: Block) -> dict[str, str]:
+def handed_over(call: Block) -> TextMap:
     """Return the provider configurations that a module call passes: {"aws": "aws.west"}."""
     passed = call.body.get("providers")
     return {provider_name(name): provider_name(value)
@@ -2259,19 +2272,19 @@ def provider_name(written: Value) -> str:
     return read_address(str(written)).block
 
 
-def installed_modules(directory: str) -> dict[str, str]:
+def installed_modules(directory: str) -> TextMap:
     """Map each installed module to its directory: {"eks.kms": ".terraform/modules/eks.kms"}."""
-    data = os.path.join(directory, os.environ.get("TF_DATA_DIR") or ".terraform")
+    data = join(directory, os.environ.get("TF_DATA_DIR") or ".terraform")
     try:
-        found = json.loads(read_bytes(os.path.join(data, "modules", "modules.json")))
+        found = json.loads(read_bytes(join(data, "modules", "modules.json")))
         return {entry["Key"]: entry["Dir"] for entry in found["Modules"] if entry["Key"]}
     except (OSError, ValueError, LookupError, TypeError):
         return {}
 
 
-def backend_block(config: Config) -> Optional[Nested]:
+def backend_block(config: Config) -> Nested | None:
     """Return the backend or cloud block of a module, with its type as the label."""
-    for settings in reversed([*config.of_kind("terraform")]):  # an override file comes last
+    for settings in reversed(list(config.of_kind("terraform"))):  # an override file comes last
         for found in nested_blocks(settings.body, "backend", 1):
             return found
         for found in nested_blocks(settings.body, "cloud"):
@@ -2348,7 +2361,7 @@ class Typed(NamedTuple):
 class InvalidValue(ConfigError):
     """The real tools refuse this expression too. Nothing else makes try() fall back."""
 
-    origin: Optional[Origin] = None  # set if the fault is in a data file
+    origin: Origin | None = None  # set if the fault is in a data file
 
 
 class LimitReached(ConfigError):
@@ -2412,7 +2425,7 @@ def leaves_of(value: Value) -> Values:
     found = []
     pending = [value]
     for item in pending:  # the list grows in the loop
-        if isinstance(item, (dict, list)):
+        if isinstance(item, COLLECTIONS):
             pending += item.values() if isinstance(item, dict) else item
             continue
         found.append(item)
@@ -2551,7 +2564,7 @@ def is_known(value: Value) -> bool:
     return not isinstance(value, Unknown)
 
 
-def number_text(number: Union[int, Decimal]) -> str:
+def number_text(number: int | Decimal) -> str:
     """Return a number as Terraform writes it: all digits, no exponent, no trailing zeros."""
     return str(number) if isinstance(number, int) else format(PRECISION.normalize(number), "f")
 
@@ -2703,7 +2716,7 @@ def convert(value: Value, kind: Value) -> Value:
         if isinstance(kind, (ListValue, Map)) and kind.element is ANY:
             kind = collection_type(type(kind), getattr(value.sample, "element", ANY))
         return value.but(sample=kind)
-    if isinstance(kind, (list, dict)):
+    if isinstance(kind, COLLECTIONS):
         return convert_collection(value, kind)
     if kind is BOOL:
         require(isinstance(value, str) and value in TRUTHS, "true or false")
@@ -2766,7 +2779,7 @@ def convert_collection(value: Value, kind: Value) -> Value:
 def null_collections(value: Value) -> int:
     """Return how many nulls in a value have the type of a collection."""
     return len([leaf for leaf in leaves_of(value)
-                if isinstance(leaf, Null) and isinstance(leaf.sample, (list, dict))])
+                if isinstance(leaf, Null) and isinstance(leaf.sample, COLLECTIONS)])
 
 
 def or_default(value: Value, default: Value) -> Value:
@@ -2798,7 +2811,7 @@ def set_of(items: Values, kind: Value) -> Value:
     if not is_known(items):
         return unknown_from("toset", [items], kind).but(refined=True)
     unique = list({identity_of(item): item for item in items}.values())
-    if isinstance(kind.element, (list, dict)):
+    if isinstance(kind.element, COLLECTIONS):
         return collection_like(kind, sorted(unique, key=set_rank))
     nulls = [item for item in unique if unmarked(item) is None]
     return collection_like(kind, sorted(item for item in unique if item not in nulls) + nulls)
@@ -2809,7 +2822,7 @@ def set_rank(value: Value) -> str:
     value = unmarked(value)
     if isinstance(value, Map):
         return "{%s}" % "".join(f"{set_rank(key)}:{set_rank(value[key])};" for key in sorted(value))
-    if isinstance(value, (dict, list)):
+    if isinstance(value, COLLECTIONS):
         inside = "".join(f"{set_rank(item)};" for _, item in pairs_of(value))
         return f"[{inside}]" if isinstance(value, ListValue) else f"<{inside}>"
     if isinstance(value, str):
@@ -2866,7 +2879,7 @@ def describe(value: Value) -> str:
     if isinstance(value, list):
         return f"a list of length {len(value)}"
     if isinstance(value, dict):
-        return f"an object with the keys {some([*value])}" if value else "an empty object"
+        return f"an object with the keys {some(list(value))}" if value else "an empty object"
     return encode_json(value)
 
 
@@ -2963,7 +2976,7 @@ def same_types(left: Value, right: Value) -> bool:
     """Return whether two values with equal content are of the same type."""
     if isinstance(left, (LooseList, LooseMap)) or isinstance(right, (LooseList, LooseMap)):
         raise NotComputed
-    if not isinstance(sample_of(left), (list, dict)) and unmarked(left) is not None:
+    if not isinstance(sample_of(left), COLLECTIONS) and unmarked(left) is not None:
         return True
     if type(left) is not type(right) and unmarked(left) is not None:
         return False
@@ -2979,7 +2992,7 @@ def unknown_comparison(sign: str, left: Value, right: Value) -> Unknown:
     """Return the result of comparing an unknown value. Its type or bounds might decide it."""
     result = unknown_from(sign, [left, right], BOOL)
     forms = {type(sample_of(side)) for side in (left, right)} - {type(None)}
-    is_open = len(forms) < 2 and not any(isinstance(side, (list, dict)) for side in (left, right))
+    is_open = len(forms) < 2 and not any(isinstance(side, COLLECTIONS) for side in (left, right))
     for one, other, obvious in ((left, right, ("<", ">=")), (right, left, (">", "<="))):
         if operation_of(one) == "length" and isinstance(other, (int, Decimal)):
             is_open = other > 0 or other == 0 and sign not in obvious
@@ -3240,7 +3253,7 @@ class YamlReader:
         start = self.at
         margin = self.margin()
         is_inline &= "\n" not in self.text[start:self.at]  # then no list or mapping can begin here
-        items: Values = []
+        items = []
         members: Document = {}
         if not is_inline and margin >= 0:
             while self.margin() == margin and (  # a list may be level with its key
@@ -3322,7 +3335,7 @@ class YamlReader:
             raise BrokenData(self.broken().line, False)
 
 
-def yaml_text(written: str, tag: Optional[str] = None) -> Value:
+def yaml_text(written: str, tag: str | None = None) -> Value:
     """Return the value of a scalar that may have quotes, and may be wrapped."""
     def unwrapped(match: "re.Match[str]") -> str:
         if match["escape"]:
@@ -3528,7 +3541,7 @@ def merged_maps(*tables: Value) -> Value:
     for table in map(unmarked, tables):
         require(table is None or isinstance(table, dict), "a map")
         found.update(table or {})
-    samples = [sample_of(table) for table in tables]
+    samples = list(map(sample_of, tables))
     if not all(isinstance(sample, dict) or sample is None for sample in samples):
         raise NotComputed
     if samples and all(isinstance(sample, Map) for sample in samples):
@@ -3620,7 +3633,7 @@ def zipped(keys: Value, values: Value) -> Value:
         return unknown_from("zipmap", [keys, values], blamed=keys)
     require(len(keys) == len(values), "one value for each key")
     found = dict(zip(map(unmarked, without_nulls(keys)), values))
-    if not is_known([*found]):
+    if not is_known(list(found)):
         raise NotComputed
     if isinstance(values, ListValue):
         found = collection_like(collection_type(Map, values.element), found)
@@ -3640,7 +3653,7 @@ def set_product(*factors: Value) -> Value:
     lists = [convert(factor, ANY_LIST) for factor in factors]
     check_size(math.prod(map(len, lists)) * len(lists) * ELEMENT_SIZE)
     form = SetValue if SetValue in map(type, factors) else ListValue
-    return convert([list(row) for row in itertools.product(*lists)],
+    return convert(list(map(list, product(*lists))),
                    collection_type(form, [each.element for each in lists]))
 
 
@@ -3779,7 +3792,7 @@ def subnets_of(prefix: str, *sizes: int) -> Value:
     return found
 
 
-def encoded_bytes(form: str, data: Union[str, bytes]) -> str:
+def encoded_bytes(form: str, data: str | bytes) -> str:
     """Return a checksum or an encoding, by a name such as "md5", "base64sha256" or "base64"."""
     import base64
     import hashlib
@@ -3883,7 +3896,7 @@ FUNCTIONS = functions_from({
     "strrev(string) -> string": lambda text: single_letters(text)[::-1],
     "substr(string whole whole) -> string": substring,
     "sum(list) -> number":
-        lambda items: functools.reduce(partial(calculated, "+"), map(unmarked, items or [None]), 0),
+        lambda items: reduce(partial(calculated, "+"), map(unmarked, items or [None]), 0),
     "title(string) -> string": lambda text: re.sub(
         r"(?<![\w\x80-\U0010ffff])\w", lambda letter: in_case(str.title, letter[0]), text),
     "transpose(map) -> groups": transposed,
@@ -3908,11 +3921,11 @@ SEEING_MORE = {"alltrue", "anytrue", "contains", "keys", "matchkeys", "reverse",
 
 def found_above(directory: str, name: str) -> str:
     """Find ``name`` in a directory or its parents. Return its path, or "" if it is not found."""
-    while not os.path.exists(os.path.join(directory, name)):
+    while not exists(join(directory, name)):
         if directory == dirname(directory):
             return ""
         directory = dirname(directory)
-    return os.path.join(directory, name)
+    return join(directory, name)
 
 
 class Files:
@@ -3929,9 +3942,9 @@ class Files:
 
     def path(self, name: str) -> str:
         """Return where a file really is, if it may be read."""
-        written = os.path.join(self.directory, name)
+        written = join(self.directory, name)
         inside = relpath(written, self.directory)
-        above = os.path.join(self.overlay, inside) if self.overlay and inside[:2] != ".." else ""
+        above = join(self.overlay, inside) if self.overlay and inside[:2] != ".." else ""
         if above and self.disk.is_directory(above) and self.disk.is_directory(written) or any(
                 inside == "." or is_inside(normpath(each), inside) for each in self.made):
             raise NotComputed
@@ -3951,7 +3964,7 @@ class Files:
         """Return a file's content."""
         path = self.path(name)
         require(self.disk.is_file(path), "a file that exists")
-        check_size(os.path.getsize(path) if os.path.exists(path) else 0)
+        check_size(os.path.getsize(path) if exists(path) else 0)
         return self.disk.read(path)
 
     def encoded(self, form: str, name: str) -> str:
@@ -3979,12 +3992,12 @@ class Files:
             inside = place[len(start):].replace(os.sep, "/")
             if "**" not in rest and inside.count("/") >= rest.count("/"):
                 below.clear()
-            if any(self.disk.is_link(os.path.join(place, name)) for name in below):
+            if any(self.disk.is_link(join(place, name)) for name in below):
                 raise NotComputed
-            base = os.path.join(self.directory, directory)
+            base = join(self.directory, directory)
             found += [relpath(f"{base}/{fixed}{inside}/{name}", base) for name in names
                       if re.fullmatch(form, f"{inside}/{name}"[1:])
-                      and self.disk.is_file(os.path.join(place, name))]
+                      and self.disk.is_file(join(place, name))]
         return SetValue(sorted(found))
 
     def functions(self) -> dict[str, Function]:
@@ -4000,7 +4013,7 @@ class Files:
 
 def is_inside(path: str, directory: str) -> bool:
     """Return whether a path is a directory itself or lies below it."""
-    return os.path.join(path, "").startswith(os.path.join(directory, ""))
+    return join(path, "").startswith(join(directory, ""))
 
 
 # --- evaluator ------------------------------------------------------------------------
@@ -4042,7 +4055,7 @@ class Work:
         self.doubts = 0  # counts operations that might fail if we had what is not in the files
         self.short_circuits = True  # before Terraform 1.12, false && unknown was unknown
         self.has_short_circuited = False
-        self.files: dict[str, str] = {}  # the name of each file that was read, by its text
+        self.files: TextMap = {}  # the name of each file that was read, by its text
         self.has_missed_file = False  # whether a function could not tell which file to read
 
     def spend(self, steps: int) -> None:
@@ -4056,7 +4069,7 @@ class Work:
         """Measure a value, or raise LimitReached. Each collection is gone through only once."""
         if isinstance(value, Sensitive):
             return self.contents(value.value)._replace(secret=True)
-        if not isinstance(value, (dict, list)):
+        if not isinstance(value, COLLECTIONS):
             return Contents(len(value) if isinstance(value, str) else 0, isinstance(value, Unknown))
         if id(value) not in self.measured:
             size = ELEMENT_SIZE * len(value)
@@ -4132,7 +4145,7 @@ class Evaluator:
     ``resolve`` finds the value of a reference.
     """
 
-    def __init__(self, cwd: str = "", work: Optional[Work] = None) -> None:
+    def __init__(self, cwd: str = "", work: Work | None = None) -> None:
         self.values: Document = {}  # values by address; a missing address counts as unknown
         self.marks: dict[str, Paths] = {}  # address -> the sensitive parts of its value
         self.known_before: Document = {
@@ -4192,7 +4205,7 @@ class Evaluator:
                     for mark in self.marks.get(part.target, ()):
                         shared = min(len(mark), len(part.steps))
                         if mark[:shared] == part.steps[:shared]:
-                            found.add((*path, *mark[shared:])[:cut])
+                            found.add(path + mark[shared:][:cut])
         return found
 
     def compute(self, node: Expression, bound: Bound = UNBOUND) -> Value:
@@ -4215,7 +4228,7 @@ class Evaluator:
             work.saw_secret |= outside  # that a secret causes an error tells something about it
             raise
         inner = value.value if isinstance(value, Sensitive) else value
-        if isinstance(inner, (dict, list)):
+        if isinstance(inner, COLLECTIONS):
             work.contents(inner)
         elif type(inner) is Unknown and not (inner.origin.resource or inner.exists):
             work.doubts += 1
@@ -4227,8 +4240,8 @@ class Evaluator:
         """Return all that decides a value which we cannot compute: its form, inputs and files."""
         def checksum(path: Expression) -> Value:
             return self.apply("filesha1", [self.operand(path, bound)])
-        found: Values = []
-        variables: list[str] = []  # those of a "for" count by their position, not by their name
+        found = []
+        variables = []  # those of a "for" count by their position, not by their name
         for node in nodes_in(tree):
             value = node.value if node.kind in ("literal", "call", "operator") else None
             if node.kind == "for":
@@ -4580,7 +4593,7 @@ def either_of(holds: Unknown, one: Value, other: Value) -> Value:
     result = unknown_from("?", [holds, *sides], kind, holds)
     result.not_null = all(getattr(side, "not_null", side is not None) for side in sides)
     result.refined = kind != STRING or bool(unknowns)
-    lengths = [len(side) for side in sides if isinstance(side, (list, dict))]
+    lengths = [len(side) for side in sides if isinstance(side, COLLECTIONS)]
     is_alike = len(lengths) == 2 and len(set(lengths)) == 1
     is_open = any(isinstance(side, Unknown) and not side.origin.resource for side in sides)
     return in_doubt(result) if is_alike or is_open else result
@@ -4602,7 +4615,7 @@ class Settings(NamedTuple):
 
     body: Body
     text: str = ""
-    problem: Optional[SyntaxProblem] = None
+    problem: SyntaxProblem | None = None
 
 
 def read_settings(disk: Disk, path: str) -> Settings:
@@ -4645,7 +4658,7 @@ class Given(NamedTuple):
     value: Value
     source: str  # such as "-var" or "prod.tfvars"
     is_text: bool = False  # whether the type of the variable decides how to read the value
-    file: Optional[Block] = None  # the file that sets it, with an argument for each variable
+    file: Block | None = None  # the file that sets it, with an argument for each variable
 
 
 class Inputs:
@@ -4656,7 +4669,7 @@ class Inputs:
         self.disk = disk
         self.files = Files(directory, top, disk)
         self.variables: dict[str, Given] = {}
-        self.others: Optional[Origin] = None  # set if any other variable may have a value too
+        self.others: Origin | None = None  # set if any other variable may have a value too
         self.workspace = selected_workspace(directory)
         self.sources: FileTexts = {}  # the text of each file of variables
         self.unchosen: FileNames = []  # the files that only a -var-file would bring in
@@ -4682,12 +4695,12 @@ class Inputs:
         paths = {name: name for name in always}
         for name in self.disk.listing(self.files.directory) if self.files.overlay else ():
             if READ_ALWAYS.fullmatch(name):  # it is in the module of a unit
-                path = os.path.join(self.files.directory, name)
+                path = join(self.files.directory, name)
                 paths.setdefault(name, relpath(path, self.directory))
         for name in sorted(paths, key=lambda name: (".auto." in name, name)):
             self.add_file(paths[name])
         above = dirname(abspath(self.directory))
-        shared = [os.path.join("..", name) for name in self.disk.listing(above)
+        shared = [join("..", name) for name in self.disk.listing(above)
                   if ".tfvars" in name] if is_inside(above, self.files.top) else []
         names += sorted(shared) if shared and not configuration_files(above, self.disk) else []
         for name in () if "var-file" in dict(options) else names:
@@ -4708,7 +4721,7 @@ class Inputs:
     def leave_open(self, name: str) -> None:
         """Treat a file's variables as unknown, because the user may or may not choose it."""
         self.unchosen.append(name)
-        settings = read_settings(self.disk, os.path.join(self.directory, name))
+        settings = read_settings(self.disk, join(self.directory, name))
         reason = NOT_CHOSEN + self.unchosen[0]
         if settings.problem:
             self.give_up(reason)
@@ -4717,7 +4730,7 @@ class Inputs:
 
     def add_file(self, name: str) -> None:
         """Add a file of variables. An error never quotes it, because it may hold secrets."""
-        path = os.path.join(self.directory, name)
+        path = join(self.directory, name)
         self.files.asked.add(abspath(path))
         is_only_here = name in self.chosen and not self.disk.exists(path)
         body, text, problem = read_settings(DISK if is_only_here else self.disk, path)
@@ -4749,7 +4762,7 @@ class Inputs:
 
 def selected_workspace(directory: str) -> str:
     """Return the name of the workspace that is selected, or "" if none is."""
-    file = os.path.join(directory, os.environ.get("TF_DATA_DIR") or ".terraform", "environment")
+    file = join(directory, os.environ.get("TF_DATA_DIR") or ".terraform", "environment")
     name = os.environ.get("TF_WORKSPACE", "")
     if name or not isfile(file):
         return name
@@ -4757,7 +4770,7 @@ def selected_workspace(directory: str) -> str:
 
 
 def variable_files(disk: Disk, directory: str,
-                   endings: tuple[str, ...] = (".tfvars", ".tfvars.json")) -> FileNames:
+                   endings: Names = (".tfvars", ".tfvars.json")) -> FileNames:
     """Return the .tfvars files of a stack, also in folders like env/ that are not stacks."""
     found = []
     for place, below, names in disk.walk(directory):
@@ -4767,7 +4780,7 @@ def variable_files(disk: Disk, directory: str,
             continue
         below[:] = [name for name in below if not name.startswith(".") and inside.count(os.sep) < 2
                     and name not in ("node_modules", "example", "examples", "tests")]
-        found += [os.path.join(inside, name) for name in names if name.endswith(endings)]
+        found += [join(inside, name) for name in names if name.endswith(endings)]
     return sorted(found)
 
 
@@ -4815,7 +4828,7 @@ def is_set(block: Block, flag: str, default: bool = False) -> bool:
     return block.body.get(flag, default) in (True, "true")
 
 
-def has_lifecycle_flag(block: Optional[Block], flag: str) -> bool:
+def has_lifecycle_flag(block: Block | None, flag: str) -> bool:
     """Return whether a block is there and sets a flag such as ``prevent_destroy``."""
     return block is not None and settings_of(block.body, "lifecycle").get(flag) in (True, "true")
 
@@ -4888,8 +4901,8 @@ def repetition_of(block: Block) -> Path:
 class ModuleInstance(Evaluator):
     """Evaluates one instance of a module from the files. A value is computed when it is needed."""
 
-    def __init__(self, config: Config, inputs: Inputs, parent: Optional["ModuleInstance"] = None,
-                 call: Optional[Block] = None, key: Value = None) -> None:
+    def __init__(self, config: Config, inputs: Inputs, parent: ModuleInstance | None = None,
+                 call: Block | None = None, key: Value = None) -> None:
         super().__init__(work=parent.work if parent else Work(MAX_STEPS + sum(
             map(len, [*config.sources.values(), *inputs.sources.values()]))))
         self.config = config
@@ -5013,7 +5026,7 @@ class ModuleInstance(Evaluator):
         require(value is not None, "a value other than null")
         if path[-1] == "enabled":
             return SINGLE if convert(value, BOOL) else {}
-        require(path[-1] == "count" or isinstance(value, (dict, list)), "a map or a set")
+        require(path[-1] == "count" or isinstance(value, COLLECTIONS), "a map or a set")
         count = whole_value(value) if path[-1] == "count" else len(value)
         require(count >= 0, "a count that is not negative")
         if count > MAX_INSTANCES:
@@ -5052,7 +5065,7 @@ class ModuleInstance(Evaluator):
         instances = self.instances(block)
         return [SOME_KEY] if isinstance(instances, Unknown) else list(instances)
 
-    def child(self, call: Block, key: Value) -> Optional["ModuleInstance"]:
+    def child(self, call: Block, key: Value) -> ModuleInstance | None:
         """Return an instance of a called module, or None if it is missing or calls itself."""
         config = self.config.modules.get(call.address)
         if (call.address, key) not in self.children:
@@ -5063,7 +5076,7 @@ class ModuleInstance(Evaluator):
 
     def outwards(self) -> Iterator["ModuleInstance"]:
         """Yield this module and those around it, the root module last."""
-        module: Optional[ModuleInstance] = self
+        module: ModuleInstance | None = self
         while module:
             yield module
             module = module.parent
@@ -5091,7 +5104,7 @@ class ModuleInstance(Evaluator):
                                        " instances of modules. Make a count or for_each smaller.")
         return found
 
-    def doubt(self) -> Optional[Unknown]:
+    def doubt(self) -> Unknown | None:
         """Return why it is not known which instances this module has, or None if it is known."""
         for module in self.outwards():
             if module.key is SOME_KEY and module.parent and module.call:
@@ -5167,7 +5180,7 @@ class ModuleInstance(Evaluator):
 
     def waits_of(self, block: Block) -> Iterator[tuple["ModuleInstance", Use]]:
         """Yield the references that delay a data source while what they name has changes."""
-        holder: Optional[Block] = block
+        holder: Block | None = block
         for module in self.outwards():
             for use in module.config.uses.get(holder.address, ()) if holder else ():
                 if use.explicit or holder is block and use.reference.root == "resource":
@@ -5371,7 +5384,7 @@ def definitions_of(term: Term) -> Terms:
 
 def instances_named(term: Term, block: Block) -> list[tuple[Value, Path]]:
     """Return the keys of the instances that a reference names, each with the steps into it."""
-    steps = (*term.node.value.steps, *term.steps)
+    steps = term.node.value.steps + term.steps
     if not block.is_repeated:
         return [(None, steps)]
     if steps and not isinstance(steps[0], Unknown):
@@ -5395,9 +5408,9 @@ def variable_term(module: ModuleInstance, block: Block, steps: Path) -> Term:
     return term_at(module, block, ("default", *steps))
 
 
-def term_of(root: ModuleInstance, address: Union[str, Address]) -> Optional[Term]:
+def term_of(root: ModuleInstance, address: str | Address) -> Term | None:
     """Return the body of an object or module instance, or None if the configuration lacks it."""
-    module: Optional[ModuleInstance] = root
+    module: ModuleInstance | None = root
     found = None
     for name, key in zip(*(read_address(address) if isinstance(address, str) else address)):
         block = module.config.blocks.get(name) if module else None
@@ -5408,7 +5421,7 @@ def term_of(root: ModuleInstance, address: Union[str, Address]) -> Optional[Term
     return found
 
 
-def outermost_gone(root: ModuleInstance, address: Address) -> Optional[Address]:
+def outermost_gone(root: ModuleInstance, address: Address) -> Address | None:
     """Return the module call or block of an address that a configuration lacks, or None."""
     return next((level for level in address.inwards() if not term_of(root, level)), None)
 
@@ -5425,7 +5438,7 @@ def sources_of(term: Term) -> Sources:
     """Take one step back from a term, along the branch, key or argument that was really taken."""
     node = term.node
     steps = term.steps
-    parts = [term.part(part) for part in node.parts]
+    parts = list(map(term.part, node.parts))
     if node.kind == "reference":
         found = definitions_of(term)
         return Sources(found, len(found) == 1 and not isinstance(term.value, LazyObject))
@@ -5507,7 +5520,7 @@ def collection_sources(term: Term) -> Sources:
                        choosers if node.kind == "object" else [])
     found = (member._replace(steps=term.steps[1:]) for key, member in members
              if key == wanted or SOME_KEY in (key, wanted))
-    return Sources([*itertools.islice(found, MOST_ROUNDS if node.kind == "for" else None)], False,
+    return Sources(list(islice(found, MOST_ROUNDS if node.kind == "for" else None)), False,
                    choosers)
 
 
@@ -5588,12 +5601,12 @@ def way_to_origin(start: Term, origin: Origin) -> Terms:
     """Return the references through which an unknown value reaches a term, nearest first."""
     way = []
     seen = {start.identity}
-    term: Optional[Term] = start
+    term: Term | None = start
     while term:
         if term.node.kind == "reference" and term.node.value.whole[0] not in term.loops:
             way.append(term)
         inputs, _, choosers = sources_of(term)
-        term = next((each for each in [*choosers, *inputs] if each.identity not in seen and any(
+        term = next((each for each in choosers + inputs if each.identity not in seen and any(
             part.origin.name == origin.name for part in unknowns_in(each.value))), None)
         seen.update([term.identity] if term else ())
     return way
@@ -5622,9 +5635,9 @@ ModuleTexts = dict[str, FileTexts]
 
 def empty_directory_around(disk: Disk, directory: str, place: str) -> str:
     """Return the empty directory that a missing module would be in, as a git submodule leaves."""
-    while place and not disk.is_directory(os.path.join(directory, place)):
+    while place and not disk.is_directory(join(directory, place)):
         place = dirname(place)
-    return place if place and not disk.listing(os.path.join(directory, place)) else ""
+    return place if place and not disk.listing(join(directory, place)) else ""
 
 
 def installed_key(inputs: Inputs, key: str, release: Value) -> str:
@@ -5635,8 +5648,8 @@ def installed_key(inputs: Inputs, key: str, release: Value) -> str:
     return next((other for other, each in inputs.installed.items() if each == release), key)
 
 
-def load_config(directory: str, texts: Optional[ModuleTexts] = None,
-                inputs: Optional[Inputs] = None) -> Config:
+def load_config(directory: str, texts: ModuleTexts | None = None,
+                inputs: Inputs | None = None) -> Config:
     """Return the configuration of a directory and of the modules that it calls.
 
     A directory is read only once, even if several modules call it. Downloaded modules are read
@@ -5658,7 +5671,7 @@ def load_config(directory: str, texts: Optional[ModuleTexts] = None,
             relative = local_source(module, call)
             place = relative or installed.get(installed_key(inputs, key, value_symbol(
                 [module.known_argument(call, (name,)) for name in ("source", "version")])), "")
-            real = disk.real(os.path.join(directory, place))
+            real = disk.real(join(directory, place))
             is_there = key in texts if texts else bool(disk.listing(real))
             is_new = place and is_there and (real not in known or (
                 varies_by_call(known[real]) and len(pending) < MAX_VARYING_MODULES
@@ -5677,7 +5690,7 @@ def load_config(directory: str, texts: Optional[ModuleTexts] = None,
                 config.report(spot_inside(call, ("source",)), "Module not found", (
                     f'The directory {empty} is empty. If it is a git submodule, run "git submodule'
                     ' update --init".' if empty else f"There is no directory {place}."))
-                if empty and disk.is_file(os.path.join(inputs.files.top, ".gitmodules")):
+                if empty and disk.is_file(join(inputs.files.top, ".gitmodules")):
                     root.unfetched.add(config.problems[-1].spot)
             child_config = config.modules[call.address] = known.get(real) if place else None
             if child_config:
@@ -5738,7 +5751,7 @@ def invert(deps: Deps) -> Deps:
     return needed_by
 
 
-def waves(deps: Deps) -> list[Nodes]:
+def waves(deps: Deps) -> NodeLists:
     """Group the nodes into waves (sorted lists). A node depends only on nodes in earlier waves.
 
     Kahn's algorithm, O(V log V + E). Raises CycleError with a loop, such as ["a", "b", "a"].
@@ -5775,7 +5788,7 @@ def critical_path(deps: Deps) -> Nodes:
     return path[::-1]
 
 
-def reachable(deps: Deps, *nodes: str, through: Optional[Callable[[str], bool]] = None) -> NodeSet:
+def reachable(deps: Deps, *nodes: str, through: NodeTest | None = None) -> NodeSet:
     """Return everything that the nodes need, directly or ``through`` others: by default, any."""
     found: NodeSet = set()
     pending = list(nodes)
@@ -5786,7 +5799,7 @@ def reachable(deps: Deps, *nodes: str, through: Optional[Callable[[str], bool]] 
     return found
 
 
-def nearest_node(deps: Deps, start: str, is_wanted: Callable[[str], bool]) -> str:
+def nearest_node(deps: Deps, start: str, is_wanted: NodeTest) -> str:
     """Return the wanted node that the fewest edges lead to, or "". This searches breadth first."""
     found = [start]
     seen = {start}
@@ -5798,10 +5811,10 @@ def nearest_node(deps: Deps, start: str, is_wanted: Callable[[str], bool]) -> st
     return ""
 
 
-def closure(deps: Deps, limit: int) -> Optional[dict[str, tuple[str, ...]]]:
+def closure(deps: Deps, limit: int) -> dict[str, Names] | None:
     """Return the transitive closure of a graph, or None if it has more than ``limit`` edges."""
-    result: dict[str, tuple[str, ...]] = {}
-    interned: dict[tuple[str, ...], tuple[str, ...]] = {}  # to store equal tuples only once
+    result: dict[str, Names] = {}
+    interned: dict[Names, Names] = {}  # to store equal tuples only once
     total = 0
     for node in topological_order(deps):
         direct = deps.get(node, set())
@@ -5815,7 +5828,7 @@ def closure(deps: Deps, limit: int) -> Optional[dict[str, tuple[str, ...]]]:
 
 
 def shortest_paths(deps: Deps, starts: NodeSet, goals: NodeSet, most: int,
-                   needed_by: Optional[Deps] = None) -> list[Nodes]:
+                   needed_by: Deps | None = None) -> NodeLists:
     """Return up to ``most`` paths from one of the starts to one of the goals, shortest first."""
     needed_by = needed_by or invert(deps)  # callers can pass this in to avoid recomputing it
     tangled = {node for members in (tangles(deps) if most > 1 else ()) for node in members}
@@ -5826,14 +5839,14 @@ def shortest_paths(deps: Deps, starts: NodeSet, goals: NodeSet, most: int,
             if user not in distance:
                 distance[user] = distance[node] + 1
                 found.append(user)
-    paths: list[Nodes] = []
+    paths: NodeLists = []
     steps = [("", 0)]  # the search tree, as (node, index of its parent in this list)
     ahead = [(distance[start], distance[start], start, 0)
              for start in starts - goals if start in distance]
     heapify(ahead)  # items: (length of the path, edges left to go, node, index of the step before)
     while ahead and len(paths) < most:
         length, left, node, step = heappop(ahead)
-        passed: Nodes = []
+        passed = []
         if left == 0 or node in tangled:
             before = step
             while before:
@@ -5849,20 +5862,20 @@ def shortest_paths(deps: Deps, starts: NodeSet, goals: NodeSet, most: int,
     return paths
 
 
-def shortest_path(deps: Deps, start: str, goal: str, needed_by: Optional[Deps] = None) -> Nodes:
+def shortest_path(deps: Deps, start: str, goal: str, needed_by: Deps | None = None) -> Nodes:
     """Return the shortest dependency path from ``start`` to ``goal``, or [] if there is none."""
     found = shortest_paths(deps, {start}, {goal}, 1, needed_by)
     return found[0] if found else [start] if start == goal else []
 
 
-def find_cycle(deps: Deps) -> Optional[Nodes]:
+def find_cycle(deps: Deps) -> Nodes | None:
     """Return any loop, such as ["a", "b", "a"], or None. ``find_cycles`` finds shorter ones.
 
     This is a depth-first search. Reaching a node that is still on the current path closes a loop.
     """
-    status: dict[str, str] = {}
+    status: TextMap = {}
     path: Nodes = []
-    pending: list[Optional[str]] = [*sorted(deps, reverse=True)]
+    pending: list[str | None] = list(sorted(deps, reverse=True))
     while pending:
         node = pending.pop()
         if node is None:  # None marks that all dependencies of path[-1] have been explored
@@ -5878,8 +5891,8 @@ def find_cycle(deps: Deps) -> Optional[Nodes]:
 
 def left_behind(graph: Mapping[str, Collection[str]]) -> Nodes:
     """Return the nodes of a graph in depth-first postorder."""
-    left: Nodes = []
-    seen: NodeSet = set()
+    left = []
+    seen = set()
     pending = [(node, False) for node in graph]
     while pending:
         node, is_left = pending.pop()
@@ -5892,7 +5905,7 @@ def left_behind(graph: Mapping[str, Collection[str]]) -> Nodes:
     return left
 
 
-def components(deps: Deps) -> list[Nodes]:
+def components(deps: Deps) -> NodeLists:
     """Return the strongly connected components, with dependencies before their dependents.
 
     This is Kosaraju's algorithm, which takes O(V + E).
@@ -5915,12 +5928,12 @@ def components(deps: Deps) -> list[Nodes]:
 class Order:
     """Tells in one step whether a node needs one of some ``names``, as it has a bit for each."""
 
-    def __init__(self, deps: Deps, names: Iterable[str], around: Optional[Deps] = None) -> None:
+    def __init__(self, deps: Deps, names: Iterable[str], around: Deps | None = None) -> None:
         self.bits = {name: 1 << number for number, name in enumerate(names)}
         marks = dict(self.bits)
         for node, outer in as_map(around).items():  # to need a node is to need those around it too
             marks[node] = marks.get(node, 0) | sum(map(self.bits.__getitem__, outer))
-        self.behind: dict[str, int] = {}
+        self.behind: Counts = {}
         for members in components(deps):
             found = 0
             for need in set().union(*(deps[member] for member in members)):
@@ -5932,7 +5945,7 @@ class Order:
         return self.behind[name] & self.bits[other] > 0
 
 
-def tangles(deps: Deps) -> list[Nodes]:
+def tangles(deps: Deps) -> NodeLists:
     """Return the strongly connected components that contain a loop, as sorted lists."""
     if find_cycle(deps) is None:  # twice as fast as looking for components
         return []
@@ -5966,9 +5979,9 @@ def loop_edges(deps: Deps) -> set[Edge]:
             for node, found in within(deps, members).items() for dep in found}
 
 
-def find_cycles(deps: Deps) -> list[Nodes]:
+def find_cycles(deps: Deps) -> NodeLists:
     """Return the loops, shortest first, at most 20 per strongly connected component."""
-    loops: list[Nodes] = []
+    loops = []
     for members in tangles(deps):
         tangle = within(deps, members)
         uncovered = loop_edges(tangle)
@@ -5989,7 +6002,7 @@ def contract(deps: Deps, keep: Iterable[str]) -> Deps:
     others = {node: found - kept for node, found in deps.items() if node not in kept}
     through: Deps = {}  # maps each dropped node to the kept nodes that it leads to
     for members in components(others):  # dependencies come first
-        beyond: NodeSet = set()
+        beyond = set()
         for member in members:
             beyond |= deps.get(member, set()) & kept
             beyond.update(*(through[dep] for dep in others.get(member, ()) if dep in through))
@@ -6004,7 +6017,7 @@ def deciding_edges(deps: Deps, keep: AbstractSet[str]) -> Deps:
     Contracting a node that joins two large groups makes an edge for every pair. Here each node
     keeps only its latest dependency, and the members of a loop form a ring.
     """
-    found: Deps = {}
+    found = {}
     latest: dict[str, tuple[int, str]] = {}  # (minus its wave, its name) for what a node stands for
     for members in components(deps):
         wave, name = min((latest[need] for node in members for need in deps.get(node, ())
@@ -6042,8 +6055,8 @@ class Scope(NamedTuple):
 
     prefix: str  # what all addresses in the module start with: "module.net."
     config: Config
-    call: Optional[Block] = None
-    parent: Optional["Scope"] = None
+    call: Block | None = None
+    parent: Scope | None = None
     # Every block in this module waits for these nodes, which represent the count, for_each and
     # depends_on arguments of the enclosing module calls.
     gates: frozenset[str] = frozenset()
@@ -6062,7 +6075,7 @@ class Cause(NamedTuple):
 
     argument: str  # such as "vpc_id"; empty if ``text`` is an explanation rather than a reference
     text: str
-    spot: Optional[Spot]
+    spot: Spot | None
     explicit: bool = False  # whether the edge exists only because of depends_on
     is_whole: bool = True  # whether ``text`` is all that the argument says
 
@@ -6087,7 +6100,7 @@ class OpenEnd(NamedTuple):
     reason: str  # the heading under which such places are listed
     text: str  # the argument, with its file and line
     possible: frozenset[str] = frozenset()  # the nodes that it might wait for
-    likely: tuple[str, ...] = ()  # those of them for which the graph has an edge
+    likely: Names = ()  # those of them for which the graph has an edge
 
 
 class Causes:
@@ -6113,7 +6126,7 @@ class Causes:
         """Return a node's dependencies, and record the first reference to each as the edge's cause.
         A depends_on entry counts as the cause only if no other reference creates the same edge.
         """
-        found: NodeSet = set()
+        found = set()
         for target, use in needed:
             edge = node, target
             if use and target != node and (
@@ -6123,7 +6136,7 @@ class Causes:
             found.add(target)
         return found - {node}
 
-    def block_of(self, node: str) -> Optional[Block]:
+    def block_of(self, node: str) -> Block | None:
         """Return the block of a node, or None if the configuration has no such block."""
         match = re.match(r"((?:module\.[^.]+\.)*)(.*?)( \(call\))?\Z", node)
         assert match
@@ -6167,7 +6180,7 @@ def config_graph(config: Config) -> tuple[Deps, Causes]:
     block refers to, and they are stored as ``deps[node]``. A module call needs everything inside
     it. A module whose files are missing is a single node, so some of its edges are guesses.
     """
-    deps: Deps = {}
+    deps = {}
     causes = Causes()
     may_use: Deps = {}  # maps each provider to the missing modules that may use it
     pending = [Scope("", config)]
@@ -6221,7 +6234,7 @@ def certain(deps: Deps, causes: Causes) -> Deps:
     return {**deps, **causes.missing} if causes.missing else deps
 
 
-def called_scope(scope: Scope, call: Block) -> Optional[Scope]:
+def called_scope(scope: Scope, call: Block) -> Scope | None:
     """Return the scope inside a module call, or None if the module is missing or calls itself."""
     child = scope.config.modules.get(call.address)
     above = scope
@@ -6287,7 +6300,7 @@ def providers_at_hand(scope: Scope, call: Block) -> NodeSet:
     # Assume a source like "acme/vpc/aws" uses only aws. A source with "addon" may use any provider.
     for_one = re.fullmatch(r"(?!.*addon)(?:[^/]+/)?[^/.]+/[^/]+/([^/]+)(//.*)?",
                            str(call.body.get("source")))
-    around: Optional[Scope] = scope
+    around: Scope | None = scope
     while around:
         names |= {block.name for block in around.config.of_kind("provider")
                   if "alias" not in block.body
@@ -6321,7 +6334,7 @@ def provider_block(scope: Scope, name: str) -> tuple[Scope, str]:
 
 
 @cached_for_one_command  # cached because it is called for each resource
-def provider_sources(config: Config) -> dict[str, str]:
+def provider_sources(config: Config) -> TextMap:
     """Return the source of each provider: {"github": "integrations/github"}."""
     found = {}
     for settings in config.of_kind("terraform"):
@@ -6345,7 +6358,7 @@ def is_data(address: str) -> bool:
 
 def resource_graph(deps: Deps, others: Iterable[str] = ()) -> Deps:
     """Reduce a graph to its resources and ``others``, keeping the order between them."""
-    return contract(deps, {node for node in deps if is_resource(node)}.union(others))
+    return contract(deps, set(filter(is_resource, deps)).union(others))
 
 
 def explicit_edges(deps: Deps, causes: Causes, contracted: Deps) -> set[Edge]:
@@ -6358,13 +6371,13 @@ def explicit_edges(deps: Deps, causes: Causes, contracted: Deps) -> set[Edge]:
     return {(node, dep) for node, found in contracted.items() for dep in found - rest[node]}
 
 
-def cycle_error(config: Config, deps: Deps, causes: Causes) -> Optional[CycleError]:
+def cycle_error(config: Config, deps: Deps, causes: Causes) -> CycleError | None:
     """Return an error that lists the loops and the cause of each edge, or None if there are none.
 
     If loops run through a downloaded module, and removing one reference in the user's own files
     breaks them all, only the shortest of them is shown.
     """
-    found: dict[tuple[str, ...], Diagnostic] = {}
+    found = {}
     deps = certain(deps, causes)
     for members in tangles(deps):
         tangle = within(deps, members)
@@ -6470,10 +6483,10 @@ def sort_key(address: str) -> tuple[Any, ...]:
 
 def frames(order: Iterable[str]) -> Iterator[tuple[str, Iterator[str]]]:
     """Group sorted nodes by the path of their module, which is "" for the root module."""
-    return itertools.groupby(order, lambda node: module_of(node)[0])
+    return groupby(order, lambda node: module_of(node)[0])
 
 
-def drawing_order(deps: Deps) -> tuple[dict[str, int], list[Edge]]:
+def drawing_order(deps: Deps) -> tuple[Counts, list[Edge]]:
     """Sort the graph for drawing. Return the index of each node, and the sorted edges."""
     order = sorted(set(deps).union(*deps.values()), key=sort_key)
     rank = {node: position for position, node in enumerate(order)}
@@ -6524,9 +6537,9 @@ def near_nodes(deps: Deps, nodes: Iterable[str], depth: int) -> NodeSet:
     return found
 
 
-def places(named: NodeSet, deps: Deps, found: list[Nodes]) -> list[Document]:
+def places(named: NodeSet, deps: Deps, found: NodeLists) -> Documents:
     """Return the wave number, all dependencies and all dependents of each node in ``named``."""
-    result: list[Document] = []
+    result = []
     needed_by = invert(deps)
     wave = {node: number for number, nodes in enumerate(found, 1) for node in nodes}
     rank = {node: number for number, node in enumerate(sorted(wave, key=sort_key))}
@@ -6603,20 +6616,20 @@ class Drawn(NamedTuple):
     deps: Deps
     explicit: set[Edge] = set()
     red: set[Edge] = set()  # edges on loops
-    actions: dict[str, str] = {}  # node -> its planned action, such as "create"
-    notes: Sequence[str] = ()
+    actions: TextMap = {}  # node -> its planned action, such as "create"
+    notes: Texts = ()
     noun: str = "resource"
-    sizes: dict[str, int] = {}  # the number of nodes inside each folded module
+    sizes: Counts = {}  # the number of nodes inside each folded module
     weights: dict[Edge, int] = {}  # the number of edges merged into each line between two boxes
-    marks: dict[str, str] = {}  # what follows a name: " (x3)" for 3 instances, or " (?)"
+    marks: TextMap = {}  # what follows a name: " (x3)" for 3 instances, or " (?)"
     whole: Deps = {}  # the graph with its joining nodes, if ``deps`` has only the deciding edges
-    critical: Sequence[str] = ()  # the nodes or boxes on the critical path, in its order
+    critical: Texts = ()  # the nodes or boxes on the critical path, in its order
     remark: str = ""  # explains ``marks`` and ``left_out``
     facts: Document = {}  # further keys of a JSON answer
     likely: AbstractSet[Edge] = frozenset()
     left_out: AbstractSet[str] = frozenset()  # the blocks that have no instances
     rules: dict[str, Deps] = {}  # the edges that each rule of a plan has made
-    written: Optional[tuple[Config, Deps, Causes]] = None  # the files, with their graph
+    written: tuple[Config, Deps, Causes] | None = None  # the files, with their graph
 
 
 MOST_BOXES = 80  # a picture with more boxes is too hard to read
@@ -6629,7 +6642,7 @@ def modules_around(node: str) -> Nodes:
 
 def module_paths(node: str) -> Iterator[str]:
     """Yield the full address of each module that contains a node, outermost first."""
-    return itertools.accumulate(modules_around(node), "{}.{}".format)
+    return accumulate(modules_around(node), "{}.{}".format)
 
 
 def foldings(nodes: Iterable[str], opened: Sequence[Any] = ()) -> Iterator[NodeMap]:
@@ -6648,9 +6661,9 @@ def folded(drawn: Drawn, focus: Sequence[NodeSet] = ()) -> Drawn:
     if len(drawn.deps) <= MOST_BOXES or drawn.red:
         return drawn
     kept = {node for node in drawn.deps if not is_data(node)}
-    only_data = [nodes for nodes in focus if kept.isdisjoint(nodes)]  # a focus must not vanish
+    only_data = list(filter(kept.isdisjoint, focus))  # a focus must not vanish
     deps = contract(drawn.deps, kept.union(*only_data))
-    opened = [commonprefix([modules_around(node) for node in nodes]) for nodes in focus]
+    opened = [commonprefix(list(map(modules_around, nodes))) for nodes in focus]
     for box in foldings(deps, opened):
         if len(set(box.values())) <= MOST_BOXES:
             break
@@ -6689,7 +6702,7 @@ def legend_of(drawn: Drawn) -> str:
     return ", ".join(text for text, is_used in signs.items() if is_used)
 
 
-def packed_columns(deps: Deps) -> dict[str, int]:
+def packed_columns(deps: Deps) -> Counts:
     """Return ``columns_of``, but with the unconnected nodes of each module spread over columns."""
     column = columns_of(deps)
     users = invert(deps)
@@ -6703,7 +6716,7 @@ def packed_columns(deps: Deps) -> dict[str, int]:
     return column
 
 
-def columns_of(deps: Deps) -> dict[str, int]:
+def columns_of(deps: Deps) -> Counts:
     """Map each node to its column, which is its wave number. Ignore edges that close a loop."""
     order = {node: sorted(deps[node], reverse=True) for node in sorted(deps, reverse=True)}
     place = {node: number for number, node in enumerate(left_behind(order))}
@@ -6816,7 +6829,7 @@ def render_svg(drawn: Drawn, is_in_page: bool = False) -> str:
              "" if is_in_page else f"<style>{PICTURE_STYLE}{FIT.format(width, height)}</style>",
              ARROW_HEAD.format(12 if drawn.weights else 7), *frames_drawn(picture)]
     loads: dict[tuple[str, int], int] = Counter()  # lane -> total weight of the edges in it
-    passed: dict[tuple[str, int], set[str]] = {}  # lane -> CSS classes of the edges in it
+    passed: dict[tuple[str, int], WordSet] = {}  # lane -> CSS classes of the edges in it
     for left, right in picture.links:
         mark = link_mark(drawn, left, right)
         last = picture.column[right] - 1
@@ -6955,7 +6968,7 @@ RESERVED = {"source", "version", "count", "for_each", "depends_on", "providers",
             "locals", "provider", "_"}  # module blocks use these names, so variables cannot
 
 
-def unexpected(body: Body, names: list[str], path: Path) -> Flaws:
+def unexpected(body: Body, names: Words, path: Path) -> Flaws:
     """Yield a problem for each argument that is not one of the allowed ``names``."""
     for name in body:
         if name not in names:
@@ -6976,13 +6989,13 @@ def form_problems(kind: str, body: Body, path: Path = ()) -> Flaws:
             yield (*path, "}"), "Missing required argument", f'{kind} needs the argument "{name}".'
         inner = nested_blocks(body, name) if mark in "?*+" and name in body else []
         if mark == "?" and len(inner) > 1:
-            yield ((*path, *inner[1].path), f"Duplicate {name} block",
+            yield (path + inner[1].path, f"Duplicate {name} block",
                    f"Only one {name} block is allowed in each {kind} block.")
         if mark == "+" and not inner:
             yield (*path, "}"), f"Missing {name} block", f"A {kind} block needs at least one."
         if name in FORMS:
             for found in inner:
-                yield from form_problems(name, found.body, (*path, *found.path))
+                yield from form_problems(name, found.body, path + found.path)
 
 
 def check_names(config: Config) -> Diagnostics:
@@ -7005,7 +7018,7 @@ def check_arguments_of(config: Config, block: Block) -> Flaws:
     if child and not child.incomplete:
         yield from check_call(block, child)
     if block.kind in ("output", "variable"):
-        if block.body.get("sensitive", False) not in [*TRUTHS]:  # the value may be unhashable
+        if block.body.get("sensitive", False) not in list(TRUTHS):  # the value may be unhashable
             yield ("sensitive",), "Unsuitable value", 'Set "sensitive" to true or false.'
         if not isinstance(block.body.get("description", ""), (str, int)):
             yield ("description",), "Unsuitable value", '"description" must be a string.'
@@ -7026,7 +7039,7 @@ def constant_conditions(config: Config, block: Block) -> Flaws:
     places = [(name, body, path) for name in ("validation", "precondition", "assert")
               for _, body, path in nested_blocks(block.body, name)]
     for _, settings, place in nested_blocks(block.body, "lifecycle"):
-        places += [(name, body, (*place, *path)) for name in ("precondition", "postcondition")
+        places += [(name, body, place + path) for name in ("precondition", "postcondition")
                    for _, body, path in nested_blocks(settings, name)]
     for name, body, path in places:
         used = {use.path[:len(path) + 1] for use in config.uses.get(block.address, ())}
@@ -7051,9 +7064,9 @@ def lacking_providers(config: Config) -> Iterator[Diagnostic]:
                         " it under configuration_aliases in required_providers instead.")
 
 
-def aliases_wanted(config: Config) -> set[str]:
+def aliases_wanted(config: Config) -> WordSet:
     """Return the provider configurations that a module expects from its caller."""
-    found: set[str] = set()
+    found: WordSet = set()
     for settings in config.of_kind("terraform"):
         for needs in settings_of(settings.body, "required_providers").values():
             wanted = needs.get("configuration_aliases") if isinstance(needs, dict) else None
@@ -7106,7 +7119,7 @@ def check_once(config: Config) -> Iterator[Diagnostic]:
                                      f"The first one is at {config.line_of(first)}.", spot)
 
 
-def check_reference(config: Config, use: Use) -> Optional[Diagnostic]:
+def check_reference(config: Config, use: Use) -> Diagnostic | None:
     """Return what is wrong with a reference, or None if it is valid or cannot be checked."""
     reference = use.reference
     root = reference.root
@@ -7164,7 +7177,7 @@ def runs_at_destroy(use: Use) -> bool:
         use.block.body, "provisioner", 1) if use.path[:len(path)] == path)
 
 
-def check_known(use: Use) -> Optional[Diagnostic]:
+def check_known(use: Use) -> Diagnostic | None:
     """Return what is wrong with a reference to a built-in name, such as path.root, or None."""
     root = use.reference.root
     steps = use.reference.steps
@@ -7178,7 +7191,7 @@ def check_known(use: Use) -> Optional[Diagnostic]:
     return Diagnostic(f'Invalid "{root}" reference', right) if right else None
 
 
-def check_output(config: Config, use: Use) -> Optional[Diagnostic]:
+def check_output(config: Config, use: Use) -> Diagnostic | None:
     """Return what is wrong with a reference to an output of a module."""
     target = use.reference.target
     name = output_name(use.reference)
@@ -7212,11 +7225,11 @@ class Schema(NamedTuple):
     force_new: AttributeNames  # changing one of these arguments replaces the object
     computed: AttributeNames  # set by the provider, so read-only in a configuration
     stable: AttributeNames = set()  # computed attributes that an in-place update does not change
-    kinds: dict[str, str] = {}  # every attribute -> "string", "number", "map" or "dynamic"
+    kinds: TextMap = {}  # every attribute -> "string", "number", "map" or "dynamic"
     sensitive: AttributeNames = set()
     source: str = ""  # "hashicorp/local", or "" for terraform_data, which is built in
-    forms: dict[str, tuple[str, str]] = {}  # argument -> (regex to match, description for errors)
-    choice: Sequence[str] = ()  # at least one of these arguments must be set
+    forms: dict[str, TextPair] = {}  # argument -> (regex to match, description for errors)
+    choice: Texts = ()  # at least one of these arguments must be set
     most: int = 1  # the maximum number of ``choice`` arguments that may be set
 
 
@@ -7311,7 +7324,7 @@ CONVERSIONS: dict[str, Callable[[Value], Value]] = {
 def convert_arguments(type_name: str, body: Attributes) -> tuple[Attributes, list[Problem]]:
     """Convert arguments to their schema types. Invalid ones are reported and become unknown."""
     schema = SCHEMAS[type_name]
-    args: Attributes = {}
+    args = {}
     problems = [Problem(name, "Read-only attribute", f"Remove {name}: only the provider sets it.")
                 for name in sorted(schema.computed & body.keys()) if body[name] is not None]
     for name, default in schema.arguments.items():
@@ -7363,11 +7376,11 @@ class Instance(NamedTuple):
     type: str
     attributes: Attributes  # already converted to the types in the schema
     tainted: bool = False
-    dependencies: tuple[str, ...] = ()
+    dependencies: Names = ()
     create_before_destroy: bool = False
     sensitive: Paths = ()  # paths of the values that are not shown
     provider: str = ""
-    extra: Optional[Document] = None  # keys that minigraph does not use, but writes back
+    extra: Document | None = None  # keys that minigraph does not use, but writes back
 
 
 class OutputValue(NamedTuple):
@@ -7391,7 +7404,7 @@ class State:
         self.objects: dict[str, Instance] = {}
         self.deposed: dict[str, dict[str, Instance]] = {}  # address -> deposed key -> object
         self.outputs: Outputs = {}
-        self.foreign: list[Document] = []  # resources that minigraph cannot plan or apply
+        self.foreign: Documents = []  # resources that minigraph cannot plan or apply
         self.rest: Document = {"check_results": None}  # other top-level keys, written back as read
         self.direct = False  # True if indirect dependencies are omitted (see RECORDED_LIMIT)
 
@@ -7421,7 +7434,7 @@ class State:
         else:
             self.objects[address] = instance
 
-    def take(self, address: str, deposed: str = "") -> Optional[Instance]:
+    def take(self, address: str, deposed: str = "") -> Instance | None:
         """Remove an object and return it, or return None if there is none."""
         if not deposed:
             return self.objects.pop(address, None)
@@ -7576,7 +7589,7 @@ def read_paths(raw: Value) -> Paths:
 
 def write_path(path: Path) -> Value:
     """Return a path such as ("input", "password", 0) in the form that state files use."""
-    steps: Values = [{"type": "get_attr", "value": path[0]}]
+    steps = [{"type": "get_attr", "value": path[0]}]
     for step in path[1:]:
         kind = "number" if isinstance(step, int) else "string"
         steps.append({"type": "index", "value": {"value": step, "type": kind}})
@@ -7597,7 +7610,7 @@ def instance_document(instance: Instance, deposed: str = "") -> Document:
         "schema_version": 0,
         "attributes": {name: write_attribute(value, kinds[name])
                        for name, value in instance.attributes.items()},
-        "sensitive_attributes": [write_path(path) for path in sorted(instance.sensitive, key=repr)],
+        "sensitive_attributes": list(map(write_path, sorted(instance.sensitive, key=repr))),
         **present(status="tainted" if instance.tainted else "", deposed=deposed,
                   dependencies=list(instance.dependencies),
                   create_before_destroy=instance.create_before_destroy),
@@ -7636,7 +7649,7 @@ def json_text(value: Value, pad: str = "") -> str:
     return f"{opening}\n{inner}" + f",\n{inner}".join(parts) + f"\n{pad}{closing}"
 
 
-def plain_number(value: Union[Decimal, Unknown]) -> Optional[float]:
+def plain_number(value: Decimal | Unknown) -> float | None:
     """Return a Decimal as a float, and None (null in JSON) for an unknown value."""
     return float(value) if isinstance(value, Decimal) else None
 
@@ -7655,7 +7668,7 @@ def state_pieces(state: State) -> Iterator[str]:
         "version": 4, "terraform_version": TERRAFORM_VERSION, "serial": state.serial,
         "lineage": state.lineage, "outputs": outputs})
     tail = json_text({DIRECT: "direct", **state.rest} if state.direct else state.rest)
-    entries: list[tuple[tuple[str, ...], Value]] = [
+    entries: list[tuple[Names, Value]] = [
         (("", "managed", *type_and_name(address)), address)
         for address in state.objects.keys() | state.deposed.keys()]
     entries += [((entry.get("module", ""), entry["mode"], entry["type"], entry["name"]), entry)
@@ -7769,7 +7782,7 @@ def with_lifecycle(config: Config, resource: Resource) -> tuple[Resource, Diagno
     _, settings, path = blocks[0]
     problems = [wrong(block, (*path, name), "Unsupported argument",
                       f'lifecycle has no "{name}".{did_you_mean(name, LIFECYCLE_SETTINGS)}')
-                for name in settings if name not in (*LIFECYCLE_SETTINGS, *OTHER_SETTINGS)]
+                for name in settings if name not in LIFECYCLE_SETTINGS + OTHER_SETTINGS]
     written = {name: settings.get(name, False) for name in LIFECYCLE_FLAGS}
     flags = {name: TRUTHS.get(value) if isinstance(value, (str, bool)) else None
              for name, value in written.items()}
@@ -7874,7 +7887,7 @@ def refusals(found: Sequence[Outside]) -> Diagnostics:
 
 def outside(config: Config) -> list[Outside]:
     """Return everything in a root module that minigraph does not plan."""
-    found: list[Outside] = []
+    found = []
     for block in [*config.blocks.values(), *config.others]:
         kind = block.kind
         address = block.address or block.kind
@@ -7900,7 +7913,7 @@ def outside(config: Config) -> list[Outside]:
 def outside_in(block: Block) -> list[Outside]:
     """Return the features in a block that minigraph cannot plan, such as count."""
     refused = {"resource": UNPLANNED, "output": ("precondition",)}.get(block.kind, ())
-    places: list[Path] = [(name,) for name in refused if name in block.body]
+    places = [(name,) for name in refused if name in block.body]
     places += [(*path, name) for _, settings, path in nested_blocks(block.body, "lifecycle")
                for name in settings if name in OTHER_SETTINGS]
     return [Outside(path[-1], block.address, spot_inside(block, path)) for path in places
@@ -7916,7 +7929,7 @@ def errors_among(found: Iterable[Diagnostic]) -> Diagnostics:
     return [item for item in found if item.severity == "error"]
 
 
-def at_fault(error: MinigraphError, address: str, block: Optional[Block],
+def at_fault(error: MinigraphError, address: str, block: Block | None,
              path: Path = ()) -> Diagnostics:
     """Return the diagnostics of an error, pointing at the argument that caused it."""
     spot = spot_inside(block, tuple(error.trail) or path) if block else None
@@ -7937,9 +7950,9 @@ def evaluate_argument(evaluator: Evaluator, block: Block, name: str) -> tuple[Va
 def evaluate_arguments(evaluator: Evaluator,
                        resource: Resource) -> tuple[Attributes, Paths]:
     """Return the values of a resource's arguments, and the paths to their sensitive parts."""
-    body: Attributes = {}
-    paths: set[Path] = set()
-    errors: Diagnostics = []
+    body = {}
+    paths = set()
+    errors = []
     for name in resource.body:
         try:
             body[name], hidden = evaluate_argument(evaluator, resource.block, name)
@@ -8017,7 +8030,7 @@ def check_values(config: Config) -> Diagnostics:
 
 def check_config(config: Config, causes: Causes, values: bool = True) -> Diagnostics:
     """Return the errors and warnings in all modules. With ``values``, also check values."""
-    found: Diagnostics = []
+    found = []
     for module in {id(scope.config): scope.config for scope in causes.scopes.values()}.values():
         problems = module.problems + check_names(module)
         known = {item.spot._replace(near="") for item in problems if item.spot}
@@ -8050,10 +8063,10 @@ class Change(NamedTuple):
     type: str
     verb: str  # create, update, replace, delete or noop
     reason: str  # why the object is replaced, such as "the object is tainted"
-    before: Optional[Attributes]  # None if there was no object
-    after: Optional[Attributes]  # None after a delete; may hold unknown values
+    before: Attributes | None  # None if there was no object
+    after: Attributes | None  # None after a delete; may hold unknown values
     create_before_destroy: bool = False
-    forced: Sequence[str] = ()  # the arguments that force a replacement
+    forced: Texts = ()  # the arguments that force a replacement
     deposed: str = ""  # the object's key if it is deposed
     action_reason: str = ""  # as in the JSON of a plan, such as "replace_because_tainted"
     before_sensitive: Paths = ()
@@ -8072,7 +8085,7 @@ class OutputChange(NamedTuple):
 
 
 def with_unknown_computed(type_name: str, args: Attributes,
-                          before: Optional[Attributes] = None) -> Attributes:
+                          before: Attributes | None = None) -> Attributes:
     """Return ``args`` plus the computed attributes. Attributes that may change are unknown."""
     schema = SCHEMAS[type_name]
     attributes = dict(args)
@@ -8129,7 +8142,7 @@ def only_adds_nulls(old: Value, new: Value) -> bool:
     return bool({**dict.fromkeys(new or ()), **(old or {})} == new)
 
 
-def plan_resource(evaluator: Evaluator, resource: Resource, prior: Optional[Instance],
+def plan_resource(evaluator: Evaluator, resource: Resource, prior: Instance | None,
                   cbd: bool = False, requested: bool = False, triggered: bool = False) -> Change:
     """Return the change that makes an object match its configuration.
 
@@ -8184,9 +8197,9 @@ class PlanOptions(NamedTuple):
 
     mode: str = "normal"
     refresh: bool = True
-    targets: Sequence[str] = ()
-    excludes: Sequence[str] = ()
-    replaces: Sequence[str] = ()
+    targets: Texts = ()
+    excludes: Texts = ()
+    replaces: Texts = ()
 
 
 class Plan:
@@ -8212,7 +8225,7 @@ class Plan:
         self.uses_stored: NodeSet = set()  # objects ordered by their dependencies in the state
         self.create_before_destroy: NodeSet = set()
         self.evaluator = PlainEvaluator(cwd)
-        self.steps: Optional[StepGraph] = None
+        self.steps: StepGraph | None = None
 
     def changed(self) -> list[Change]:
         """Return the changes that do something."""
@@ -8303,7 +8316,7 @@ def plan_warnings(options: PlanOptions, stack: Stack, state: State) -> Diagnosti
     return [item._replace(severity="warning") for item in found]
 
 
-def effective_cbd(stack: Stack, deps: Deps, kept: Optional[NodeSet] = None) -> NodeSet:
+def effective_cbd(stack: Stack, deps: Deps, kept: NodeSet | None = None) -> NodeSet:
     """Return the resources that are replaced with create_before_destroy.
 
     A resource's dependencies inherit the setting, even if they set it to false. Otherwise the
@@ -8347,7 +8360,7 @@ def selected(plan: Plan, everything: NodeSet, taken_along: Deps) -> NodeSet:
 
 def refresh(plan: Plan, read: Read) -> NodeSet:
     """Reread the objects to detect deleted ones. Return the addresses that could not be read."""
-    failed: NodeSet = set()
+    failed = set()
     objects = [item for item in plan.prior.every_object() if item[0] in plan.kept]
     for address, key, instance in sorted(objects, key=lambda item: (sort_key(item[0]), item[1])):
         try:
@@ -8433,7 +8446,7 @@ def is_triggered(resource: Resource, planned: dict[str, Change], new: bool) -> b
             continue
         if not reference.steps or change.before is None:
             return True
-        found: Values = []
+        found = []
         for side in (change.before, change.after):
             try:
                 found.append(follow(side, reference.steps, reference.text))
@@ -8829,7 +8842,7 @@ class Walk:
         self.running.add(node)
         return node
 
-    def end(self, node: str, error: Optional[BaseException] = None) -> None:
+    def end(self, node: str, error: BaseException | None = None) -> None:
         """Record a node's result. On success, queue the dependents that are now ready."""
         self.running.remove(node)
         if error is not None:
@@ -8843,7 +8856,7 @@ class Walk:
 
     def close(self) -> None:
         """Classify each node that never ran as skipped (a dependency failed) or unstarted."""
-        causes: NodeMap = {}
+        causes = {}
         for cause in sorted(self.failed):
             pending = [cause]
             while pending:
@@ -8855,7 +8868,7 @@ class Walk:
         self.unstarted = sorted(self.waiting.keys() - ended)
 
 
-def dependent_chains(deps: Deps, weigh: Callable[[str], float]) -> dict[str, float]:
+def dependent_chains(deps: Deps, weigh: Callable[[str], float]) -> Durations:
     """Map each node to its own weight plus that of its heaviest chain of dependents."""
     weights = {node: weigh(node) for node in deps}
     chains = dict(weights)
@@ -8866,12 +8879,12 @@ def dependent_chains(deps: Deps, weigh: Callable[[str], float]) -> dict[str, flo
 
 
 def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = 10, *,
-         prepare: Callable[[str], bool] = lambda node: True,
-         finish: Callable[[str, Any, Optional[BaseException]], None] = lambda *_: None,
+         prepare: NodeTest = lambda node: True,
+         finish: Callable[[str, Any, BaseException | None], None] = lambda *_: None,
          tick: Callable[[], None] = lambda: None,
          stopped: Callable[[], bool] = lambda: False,
          weigh: Callable[[str], float] = lambda node: 1,
-         instant: Callable[[str], bool] = lambda node: False) -> Walk:
+         instant: NodeTest = lambda node: False) -> Walk:
     """Visit every node after its dependencies, running at most ``parallelism`` nodes at once.
 
     For each node, the walk calls ``prepare``, ``visit`` and ``finish``. If ``prepare`` returns
@@ -8885,7 +8898,7 @@ def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = 10, *,
     import queue
     from threading import Thread  # concurrent.futures would take longer to import than a short run
     walked = Walk(deps, weigh)
-    ended: queue.SimpleQueue[tuple[str, Any, Optional[BaseException]]] = queue.SimpleQueue()
+    ended: queue.SimpleQueue[tuple[str, Any, BaseException | None]] = queue.SimpleQueue()
 
     def work(node: str) -> None:
         try:
@@ -8893,7 +8906,7 @@ def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = 10, *,
         except BaseException as error:  # catch bugs too; the caller of ``walk`` re-raises them
             ended.put((node, None, error))
 
-    workers: dict[str, Thread] = {}
+    workers = {}
     try:
         while walked.running or (walked.ready and not stopped()):
             tick()
@@ -8935,7 +8948,7 @@ class StepError(MinigraphError):
     """A provider call failed. If it still created an object, ``attributes`` describes it."""
 
     def __init__(self, summary: str, detail: str = "",
-                 attributes: Optional[Attributes] = None) -> None:
+                 attributes: Attributes | None = None) -> None:
         super().__init__(summary, detail)
         self.attributes = attributes
 
@@ -8954,7 +8967,7 @@ class Provider:
 
     instant = False  # whether all calls are so quick that they need no worker thread
 
-    def read(self, attributes: Attributes, runtime: Runtime) -> Optional[Attributes]:
+    def read(self, attributes: Attributes, runtime: Runtime) -> Attributes | None:
         """Return the object as it is now, or None if it is gone."""
         return attributes
 
@@ -8969,7 +8982,7 @@ class Provider:
     def delete(self, prior: Attributes, runtime: Runtime) -> None:
         """Remove the object. If this raises no error, the object is also removed from the state."""
 
-    def recover(self, planned: Attributes, runtime: Runtime) -> tuple[str, Optional[Attributes]]:
+    def recover(self, planned: Attributes, runtime: Runtime) -> tuple[str, Attributes | None]:
         """Inspect an interrupted create. Return ("absent", "whole" or "partial", attributes)."""
         return "absent", None
 
@@ -8979,7 +8992,7 @@ class LocalFile(Provider):
 
     instant = True  # one thread makes all calls, so two objects never write the same file at once
 
-    def read(self, attributes: Attributes, runtime: Runtime) -> Optional[Attributes]:
+    def read(self, attributes: Attributes, runtime: Runtime) -> Attributes | None:
         """Return the attributes, or None if the file is gone or has other content."""
         try:
             found = read_file(attributes["filename"], runtime)
@@ -8995,7 +9008,7 @@ class LocalFile(Provider):
         As in the real provider, links are followed, and an existing file normally keeps its mode.
         """
         content = content_of(planned, runtime)
-        path = os.path.join(runtime.directory, planned["filename"])
+        path = join(runtime.directory, planned["filename"])
         flags = os.O_WRONLY | os.O_CREAT | os.O_TRUNC
         try:
             if not planned["filename"]:
@@ -9014,11 +9027,11 @@ class LocalFile(Provider):
         if runtime.shared or self.read(prior, runtime) is None:
             return
         try:
-            os.unlink(os.path.join(runtime.directory, prior["filename"]))
+            os.unlink(join(runtime.directory, prior["filename"]))
         except OSError as error:
             raise file_failure("Delete", f"remove {prior['filename']}", error) from None
 
-    def recover(self, planned: Attributes, runtime: Runtime) -> tuple[str, Optional[Attributes]]:
+    def recover(self, planned: Attributes, runtime: Runtime) -> tuple[str, Attributes | None]:
         """Check how much of the file an interrupted create wrote; see ``Provider.recover``."""
         try:
             wanted = content_of(planned, runtime)
@@ -9059,7 +9072,7 @@ class TerraformData(Provider):
         return planned
 
 
-@functools.lru_cache(maxsize=1)  # many log lines fall in the same second
+@lru_cache(maxsize=1)  # many log lines fall in the same second
 def time_text(seconds: float) -> str:
     """Return a time as Terraform writes it: 2026-01-31T12:00:00Z."""
     return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(seconds))
@@ -9090,7 +9103,7 @@ def file_failure(verb: str, doing: str, error: Exception) -> StepError:
 
 def read_file(filename: str, runtime: Runtime) -> bytes:
     """Return the bytes of a file."""
-    with open(os.path.join(runtime.directory, filename or ""), "rb") as file:
+    with open(join(runtime.directory, filename or ""), "rb") as file:
         return file.read()
 
 
@@ -9098,7 +9111,7 @@ def make_directories(path: str, mode: int) -> None:
     """Make a directory and its missing parents; only new directories get the mode."""
     path = normpath(path)
     missing = []
-    while path and not os.path.exists(path):
+    while path and not exists(path):
         missing.append(path)
         path = dirname(path)
     for path in reversed(missing):
@@ -9118,7 +9131,7 @@ def content_of(attributes: Attributes, runtime: Runtime) -> bytes:
     except (OSError, ValueError) as error:
         doing = "content_base64" if source is None else f"open {source}"
         raise file_failure("Create", doing, error) from None
-    text: str = attributes["sensitive_content"] or attributes["content"] or ""
+    text = attributes["sensitive_content"] or attributes["content"] or ""
     return text.encode()
 
 
@@ -9128,7 +9141,7 @@ def hashes_of(content: bytes) -> Attributes:
             **{name: encoded_bytes(name.removeprefix("content_"), content) for name in HASHES}}
 
 
-def pause(duration: Optional[str], runtime: Runtime) -> None:
+def pause(duration: str | None, runtime: Runtime) -> None:
     """Sleep for a duration such as "30s", if one is given."""
     if duration:
         try:
@@ -9151,7 +9164,7 @@ def parse_duration(text: str) -> float:
     return seconds
 
 
-def pet_words(length: int) -> list[str]:
+def pet_words(length: int) -> Words:
     """Return ``length`` random words (two if ``length`` < 1). The last word is an animal name."""
     import random
     length = length if length > 0 else 2
@@ -9218,7 +9231,7 @@ wolf wombat woodcock wren yak zebra"""
 def beside(path: str, suffix: str) -> str:
     """Return the path of a hidden file beside a state file, such as .terraform.tfstate.journal."""
     directory, name = os.path.split(path)
-    return os.path.join(directory, f".{name.removeprefix('.')}.{suffix}")
+    return join(directory, f".{name.removeprefix('.')}.{suffix}")
 
 
 def open_private(path: str) -> BinaryIO:
@@ -9243,7 +9256,7 @@ class StateFile:
                  waiting: Callable[[], None] = lambda: None) -> None:
         self.path = path
         self.info_path = beside(path, "lock.info")
-        self.made = not os.path.exists(path)
+        self.made = not exists(path)
         self.locked = False
         try:
             self.acquire(timeout, lock, waiting)
@@ -9360,7 +9373,7 @@ class Entry(NamedTuple):
     verb: str  # create, update, delete, read
     deposed: str = ""  # the deposed key, if the step acts on a deposed object
     depose: str = ""  # the deposed key that a create step gives to the object it replaces
-    instance: Optional[Instance] = None  # the step's result, or the planned object if did="start"
+    instance: Instance | None = None  # the step's result, or the planned object if did="start"
 
 
 def record(state: State, entry: Entry) -> None:
@@ -9425,7 +9438,7 @@ def keep_backup(file: StateFile, path: str) -> None:
 
 
 def write_safely(file: StateFile, state: State, backup: str = "",
-                 journal: Optional[Journal] = None) -> None:
+                 journal: Journal | None = None) -> None:
     """Copy the old state to ``backup``, write the new one, and then remove the journal."""
     keep_backup(file, backup)
     journal = journal or Journal(file)  # keeps the old state in case we crash while writing
@@ -9444,7 +9457,7 @@ FIRST_PLAN = b'{"minigraph_plan":1,'  # the first bytes of a saved plan in forma
 
 
 def entries_of_first_release(known: bytes, header: Document,
-                             documents: list[Document]) -> tuple[list[Document], bool]:
+                             documents: Documents) -> tuple[Documents, bool]:
     """Convert the entries of a journal from format 1 to format 2.
 
     Also return whether the state file (``known``) is still as the interrupted run left it.
@@ -9459,7 +9472,7 @@ def plan_of_first_release(data: bytes) -> Document:
     body, _, seal = data.rpartition(b',"digest":"')
     if seal.rstrip() != digest(body + b"}").encode() + b'"}':
         raise ValueError("its checksum does not match")
-    saved: Document = exact_json(data.decode())
+    saved = exact_json(data.decode())
     return {
         "sources": saved["sources"], "options": saved["options"], "state": saved["state"],
         "timestamp": saved["timestamp"],
@@ -9472,13 +9485,13 @@ def plan_of_first_release(data: bytes) -> Document:
 # If a run is killed, its state is rebuilt from the journal and from the files it was writing.
 
 
-def recover(path: str, known: bytes, runtime: Runtime) -> Optional[tuple[State, Lines]]:
+def recover(path: str, known: bytes, runtime: Runtime) -> tuple[State, Lines] | None:
     """Rebuild the state of a killed run. Return (state, messages), or None if there is no journal.
 
     ``path`` is the journal, and ``known`` is the content of the state file. If the state file is
     newer than the journal, return that state plus any new objects it lacks. No file is written.
     """
-    if not os.path.exists(path):
+    if not exists(path):
         return None
     try:
         head, newline, rest = read_bytes(path).partition(b"\n")
@@ -9494,7 +9507,7 @@ def recover(path: str, known: bytes, runtime: Runtime) -> Optional[tuple[State, 
         written_by_run = False
         if header["minigraph_journal"] == 1:
             documents, written_by_run = entries_of_first_release(known, header, documents)
-        entries = [read_entry(document) for document in documents]
+        entries = list(map(read_entry, documents))
     except (OSError, *DAMAGE) as problem:
         raise StateError(
             "Journal cannot be read",
@@ -9543,7 +9556,7 @@ def settle(state: State, entry: Entry, runtime: Runtime) -> str:
     return "its create was interrupted, but the object exists as planned and was adopted"
 
 
-def recovered_file(planned: Instance, runtime: Runtime) -> Optional[Instance]:
+def recovered_file(planned: Instance, runtime: Runtime) -> Instance | None:
     """Return the (possibly partial) object left by an interrupted create, or None."""
     outcome, attributes = PROVIDERS[planned.type].recover(planned.attributes, runtime)
     if attributes is None:
@@ -9551,7 +9564,7 @@ def recovered_file(planned: Instance, runtime: Runtime) -> Optional[Instance]:
     return planned._replace(attributes=attributes, tainted=outcome == "partial")
 
 
-def newer_state(known: bytes, base: State) -> Optional[State]:
+def newer_state(known: bytes, base: State) -> State | None:
     """Return the state in ``known`` if it is readable and newer than ``base``, else None."""
     try:
         found = read_state(known.decode(), "")
@@ -9601,7 +9614,7 @@ class Stop:
 
 def reader(stack: Stack, runtime: Runtime, emit: Emit) -> Read:
     """Return a callback that refreshes one object during planning and reports its progress."""
-    def read(address: str, key: str, instance: Instance) -> Optional[Attributes]:
+    def read(address: str, key: str, instance: Instance) -> Attributes | None:
         entry = Entry("start", "", address, "read", key)
         emit("refresh_start", entry=entry, attributes=instance.attributes)
         try:
@@ -9634,7 +9647,7 @@ def provider_host(state: State) -> str:
     return found[1] if found else "registry.terraform.io"
 
 
-def recorded_dependencies(plan: Plan, state: State) -> dict[str, tuple[str, ...]]:
+def recorded_dependencies(plan: Plan, state: State) -> dict[str, Names]:
     """Return each resource's dependencies. Omit indirect ones if RECORDED_LIMIT is exceeded."""
     needs = closure(plan.configured, RECORDED_LIMIT)
     state.direct = needs is None
@@ -9679,16 +9692,16 @@ class Apply:
         self.graph = plan_steps(plan)
         self.state = plan.prior.copy()
         self.host = provider_host(plan.before_refresh)
-        self.needs: dict[str, tuple[str, ...]] = {}  # each resource's dependencies, for the state
+        self.needs: dict[str, Names] = {}  # each resource's dependencies, for the state
         self.cbd = effective_cbd(plan.stack, plan.configured)  # includes untargeted resources
-        self.owners: dict[str, int] = {}  # the number of objects that manage each file path
-        self.new_keys: dict[str, str] = {}  # the deposed keys assigned in this run, by address
+        self.owners: Counts = {}  # the number of objects that manage each file path
+        self.new_keys: TextMap = {}  # the deposed keys assigned in this run, by address
         self.settled: NodeSet = set()  # the locals that are already evaluated
         self.tasks: dict[str, Task] = {}
         self.counts = {"create": 0, "update": 0, "delete": 0}
         self.errors: Diagnostics = []
-        self.journal: Optional[Journal] = None
-        self.broken: Optional[OSError] = None  # why the journal or the state could not be written
+        self.journal: Journal | None = None
+        self.broken: OSError | None = None  # why the journal or the state could not be written
 
     def run(self, parallelism: int) -> "Apply":
         """Carry out the steps, noting each in the journal, and then write the state file."""
@@ -9719,7 +9732,7 @@ class Apply:
         self.errors = placed(list(self.explained()), self.plan.stack.config.sources)
         return self
 
-    def keep(self, address: str, needs: Sequence[str]) -> None:
+    def keep(self, address: str, needs: Texts) -> None:
         """Record an object's dependencies and create_before_destroy, and change nothing else."""
         old = self.state.objects[address]
         new = old._replace(dependencies=tuple(needs), create_before_destroy=address in self.cbd)
@@ -9780,7 +9793,7 @@ class Apply:
         """Return the deposed key of the object that a step destroys, or "" if there is none."""
         return (step.deposed or self.new_keys.get(step.address, "")) if step.destroys else ""
 
-    def apply_task(self, step: Step) -> Optional[Task]:
+    def apply_task(self, step: Step) -> Task | None:
         """Return the task of a create or update, or None if an update has nothing to change."""
         address = step.address
         plan = self.plan
@@ -9825,7 +9838,7 @@ class Apply:
                 evaluate_value(plan.evaluator, plan.stack.locals[node])
                 self.settled.add(node)
 
-    def work(self, node: str) -> Optional[Attributes]:
+    def work(self, node: str) -> Attributes | None:
         """Call the provider. This runs in a worker thread, unless the provider is ``instant``."""
         entry, instance, shared, *_ = self.tasks[node]
         provider = PROVIDERS[instance.type]
@@ -9837,8 +9850,8 @@ class Apply:
         provider.delete(instance.attributes, runtime)
         return None
 
-    def finish(self, node: str, outcome: Optional[Attributes],
-               error: Optional[BaseException]) -> None:
+    def finish(self, node: str, outcome: Attributes | None,
+               error: BaseException | None) -> None:
         """Record in the state and in the journal how a step ended, and tell the user.
 
         A failed step leaves the state unchanged, but any object it created is saved as tainted.
@@ -9961,7 +9974,7 @@ class Tool(NamedTuple):
         return self.version >= (1, 16)
 
     @property
-    def moves_by_itself(self) -> tuple[str, ...]:
+    def moves_by_itself(self) -> Names:
         """The kinds of block that keep their object when they get or lose a count."""
         return ("resource", "module") if self.name == "OpenTofu" else ("resource",)
 
@@ -10030,7 +10043,7 @@ class Planned(NamedTuple):
     before: Attributes = {}  # empty if the object does not exist yet
     after: Attributes = {}  # values known only after apply appear as LATER
     reason: str = ""  # the "action_reason" field in the plan's JSON
-    forced: tuple[str, ...] = ()  # the arguments that force a replacement
+    forced: Names = ()  # the arguments that force a replacement
     secret: frozenset[str] = frozenset()  # the attributes that contain something sensitive
     marks: Paths = ()  # the paths of the sensitive values, if the plan has them
     doubt: str = ""  # why a forecast is not sure of this change: MAY_HAPPEN or MAY_EXIST
@@ -10055,7 +10068,7 @@ class Planned(NamedTuple):
 class Recorded(NamedTuple):
     """What the state records about an object."""
 
-    dependencies: tuple[str, ...] = ()
+    dependencies: Names = ()
     create_before_destroy: bool = False
     attributes: Attributes = {}
 
@@ -10066,7 +10079,7 @@ class RealPlan(NamedTuple):
     changes: list[Planned]
     objects: dict[str, Recorded]  # each object's metadata from the state, by address
     files: ModuleTexts  # the configuration
-    targets: list[str]  # the addresses passed to -target
+    targets: Words  # the addresses passed to -target
     notes: Lines  # warnings about information missing from the plan
     is_shown: bool = False  # whether the plan was read from the output of show -json
     drift: Sequence[Planned] = ()  # changes made outside Terraform, and changed data sources
@@ -10135,8 +10148,8 @@ def read_shown_plan(data: bytes, name: str) -> RealPlan:
     notes += [CUT_SHORT] if plan.get("errored") else []
     notes += [] if "configuration" in plan else [NO_CONFIGURATION]
     try:
-        changes = [shown_change(item) for item in plan.get("resource_changes") or ()]
-        drift = [shown_change(item) for item in plan.get("resource_drift") or ()]
+        changes = list(map(shown_change, plan.get("resource_changes") or ()))
+        drift = list(map(shown_change, plan.get("resource_drift") or ()))
         variables = {key: item.get("value") for key, item in (plan.get("variables") or {}).items()}
         objects = shown_objects(plan)
         files = shown_files(plan)
@@ -10146,7 +10159,7 @@ def read_shown_plan(data: bytes, name: str) -> RealPlan:
             tool = tool._replace(name="OpenTofu")
         return understood(RealPlan(
             changes, objects, files, [], notes, True, drift, variables, tool,
-            invocations=[*map(shown_invocation, plan.get("action_invocations") or ())]))
+            invocations=list(map(shown_invocation, plan.get("action_invocations") or ()))))
     except (LookupError, *DAMAGE) as error:
         raise MinigraphError("Incomplete plan", f"{name}: {damage(error)}. {HOW_TO_PLAN}") from None
 
@@ -10171,7 +10184,7 @@ ADDED_TAGS = {  # tags_all merges a resource's tags with its provider's default_
     "terraform_labels": ("labels", ("default_labels",))}
 
 
-def without_habits(change: Planned, drift: Optional[Planned]) -> Planned:
+def without_habits(change: Planned, drift: Planned | None) -> Planned:
     """Return a change without the differences that only the habits of real providers make.
 
     They store an unset argument as "", 0, false or [], but plan it as null. And after a default
@@ -10233,7 +10246,7 @@ def shown_files(plan: Document) -> ModuleTexts:
     whole = plan.get("configuration") or {}
     providers = (whole.get("provider_config") or {}).items()
     handed_on = {key: key for key, _ in providers if ":" not in key}
-    texts: ModuleTexts = {}
+    texts = {}
     pending = [("", whole.get("root_module") or {})]
     while pending:
         path, module = pending.pop()
@@ -10293,7 +10306,7 @@ def shown_value(value: Value) -> Value:
     return {name: shown_value(item) for name, item in value.items()}
 
 
-def whole_references(texts: Sequence[str]) -> list[str]:
+def whole_references(texts: Texts) -> Words:
     """Drop redundant references: a JSON plan lists both a.b.id and a.b, so keep only a.b.id."""
     return [text for before, text in zip(["", *texts], texts)
             if not before.startswith((f"{text}.", f"{text}["))
@@ -10318,7 +10331,7 @@ def marked_paths(mask: Value, path: Path = ()) -> Iterator[Path]:
     """Yield the paths at which a mask such as after_sensitive is true."""
     if mask is True:
         yield path
-    for step, inner in pairs_of(mask) if isinstance(mask, (dict, list)) else ():
+    for step, inner in pairs_of(mask) if isinstance(mask, COLLECTIONS) else ():
         yield from marked_paths(inner, (*path, step))
 
 
@@ -10450,7 +10463,7 @@ def packed_path(path: bytes) -> Path:
     """Return a path in a plan file, such as ("tags", "a"). It ends before an element of a set."""
     steps = [content.decode() if number == 1 else unpack_value(dict(fields(content))[1], 0)[0]
              for _, step in fields(path) for number, content in fields(step)]
-    return tuple(itertools.takewhile(lambda step: isinstance(step, (str, int)), steps))
+    return tuple(takewhile(lambda step: isinstance(step, (str, int)), steps))
 
 
 def fields(content: bytes) -> Iterator[tuple[int, Any]]:
@@ -10705,7 +10718,7 @@ def printed_sides(lines: Iterator[str], is_list: bool, marks: Deps,
     ``marks`` collects the arguments that force a replacement or hold a secret.
     """
     sides: Values = [[], []] if is_list else [{}, {}]
-    blocks: set[str] = set()
+    blocks: WordSet = set()
     values: Values
     for line in lines:
         parts = PLAN_LINE.match(line)
@@ -10730,7 +10743,7 @@ def printed_sides(lines: Iterator[str], is_list: bool, marks: Deps,
             *values, end = printed_heredoc(lines, parts.start(2 if key else 4))
         else:
             both = re.fullmatch(rf"({PLAN_STRING}|[^\"]*) -> (.*?),?", text)
-            values = [*map(printed_value, both.groups() if both else [text.rstrip(",")] * 2)]
+            values = list(map(printed_value, both.groups() if both else [text.rstrip(",")] * 2))
         if after := re.search(rf"-> ({PLAN_STRING}|\(known after apply\)|[\d.]+|true|false)", end):
             values[1] = printed_value(after[1])
         if "# forces replacement" in line[-20:] + end:
@@ -10798,7 +10811,7 @@ def streamed_change(event: Document) -> Planned:
                    reason=next((each for each in PLAN_REASONS if each.endswith(end)), ""))
 
 
-def read_plan_text(text: str, name: str) -> Optional[RealPlan]:
+def read_plan_text(text: str, name: str) -> RealPlan | None:
     """Return the plan that "plan" has printed, with -json or without, or None if there is none."""
     plan = RealPlan([], {}, {}, [], [TEXT_LACKS], tool=tool_of(text), is_stateless=True)
     drift: list[Planned] = []
@@ -11075,7 +11088,7 @@ def with_instances(steps: Sequence[Step], configured: Deps, tool: Tool = ANY_TOO
     return graph
 
 
-def part_module_instances(graph: Deps, names: Sequence[str], configured: Deps) -> None:
+def part_module_instances(graph: Deps, names: Texts, configured: Deps) -> None:
     """Let each step wait only for those resources of its module that are in its own instance.
 
     It still waits for all that such a resource needs, in every instance of the module.
@@ -11112,8 +11125,8 @@ def needs_of_objects(plan: RealPlan, steps: Sequence[Step], configured: Deps) ->
         here = f"{location.module}{location.resource} (all)"
         onward.setdefault(here, set()).add(address)
         onward.setdefault(f"every {location.block}", set()).add(here)
-    first: Deps = {}
-    behind: Deps = {}
+    first = {}
+    behind = {}
     for address, location in where.items():
         home = homes[location.block]
         block = location.block
@@ -11130,9 +11143,9 @@ def needs_of_objects(plan: RealPlan, steps: Sequence[Step], configured: Deps) ->
     return Needs("recorded", first, {**onward, **first} if plan.is_stateless else onward)
 
 
-def targeted(graph: StepGraph, targets: Sequence[str], configured: Deps) -> StepGraph:
+def targeted(graph: StepGraph, targets: Texts, configured: Deps) -> StepGraph:
     """Restrict the graph to the steps selected by -target and their dependencies."""
-    named = [without_keys(target) for target in targets]
+    named = list(map(without_keys, targets))
     blocks = [node for node in configured if is_part(node, named)]
     kept = reachable(configured, *blocks) & graph.steps.keys()
     kept.update(name for name, step in graph.steps.items() if is_part(step.address, targets))
@@ -11142,7 +11155,7 @@ def targeted(graph: StepGraph, targets: Sequence[str], configured: Deps) -> Step
         steps={name: step for name, step in graph.steps.items() if name in kept})
 
 
-def is_part(address: str, targets: Sequence[str]) -> bool:
+def is_part(address: str, targets: Texts) -> bool:
     """Return whether an address is a target, an instance of a target, or inside a target module."""
     return any(address == target or address.startswith((f"{target}.", f"{target}["))
                for target in targets)
@@ -13227,7 +13240,7 @@ def real_changes(plan: RealPlan, *actions: str) -> list[Planned]:
 def lost_with_provider(review: PlanReview) -> Iterator[Finding]:
     """Report resources that are destroyed while a provider's configuration still needs them."""
     settings = review.config.settings
-    made = grouped(sorted(itertools.filterfalse(is_data, review.plan.objects)),
+    made = grouped(sorted(filterfalse(is_data, review.plan.objects)),
                    lambda address: settings.get(read_address(address).block, ""))
     made.pop("", None)
     managed = {block for block in settings if not is_data(block)}
@@ -13368,19 +13381,19 @@ def prevented_changes(plan: RealPlan, config: PlannedConfig) -> Iterator[Finding
                           "Undo the edit, or take prevent_destroy out of the block if you mean it.")
 
 
-def identities(attributes: Attributes) -> set[str]:
+def identities(attributes: Attributes) -> WordSet:
     """Return the strings that identify an object, such as its id, ARN and name."""
-    found = [attributes.get(name) for name in IDENTITIES]
+    found = list(map(attributes.get, IDENTITIES))
     return {text for text in found if text and isinstance(text, str)}
 
 
-def strings_in(attributes: Attributes) -> set[str]:
+def strings_in(attributes: Attributes) -> WordSet:
     """Return all strings in an object's attributes, except its own names, ids and tags."""
     others = {name: value for name, value in attributes.items() if name not in OWN_WORDS}
     return {text for _, text in texts_in(others)}
 
 
-def texts_in(value: Value) -> Iterator[tuple[str, str]]:
+def texts_in(value: Value) -> Iterator[TextPair]:
     """Yield (key, string) for each nested string. For {"a": False}, yield ("a", "a = false")."""
     pending = [("", value)]
     while pending:
@@ -13402,7 +13415,7 @@ def with_metadata(attributes: Attributes) -> Attributes:
     return {name: value for name, value in found.items() if value is not LATER}
 
 
-def named_after(kind: str, arguments: Iterable[str]) -> list[str]:
+def named_after(kind: str, arguments: Iterable[str]) -> Words:
     """Return the arguments named after the type, such as node_group_name for aws_eks_node_group."""
     return [name for name in arguments if re.search("_(name|id|identifier)$", name)
             and f"_{kind}".endswith(f"_{name.rpartition('_')[0]}")]
@@ -13437,11 +13450,11 @@ def clashing_name(change: Planned) -> str:
 class Move(NamedTuple):
     """A moved block. ``home`` names the modules around it, and its addresses begin there."""
 
-    home: tuple[str, ...]
+    home: Names
     old: Address
     new: Address
 
-    def of(self, address: Address) -> Optional[Address]:
+    def of(self, address: Address) -> Address | None:
         """Return where the block moves an object, or None if it does not apply to it."""
         home, old, new = self
         start = len(home)
@@ -13486,7 +13499,7 @@ def indexed_moves(config: Config) -> MoveIndex:
 
 def moved_address(address: Address, moves: MoveIndex) -> Address:
     """Return where a chain of moved blocks takes an object. The most specific one goes first."""
-    done: set[Move] = set()
+    done = set()
     while moves and (move := next((
             each for level in reversed(address.inwards()) for key in (level.key, None)
             for each in moves.get((level.names, key), ())
@@ -13504,12 +13517,12 @@ def moved_block(node: str, moves: MoveIndex) -> str:
 
 
 def kept_as(root: ModuleInstance, address: Address,
-            implied: Sequence[str] = ()) -> Optional[Address]:
+            implied: Texts = ()) -> Address | None:
     """Return the address at which a configuration may still have an object, or None.
 
     Blocks of the ``implied`` kinds move between index 0 and no index without a moved block.
     """
-    module: Optional[ModuleInstance] = root
+    module: ModuleInstance | None = root
     kept = list(address.keys)
     for at, (name, key) in enumerate(zip(*address)):
         if module is None:
@@ -13566,7 +13579,7 @@ class Described(NamedTuple):
         for path, value in pending:  # the list grows in the loop
             if isinstance(value, str) and re.search(SYMBOL, value):
                 value = re.split(SYMBOL, value)
-            if isinstance(value, (dict, list)):
+            if isinstance(value, COLLECTIONS):
                 pending += [(f"{path}[{key!r}]", item) for key, item in pairs_of(value)]
             elif type(value) in (str, int):
                 found.setdefault(path, value)
@@ -13589,7 +13602,7 @@ def renamed_objects(gone: Objects, came: Objects) -> dict[Address, Address]:
         lambda address, each: (content(each), each.label, address.part(-1)),
         lambda address, each: (content(each), each.label, address.resource),
         lambda address, each: each.label and (each.label, *map(each.traits.get, PLACES))]
-    pairs: dict[Address, Address] = {}
+    pairs = {}
     left = dict(came)
     for test in tests:
         groups: dict[Value, list[Address]] = {}
@@ -13619,7 +13632,7 @@ def likeness(old: Address, one: Described, new: Address, other: Described) -> fl
              if None not in (one.traits.get(name, ""), other.traits.get(name, ""))]
     both = [name for name in names if name in one.traits and name in other.traits]
     same = [name for name in both if one.traits[name] == other.traits[name]]
-    is_sibling = old.names == new.names and [*map(type, old.keys)] == [*map(type, new.keys)]
+    is_sibling = old.names == new.names and list(map(type, old.keys)) == list(map(type, new.keys))
     if one.label and other.label and one.label != other.label or is_sibling and same != names:
         return 0.0
     if (set(both) - set(same)).intersection(type_row(one.kind).get("always", ())):
@@ -13638,7 +13651,7 @@ def fewest_moves(root: ModuleInstance, pairs: dict[Address, Address],
         for level in {*zip(*address), *((name, None) for name in address.names)}:
             under.setdefault(level, []).append(address)
 
-    @functools.cache
+    @cache
     def is_right(move: Move) -> bool:
         taken = move._replace(old=move.new, new=move.old)
         return not any(map(taken.of, under.get((move.new.resource, move.new.key), ()))) and all(
@@ -13689,13 +13702,13 @@ def shifted_objects(before: Objects, after: Objects
                     if source and (source not in now or now[source].get(name) not in (trait, None)):
                         shifts.append((source, each))
         if shifts:
-            yield [*then], [*dict.fromkeys(shifts)]
+            yield list(then), list(dict.fromkeys(shifts))
 
 
 class Losses:
     """Finds the renamed objects, shifted lists and lost data in a plan or a forecast."""
 
-    def __init__(self, plan: RealPlan, root: ModuleInstance, old: Optional[ModuleInstance]) -> None:
+    def __init__(self, plan: RealPlan, root: ModuleInstance, old: ModuleInstance | None) -> None:
         self.root = root
         self.old = old
         self.changes = {read_address(each.address): each for each in [*plan.dormant, *plan.changes]
@@ -13716,7 +13729,7 @@ class Losses:
                         name: essence_of(value) if is_known(value) and not (
                             change.doubt and re.search(SYMBOL, str(value))) else None
                         for name, value in arguments.items()}, arguments)
-        intended = [*removed_blocks(root.config)]
+        intended = list(removed_blocks(root.config))
         self.gone = {address: self.before[address] for address, change in self.changes.items()
                      if change.action == "delete" and change.before and change.doubt != MAY_HAPPEN
                      and not is_part(address.block, intended)}
@@ -13727,7 +13740,7 @@ class Losses:
                 for text in identities(each.before) - identities(each.after)}
         self.renamed = renamed_objects(
             {address: each for address, each in self.gone.items() if lost.isdisjoint(
-                leaves_of([*map(each.arguments.get, type_row(each.kind).get("always", ()))]))},
+                leaves_of(list(map(each.arguments.get, type_row(each.kind).get("always", ())))))},
             {address: each for address, each in self.after.items() if address not in self.before})
 
     def finding(self, rule: str, lost: Sequence[Address], other: Address, told: str, fix: str,
@@ -13772,7 +13785,7 @@ class Losses:
             lost = gone + [each for each in row if each in self.replaced]
             if not lost and type_row(row[0].kind):
                 continue  # updates in place do no harm
-            what = (f"{some([*map(str, gone)], 3)} is destroyed, but the element that left the"
+            what = (f"{some(list(map(str, gone)), 3)} is destroyed, but the element that left the"
                     f" list is {shifts[0][1]}") if gone else (
                 f"The elements of {row[0].block} shift, which can replace objects")
             told.update(lost)
@@ -13781,7 +13794,7 @@ class Losses:
                 "index-shift", lost or [shifts[0][0]], shifts[0][1], f"{what}. {some(steps, 3)}.",
                 "First change count to for_each, with a moved block for each index. Then edit the"
                 " list.", row[0])
-        groups: dict[tuple[str, str], list[Address]] = {}
+        groups: dict[TextPair, list[Address]] = {}
         for each in [*self.gone, *self.replaced]:
             change = self.changes[each]
             how = "is destroyed" if each in self.gone else (
@@ -13834,7 +13847,7 @@ def shell_word(text: str) -> str:
 
 
 def nearest_spot(root: ModuleInstance, address: Address,
-                 old: Optional[ModuleInstance] = None) -> Spot:
+                 old: ModuleInstance | None = None) -> Spot:
     """Return the place of an object's block, or of the nearest module call in the user's files.
 
     A deleted block has no line any more, so it gets only the file that held it in ``old``.
@@ -13907,7 +13920,7 @@ class Edit(NamedTuple):
 
     name: str
     what: str = ""
-    lead: Optional[Lead] = None
+    lead: Lead | None = None
     rank: int = RECORDED
     rivals: tuple[Any, ...] = ()  # other edits that would explain the same changes
 
@@ -13951,7 +13964,7 @@ def instance_keys(changes: Iterable[Planned]) -> dict[Address, tuple[set[Value],
 class PlanFacts:
     """A plan, with an evaluator that has its variables and objects. ``old`` has earlier files."""
 
-    def __init__(self, plan: RealPlan, config: PlannedConfig, old: Optional[Config] = None) -> None:
+    def __init__(self, plan: RealPlan, config: PlannedConfig, old: Config | None = None) -> None:
         self.plan = plan
         self.drift = {change.address: change for change in plan.drift}
         self.objects = {change.address: change for change in plan.drift if is_data(change.address)}
@@ -13980,7 +13993,7 @@ class PlanFacts:
         return root
 
     @cached_property
-    def secrets(self) -> set[str]:
+    def secrets(self) -> WordSet:
         """The sensitive texts. Providers copy some of them into attributes without a mark."""
         values = [written_part(side, path) for change in self.objects.values()
                   for path in change.secret_paths for side in (change.before, change.after)]
@@ -14116,7 +14129,7 @@ def changed_arguments(facts: PlanFacts, change: Planned, body: Term) -> DirectCa
         if drift and is_set_back(change, drift, path):
             found.append(Edit(lead_name(lead), CHANGED_OUTSIDE, lead))
         elif own and (provider := provider_term(body)):
-            found.append(lead._replace(term=provider._replace(steps=(*default, *path[1:]))))
+            found.append(lead._replace(term=provider._replace(steps=default + path[1:])))
         elif name in names:
             found.append(lead)
         elif is_known(becomes) and not is_data(change.address):
@@ -14137,7 +14150,7 @@ def is_set_back(change: Planned, drift: Planned, path: Path) -> bool:
     return bool(stored == planned != found)
 
 
-def provider_term(body: Term) -> Optional[Term]:
+def provider_term(body: Term) -> Term | None:
     """Return the body of the provider block that a resource uses."""
     name = provider_of(body.block)
     for module in body.module.outwards():
@@ -14203,7 +14216,7 @@ def lead_name(lead: Lead) -> str:
     term = lead.term
     if lead.is_secret and lead.start:
         return term._replace(path=term.path[:1], within=()).name
-    return term.name + steps_text(tuple(itertools.takewhile(is_known, term.steps)))
+    return term.name + steps_text(tuple(takewhile(is_known, term.steps)))
 
 
 # --- where a changed value comes from -------------------------------------------------
@@ -14234,9 +14247,9 @@ def behind_lead(facts: PlanFacts, lead: Lead) -> DirectCauses:
             return changed_elements(lead, blocks, choosers, term.steps[1:])
     sources = sources_of(term)
     if lead.rank == SETTLED:
-        return [lead.to(each) for each in [*sources.inputs, *sources.choosers]]
+        return list(map(lead.to, sources.inputs + sources.choosers))
     if lead.becomes is LATER:
-        return [lead.to(each) for each in [*sources.inputs, *sources.choosers]
+        return [lead.to(each) for each in sources.inputs + sources.choosers
                 if sources.is_copy or unknowns_in(each.value)]
     found = copied_from(lead, sources) if sources.is_copy else computed_from(lead, sources)
     found = [each for each in found if not (isinstance(each, Lead) and all_stay(facts, each.term))]
@@ -14344,7 +14357,7 @@ def elements_beside(table: Term, steps: Path) -> Terms:
     """Return the elements of a table that could have been chosen instead."""
     value = unmarked(table.value)
     keys = value if isinstance(value, dict) else range(len(value) if isinstance(value, list) else 0)
-    return [table._replace(steps=(key, *steps)) for key in itertools.islice(keys, MOST_ROUNDS)]
+    return [table._replace(steps=(key, *steps)) for key in islice(keys, MOST_ROUNDS)]
 
 
 def compared_part(lead: Lead, term: Term) -> Value:
@@ -14377,7 +14390,7 @@ def computed_from(lead: Lead, sources: Sources) -> DirectCauses:
     if kind == "template" and isinstance(lead.was, str) and not term.steps:
         if len(inputs) < MOST_ROUNDS and (found := changed_holes(lead, inputs)) is not None:
             return found
-    inputs = [each for each in [*inputs, *choosers] if each.node.kind != "literal"]
+    inputs = [each for each in inputs + choosers if each.node.kind != "literal"]
     if found := changed_lists(lead, inputs):
         return found
     if term.calls("merge") and term.steps:  # a key is gone, and any argument may have had it
@@ -14412,7 +14425,7 @@ def changed_lists(lead: Lead, inputs: Terms) -> DirectCauses:
                 or value and essence_of(value) == essence_of(becomes))]
 
 
-def changed_holes(lead: Lead, parts: Terms) -> Optional[DirectCauses]:
+def changed_holes(lead: Lead, parts: Terms) -> DirectCauses | None:
     """Lay a template over its old result. Return the one input that is enough to explain it.
 
     The list is empty if no inputs could make the template give that result. None means doubt.
@@ -14436,7 +14449,7 @@ def changed_holes(lead: Lead, parts: Terms) -> Optional[DirectCauses]:
 def made_blocks(body: Term) -> tuple[Terms, Terms]:
     """Return the inner blocks that ``body.steps`` begin with, and the for_each of dynamic ones."""
     def inner(*path: Any) -> Term:
-        return term_at(body.module, body.block, (*body.path, *path), body.key)._replace(
+        return term_at(body.module, body.block, body.path + path, body.key)._replace(
             bound=body.bound, loops=body.loops)
     name = body.steps[0]
     choosers = []
@@ -14449,7 +14462,7 @@ def made_blocks(body: Term) -> tuple[Terms, Terms]:
         iterator = named.text if named else name
         items = unmarked(source.value)
         choosers.append(source)
-        for key, item in pairs_of(items) if isinstance(items, (dict, list)) else [(UNKNOWN,) * 2]:
+        for key, item in pairs_of(items) if isinstance(items, COLLECTIONS) else [(UNKNOWN,) * 2]:
             element = source._replace(steps=() if isinstance(items, SetValue) else (key,))
             blocks += [inner(*path, *content.path)._replace(
                 bound={**body.bound, iterator: {"key": key, "value": item}},
@@ -14494,11 +14507,11 @@ def most_alike(value: Value, others: Values) -> int:
     return max(range(len(others)), key=lambda at: len(own & parts(others[at])))
 
 
-def compared_with_old(facts: PlanFacts, lead: Lead) -> Optional[DirectCauses]:
+def compared_with_old(facts: PlanFacts, lead: Lead) -> DirectCauses | None:
     """Return the edits that git shows at a lead's place, or None if we have to look further."""
     term = lead.term
     module = facts.old
-    for each in reversed([*term.module.outwards()]):
+    for each in reversed(list(term.module.outwards())):
         if module and each.call:
             call = module.config.blocks.get(each.call.address)
             module = module.child(call, each.key) if call else None
@@ -14512,7 +14525,7 @@ def compared_with_old(facts: PlanFacts, lead: Lead) -> Optional[DirectCauses]:
             return files
     if not is_argument(term):
         return None
-    path = (*term.path, *term.steps)
+    path = term.path + term.steps
     old = variable_term(module, block, path[len(term.path[:1]):]) if block.kind == "variable" else (
         term_at(module, block, path, term.key))
     if term.node.kind == "given" and not term.module.inputs.variables[term.name[len("var."):]].file:
@@ -14520,7 +14533,7 @@ def compared_with_old(facts: PlanFacts, lead: Lead) -> Optional[DirectCauses]:
     return edits_between(lead, old)
 
 
-def edits_between(lead: Lead, old: Term) -> Optional[DirectCauses]:
+def edits_between(lead: Lead, old: Term) -> DirectCauses | None:
     """Compare what is written for a value in two revisions. None means that it reads the same."""
     term = lead.term
     node = lead.term.node
@@ -14545,8 +14558,8 @@ def edits_between(lead: Lead, old: Term) -> Optional[DirectCauses]:
         what = "now gets its default" if old.path[0] in call.block.body else "is no longer set"
         return [edit_in(call, f"{call.name}.{old.path[0]}", what, SETTLED)]
     found = []
-    for path, before, after in [*differences(was, becomes)] or [((), was, becomes)]:
-        inner = term._replace(steps=(*term.steps, *path))
+    for path, before, after in list(differences(was, becomes)) or [((), was, becomes)]:
+        inner = term._replace(steps=term.steps + path)
         while inner.steps and inner.node.kind != "reference" and sources_of(inner).is_copy:
             inner = sources_of(inner).inputs[0]
         found.append(lead.to(inner, before, after))
@@ -14566,7 +14579,7 @@ def tree_outline(tree: Expression) -> Values:
 class WayBack:
     """The graph that leads from each change in a plan back to the edits that caused it."""
 
-    def __init__(self, plan: RealPlan, config: PlannedConfig, old: Optional[Config] = None) -> None:
+    def __init__(self, plan: RealPlan, config: PlannedConfig, old: Config | None = None) -> None:
         self.facts = PlanFacts(plan, config, old)
         self.config = config
         self.objects = self.facts.objects
@@ -14614,7 +14627,7 @@ class WayBack:
             return cause
         key: Path
         if isinstance(cause, Lead):
-            values = id(cause.was) if isinstance(cause.was, (dict, list)) else cause.was
+            values = id(cause.was) if isinstance(cause.was, COLLECTIONS) else cause.was
             key = (cause.term.identity, values, cause.becomes is LATER, cause.rank, cause.is_secret,
                    cause.sounds_secret)
         elif isinstance(cause, Edit):
@@ -14638,7 +14651,7 @@ def edit_place(edit: Edit) -> Path:
     return edit.lead.term.block.spot, edit.name[len(without_keys(edit.lead.term.module.prefix)):]
 
 
-def whole_cause(way: WayBack) -> Optional[Edit]:
+def whole_cause(way: WayBack) -> Edit | None:
     """Return the cause of a plan that creates or destroys everything, or else None."""
     plan = way.facts.plan
     changes = [each for each in plan.changes
@@ -14728,7 +14741,7 @@ def explain(way: WayBack) -> list[tuple[Edit, list[Planned]]]:
             for edit, addresses in sorted(found, key=lambda cause: -len(cause[1])) if addresses]
 
 
-def shown_values(was: Value, becomes: Value) -> list[str]:
+def shown_values(was: Value, becomes: Value) -> Words:
     """Format an old and a new value. Long values are shortened to the part that differs."""
     texts = [shown_text(side, most=MAX_VALUE_SIZE) for side in (was, becomes)]
     if max(map(len, texts)) <= MOST_SHOWN:
@@ -14750,7 +14763,7 @@ def has_secret_values(way: WayBack, lead: Lead) -> bool:
     """Return whether any part of the old or the new value of a lead must not be shown."""
     term = lead.term
     sides = [lead.was, lead.becomes]
-    name = steps_text((*term.path, *term.within, *term.steps)) if (
+    name = steps_text(term.path + term.within + term.steps) if (
         term.block.kind in ("module", *RESOURCES)) else module_of(lead_name(lead))[1]
     return holds_secret(sides) or any(HIDDEN_VALUE in shown_text(side, name) for side in sides) or (
         any(secret == text or len(secret) > 4 and secret in text
@@ -14775,7 +14788,7 @@ def place_of_edit(edit: Edit) -> str:
         return ""
     term = edit.lead.term
     if term.node.kind == "written":
-        term = term_at(term.module, term.block, (*term.path, *term.steps))
+        term = term_at(term.module, term.block, term.path + term.steps)
     written = written_part(term.block.body, term.path)[0]
     new = edit.lead.becomes
     if term.steps and isinstance(new, str) and isinstance(written, str) and written.count(new) == 1:
@@ -14821,7 +14834,7 @@ def edit_sentence(way: WayBack, edit: Edit, changed: str = ":") -> str:
                        f" from {edit.name}")
 
 
-def explanation(way: WayBack) -> list[Document]:
+def explanation(way: WayBack) -> Documents:
     """Return the causes of a plan. Those that replace or update many objects come first."""
     found = []
     for edit, objects in explain(way):
@@ -14959,7 +14972,7 @@ def how_different(was: Value, becomes: Value) -> int:
     operation = operation_of(was)
     if operation == operation_of(becomes):
         if operation in TELLING_APART:
-            return how_different([*was.recipe], [*becomes.recipe])
+            return how_different(list(was.recipe), list(becomes.recipe))
         if operation == "template" and len(was.recipe) == len(becomes.recipe) and [
                 *filter(None, map(how_different, was.recipe, becomes.recipe))] == [DIFFERS]:
             return DIFFERS
@@ -15008,7 +15021,7 @@ class ArgumentRules(NamedTuple):
     ignored: set[Path]
     arguments: Document  # the new values
 
-    def field(self, name: str, path: Path) -> list[str]:
+    def field(self, name: str, path: Path) -> Words:
         """Return what follows "=" in each word of a field that covers a path."""
         dotted = dotted_names(path)
         words = (word.partition("=") for word in type_row(self.kind).get(name, ()))
@@ -15142,7 +15155,7 @@ class ForecastInstance(ModuleInstance):
         found = self.instances(block)
         if not isinstance(found, Unknown) or "for_each" in block.body:
             return super().keys_of(block)
-        return [*range(highest_count(found) or 1)] if "count" in block.body else [None]
+        return list(range(highest_count(found) or 1)) if "count" in block.body else [None]
 
     def bound_in(self, block: Block, key: Value) -> Bound:
         """Return ``each`` and ``count``. An object keeps its key, even one that we do not know."""
@@ -15211,7 +15224,7 @@ class ForecastInstance(ModuleInstance):
             marked = self.value_or_symbol(settings.get("for_each"), bound)
             items = unmarked(marked)
             iterator = bare_text(settings.get("iterator", name))
-            is_listed = isinstance(items, (dict, list))
+            is_listed = isinstance(items, COLLECTIONS)
             pairs = pairs_of(items) if is_listed else [(UNKNOWN, unknown_from("each", [items]))]
             blocks: Values = [self.body_values(settings_of(settings, "content"), {
                 **bound, iterator: as_sensitive(each) if marked is not items else each})
@@ -15336,16 +15349,16 @@ def open_switches(body: Term) -> list[Unknown]:
     return [each for each in found if isinstance(each, Unknown)]
 
 
-def written_forms(causes: Causes, root: ModuleInstance) -> dict[str, str]:
+def written_forms(causes: Causes, root: ModuleInstance) -> TextMap:
     """Map each node to a text that changes with all that is written for it."""
-    found: dict[str, str] = {}
+    found: TextMap = {}
     for prefix, scope in causes.scopes.items():
         call = scope.call.body if scope.call else {}
         around = [found.get(f"{scope.parent.prefix}(call)") if scope.parent else "",
-                  [*map(call.get, (*CALL_SETTINGS, "source", "version"))]]
+                  list(map(call.get, (*CALL_SETTINGS, "source", "version")))]
         found[f"{prefix}(call)"] = shared = digest(ascii(around).encode())
         for address, block in scope.config.blocks.items():
-            given: Value = call.get(address.removeprefix("var."), ())
+            given = call.get(address.removeprefix("var."), ())
             if block.kind == "variable" and not scope.call:
                 given = value_symbol(root.value_of(block))
             elif block.kind in RESOURCES:  # a provider without references is no node of the graph
@@ -15365,7 +15378,7 @@ class Forecast:
         self.tool = tool
         self.moves = indexed_moves(new)
         self.broken: list[Origin] = []  # the data files that cannot be decoded
-        self.old, self.new = roots = [*map(ForecastInstance, (old, new), inputs)]
+        self.old, self.new = roots = list(map(ForecastInstance, (old, new), inputs))
         self.new.work.steps += self.old.work.steps
         self.old.work = self.new.work
         self.old.forecast = self
@@ -15396,14 +15409,14 @@ class Forecast:
         self.switched_off -= {start.block for start in self.objects}
         self.imports = {read_address(str(each.body.get("to"))) for each in new.of_kind("import")}
 
-    def kept(self, start: Address) -> Optional[Address]:
+    def kept(self, start: Address) -> Address | None:
         """Return where the new configuration may still have an old object, or None."""
         end = self.moved[start]
         implied = self.tool.moves_by_itself if end.part(-1) == start.part(-1) else ()
         return kept_as(self.new, end, implied)
 
     @cached_for_one_command
-    def former(self, address: Address) -> Optional[Term]:
+    def former(self, address: Address) -> Term | None:
         """Return the body of the old object that will have an address, or None."""
         return next((self.objects[start]
                      for start in self.arrivals.get(without_first_index(address), ())
@@ -15425,7 +15438,7 @@ class Forecast:
                  for node in sorted(self.affected.intersection(nodes)) if is_resource(node))
         return max((each for each in found if isinstance(each, int)), default=SAME)
 
-    def decided(self, address: Address) -> Optional[Planned]:
+    def decided(self, address: Address) -> Planned | None:
         """Compute what ``change`` returns. None means that nothing happens."""
         body = term_of(self.new, address)
         former = self.former(address)
@@ -15471,7 +15484,7 @@ class Forecast:
             action="delete, create", forced=tuple(sorted(forced - {"replace_triggered_by"})),
             reason="replace_by_triggers" if "replace_triggered_by" in forced else "")
 
-    def delayed_read(self, name: str, body: Term, doubt: str) -> Optional[Planned]:
+    def delayed_read(self, name: str, body: Term, doubt: str) -> Planned | None:
         """Return the step that reads a data source, if that has to wait for a change."""
         if is_late(arguments_of(body)):
             return Planned(name, "read", doubt=doubt)
@@ -15501,8 +15514,8 @@ class Forecast:
                 yield Difference(REPLACES if level == DIFFERS else MAY_REPLACE,
                                  ("replace_triggered_by",), None, tree.text)
 
-    def with_attributes(self, change: Planned, former: Optional[Term],
-                        body: Optional[Term]) -> Planned:
+    def with_attributes(self, change: Planned, former: Term | None,
+                        body: Term | None) -> Planned:
         """Return a change with the old and the new attributes, in the form that a real plan has."""
         address = read_address(change.address)
         names = self.asked.get(address, set())
@@ -15560,7 +15573,7 @@ class Forecast:
                   if body.block.kind in ("resource", "module") or block in self.affected}
         changes = {}
         drift = []
-        for (address, body), change in zip(bodies.items(), [*map(self.change, bodies)]):
+        for (address, body), change in zip(bodies.items(), list(map(self.change, bodies))):
             is_read = body.block.kind == "data" and change.action == "no-op"
             if address.block in self.affected or address in self.asked:
                 change = self.with_attributes(
@@ -15570,7 +15583,7 @@ class Forecast:
             elif change.before != change.after:
                 drift.append(change._replace(action="read"))
         changes.update((each.address, each) for each in self.removals())
-        return with_state_from_files(RealPlan([*changes.values()], {}, {}, [], [], drift=drift,
+        return with_state_from_files(RealPlan(list(changes.values()), {}, {}, [], [], drift=drift,
                                               tool=self.tool), self.graphs, True)
 
 
@@ -15613,7 +15626,7 @@ def with_state_from_files(plan: RealPlan, graphs: Sequence[tuple[Deps, Causes]],
     return plan._replace(objects=objects, is_stateless=True)
 
 
-def completed_text(plan: RealPlan, config: Config, old: Optional[Config]) -> RealPlan:
+def completed_text(plan: RealPlan, config: Config, old: Config | None) -> RealPlan:
     """Add to the text of a plan what it leaves out: the objects that stay, and their state."""
     listed = {each.address for each in plan.changes}
     rest = {NOT_SHOWN: True}
@@ -15622,7 +15635,7 @@ def completed_text(plan: RealPlan, config: Config, old: Optional[Config]) -> Rea
         for found in instances_of(root_instance(config)).values() if isinstance(found, list)
         for address in found for known in [plan.objects.get(address, Recorded()).attributes]
         if address not in listed and is_resource(address) and not is_data(address)]
-    graphs = [shared_graph(each) for each in (old or config, config)]
+    graphs = list(map(shared_graph, (old or config, config)))
     lacking = [each.address for each in plan.changes
                if each.action not in ("delete", "forget") and each.block not in graphs[1][0]]
     if lacking:
@@ -15641,7 +15654,7 @@ def as_planned(value: Value) -> Value:
         return dict(zip(value, map(as_planned, value.values())))
     if isinstance(value, Unknown):
         return LATER if is_late(value) or operation_of(value) == "new" else comparable_text(value)
-    return [*map(as_planned, value)] if isinstance(value, list) else value
+    return list(map(as_planned, value)) if isinstance(value, list) else value
 
 
 # --- hidden dependencies --------------------------------------------------------------
@@ -15942,7 +15955,7 @@ class Found(NamedTuple):
         """Return an argument as a string, with locals and variables replaced by their values."""
         return comparable_text(self.value(self.block.body.get(argument)))
 
-    def texts_in_instances(self, argument: str) -> list[str]:
+    def texts_in_instances(self, argument: str) -> Words:
         """Return the ``text`` of an argument in each instance, if the instances are known."""
         module = typical_instance(self.scope)
         return [comparable_text(module.known_argument(self.block, (argument,), key))
@@ -16025,7 +16038,7 @@ class Survey:
             scope = causes.scopes[home and f"{home}."]
             call = scope.config.blocks[name]
             self.found[node] = Found(scope, call, made_by(str(call.body.get("source"))))
-        self.texts = functools.cache(self.texts_of)
+        self.texts = cache(self.texts_of)
 
     @cached_property
     def possible(self) -> Instances:
@@ -16073,7 +16086,7 @@ def row_of_840435a(row: Hidden) -> Hidden:
     The name of an argument is told from a type by its first word, which is no provider's name.
     """
     provider = re.split(r"[\W_]", row.needed)[0]
-    each: Value = row.needed_says
+    each = row.needed_says
     if isinstance(each, bool) or is_name(row.also) and not row.also.startswith(provider):
         return row._replace(
             also="", only_with=row.also, waiter_says="", needed_says=row.waiter_says or row.about,
@@ -16159,7 +16172,7 @@ def lines_said(pending: list[tuple[str, Term]]) -> dict[str, None]:
     return lines
 
 
-def own_name(found: Found) -> tuple[str, str]:
+def own_name(found: Found) -> TextPair:
     """Return a resource's cloud name and the argument that sets it, such as ("logs", "bucket")."""
     metadata = settings_of(found.block.body, "metadata")
     if metadata:
@@ -16175,7 +16188,7 @@ def by_name(survey: Survey) -> Iterator[Missing]:
     For example, role = "web" names the aws_iam_role that is called "web". The argument must be
     named after the type, like role or role_name. Names that two blocks share are skipped.
     """
-    named: dict[tuple[str, str], dict[Spot, list[tuple[str, str]]]] = {}
+    named: dict[TextPair, dict[Spot, TextPairs]] = {}
     for node, found in survey.found.items():
         kind = found.kind
         in_cluster = kind.startswith(("kubernetes_", "k8s_"))
@@ -16184,7 +16197,7 @@ def by_name(survey: Survey) -> Iterator[Missing]:
         words = kind.split("_")
         (name, attribute) = own_name(found)
         names = {name, *found.texts_in_instances(attribute)} - {""}
-        for first, each in itertools.product(range(1, len(words)), names):
+        for first, each in product(range(1, len(words)), names):
             named.setdefault(("_".join(words[first:]), each), {}).setdefault(
                 found.block.spot, []).append((node, attribute))
     known_ends = {end for end, _ in named}
@@ -16210,7 +16223,7 @@ def can_mean(waiter: Found, end: str, other: Found) -> bool:
             and not f"_{waiter.kind}".endswith(f"_{end}"))
 
 
-def names_used(found: Found, ends: set[str]) -> Iterator[tuple[str, str, tuple[str, str, str]]]:
+def names_used(found: Found, ends: WordSet) -> Iterator[tuple[str, str, tuple[str, str, str]]]:
     """Yield (argument, its text, what ``named_in`` finds) for each name that a block spells out.
 
     The argument is "" if the name is only a part of it, so that no reference can replace it.
@@ -16306,7 +16319,7 @@ def needs_api(name: str, api: str) -> bool:
     """Return whether a resource type or service agent, such as "pubsub_topic", needs ``api``."""
     words = re.sub("[_-]", "", name)
     named = [APIS[start] for start in APIS if words.startswith(start)]
-    return api in (named or itertools.accumulate(re.findall("[a-z]+", name)))
+    return api in (named or accumulate(re.findall("[a-z]+", name)))
 
 
 def apis_switched_on(survey: Survey) -> dict[str, NodeSet]:
@@ -16321,7 +16334,7 @@ def apis_switched_on(survey: Survey) -> dict[str, NodeSet]:
             found.setdefault(api, set()).add(node)
     # If a data source uses an API without waiting for it, the API must already be enabled.
     for kind, nodes in survey.types.items() if found else ():
-        for api in [*found] if kind.startswith("data.google_") else ():
+        for api in list(found) if kind.startswith("data.google_") else ():
             if needs_api(kind[len("data.google_"):], api) and any(
                     found[api].isdisjoint(reachable(survey.deps, node)) for node in nodes):
                 del found[api]
@@ -16406,7 +16419,7 @@ def conditions_behind(value: Unknown, holds: bool) -> frozenset[Condition]:
 
 def contradictory(found: Collection[Condition]) -> bool:
     """Return whether conditions contradict each other, such as var.a == 1 and var.a == 2."""
-    values: dict[str, str] = {}
+    values: TextMap = {}
     for subject, value, is_equal in found:
         if (subject, value, not is_equal) in found:
             return True
@@ -16419,7 +16432,7 @@ def contradictory(found: Collection[Condition]) -> bool:
 def existence(found: Found) -> frozenset[Condition]:
     """Return the conditions under which a resource exists, whatever the root variables are."""
     result: frozenset[Condition] = frozenset()
-    block: Optional[Block] = found.block
+    block: Block | None = found.block
     for module in typical_instance(found.scope, is_open=True).outwards():
         if block and repetition_of(block):
             result |= conditions_for(module.known_argument(block, repetition_of(block)), True)
@@ -16474,7 +16487,7 @@ class Gap(NamedTuple):
     level: str = "warning"
 
 
-def gaps(survey: Survey, waiters: Optional[Collection[str]] = None) -> list[Gap]:
+def gaps(survey: Survey, waiters: Collection[str] | None = None) -> list[Gap]:
     """Return the dependencies that the configuration needs but does not declare.
 
     The RULES propose pairs, mostly from the table HIDDEN. We drop those that are already ordered,
@@ -16498,7 +16511,7 @@ def gaps(survey: Survey, waiters: Optional[Collection[str]] = None) -> list[Gap]
     for gap in possible:
         target = gap.pair.waiter, survey.found[gap.pair.needed].block.spot
         nearest[target] = max(len(gap.waiter.scope.prefix), nearest.get(target, 0))
-    found: dict[tuple[Spot, Spot], Gap] = {}  # keyed by source position to avoid duplicates
+    found = {}  # keyed by source position to avoid duplicates
     for gap in possible:
         row = gap.pair.row
         place = (gap.waiter.block.spot, gap.needed.block.spot)
@@ -16545,8 +16558,8 @@ def with_head_starts(survey: Survey, found: list[Gap]) -> list[Gap]:
 
 def without_implied(found: list[Gap], order: Order) -> list[Gap]:
     """Mark each gap that closes by itself once another one is mended."""
-    waiters: dict[str, int] = {}  # who is told to wait for a node, as a bitmask
-    covered: dict[str, int] = {}  # what a node will wait for through its new dependencies
+    waiters: Counts = {}  # who is told to wait for a node, as a bitmask
+    covered: Counts = {}  # what a node will wait for through its new dependencies
     for pair in (gap.pair for gap in found if gap.level == "warning"):
         if not (order.waits(pair.waiter, pair.waiter) or order.waits(pair.needed, pair.needed)):
             waiters[pair.needed] = waiters.get(pair.needed, 0) | order.bits[pair.waiter]
@@ -16617,10 +16630,10 @@ def seen_from(survey: Survey, node: str, other: str) -> Found:
 
 def depends_on(block: Block, needs: Iterable[str]) -> str:
     """Return the whole depends_on line of a block, with ``needs`` added."""
-    now = [*map(bare_text, block.body.get("depends_on") or ())]
+    now = list(map(bare_text, block.body.get("depends_on") or ()))
     names = dict.fromkeys([*now, *needs])
     if block.spot.file.endswith(".json"):
-        return f'"depends_on": {json.dumps([*names], ensure_ascii=False)}'
+        return f'"depends_on": {json.dumps(list(names), ensure_ascii=False)}'
     return f"depends_on = [{', '.join(names)}]"
 
 
@@ -16671,7 +16684,7 @@ def refused_moves(survey: Survey) -> Iterator[Located]:
     spots = {}
     moves = moves_in(survey.root.config)
     for move, block in moves.items():
-        for one, other in itertools.product(move.old.inwards()[:-1], move.new.inwards()[:-1]):
+        for one, other in product(move.old.inwards()[:-1], move.new.inwards()[:-1]):
             for ends in ((one, other), (one.with_key(None), other.with_key(None))):
                 if {Move(move.home, *ends), Move(move.home, *ends[::-1])} & moves.keys():
                     yield block.spot, Finding(
@@ -16726,10 +16739,10 @@ def written_twice(survey: Survey) -> Iterator[Located]:
 
 def delayed_reads(survey: Survey) -> Iterator[Located]:
     """Report each depends_on that can delay reading a data source. Skip unused data sources."""
-    needed_by = functools.cache(lambda: invert(contract(survey.deps, survey.uses)))
+    needed_by = cache(lambda: invert(contract(survey.deps, survey.uses)))
     for prefix, scope in survey.causes.scopes.items():
         for block in scope.config.of_kind("data", "module"):
-            needs = [*map(bare_text, block.body.get("depends_on") or ())]
+            needs = list(map(bare_text, block.body.get("depends_on") or ()))
             node = prefix + block.address
             late = [name for name, found in survey.found.items() if needs
                     and found.block.kind == "data" and f"{name}.".startswith(f"{node}.")
@@ -16867,7 +16880,7 @@ class IgnoreComment(NamedTuple):
     file: str
     line: int
     text: str
-    block: tuple[str, str] = ("", "")
+    block: TextPair = ("", "")
 
 
 def ignored_lines(config: Config) -> dict[tuple[str, int], IgnoreComment]:
@@ -16906,7 +16919,7 @@ def reading_errors(config: Config) -> Diagnostics:
 
 
 def review_config(config: Config, losses: Sequence[Located] = (),
-                  old: Optional[Config] = None) -> Reviewed:
+                  old: Config | None = None) -> Reviewed:
     """Run the checks in LOOKS, and return the findings that no minigraph:ignore silences.
 
     A loop is an error. A missing dependency is usually a warning, and ``gaps`` decides what counts
@@ -16985,7 +16998,7 @@ def from_outside(item: Diagnostic, directory: str) -> Diagnostic:
 def alike(findings: Iterable[Finding]) -> list[Findings]:
     """Group findings that have the same fix or the same cause, so they can be shown together."""
     blocks = grouped(findings, operator.attrgetter("file", "line", "level", "address", "fix"))
-    groups: dict[tuple[str, ...], Findings] = {}
+    groups: dict[Names, Findings] = {}
     for (file, _, level, address, _), found in blocks.items():
         lacks = [f"{item.needs} {item.message.partition('. ')[2]}" for item in found]
         own = "" if found[0].rule == "hidden-dependency" else address
@@ -17011,7 +17024,7 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
     order = sorted(findings.values(),
                    key=lambda item: (LEVELS.index(item.level), item.file, item.line, item))
     return Reviewed(order, sum(each.checked for each in modules.values()),
-                    [*dict.fromkeys(problems)], sum(each.missing for each in modules.values()),
+                    list(dict.fromkeys(problems)), sum(each.missing for each in modules.values()),
                     sum(each.data_sources for each in modules.values()))
 
 
@@ -17027,7 +17040,7 @@ class UnitFile(Evaluator):
     """Evaluates a file of Terragrunt: a unit's own, one that it includes, or one that it reads."""
 
     def __init__(self, path: str, unit: "Unit", directory: str,
-                 body: Optional[Body] = None) -> None:
+                 body: Body | None = None) -> None:
         super().__init__(work=unit.work)
         self.path = path
         self.unit = unit
@@ -17116,7 +17129,7 @@ class UnitFile(Evaluator):
     def other_file(self, name: str, *default: Value) -> Value:
         """Return the result of read_terragrunt_config()."""
         path = path_in(self.directory, name)
-        path = os.path.join(path, UNIT) if self.unit.disk.is_directory(path) else path
+        path = join(path, UNIT) if self.unit.disk.is_directory(path) else path
         if not self.unit.disk.exists(self.unit.readable.path(path)):
             return default[0]
         if path not in self.unit.read:
@@ -17173,7 +17186,7 @@ class Unit:
         self.readable = Files(directory, top or outermost_settings(directory), disk)
         self.top = self.readable.top
         self.asked = self.readable.asked
-        beside = os.path.join(directory, "terragrunt.values.hcl")
+        beside = join(directory, "terragrunt.values.hcl")
         if values is None and self.disk.is_file(beside):
             values = constant_value(read_settings(self.disk, beside).body)
             self.asked.add(beside)
@@ -17181,7 +17194,7 @@ class Unit:
         self.included: dict[str, UnitFile] = {}  # by label
         self.deep: set[UnitFile] = set()  # the includes with merge_strategy = "deep"
         self.read: dict[str, UnitFile] = {}  # by path
-        self.unset: set[str] = set()  # the variables of the environment that it asks for in vain
+        self.unset: WordSet = set()  # the variables of the environment that it asks for in vain
         self.unread: list[Cause] = []  # the places that name a file which we cannot read
         self.own = UnitFile(path, self, directory)
         self.files = [self.own]
@@ -17271,14 +17284,14 @@ class Unit:
         return unmarked(self.own.value(self.own.body.get("skip")))
 
     @cached_property
-    def generated(self) -> dict[str, Optional[str]]:
+    def generated(self) -> dict[str, str | None]:
         """The files that ``generate`` blocks write, with None for those that we cannot compute."""
-        found: dict[str, Optional[str]] = {}
+        found = {}
         for label, ((file, block), *_) in self.labelled("generate").items():
             settings = as_map(file.value(block.body))
             name = settings["path"] if isinstance(settings.get("path"), str) else f"{label}.tf"
             is_kept = settings.get("if_exists") == "skip" and (
-                self.disk.exists(os.path.join(self.module, name)))
+                self.disk.exists(join(self.module, name)))
             if re.search(rf"({CONFIG_FILE}|\.tfvars(\.json)?)\Z", name) and not is_kept and (
                     settings.get("disable") is not True and "/" not in name.removeprefix("./")):
                 found[name.removeprefix("./")] = generated_text(name, settings.get("contents"))
@@ -17327,12 +17340,12 @@ class Unit:
             if not isinstance(table, dict):
                 inputs.give_up(f"may be among the inputs in {name} that only Terragrunt knows")
             for key, item in as_map(table).items():
-                if self.deep and key in inputs.variables and isinstance(item, (list, dict)):
+                if self.deep and key in inputs.variables and isinstance(item, COLLECTIONS):
                     item = unknown_because(f"var.{key}", "Terragrunt merges from two files")
                 block = Block(name, "file", as_map(written), spot)
                 inputs.variables[key] = Given(item, name, True, block)
 
-    def variable_options(self) -> Optional[list[tuple[str, str]]]:
+    def variable_options(self) -> TextPairs | None:
         """Return the files of variables in ``extra_arguments``, or None if it sets more."""
         found = []
         blocks = {block.labels: as_map(file.value(block.body)) for file in reversed(self.files)
@@ -17376,7 +17389,7 @@ def written_text(written: Value) -> str:
     return without_credentials(" ".join(written.split())) if isinstance(written, str) else "..."
 
 
-def generated_text(name: str, contents: Value) -> Optional[str]:
+def generated_text(name: str, contents: Value) -> str | None:
     """Return a generated file, or None. An unknown piece in a string stays an unknown value."""
     text = re.sub(SYMBOL, "${uuid()}", comparable_text(contents))
     is_plain = not (contents is None or isinstance(contents, Sensitive) or ".tfvars" in name)
@@ -17391,7 +17404,7 @@ def has_valid_syntax(text: str, name: str) -> bool:
     return False
 
 
-def units_made(stack: Unit, above: tuple[str, ...] = ()) -> Iterator[Unit]:
+def units_made(stack: Unit, above: Names = ()) -> Iterator[Unit]:
     """Yield the units that a terragrunt.stack.hcl generates. ``stack`` evaluates that file."""
     file = stack.own
     made = []
@@ -17406,7 +17419,7 @@ def units_made(stack: Unit, above: tuple[str, ...] = ()) -> Iterator[Unit]:
         name = UNIT if kind == "unit" else UNITS
         source = file.value(body.get("source"))
         own = path_in(dirname(file.path), str(source), name)
-        own = own if stack.disk.is_file(own) else os.path.join(place, name)  # it may be generated
+        own = own if stack.disk.is_file(own) else join(place, name)  # it may be generated
         unit = Unit(stack.disk, place, stack.top, own, file.value(body.get("values")))
         unit.asked |= stack.asked
         unit.read.update(stack.read, **{file.path: file})
@@ -17493,7 +17506,7 @@ def commit_of(directory: str, revision: str) -> str:
                          + (wanted and f" To fetch a branch, run:\n  git fetch origin{wanted}"))
 
 
-def git_names(directory: str, index: str, command: str, *words: str) -> list[str]:
+def git_names(directory: str, index: str, command: str, *words: str) -> Words:
     """Return the entries that a git command lists with the option -z."""
     return git(directory, command, "-z", *words, index=index).split("\0")[:-1]
 
@@ -17518,7 +17531,7 @@ class GitDisk(Disk):
         self.entries: dict[str, GitEntry] = {}  # what differs from the work tree, by its path
         self.folders: Deps = {}  # the names that these entries put into each directory
         self.readers: dict[str, Any] = {}  # one running "git cat-file" for each repository
-        self.places: dict[str, str] = {}  # what ``real`` has found
+        self.places: TextMap = {}  # what ``real`` has found
         self.add_entries(top, version)
         for path, entry in self.entries.items():
             while entry.mode != ABSENT and path != top:
@@ -17537,7 +17550,7 @@ class GitDisk(Disk):
                 mode, checksum, _, name = re.split("[ \t]", name, maxsplit=3)
             if not version or tag == "?" and version != WORK_TREE:
                 found[name] = GitEntry()
-            elif tag == "S" and not os.path.lexists(os.path.join(top, name)):  # a sparse checkout
+            elif tag == "S" and not os.path.lexists(join(top, name)):  # a sparse checkout
                 found[name] = GitEntry(mode, checksum, top)
         words = [] if version in ("", WORK_TREE) else git_names(
             top, index, "diff", "--raw", "--no-abbrev", "--no-renames", "--ignore-submodules=none",
@@ -17547,7 +17560,7 @@ class GitDisk(Disk):
             found[name] = GitEntry() if mode == ABSENT else GitEntry(mode, checksum, top)
         for name, entry in found.items():
             path = path_in(top, name)
-            if entry.mode == SUBMODULE and os.path.exists(os.path.join(path, ".git")):
+            if entry.mode == SUBMODULE and exists(join(path, ".git")):
                 with suppress(MinigraphError):  # a shallow submodule lacks the commit
                     self.add_entries(path, entry.checksum)
                     continue
@@ -17571,7 +17584,7 @@ class GitDisk(Disk):
         name = "-" if mode == LINK else relpath(path, repository).replace("\n", "?")
         reader.stdin.write(os.fsencode(f"{checksum} {name}\n{end} -\n"))
         reader.stdin.flush()
-        lines: list[bytes] = []
+        lines = []
         for line in reader.stdout:
             if line.startswith(end.encode()):
                 break
@@ -17604,7 +17617,7 @@ class GitDisk(Disk):
             if self.is_link(place):
                 target = self.content(place) if self.mode(place) else os.readlink(place)
                 self.places[path] = self.real(
-                    os.path.join(dirname(place), os.fsdecode(target)))
+                    join(dirname(place), os.fsdecode(target)))
         return self.places[path]
 
     def is_file(self, path: str) -> bool:
@@ -17631,7 +17644,7 @@ class GitDisk(Disk):
         found = {} if self.mode(place) else super().listing(place)
         return {**{name: found[name] for name in found
                    if place + os.sep + name not in self.entries},
-                **{name: self.is_directory(os.path.join(place, name))
+                **{name: self.is_directory(join(place, name))
                    for name in self.folders.get(place, ())}}
 
 
@@ -17732,7 +17745,7 @@ def states_read(module: ModuleInstance, block: Block, directory: str) -> Iterato
     instances = module.instances(block)
     rounds = [module.bound_in(block, key) for key in module.keys_of(block)]
     if operation_of(instances) == "?" and "for_each" in block.body and all(
-            isinstance(each, (dict, list)) for each in instances.recipe[2:]):
+            isinstance(each, COLLECTIONS) for each in instances.recipe[2:]):
         rounds = [{"each": {"key": key if isinstance(key, str) else item, "value": item}}
                   for each in instances.recipe[2:] for key, item in pairs_of(each)]
     for bound in rounds:
@@ -17786,9 +17799,9 @@ class Snapshot:
         """The highest directory that Terragrunt's files may read from."""
         return Files(self.top, outermost_settings(self.top)).top
 
-    def unit_in(self, place: str) -> Optional[Unit]:
+    def unit_in(self, place: str) -> Unit | None:
         """Return the unit whose directory this is, or None."""
-        for path in (os.path.join(place, name) for name in (f"{UNIT}.json", UNIT)):
+        for path in (join(place, name) for name in (f"{UNIT}.json", UNIT)):
             if place not in self.units and ".terragrunt-cache" not in place and (
                     self.disk.is_file(path)):
                 self.units[place] = Unit(self.disk, place, self.repository, path)
@@ -17820,7 +17833,7 @@ class Snapshot:
         return not self.is_stack and bool(self.stacks.keys() - {self.top})
 
     @cached_property
-    def stacks(self) -> dict[str, str]:
+    def stacks(self) -> TextMap:
         """Maps the directory of each stack to that of its module, or to "" if that is not here."""
         makers = []
         plain = []
@@ -17836,22 +17849,22 @@ class Snapshot:
                 self.samples.append(self.name(place))
             around = place if is_module or unit else dirname(place)
             self.settings.setdefault(around, []).extend(
-                os.path.join(place, name) for name in names if VARIABLE_FILE.fullmatch(name))
+                join(place, name) for name in names if VARIABLE_FILE.fullmatch(name))
             if UNITS in names:
-                makers.append(Unit(self.disk, place, self.repository, os.path.join(place, UNITS)))
+                makers.append(Unit(self.disk, place, self.repository, join(place, UNITS)))
         found = self.applied(plain, self.add_made(makers))
         if self.is_stack or not found and self.has_files(self.top):
             found.setdefault(self.top, self.top)
         for option, text in self.options:
             if option == "var-file" and found and not any(
-                    self.has_variables(os.path.join(place, text)) for place in (self.top, *found)):
+                    self.has_variables(join(place, text)) for place in (self.top, *found)):
                 raise ConfigError("Invalid file of variables",
                                   f"{text} is not here or in any stack.")
         return found
 
     def has_variables(self, path: str) -> bool:
         """Return whether a -var-file is there. One that git does not have may still be chosen."""
-        return self.disk.exists(path) or os.path.exists(path)
+        return self.disk.exists(path) or exists(path)
 
     def shown(self, path: str) -> str:
         """Return a path as it is reached from where the command runs."""
@@ -17859,7 +17872,7 @@ class Snapshot:
 
     def add_made(self, makers: list[Unit]) -> FileSet:
         """Add the units of stack files. Return the directories that only serve as templates."""
-        made = {maker: [*itertools.islice(units_made(maker), MAX_MADE_UNITS + 1)]
+        made = {maker: list(islice(units_made(maker), MAX_MADE_UNITS + 1))
                 for maker in makers}
         used = {path for maker, units in made.items() for unit in units for path in unit.read
                 if path != maker.own.path}
@@ -17910,7 +17923,7 @@ class Snapshot:
         """The inputs with which the source of a module is computed: defaults only."""
         return Inputs(self.top, "", self.disk)
 
-    def applied(self, plain: FileNames, patterns: FileSet) -> dict[str, str]:
+    def applied(self, plain: FileNames, patterns: FileSet) -> TextMap:
         """Find the stacks: Terragrunt units, modules with a backend, and modules nobody calls."""
         parents = set()  # the directories whose terragrunt.hcl is only there to be included
         for place, unit in self.units.items():
@@ -17953,17 +17966,17 @@ class Snapshot:
                 declare_files(whole, {name: text}, self.name(stack) if is_cited else GENERATED)
         return whole
 
-    def options_for(self, stack: str) -> list[tuple[str, str]]:
+    def options_for(self, stack: str) -> TextPairs:
         """Return -var and -var-file for a stack. A file may be in each stack, or above them."""
         options = []
         for option, text in self.options:
-            if option == "var-file" and not self.has_variables(os.path.join(stack, text)):
-                text = os.path.join(self.top, text)
+            if option == "var-file" and not self.has_variables(join(stack, text)):
+                text = join(self.top, text)
             if option == "var" or self.has_variables(text) or not os.path.isabs(text):
                 options.append((option, text))
         return options
 
-    def load(self, stack: str, var_file: str = "", newer: Optional[Config] = None) -> Config:
+    def load(self, stack: str, var_file: str = "", newer: Config | None = None) -> Config:
         """Return a stack with its inputs. ``newer`` is the revision of it on which init has run."""
         options = self.options_for(stack)
         if var_file:
@@ -18029,7 +18042,7 @@ class Snapshot:
         own = backend_from(block.labels[0], settings, home)
         endings = ".tfbackend", ".hcl", ".conf", ".config", ".tfvars"
         names = variable_files(self.disk, stack, endings) if WILDCARD in own.state else []
-        files = [read_settings(self.disk, os.path.join(stack, name)).body for name in names
+        files = [read_settings(self.disk, join(stack, name)).body for name in names
                  if "backend" in name or not name.endswith(".tfvars")]
         found = [backend_from(block.labels[0], {**settings, **body}, home) for body in files]
         return [each for each in found if each != own] or [own]
@@ -18063,7 +18076,7 @@ class Snapshot:
         found = {name: backend.state for name, backend in self.backends if backend.keeps(state)}
         if len(found) == 1 or len(set(found.values())) == 1 and (
                 WILDCARD not in "".join(next(iter(found.values())))):
-            return "", [*found], []
+            return "", list(found), []
         found = found or {name: backend.state for name, backend in self.backends
                           if backend.may_keep(state) and name != node}
         wanted = telling_words(state[-1])
@@ -18072,8 +18085,8 @@ class Snapshot:
         fitting = fitting or [name for name in found
                               if wanted and telling_words(basename(name)) == wanted]
         if len(fitting) == 1:
-            return LIKELY, fitting, [*found]
-        return UNDETERMINED if found else ELSEWHERE, [], [*found]
+            return LIKELY, fitting, list(found)
+        return UNDETERMINED if found else ELSEWHERE, [], list(found)
 
     def targets(self, node: str, need: Need) -> tuple[str, Nodes, Nodes]:
         """Return (why it is not sure, the stacks that a dependency names, those that it might)."""
@@ -18085,14 +18098,14 @@ class Snapshot:
             return UNDETERMINED, [], [self.name(stack) for stack in self.stacks
                                       if stack.endswith(end) or end.endswith(".hcl")]
         found = [target] if target in self.stacks else [
-            stack for stack in self.stacks if is_inside(stack, os.path.join(target, GENERATED))
+            stack for stack in self.stacks if is_inside(stack, join(target, GENERATED))
             or stack == realpath(target)]
         if not found and need.is_sure and need.cause.spot and not any(
-                self.disk.exists(os.path.join(target, name)) for name in (UNIT, UNITS)):
+                self.disk.exists(join(target, name)) for name in (UNIT, UNITS)):
             self.files.problems.append(Diagnostic(
                 "Dependency not found", f"{node} depends on {need.cause.text}, but there is no"
                 f" {UNIT} there. Correct the path.", need.cause.spot, severity="warning"))
-        return "" if found else DANGLING, [*map(self.name, found)], []
+        return "" if found else DANGLING, list(map(self.name, found)), []
 
     def repeated(self) -> Nodes:
         """Return the stacks that use terraform.workspace or have more than one .tfvars file."""
@@ -18103,12 +18116,12 @@ class Snapshot:
                       or len(self.settings.get(stack, ())) > 1)
 
 
-def telling_words(name: str) -> set[str]:
+def telling_words(name: str) -> WordSet:
     """Return the words in the name of a state that can tell one stack from another."""
     return set(re.findall(r"[^\W_]+", name)) - {"terraform", "tfstate", "state", "env"}
 
 
-def stacks_below(directory: str, options: VariableOptions = ()) -> Optional[StackOrder]:
+def stacks_below(directory: str, options: VariableOptions = ()) -> StackOrder | None:
     """Order the stacks under a directory. Return None if it has none or is itself a stack."""
     snapshot = Snapshot(directory, options)
     return stack_order(snapshot) if snapshot.is_above else None
@@ -18158,8 +18171,8 @@ def problems_between(order: StackOrder, known: AbstractSet[Edge] = frozenset()) 
         if item.spot and ".hcl" in item.spot.file]
 
 
-def load_stack(directory: str, options: VariableOptions = (), unit: Optional[Unit] = None,
-               disk: Disk = DISK, newer: Optional[Config] = None) -> Config:
+def load_stack(directory: str, options: VariableOptions = (), unit: Unit | None = None,
+               disk: Disk = DISK, newer: Config | None = None) -> Config:
     """Return the configuration in a directory, with its inputs and what ``unit`` adds to it."""
     inputs = unit.inputs(options) if unit else Inputs(directory, "", disk).add_usual(options)
     if newer and isinstance(disk, GitDisk):  # both revisions see the same .terraform
@@ -18170,7 +18183,7 @@ def load_stack(directory: str, options: VariableOptions = (), unit: Optional[Uni
     return config
 
 
-def module_of_unit(directory: str, unit: Optional[Unit]) -> str:
+def module_of_unit(directory: str, unit: Unit | None) -> str:
     """Return the directory of a Terragrunt unit's local source module, or "" if there is none."""
     if unit is None or unit.module in ("", unit.directory):
         return ""
@@ -18207,19 +18220,19 @@ def order_change(old: Config, new: Config) -> OrderChange:
     before = shared_graph(old)
     moves = indexed_moves(new)
     renamed = {node: moved_block(node, moves) for node in before[0] if moves}
-    graphs: list[Deps] = []
-    edges: list[dict[Edge, Use]] = []
+    graphs = []
+    edges = []
     for (deps, causes), names in ((before, renamed), (after, {})):
-        deciding = {node for node in deps if is_resource(node)}.union(causes.missing)
+        deciding = set(filter(is_resource, deps)).union(causes.missing)
         leading = reachable(invert(deps), *deciding) | deciding  # resources and their dependents
         edges.append({(names.get(node, node), names.get(need, need)): causes.uses[node, need]
                       for node, found in deps.items() for need in found & leading
                       if (node, need) in causes.uses})
         graphs.append({names.get(node, node): {names.get(need, need) for need in found}
                        for node, found in deps.items()})
-    both = sorted(node for node in graphs[0].keys() & graphs[1].keys() if is_resource(node))
+    both = sorted(filter(is_resource, graphs[0].keys() & graphs[1].keys()))
     orders = [Order(graph, both) for graph in graphs]
-    waits: list[Deps] = []
+    waits = []
     for one, other in (orders[::-1], orders):
         waits.append({node: {need for need in both if one.waits(node, need)
                              and not other.waits(node, need)}
@@ -18227,7 +18240,7 @@ def order_change(old: Config, new: Config) -> OrderChange:
     came = edges[1].keys() - edges[0].keys()
     gone = edges[0].keys() - edges[1].keys()
     ends = {end for edge in came | gone for end in edge}
-    added, removed = (sorted(node for node in one.keys() - other.keys() - ends if is_resource(node))
+    added, removed = (sorted(filter(is_resource, one.keys() - other.keys() - ends))
                       for one, other in (graphs[::-1], graphs))
     return OrderChange(
         [Told(*edge, cause_text(cause_from(edges[1][edge]), new)) for edge in sorted(came)],
@@ -18321,7 +18334,7 @@ def is_data_file(path: str) -> bool:
                          path)
 
 
-def touched_stacks(tree: Snapshot, changed: Sequence[str]) -> dict[str, list[Touch]]:
+def touched_stacks(tree: Snapshot, changed: Texts) -> dict[str, list[Touch]]:
     """Return the stacks that changed files touch, or may touch. The surest file comes first."""
     homes = {}
     for stack, module in tree.stacks.items():
@@ -18355,7 +18368,7 @@ def touched_stacks(tree: Snapshot, changed: Sequence[str]) -> dict[str, list[Tou
                     for path, around in shared if is_inside(stack, around)]
         touches += [Touch(path, "-var-file names it") for option, text in tree.options_for(stack)
                     if option == "var-file"
-                    and (path := tree.disk.real(os.path.join(stack, text))) in every]
+                    and (path := tree.disk.real(join(stack, text))) in every]
         if touches:
             found[stack] = sorted(touches, key=lambda each: not each.is_sure)
     return found
@@ -18377,7 +18390,7 @@ def module_touches(disk: Disk, place: str, owned: dict[str, FileNames], changed:
             yield Touch(path, reason)
         elif not re.search(rf"{CONFIG_FILE}\Z|/{UNIT}\Z", path):
             yield Touch(path, "it is among the stack's files, so it may be used", False)
-    for path in (os.path.join(place, name) for name in sorted(disk.listing(place))):
+    for path in (join(place, name) for name in sorted(disk.listing(place))):
         if disk.real(path) != path and disk.real(path) in changed:
             yield Touch(disk.real(path), f"{reason}, through a link")
     for around in (place, disk.real(place)):
@@ -18414,9 +18427,9 @@ def read_touches(tree: Snapshot, stack: str, changed: FileSet,
     if modules and (tree.settings.get(stack)
                     or any(each.directory in tree.reading for each in modules)):
         root = ModuleInstance(config, tree.given_inputs(stack))
-        for name in root.inputs.unchosen + [*root.inputs.sources]:
+        for name in root.inputs.unchosen + list(root.inputs.sources):
             patterns.update(paths_named(
-                root, read_settings(tree.disk, os.path.join(stack, name)).body
+                root, read_settings(tree.disk, join(stack, name)).body
                 if ".tfvars" in name else {}, UNBOUND, home))
         for module in root.inwards():
             for block, texts in blocks_with_paths(module.config):
@@ -18424,7 +18437,7 @@ def read_touches(tree: Snapshot, stack: str, changed: FileSet,
                     patterns.update(paths_named(module, texts, module.bound_in(block, key), home))
         patterns |= root.inputs.files.asked & changed
     patterns = {each for each in patterns if not is_inside(stack, each)}  # only the start of a path
-    for path, pattern in itertools.product(others, sorted(patterns)):
+    for path, pattern in product(others, sorted(patterns)):
         if path == pattern:
             yield Touch(path, "an expression reads this file")
         elif may_be_same(pattern, path) or may_be_same(f"{pattern}/{WILDCARD}", path):
@@ -18450,7 +18463,7 @@ def path_nodes(written: str) -> list[tuple[Expression, bool]]:
 
 
 @cached_for_one_command
-def blocks_with_paths(config: Config) -> list[tuple[Block, list[str]]]:
+def blocks_with_paths(config: Config) -> list[tuple[Block, Words]]:
     """Return the blocks of a module that may name a file, each with the arguments that may."""
     return [(block, found) for block in config.blocks.values() if (found := [
         text for name, text in texts_in(block.body) if re.search(r"/|file|path\.", text)
@@ -18499,7 +18512,7 @@ class ToldChange(NamedTuple):
     address: str
     action: str  # "create", "update", "replace" or "delete"
     sure: bool
-    forced_by: tuple[str, ...]
+    forced_by: Names
     cause: str
     stack: str
     var_file: str
@@ -18554,7 +18567,7 @@ class AskedChange(NamedTuple):
 
     plan: RealPlan
     planned: PlannedConfig
-    old: Optional[Config]
+    old: Config | None
 
     @property
     def config(self) -> Config:
@@ -18640,7 +18653,7 @@ class StackPair:
             self.leave_out("", "Its backend has changed, so it may get another state.",
                            'Take the state along with "terraform init -migrate-state".')
         for name in sorted(self.old.inputs.chosen - {"-var", os.devnull}):
-            if not change.old.disk.exists(os.path.join(self.former, name)):
+            if not change.old.disk.exists(join(self.former, name)):
                 self.leave_out(basename(name), "The old revision lacks this file, so its"
                                " present values count for both.")
         return True
@@ -18683,10 +18696,10 @@ class StackPair:
     def add_forecast(self, var_file: str, old: Config, new: Config, is_guess: bool = False) -> None:
         """Make the forecast for one set of inputs. It ``is_guess`` which state they belong to."""
         inputs = new.inputs
-        own = {abspath(os.path.join(inputs.files.directory, name))
+        own = {abspath(join(inputs.files.directory, name))
                for name in (*new.sources, *old.sources)}
         data = self.files - own
-        lock = read_settings(inputs.disk, os.path.join(inputs.directory, ".terraform.lock.hcl"))
+        lock = read_settings(inputs.disk, join(inputs.directory, ".terraform.lock.hcl"))
         tool = tool_of(lock.text)
         forecast = Forecast(old, new, (old.inputs, inputs), tool, bool(data))
         plan = forecast.plan()
@@ -18708,7 +18721,7 @@ class StackPair:
                 each if is_used else each._replace(doubt=MAY_HAPPEN) for each in plan.changes
                 if shown.isdisjoint([(each.block, each.action), (each.address, each.action)])]
         elif not (has_values or backend_block(old) or any(old.of_kind("provider"))
-                  or os.path.exists(os.path.join(self.stack, "terraform.tfstate"))) and any(
+                  or exists(join(self.stack, "terraform.tfstate"))) and any(
                 repetition_of(block) for scope in scopes_in(old)
                 for block in scope.config.blocks.values()):
             # A module's callers choose its values, so the blocks that are off by default count too.
@@ -18783,7 +18796,7 @@ class StackPair:
                 findings = []
                 errors = [each for each in errors if each.place and each.place.source not in (
                     old.sources.get(each.place.file, ""))]
-        errors = [*dict.fromkeys(self.errors + errors)]
+        errors = list(dict.fromkeys(self.errors + errors))
         return result._replace(problems=errors, findings=findings + [
             finding_from(each, "invalid") for each in errors])
 
@@ -18797,7 +18810,7 @@ def blind_spots(forecast: Forecast, plan: RealPlan, lock: Body) -> Iterator[tupl
         if call in new and (node in then.missing) != (call in now.missing):
             yield call, other_version, PLAN_SETTLES
     for start, end in forecast.moved.items():
-        if start.block not in then.missing and is_part(end.block, [*now.missing]):
+        if start.block not in then.missing and is_part(end.block, list(now.missing)):
             yield start.block, "It is moved into a module whose files are not here.", PLAN_SETTLES
     limits = [each.origin for each in forecast.new.work.values.values()
               if operation_of(each) == "limit"]
@@ -18843,8 +18856,8 @@ class Comparison:
         self.changed = self.differing_files()
         self.touches = touched_stacks(new, self.changed) if self.changed else {}
         self.removed: FileNames = []
-        settings = [path for path in self.changed if SETTINGS_FILES.search(path)]
-        places = {dirname(path) for path in settings}
+        settings = list(filter(SETTINGS_FILES.search, self.changed))
+        places = set(map(dirname, settings))
         self.models = self.moved_directories(places)
         # Finding all the old stacks takes time, and they can differ only in these cases.
         if any(path.endswith(UNITS) for path in settings) or any(
@@ -18875,13 +18888,13 @@ class Comparison:
         for top in (old.top, new.top):
             for place, below, files in DISK.walk(top):
                 below[:] = [name for name in below if name not in TOOL_FOLDERS]
-                names |= {relpath(os.path.join(place, name), top) for name in files}
+                names |= {relpath(join(place, name), top) for name in files}
         same = filecmp.cmpfiles(old.top, new.top, names, shallow=False)[0]
-        return [os.path.join(new.top, name) for name in sorted(names.difference(same))]
+        return [join(new.top, name) for name in sorted(names.difference(same))]
 
-    def moved_directories(self, places: FileSet) -> dict[str, str]:
+    def moved_directories(self, places: FileSet) -> TextMap:
         """Map each new directory to one that is gone and had most of the same words."""
-        def words(side: Snapshot, place: str) -> set[str]:
+        def words(side: Snapshot, place: str) -> WordSet:
             texts = read_directory(side.disk, place, Config({}), "").values()
             unit = side.unit_in(place)
             return set(" ".join([*texts, unit.own.settings.text if unit else ""]).split())
@@ -18981,7 +18994,7 @@ class Comparison:
             if not names.isdisjoint(re.findall(r'[/"]([^/"\s]+)"', text)):
                 found.append(NotCompared(".", new.name(place), "It names a file that has changed,"
                                          " but it is not a stack from here.", "Ask there."))
-        return [*dict.fromkeys(found)]
+        return list(dict.fromkeys(found))
 
     @cached_property
     def order(self) -> StackOrder:
@@ -19049,12 +19062,12 @@ class Mark(NamedTuple):
 
     kind: str  # the type of event: "still", "error" or a value of SIGNS, such as "start"
     number: int  # its index among all marks of the log
-    stamp: Optional[float]  # the time of day in the line, in seconds
+    stamp: float | None  # the time of day in the line, in seconds
     around: str  # the text before and after the event on its log line
     text: str = ""  # the rest of the line after a phrase such as "Error: " or "Apply complete!"
     address: str = ""
     action: str = ""
-    seconds: Optional[float] = None  # how long the step had run by then, if the log says so
+    seconds: float | None = None  # how long the step had run by then, if the log says so
     deposed: str = ""
 
 
@@ -19064,7 +19077,7 @@ class Timed(NamedTuple):
     address: str
     action: str  # create, update, delete, read, open, renew or close
     start: float
-    end: Optional[float]  # None if the log does not show it
+    end: float | None  # None if the log does not show it
     seen: float  # the time at which the log last mentioned the step
     began: float  # the index of the step's first log event; used to order steps with equal times
     ended: float = float("inf")  # the index of its last log event, or infinity if it never ended
@@ -19095,8 +19108,8 @@ class LoggedApply(NamedTuple):
 
     steps: list[Timed]
     unit: str  # the name of this apply, if several ran side by side
-    clock: Optional[float]  # the time of day when it began, if known
-    errors: list[tuple[str, str]]  # (first line of the message, resource address) for each error
+    clock: float | None  # the time of day when it began, if known
+    errors: TextPairs  # (first line of the message, resource address) for each error
     done: str  # the summary after "Apply complete!", such as "3 added, 0 changed, ..."
     masked: bool  # whether the log hides how long steps took
 
@@ -19105,7 +19118,7 @@ def logged_applies(text: str) -> list[LoggedApply]:
     """Return each apply in a log, oldest first. Ignore data sources read during planning."""
     text = unit_lines(text)
     marks = log_marks(with_action_steps(event_lines(text) or text))
-    runs: list[tuple[str, list[Mark]]] = []
+    runs = []
     latest: dict[str, list[Mark]] = {}
     for mark, unit in zip(marks, units_of(marks)):
         run = latest.get(unit, [])
@@ -19163,7 +19176,7 @@ def lines_within(line: str) -> Lines:
 def log_marks(text: str) -> list[Mark]:
     """Extract the apply events from a text log, ignoring any unrelated output."""
     found: list[tuple[str, int, Mark]] = []
-    least: dict[str, int] = {}
+    least: Counts = {}
     place = ""  # the current directory, from GNU Make's latest "Entering directory" message
     for line in re.finditer(r"[^\r\n]+", re.sub(TERMINAL, "", text)):
         signs = SIGN.findall(line[0])
@@ -19229,13 +19242,13 @@ def step_at_end(text: str) -> tuple[str, str, str]:
     return text, "", ""
 
 
-@functools.lru_cache(maxsize=10_000)
-def seconds_told(length: str) -> Optional[float]:
+@lru_cache(maxsize=10_000)
+def seconds_told(length: str) -> float | None:
     """Return the seconds in a duration such as 1m20s, or None if it is missing or masked by ***."""
     return parse_duration(length) if length and "*" not in length else None
 
 
-def time_in(text: str) -> Optional[float]:
+def time_in(text: str) -> float | None:
     """Return the first clock time in a text, such as 10:15:30, in seconds since midnight."""
     found = re.search(TIME, text)
     if not found:
@@ -19243,7 +19256,7 @@ def time_in(text: str) -> Optional[float]:
     return int(found[1]) * 3600 + int(found[2]) * 60 + float(found[3].replace(",", "."))
 
 
-def units_of(marks: Sequence[Mark]) -> list[str]:
+def units_of(marks: Sequence[Mark]) -> Words:
     """Name the apply that logged each event. Names are empty unless applies ran in parallel.
 
     Tools such as Terragrunt print the name at a fixed position in each line. So look for a word
@@ -19262,7 +19275,7 @@ def units_of(marks: Sequence[Mark]) -> list[str]:
         changes = sum(name != after for name, after in zip(names, names[1:]))
         if changes >= units or not any(name[:1].isdigit() for name in names):  # skip counters
             places.append(place)
-    return [" ".join(filter(None, (words[mark.around].get(place) for place in places)))
+    return [" ".join(filter(None, (map(words[mark.around].get, places))))
             for mark in marks]
 
 
@@ -19275,7 +19288,7 @@ def words_around(around: str) -> dict[int, str]:
     return words
 
 
-def beginnings_lost(steps: Sequence[Mark], names: Sequence[str]) -> int:
+def beginnings_lost(steps: Sequence[Mark], names: Texts) -> int:
     """Count events with no matching start event, assuming event i is from apply ``names[i]``."""
     begun = set()
     lost = 0
@@ -19290,7 +19303,7 @@ def beginnings_lost(steps: Sequence[Mark], names: Sequence[str]) -> int:
 
 def stamped_times(marks: Sequence[Mark]) -> list[float]:
     """Return the elapsed seconds at each log event, or [] if there are no usable time stamps."""
-    times: list[float] = []
+    times = []
     now = 0.0
     last = marks[0].stamp
     longest = 0.0
@@ -19316,7 +19329,7 @@ def timed_apply(unit: str, marks: Sequence[Mark]) -> LoggedApply:
     times = stamped_times(marks)
     steps = timed_steps(marks, times)
     first = min(step.start for step in steps)  # below 0 if a step began before the log
-    errors: list[tuple[str, str]] = []
+    errors = []
     for mark in marks:
         if mark.kind == "error":
             errors.append((mark.text, ""))
@@ -19334,7 +19347,7 @@ def timed_apply(unit: str, marks: Sequence[Mark]) -> LoggedApply:
         not times and any(mark.kind == "end" and mark.seconds is None for mark in marks))
 
 
-def owner_of_error(text: str, ids: dict[str, str]) -> str:
+def owner_of_error(text: str, ids: TextMap) -> str:
     """Return the only object whose id is in an error. The error of a destroy has no address."""
     owners = [address for address, found in ids.items()
               if found in text and re.search(rf"(?<![\w./-]){re.escape(found)}(?!\.?[\w/-])", text)]
@@ -19347,7 +19360,7 @@ def timed_steps(marks: Sequence[Mark], times: Sequence[float]) -> list[Timed]:
     Without time stamps, times are estimated from lines like "Still creating... [10s elapsed]".
     """
     steps: list[Timed] = []
-    running: dict[tuple[str, str], list[int]] = {}
+    running: dict[TextPair, list[int]] = {}
     unended: dict[int, int] = {}  # maps each unfinished step to its latest event (both by index)
     now = 0.0
     for line, mark in enumerate(marks):
@@ -19398,7 +19411,7 @@ def end_lost_steps(steps: list[Timed], unended: dict[int, int], now: float, fail
 
 def starts_of(applies: Sequence[LoggedApply]) -> list[float]:
     """Return when each of several applies began, in seconds after the first one."""
-    starts: list[float] = []
+    starts = []
     for apply in applies:
         clock = apply.clock
         first = applies[0].clock
@@ -19424,27 +19437,27 @@ class Timings(NamedTuple):
     steps: Timeline  # by name, such as aws_vpc.a or aws_vpc.a (destroy)
     total: float
     work: float
-    rows: dict[str, int]  # maps each step to its row in the timeline (one row per worker)
+    rows: Counts  # maps each step to its row in the timeline (one row per worker)
     needs: Deps = {}
-    waited: dict[str, float] = {}  # how long a step waited for a worker
-    slack: dict[str, float] = {}  # how much later a step could end without delaying the apply
+    waited: Durations = {}  # how long a step waited for a worker
+    slack: Durations = {}  # how much later a step could end without delaying the apply
     chain: Nodes = []  # the critical path: each step in it waited for the previous one
     workers: dict[int, float] = {}  # maps a worker count to the predicted duration of the apply
 
 
-def timings_of(logged: Sequence[Timed], graph: Optional[Deps] = None,
+def timings_of(logged: Sequence[Timed], graph: Deps | None = None,
                tool: Tool = ANY_TOOL) -> Timings:
     """Return where an apply spent its time. ``graph`` says what each resource or local needs."""
-    steps: Timeline = {}
-    seen: dict[str, int] = {}
+    steps = {}
+    seen: Counts = {}
     for step in logged:
         name = step_name(step)
         seen[name] = seen.get(name, 0) + 1
         if seen[name] > 1:  # a -json log does not mark deposed objects, so names can repeat
             name = f"{name} #{seen[name]}"
         steps[name] = step
-    needs: Deps = {}
-    decided: NodeMap = {}
+    needs = {}
+    decided = {}
     if graph and any(without_keys(step.address) in graph for step in logged):
         needs = believed_needs(logged_needs(steps, graph, tool), steps)
         decided = last_needs(needs, steps)
@@ -19475,7 +19488,7 @@ def step_name(step: Timed) -> str:
     return step.address
 
 
-def worker_rows(steps: Timeline) -> dict[str, int]:
+def worker_rows(steps: Timeline) -> Counts:
     """Assign each step a timeline row (1, 2, ...) so that steps in the same row never overlap."""
     busy: list[tuple[float, int]] = []  # a heap of (when the row becomes free, row number)
     free: list[int] = []
@@ -19556,7 +19569,7 @@ def last_needs(needs: Deps, steps: Timeline) -> NodeMap:
     ends = {name: (step.ended if step.end is None else step.seen, step.ended, name)
             for name, step in steps.items()}
     last: dict[str, tuple[float, float, str]] = {}
-    decided: NodeMap = {}
+    decided = {}
     for name in needs:
         began = float("inf")
         if name in steps and steps[name].began < steps[name].ended:  # its start is known
@@ -19569,7 +19582,7 @@ def last_needs(needs: Deps, steps: Timeline) -> NodeMap:
     return decided
 
 
-def slack_of(steps: Timeline, needs: Deps, total: float) -> dict[str, float]:
+def slack_of(steps: Timeline, needs: Deps, total: float) -> Durations:
     """Return how much time each step had to spare. ``needs`` is in topological order."""
     latest = dict.fromkeys(needs, total)
     for name in reversed(list(needs)):
@@ -19579,7 +19592,7 @@ def slack_of(steps: Timeline, needs: Deps, total: float) -> dict[str, float]:
     return {name: max(0.0, latest[name] - step.seen) for name, step in steps.items()}
 
 
-def predicted_times(needs: Deps, seconds: dict[str, float],
+def predicted_times(needs: Deps, seconds: Durations,
                     workers: Iterable[int]) -> dict[int, float]:
     """Return how long tofu or terraform would take with each number of workers.
 
@@ -19630,7 +19643,7 @@ def length_text(seconds: float) -> str:
     return f"{round(seconds, 3):.2g}s" if seconds < 9.95 else elapsed_text(round(seconds))
 
 
-def seconds_number(time: Optional[float]) -> Optional[Decimal]:
+def seconds_number(time: float | None) -> Decimal | None:
     """Return seconds for JSON, rounded to thousandths."""
     return None if time is None else Decimal(str(round(time, 3)))
 
@@ -19657,7 +19670,7 @@ class Failure(NamedTuple):
     """A failed step of an apply."""
 
     name: str
-    seconds: Optional[float]  # None if the log does not say
+    seconds: float | None  # None if the log does not say
     error: str  # the first line of the error message
     not_begun: Nodes  # the steps that could not begin because this one failed
     is_sure: bool  # False if the log just stops, without an error for this step
@@ -19671,10 +19684,10 @@ class Ending(NamedTuple):
     failures: list[Failure]
     others: Nodes  # planned steps that never began but do not depend on a failed step
     sure: bool  # True if the log includes the plan, so the planned steps are known
-    errors: list[str]  # error messages that are not tied to any step
+    errors: Words  # error messages that are not tied to any step
 
 
-def listed_in(text: str) -> dict[str, str]:
+def listed_in(text: str) -> TextMap:
     """Map each address in the log's last plan to its action: {"aws_vpc.main": "create"}."""
     plans = re.split(r"(?m)^\W*Plan: \d+ to ", re.sub(TERMINAL, "", text))
     last = next(filter(None, map(LISTED.findall, reversed(plans))), [])
@@ -19682,7 +19695,7 @@ def listed_in(text: str) -> dict[str, str]:
     return {address: {"destroyed": "delete"}.get(word, word.rstrip("d")) for address, word in pairs}
 
 
-def not_begun(steps: Timeline, listed: dict[str, str]) -> Timeline:
+def not_begun(steps: Timeline, listed: TextMap) -> Timeline:
     """Return the planned steps that never began, by name."""
     begun = {(step.address, "delete" if step.action == "delete" else "create")
              for step in steps.values()}
@@ -19693,7 +19706,7 @@ def not_begun(steps: Timeline, listed: dict[str, str]) -> Timeline:
 
 
 def ending_of(apply: LoggedApply, timings: Timings, text: str, graph: Deps,
-              planned: Optional[PlannedConfig] = None) -> Optional[Ending]:
+              planned: PlannedConfig | None = None) -> Ending | None:
     """Return how an apply ended if it failed or its log is cut off, otherwise None."""
     steps = timings.steps
     failed = {name: step for name, step in steps.items() if step.failed or step.running}
@@ -19708,7 +19721,7 @@ def ending_of(apply: LoggedApply, timings: Timings, text: str, graph: Deps,
     listed = listed_in(event_lines(text) or text)
     sure = changed <= listed.keys()
     if not sure:  # the log has no plan, so assume that every resource was planned
-        blocks = {without_keys(address) for address in changed}
+        blocks = set(map(without_keys, changed))
         listed = {node: "create" for node in graph
                   if is_resource(node) and not is_data(node) and node not in blocks}
     refused = errors.keys() - {step.address for step in failed.values()}  # failed before starting
@@ -19801,7 +19814,7 @@ def hidden_names(type_name: str, paths: Iterable[Path]) -> AttributeNames:
     return names | {"output"} if "input" in names else names
 
 
-def sensitive_part(type_name: str, attributes: Optional[Attributes],
+def sensitive_part(type_name: str, attributes: Attributes | None,
                    paths: Iterable[Path]) -> Value:
     """Return a sensitivity mask such as {"content": True}, or False if ``attributes`` is None."""
     if attributes is None:
@@ -19834,7 +19847,7 @@ def state_document(state: State) -> Document:
                    "root_module": present(resources=state_objects(state))}}
 
 
-def state_objects(state: State) -> list[Document]:
+def state_objects(state: State) -> Documents:
     """Return all objects in a state, sorted by address, with deposed objects after current ones."""
     owned = [resource_document(state, address) for address in {**state.objects, **state.deposed}]
     entries = [{"provider": "", **entry} for entry in [*owned, *state.foreign]]
@@ -19934,7 +19947,7 @@ def configured_part(stack: Stack, host: str) -> Document:
                   description=block.body.get("description"))}
         for address, block in sorted(stack.outputs.items())}
     resources = []
-    providers: Document = {}
+    providers = {}
     for address, resource in sorted(stack.resources.items()):
         explicit = [use.reference.target for use in stack.config.uses[address] if use.explicit]
         head = object_head(address, provider_address(resource.type, host))
@@ -19948,7 +19961,7 @@ def configured_part(stack: Stack, host: str) -> Document:
             "root_module": present(outputs=outputs, resources=resources)}
 
 
-def relevant_attributes(plan: Plan) -> list[Document]:
+def relevant_attributes(plan: Plan) -> Documents:
     """Return the attributes used, directly or indirectly, by any changed resource or output."""
     changed = [change.address for change in plan.changed()]
     changed += [f"output.{output.name}" for output in plan.outputs if output.verb != "noop"]
@@ -19980,7 +19993,7 @@ def value_lines(value: Value) -> Lines:
         return ["(known after apply)"]
     if isinstance(value, str) and "\n" in value:
         return ["<<-EOT", *indented(value.removesuffix("\n").split("\n")), "EOT"]
-    lines: Lines = []
+    lines = []
     if value and isinstance(value, dict):
         for name, item in sorted(value.items()):
             first, *others = value_lines(item)
@@ -20009,7 +20022,7 @@ def change_lines(before: Value, after: Value) -> Lines:
 def line_changes(old: Lines, new: Lines) -> Lines:
     """Return indented lines, with "-" before removed ones and "+" before new ones."""
     import difflib
-    lines: Lines = []
+    lines = []
     for tag, start, end, first, last in difflib.SequenceMatcher(None, old, new).get_opcodes():
         there = old[start:end]
         if tag != "equal":
@@ -20044,7 +20057,7 @@ class Row(NamedTuple):
 def row_lines(rows: Sequence[Row]) -> Lines:
     """Return the lines of attributes or outputs, with + for new, - for removed, ~ for changed."""
     width = max((len(row.name) for row in rows), default=0)
-    lines: Lines = []
+    lines = []
     for name, before, after, hidden, remark in rows:
         if before is None:
             sign = "+"
@@ -20111,7 +20124,7 @@ def wrapped(text: str) -> str:
     return textwrap.fill(text, WIDTH, break_long_words=False, break_on_hyphens=False)
 
 
-def symbol_of(change: Change) -> tuple[str, str]:
+def symbol_of(change: Change) -> TextPair:
     """Return the symbol for what is done to an object, such as "-/+", and what it means."""
     early = change.verb == "replace" and change.create_before_destroy
     return SYMBOLS["create_before_destroy" if early else change.verb]
@@ -20136,7 +20149,7 @@ def attribute_lines(change: Change) -> Lines:
     """Return the lines that show the attributes of a change. Unchanged ones are only counted."""
     before = change.before or {}
     after = change.after or {}
-    hidden = hidden_names(change.type, (*change.before_sensitive, *change.after_sensitive))
+    hidden = hidden_names(change.type, change.before_sensitive + change.after_sensitive)
     rows = []
     unchanged = 0
     for name in sorted({**before, **after}):
@@ -20164,7 +20177,7 @@ def plan_counts(plan: Plan) -> tuple[int, int, int]:
 
 def plan_text(plan: Plan) -> str:
     """Return a plan as text: changes made outside minigraph, planned changes, counts, outputs."""
-    parts: Lines = []
+    parts = []
     if plan.drift:
         gone = [f"  # {with_key(change.address, change.deposed)} has been deleted"
                 for change in plan.drift]
@@ -20205,7 +20218,7 @@ def output_changes(outputs: Sequence[OutputChange]) -> Lines:
 
 def outputs_text(outputs: Outputs) -> str:
     """Return "name = value" for each output."""
-    lines: Lines = []
+    lines = []
     for name, output in sorted(outputs.items()):
         value = ["(sensitive value)"] if output.sensitive else value_lines(plain(output.value))
         lines += [f"{name} = {value[0]}", *value[1:]]
@@ -20297,7 +20310,7 @@ WAVE_LINES = 6  # target number of lines per wave, when output is shortened
 LONG_TEXT = 60  # shorten the output if the waves take more lines than this
 
 
-def order_lines(found: list[Nodes], path: Nodes, noun: str, whole: bool) -> Lines:
+def order_lines(found: NodeLists, path: Nodes, noun: str, whole: bool) -> Lines:
     """Return the waves and the critical path as lines. With ``whole``, show every name."""
     total = sum(map(len, found))
     steps = counted(len(path), "step")
@@ -20309,7 +20322,7 @@ def order_lines(found: list[Nodes], path: Nodes, noun: str, whole: bool) -> Line
     if sum(map(len, shown)) > LONG_TEXT and not whole:
         shown = [wave_lines(wave, False) for wave in found]
     if sum(map(len, shown)) > LONG_TEXT and not whole:
-        shown = [short_wave(wave) for wave in found]
+        shown = list(map(short_wave, found))
     lines = [f"{counted(total, noun)} in {counted(len(found), 'wave')}"]
     for number, (wave, text) in enumerate(zip(found, shown), 1):
         lines += ["", f"wave {number} ({len(wave)}):", *text]
@@ -20321,7 +20334,7 @@ def order_lines(found: list[Nodes], path: Nodes, noun: str, whole: bool) -> Line
 def wave_lines(wave: Nodes, whole: bool) -> Lines:
     """Return lines with the names in a sorted wave, grouped by module."""
     return [line for module, nodes in frames(wave)
-            for line in module_lines(module, [*nodes], whole)]
+            for line in module_lines(module, list(nodes), whole)]
 
 
 def short_wave(wave: Nodes) -> Lines:
@@ -20360,7 +20373,7 @@ def module_lines(module: str, nodes: Nodes, whole: bool) -> Lines:
     return ([f"  {module}:"] if module else []) + [line.replace("\0", " ") for line in lines]
 
 
-def place_lines(name: str, found: list[Document], total: int) -> Lines:
+def place_lines(name: str, found: Documents, total: int) -> Lines:
     """Format the result of ``places`` as lines of text. ``total`` is the number of waves."""
     names, numbers = ([place[key] for place in found] for key in ("address", "wave"))
     lines = [f"{names[0]} is in wave {numbers[0]} of {total}."]
@@ -20379,7 +20392,7 @@ class OrderAnswer(NamedTuple):
     """The waves and the critical path of a graph. Each loop is one node, listed in ``knots``."""
 
     drawn: Drawn
-    waves: list[Nodes]
+    waves: NodeLists
     path: Nodes
     knots: dict[str, Nodes]
 
@@ -20447,7 +20460,7 @@ class ReviewAnswer(NamedTuple):
     result: Reviewed
     scope: str = ""  # what follows the number of resources, such as " of 3 stacks"
     facts: Document = {}  # further keys of the JSON
-    changes: Optional[list[ToldChange]] = None  # None if the review is not about a change
+    changes: list[ToldChange] | None = None  # None if the review is not about a change
     not_compared: Sequence[NotCompared] = ()
     ways: Mapping[str, Sequence[WayBack]] = {}  # the plans of each stack, in the order of stacks
 
@@ -20485,7 +20498,7 @@ class ReviewAnswer(NamedTuple):
     def text(self, whole: bool) -> str:
         """Return the review as text."""
         lines = []
-        for where, changes in itertools.groupby(self.destroyed, inputs_text):
+        for where, changes in groupby(self.destroyed, inputs_text):
             lines += [f"Destroyed{where}:", *signed_lines(changes), ""]
         lines += [*left_out_lines(self.not_compared), self.verdict(whole)]
         return f"{findings_text(self.shown(whole))}\n{text_of(lines)}".lstrip()
@@ -20505,7 +20518,7 @@ def forecast_document(changes: list[ToldChange], not_compared: Iterable[NotCompa
                for each in changes if each.action == "delete" and each.sure}
     return {"changes": [each._asdict() for each in changes],
             "not_compared": [each._asdict() for each in not_compared],
-            **present(destroyed=[*deleted.values()])}
+            **present(destroyed=list(deleted.values()))}
 
 
 def inputs_text(change: ToldChange) -> str:
@@ -20516,7 +20529,7 @@ def inputs_text(change: ToldChange) -> str:
 
 def danger_of(change: ToldChange) -> tuple[int, bool]:
     """Return the key by which sure replacements are listed first."""
-    return [*ACTION_SIGNS].index(change.action), not change.sure
+    return list(ACTION_SIGNS).index(change.action), not change.sure
 
 
 def signed_lines(changes: Iterable[ToldChange]) -> Lines:
@@ -20542,8 +20555,8 @@ def left_out_lines(items: Sequence[NotCompared]) -> Lines:
 def forecast_lines(pair: StackPair, since: str, not_compared: Sequence[NotCompared]) -> Lines:
     """Return the changes of a stack under a heading for each file of variables."""
     lines = []
-    for name, group in itertools.groupby(pair.changes, lambda each: each.var_file):
-        changes = [*group]
+    for name, group in groupby(pair.changes, lambda each: each.var_file):
+        changes = list(group)
         counts = Counter(each.action if each.sure else "" for each in changes)
         sums = [f"{counts[action]} to {action}" for action in ACTION_SIGNS if counts[action]]
         sums += [f"{counts['']} that may change"] if counts[""] else []
@@ -20554,7 +20567,7 @@ def forecast_lines(pair: StackPair, since: str, not_compared: Sequence[NotCompar
 
 def findings_text(findings: Iterable[Finding]) -> str:
     """Return findings as text, grouped by file. Similar ones share one message."""
-    lines: Lines = []
+    lines = []
     file = None
     for group in alike(findings):
         first = group[0]
@@ -20692,7 +20705,7 @@ def change_document(change: OrderChange) -> Document:
 def touched_lines(document: Document) -> Lines:
     """Return the text for a ``touched_document``."""
     lines = [] if document["touched"] else ["The change touches no stack."]
-    for number, wave in itertools.groupby(document["touched"], lambda each: each["wave"]):
+    for number, wave in groupby(document["touched"], lambda each: each["wave"]):
         lines += [f"wave {number}:",
                   *(f"  {each['stack']}: {each['file']} ({each['reason']})" for each in wave)]
     for key, title in (("dependents", "Not touched, but they depend on those above:"),
@@ -21058,7 +21071,7 @@ show();
 """
 
 
-def module_pictures(drawn: Drawn, whole: bool) -> dict[str, str]:
+def module_pictures(drawn: Drawn, whole: bool) -> TextMap:
     """Return the picture of a graph under "", and that of each module which a picture folds."""
     found = {}
     pending = [("", set(drawn.deps))]
@@ -21095,7 +21108,7 @@ def render_page(drawn: Drawn, order: Deps, changes: list[ToldChange], whole: boo
         return {node: {need: reason((node, need)) for need in sorted(found)}
                 for node, found in sorted(graph.items()) if found}
     pictures = module_pictures(drawn, whole)
-    data = {"nodes": nodes, "pictures": [*pictures], "notes": [*drawn.notes, drawn.remark],
+    data = {"nodes": nodes, "pictures": list(pictures), "notes": [*drawn.notes, drawn.remark],
             "written": with_reasons(deps, lambda edge: cause_text(causes[edge], config)),
             "steps": with_reasons(drawn.whole or order, rules.get) if drawn.actions else None}
     parts = {"STYLE": PICTURE_STYLE, "DATA": json.dumps(data).replace("<", r"\u003c"),
@@ -21234,7 +21247,7 @@ class View:
         self.steps: list[tuple[float, str]] = []  # time and text of each log line about a step
         self.broken = self.busy = False  # ``busy`` is True once doing() has scheduled a SIGALRM
         self.status, self.drawn = "", 0.0  # the live status line, and when it was last drawn
-        self.stop: Optional[Stop] = None
+        self.stop: Stop | None = None
         if log:
             self.event(event("version", f"minigraph {VERSION}", minigraph=VERSION, ui="1.2"))
 
@@ -21346,7 +21359,7 @@ class Signals:
         self.stop = stop
         self.received = 0
         self.walking = False  # becomes True when steps start; until then, a signal raises an error
-        self.file: Optional[StateFile] = None
+        self.file: StateFile | None = None
         self.before: dict[int, Any] = {}
 
     def __enter__(self) -> "Signals":
@@ -21384,7 +21397,7 @@ NO_GRAPH = (
     "how long the apply would take with more or fewer workers.")
 
 
-def whole_steps(names: Sequence[str]) -> Nodes:
+def whole_steps(names: Texts) -> Nodes:
     """Name each replacement only once: leave out "X (destroy)" if ``names`` also has X."""
     return [name for name in names if name.replace(" (destroy)", "") == name
             or name.replace(" (destroy)", "") not in names]
@@ -21428,8 +21441,8 @@ def ending_document(ending: Ending) -> Document:
         "errors": ending.errors, "not_begun": ending.others, "plan_in_log": ending.sure}
 
 
-def timings_report(text: str, graph: Optional[Deps] = None, order: Callable[[], Deps] = dict,
-                   planned: Optional[PlannedConfig] = None) -> tuple[str, Document, Document]:
+def timings_report(text: str, graph: Deps | None = None, order: Callable[[], Deps] = dict,
+                   planned: PlannedConfig | None = None) -> tuple[str, Document, Document]:
     """Return the report on a log's last apply: as text, as JSON, and as a trace for a browser."""
     applies = logged_applies(text)
     failure = units_failure(text, applies)
@@ -21494,11 +21507,11 @@ def units_needs(order: Deps, units: Collection[str]) -> Deps:
             for stack, found in contract(order, unit_of).items()}
 
 
-def units_report(logged: Sequence[LoggedApply], graph: Optional[Deps],
+def units_report(logged: Sequence[LoggedApply], graph: Deps | None,
                  order: Deps) -> tuple[str, Document, Document]:
     """Return the report on a log in which several applies ran side by side."""
-    units: dict[str, Timings] = {}
-    whole: Timeline = {}
+    units = {}
+    whole = {}
     latest = {apply.unit: apply for apply in logged}
     applies = sorted(latest.values(), key=lambda apply: apply.steps[0].began)
     fitting = [apply.unit for apply in applies if graph and {
@@ -21545,7 +21558,7 @@ def gaps_in(apply: LoggedApply) -> Lines:
 
 def timings_document(timings: Timings) -> Document:
     """Return what ``timings -json`` prints. Times are in seconds, or null if they are unknown."""
-    def rounded(**times: Optional[float]) -> Document:
+    def rounded(**times: float | None) -> Document:
         return {name: seconds_number(time) for name, time in times.items()}
     steps = {
         name: {"address": step.address, "action": step.action, **rounded(
@@ -21580,8 +21593,8 @@ def lacks_workers(timings: Timings, best: float) -> bool:
     return has_waited and saved >= max(ROUNDING, timings.total / 10)
 
 
-def render_timings(timings: Timings, remarks: Sequence[str] = (),
-                   ending: Optional[Ending] = None) -> str:
+def render_timings(timings: Timings, remarks: Texts = (),
+                   ending: Ending | None = None) -> str:
     """Return the report on one apply, at most 80 columns wide. ``ending`` says how it failed."""
     steps = timings.steps
     chain = timings.chain
@@ -21616,7 +21629,7 @@ def render_timings(timings: Timings, remarks: Sequence[str] = (),
     return text_of(lines)
 
 
-def bar_lines(timings: Timings, names: Sequence[str]) -> Lines:
+def bar_lines(timings: Timings, names: Texts) -> Lines:
     """Return a bar chart line for each step, in start order. Truncate long names on the left."""
     room = 80 - BAR - 9
     lines = []
@@ -21657,19 +21670,19 @@ class Setting(NamedTuple):
     """What a command works with: options, arguments, the -chdir directory, and where to print."""
 
     options: Document
-    arguments: list[str]
+    arguments: Words
     directory: str
     view: View
     opened: ExitStack  # what has to be closed when the command ends
     kept: Document  # what the command has read already, and must not read again
-    unit: Optional[Unit] = None  # the Terragrunt unit that runs the module in ``directory``
+    unit: Unit | None = None  # the Terragrunt unit that runs the module in ``directory``
 
     def path(self, name: str) -> str:
         """Return the path of a file whose name is relative to ``directory``."""
-        return os.path.join(self.directory, name)
+        return join(self.directory, name)
 
     @property
-    def variables(self) -> list[tuple[str, str]]:
+    def variables(self) -> TextPairs:
         """The options -var and -var-file, in the order of the command line."""
         found = [(name, text) for name in ("var", "var-file")
                  for text in self.options.get(name, ())]
@@ -21714,7 +21727,7 @@ class Setting(NamedTuple):
         elsewhere = self.options.get("state-out")
         return self.path(elsewhere) if elsewhere else self.state_path()
 
-    def runtime(self, stop: Optional[Stop] = None) -> Runtime:
+    def runtime(self, stop: Stop | None = None) -> Runtime:
         """Return what providers need from outside: a way to sleep, the clock and the directory."""
         return Runtime((stop or Stop()).sleep, time.time, self.directory)
 
@@ -21763,7 +21776,7 @@ def configuration(context: Setting, needed: bool = False, advice: str = "") -> C
     return config
 
 
-def warn_of_generated(view: View, units: Iterable[Optional[Unit]]) -> None:
+def warn_of_generated(view: View, units: Iterable[Unit | None]) -> None:
     """Warn if Terragrunt generates files whose content we cannot compute."""
     names = {name for unit in units if unit for name in unit.uncomputed}
     if names:
@@ -21773,7 +21786,7 @@ def warn_of_generated(view: View, units: Iterable[Optional[Unit]]) -> None:
             ' "terragrunt init", then run minigraph in .terragrunt-cache.') + "\n\n")
 
 
-def unit_here(context: Setting) -> Optional[Unit]:
+def unit_here(context: Setting) -> Unit | None:
     """Return the Terragrunt unit in whose directory a command runs, or None."""
     return Snapshot(context.directory).unit_in(abspath(context.directory))
 
@@ -21851,7 +21864,7 @@ def is_locked(path: str) -> bool:
     return False
 
 
-def present_state(context: Setting, path: str = "") -> Optional[State]:
+def present_state(context: Setting, path: str = "") -> State | None:
     """Return the state without changing any file, or None if there is no state.
 
     Another process may be writing the file right now. In that case, ignore its journal, and read
@@ -21860,12 +21873,12 @@ def present_state(context: Setting, path: str = "") -> Optional[State]:
     path = path or context.state_path()
     for _ in range(5):
         busy = is_locked(path)
-        data = read_bytes(path) if os.path.exists(path) else b""
+        data = read_bytes(path) if exists(path) else b""
         if not busy or data.endswith(b"}\n"):
             break
         time.sleep(0.05)
     state, found = held_state(context, path, data, busy)
-    return state if found or os.path.exists(path) else None
+    return state if found or exists(path) else None
 
 
 def open_state(context: Setting, operation: str = "OperationTypeApply") -> StateFile:
@@ -21896,7 +21909,7 @@ def load_state(context: Setting, file: StateFile, settle: bool) -> State:
 
 def start_elsewhere(context: Setting, file: StateFile) -> None:
     """Copy the state to the -state-out file, unless an interrupted run has already done so."""
-    if not os.path.exists(beside(file.path, "journal")):
+    if not exists(beside(file.path, "journal")):
         state = present_state(context) or State()
         keep_backup(file, backup_path(context))
         file.write(state)
@@ -21910,7 +21923,7 @@ def backup_path(context: Setting, timed: bool = False) -> str:
     if given == "-":
         return ""
     seconds = int(time.time())
-    while timed and os.path.exists(f"{state}.{seconds}.backup"):
+    while timed and exists(f"{state}.{seconds}.backup"):
         seconds += 1
     path = f"{state}.{seconds}.backup" if timed else f"{state}.backup"
     if given:
@@ -22022,7 +22035,7 @@ def load_plan(context: Setting, name: str) -> Plan:
                          ' "minigraph plan -out=FILE".') from None
     gone = set(map(tuple, saved["gone"]))
 
-    def read(address: str, deposed: str, instance: Instance) -> Optional[Attributes]:
+    def read(address: str, deposed: str, instance: Instance) -> Attributes | None:
         return None if (address, deposed) in gone else instance.attributes
     stack = plannable(load_config(context.directory or ".", {"": saved["sources"]}))
     state = read_state(saved["state"], name)
@@ -22070,7 +22083,7 @@ def first_bytes(path: str) -> bytes:
 NO_STATE = "There is no state here, so this is the order of the configuration in reverse."
 
 
-def asked_steps(context: Setting) -> Optional[StepGraph]:
+def asked_steps(context: Setting) -> StepGraph | None:
     """Return the step graph that the options select, or None to use the configuration graph."""
     options = context.options
     if context.is_about_change:
@@ -22303,7 +22316,7 @@ def what_runs(context: Setting, root: ModuleInstance, nodes: NodeSet, drawn: Dra
     marks = {node: f" (x{len(each)})" for node, each in found.items()
              if isinstance(each, list) and len(each) > 1}
     return drawn._replace(left_out=off, marks={**marks, **dict.fromkeys(unknown, " (?)")},
-                          remark=instances_remark(root, len(off), [*unknown.values()]))
+                          remark=instances_remark(root, len(off), list(unknown.values())))
 
 
 def instances_remark(root: ModuleInstance, off: int, unknown: Sequence[Unknown]) -> str:
@@ -22403,7 +22416,7 @@ def asked_nodes(context: Setting, name: str, deps: Deps) -> NodeSet:
         raise
 
 
-def show_place(context: Setting, drawn: Drawn, found: list[Nodes], name: str) -> None:
+def show_place(context: Setting, drawn: Drawn, found: NodeLists, name: str) -> None:
     """Show what runs before and after a resource, or what a variable or a local reaches."""
     if is_data(name):
         raise ConfigError('"minigraph order" does not show data sources',
@@ -22614,7 +22627,7 @@ def output_text(name: str, outputs: Outputs, options: Document) -> str:
     value = plain(outputs[name].value)
     if not options["raw"]:
         return text_of([json_text(value)] if options["json"] else value_lines(value))
-    if isinstance(value, (dict, list)):
+    if isinstance(value, COLLECTIONS):
         raise StateError(f'Output "{name}" is a list or an object', "Use -json instead of -raw.")
     return value if isinstance(value, str) else json_text(value)
 
@@ -22625,7 +22638,7 @@ def no_such_object(address: str, known: Collection[str]) -> StateError:
                       f"The state does not contain {address}.{did_you_mean(address, known)}")
 
 
-def objects_at(context: Setting) -> list[Document]:
+def objects_at(context: Setting) -> Documents:
     """Return the state objects named on the command line, or all of them if none is named."""
     state = present_state(context)
     if state is None:
@@ -22691,7 +22704,7 @@ def show_plan(view: View, plan: Plan) -> None:
             view.event(line)
     else:
         view.show(plan_text(plan))
-    view.diagnostics([*plan.warnings, *plan.errors])
+    view.diagnostics(plan.warnings + plan.errors)
 
 
 def cmd_plan(context: Setting) -> int:
@@ -22891,7 +22904,7 @@ def asked_log(context: Setting) -> str:
     import stat
     is_piped = stat.S_IFMT(os.fstat(0).st_mode) in (stat.S_IFIFO, stat.S_IFREG)
     name = [*context.arguments, beside("terraform.tfstate", "timings")][0]
-    if not context.arguments and not os.path.exists(context.path(name)):
+    if not context.arguments and not exists(context.path(name)):
         name = "-"  # as in: terraform apply | minigraph timings
         if not is_piped:
             raise MinigraphError(
@@ -22932,7 +22945,7 @@ def asked_directories(context: Setting) -> Checked:
     units = []
     paths = [context.path(name) or "." for name in context.arguments or [""]]
     for path in paths:
-        if not os.path.exists(path):
+        if not exists(path):
             raise MinigraphError(f"{path} does not exist", "Name an existing directory or file.")
     for directory in dict.fromkeys(normpath(
             path if isdir(path) else dirname(path)) for path in paths):
@@ -23041,16 +23054,16 @@ def asked_comparisons(context: Setting) -> list[Comparison]:
         while not (isdir(path) or here.has_files(place) or is_inside(here.top, place)):
             place = dirname(place)  # as for env/prod.tfvars
         found.append(context._replace(directory=here.shown(place)).comparison(since, new))
-        if not (os.path.exists(path) or found[-1].old.disk.exists(path)):
+        if not (exists(path) or found[-1].old.disk.exists(path)):
             raise MinigraphError(f"{name} does not exist", "Name an existing directory or file.")
-    return [*{each.new.top: each for each in found}.values()]
+    return list({each.new.top: each for each in found}.values())
 
 
 def review_changes(context: Setting) -> ReviewAnswer:
     """Review what has changed since a revision, in the stacks that the change touches."""
     comparisons = asked_comparisons(context)
     here = Snapshot(context.directory)
-    pairs: dict[str, StackPair] = {}
+    pairs = {}
     left_out = []
     problems = []
     ends = []
@@ -23071,12 +23084,12 @@ def review_changes(context: Setting) -> ReviewAnswer:
         ends += [each for each in document.get("not_known", ())
                  if change.is_above and each["address"] in rank]
     result = merged_reviews((pair.directory, pair.review) for pair in pairs.values())
-    scope = "" if [*pairs] == ["."] else f" of {counted(len(pairs), 'touched stack')}"
+    scope = "" if list(pairs) == ["."] else f" of {counted(len(pairs), 'touched stack')}"
     return ReviewAnswer(
         with_problems_between(result, problems), scope if pairs else "; no stack is touched",
         present(not_known=ends),
         [each._replace(stack=name) for name, pair in pairs.items() for each in pair.changes],
-        left_out, {name: [*pair.ways.values()] for name, pair in pairs.items()})
+        left_out, {name: list(pair.ways.values()) for name, pair in pairs.items()})
 
 
 def cmd_review(context: Setting) -> int:
@@ -23119,7 +23132,7 @@ class Question(NamedTuple):
     guessed: AbstractSet[Edge] = frozenset()  # doubtful edges between a module and a provider
     apart: str = "neither waits for the other: they can run at the same time"
     causes: Causes = Causes()
-    root: Optional[ModuleInstance] = None  # evaluates the configuration, if it is a single stack
+    root: ModuleInstance | None = None  # evaluates the configuration, if it is a single stack
 
 
 class DiffAnswer(NamedTuple):
@@ -23177,7 +23190,7 @@ def whole_diff(change: Comparison, since: str, whole: bool) -> DiffAnswer:
     lines += [] if own else ["", *left_out_lines(general)][:-1]
     for pair in change.pairs.values():
         if pair is not own:
-            inner = stack_diff(pair, since, whole, [*dict.fromkeys(pair.not_compared)])
+            inner = stack_diff(pair, since, whole, list(dict.fromkeys(pair.not_compared)))
             document.setdefault("stacks", {})[pair.name] = inner.document
             document["same"] &= inner.document["same"]
             for key in ("errors_before", "findings"):
@@ -23214,7 +23227,7 @@ def asked_causes(context: Setting) -> Question:
             context.view.remarks(steps.notes)
         names: Deps = {name: set() for name in steps.steps}
         groups = [asked_nodes(context, name, names) for name in context.arguments]
-        rules = functools.cache(partial(rule_between, steps))
+        rules = cache(partial(rule_between, steps))
         return Question(contracted_around(steps.deps, set(names), groups),
                         lambda edge: rules(*edge))
     below = stacks_below(context.directory, context.variables)
@@ -23283,7 +23296,7 @@ def switch_lines(node: str, switch: Term) -> Lines:
             value = Sensitive(value)
             name = without_keys(term.module.address_of(term.block))
         lines.append(f"  {name} is {shown_text(value, name)} ({term.place})")
-    return [*dict.fromkeys(lines)][:1 + MOST_NOTES]
+    return list(dict.fromkeys(lines))[:1 + MOST_NOTES]
 
 
 def doubt_lines(node: str, switch: Term, value: Unknown) -> Lines:
@@ -23322,7 +23335,7 @@ def edges_out(deps: Deps, nodes: NodeSet) -> list[Edge]:
     return [(node, need) for node in sorted(nodes) for need in sorted(deps[node] - nodes)]
 
 
-def edge_documents(edges: Iterable[Edge], cause: EdgeCause) -> list[Document]:
+def edge_documents(edges: Iterable[Edge], cause: EdgeCause) -> Documents:
     """Return edges for ``why -json``."""
     return [{"address": edge[0], "needs": edge[1], "cause": cause(edge)} for edge in edges]
 
@@ -23359,7 +23372,7 @@ def why_changed(context: Setting) -> Document:
 
 def cmd_why(context: Setting) -> int:
     """Show why one thing waits for another, or what causes the changes in a plan."""
-    changed: Document = {}
+    changed = {}
     if context.is_about_change and len(context.arguments) < 2:
         changed = why_changed(context)
     if "causes" in changed:
@@ -23387,7 +23400,7 @@ class WhyAnswer(NamedTuple):
     verdict: str
     status: int
     edges: list[list[Edge]]  # the paths, or what one name needs and what needs it
-    paragraphs: list[Union[str, list[Edge]]]
+    paragraphs: list[str | list[Edge]]
     existence: Lines  # what switches one of the blocks off, or leaves its instances open
 
     def document(self, cause: EdgeCause) -> Document:
@@ -23419,7 +23432,7 @@ def neighbors_answer(context: Setting, question: Question, first: NodeSet,
     existence = instance_lines(question, first)
     above = [changed["because"], [changed["sentence"], *changed["order"]]] if changed else []
     return WhyAnswer("", 0, [needs, users], [
-        *map("\n".join, [existence, *above]), [*reversed(brief.values())],
+        *map("\n".join, [existence, *above]), list(reversed(brief.values())),
         "\n".join(ends) if needs or ends else f"{name} waits for nothing.", users or nobody],
         existence)
 
@@ -23487,7 +23500,7 @@ class Validated(NamedTuple):
         errors = len(errors_among(self.diagnostics))
         return {"format_version": "1.0", "valid": not errors, "error_count": errors,
                 "warning_count": len(self.diagnostics) - errors,
-                "diagnostics": [diagnostic_document(item) for item in self.diagnostics]}
+                "diagnostics": list(map(diagnostic_document, self.diagnostics))}
 
     def text(self) -> str:
         """Return the lines that follow the errors."""
@@ -23500,7 +23513,7 @@ class Validated(NamedTuple):
 
 def validation_of(asked: Checked, here: str) -> Validated:
     """Check each stack. The files of all but the one in ``here`` are named with their directory."""
-    notes: Lines = []
+    notes = []
     found = asked.problems
     faulty = 0
     for directory, load in asked.stacks:
@@ -23675,7 +23688,7 @@ Exit status: 0 fine, 1 an error, 2 findings; why A B: 0 yes, 1 no, 2 unknown.
 """
 
 
-def command_in(words: list[str]) -> str:
+def command_in(words: Words) -> str:
     """Return the command (one word or two) that ``words`` begin with, or "" if there is none."""
     if words[:1] in (["-version"], ["--version"], ["-v"]):
         return "version"
@@ -23719,7 +23732,7 @@ def help_text(name: str) -> str:
     return text_of([usage, "", *about, "", *lines])
 
 
-def unknown_command(words: list[str]) -> MinigraphError:
+def unknown_command(words: Words) -> MinigraphError:
     """Return the error for an unknown command. It suggests what the user probably meant."""
     if words[0].startswith("-"):
         advice = "Write the command first and its options after it. Use -chdir only once."
@@ -23732,12 +23745,12 @@ def unknown_command(words: list[str]) -> MinigraphError:
     return MinigraphError(f'minigraph has no command "{typed}".{hint}', advice)
 
 
-def read_options(name: str, words: Sequence[str]) -> tuple[Document, list[str]]:
+def read_options(name: str, words: Texts) -> tuple[Document, Words]:
     """Split the words after a command into its options, by name, and its arguments."""
     known = options_of(name)
     options = {option: each.default for option, each in known.items()}
     advice = f'See "minigraph {name} -help".'
-    arguments: list[str] = []
+    arguments: Words = []
     rest = iter(words)
     for word in rest:
         if word == "--":
@@ -23768,12 +23781,12 @@ def read_options(name: str, words: Sequence[str]) -> tuple[Document, list[str]]:
     return options, arguments
 
 
-def words_in_environment(name: str) -> list[str]:
+def words_in_environment(name: str) -> Words:
     """Read extra arguments from the TF_CLI_ARGS_<name> and TF_CLI_ARGS environment variables."""
     if not any(variable.startswith("TF_CLI_ARGS") for variable in os.environ):
         return []
     import shlex
-    found: list[str] = []
+    found = []
     for variable in ("TF_CLI_ARGS_" + name.replace(" ", "_"), "TF_CLI_ARGS"):
         try:
             found += shlex.split(os.environ.get(variable, ""))
@@ -23782,7 +23795,7 @@ def words_in_environment(name: str) -> list[str]:
     return found
 
 
-def count_arguments(name: str, arguments: list[str]) -> None:
+def count_arguments(name: str, arguments: Words) -> None:
     """Reject too few or too many arguments. The ``version`` command ignores extra ones."""
     shown = COMMANDS[name].arguments
     hint = f'Run "minigraph {name} -help" for usage.'
@@ -23793,7 +23806,7 @@ def count_arguments(name: str, arguments: list[str]) -> None:
         raise MinigraphError(f'Unexpected argument "{arguments[most]}"', hint)
 
 
-def run_command(argv: Sequence[str]) -> int:
+def run_command(argv: Texts) -> int:
     """Run the command in ``argv`` and return its exit status. Show errors that the user can fix."""
     words = list(argv)
     directory = ""
@@ -23828,7 +23841,7 @@ def run_command(argv: Sequence[str]) -> int:
             view.hidden = without_logins
         view.compact = options.get("compact-warnings", False)
         if directory and not isdir(directory):
-            advice = "This is a file. Name its directory." if os.path.exists(directory) else (
+            advice = "This is a file. Name its directory." if exists(directory) else (
                 "There is no such directory.")
             raise MinigraphError(f"-chdir={directory} is not a directory", advice)
         view.doing(f"Reading {directory or os.getcwd()}")
@@ -23868,7 +23881,7 @@ def leave(status: int) -> None:
     os._exit(status)
 
 
-def exit_status(argv: Sequence[str]) -> int:
+def exit_status(argv: Texts) -> int:
     """Run one command. An interrupt and a closed pipe become an exit status too."""
     open_streams()
     try:
@@ -23880,13 +23893,13 @@ def exit_status(argv: Sequence[str]) -> int:
         return 130
 
 
-def main(argv: Optional[Sequence[str]] = None) -> int:
+def main(argv: Texts | None = None) -> int:
     """Run one command and return its exit status. Nothing of it is remembered."""
     try:
         return exit_status(sys.argv[1:] if argv is None else argv)
     finally:
-        for cache in CACHES:
-            cache.cache_clear()
+        for remembered in CACHES:
+            remembered.cache_clear()
 
 
 def command() -> None:
