@@ -139,12 +139,20 @@ MAX_BACKTRACKING = 200_000_000  # the ways in which a regular expression could s
 
 Names = tuple[str, ...]  # the parts of an address, or any other fixed row of names
 Texts = Sequence[str]  # what a function only reads, so that a list and a tuple both do
+Result = TypeVar("Result")
+ByName = dict[str, Result]  # ByName[Block] has a block for each name or address
 Words = list[str]
+TextCollection = Collection[str]
+TextStream = Iterator[str]
+TextSource = Iterable[str]
 WordSet = set[str]
 TextMap = dict[str, str]
 TextPair = tuple[str, str]
+TextAt = tuple[str, int]  # a text and a position or line
 TextPairs = list[TextPair]
+TextTriple = tuple[str, str, str]
 Counts = dict[str, int]  # a whole number for each name
+Numbers = list[int]
 Durations = dict[str, float]  # seconds, by the name of a step
 Nodes = list[str]  # addresses of blocks, steps or stacks
 NodeLists = list[Nodes]  # waves, paths or loops
@@ -152,15 +160,19 @@ NodeTest = Callable[[str], bool]
 NodeSet = set[str]
 NodeMap = dict[str, str]  # maps each node to one other
 Deps = dict[str, NodeSet]  # a graph: maps each address to the addresses that it needs
+RecordedNeeds = dict[str, Names]  # what each object needs, as a state lists it
 # A value is None, a bool, int, Decimal, str (a template), list, dict, Map, Typed or Unknown.
 Value = Any
 Values = list[Value]
+AnyTuple = tuple[Any, ...]
+Computation = Callable[[], Value]
 COLLECTIONS = dict, list  # the values that have elements
 Document = dict[str, Value]  # a JSON object
 Documents = list[Document]
 AttributeNames = set[str]
-Path = tuple[Any, ...]  # keys that lead to a part of a value: ("keepers", "a") or ("input", 0)
+Path = AnyTuple  # keys that lead to a part of a value: ("keepers", "a") or ("input", 0)
 Paths = tuple[Path, ...]
+PathSet = set[Path]
 Lines = list[str]  # text for people, without line ends
 FileNames = list[str]  # of files or directories
 FileSet = set[str]
@@ -235,7 +247,6 @@ KEY_ESCAPES = str.maketrans({"\n": r"\n", "\r": r"\r", "\t": r"\t", '"': r"\"", 
 
 
 CACHES: list[Any] = []  # ``main`` empties these, so that no command depends on an earlier one
-Result = TypeVar("Result")
 
 
 def cached_for_one_command(function: Callable[..., Result]) -> Callable[..., Result]:
@@ -268,12 +279,12 @@ def module_of(address: str) -> TextPair:
 
 
 @cached_for_one_command
-def suggestion_budget() -> list[int]:
+def suggestion_budget() -> Numbers:
     """Return how many names ``did_you_mean`` may still compare. Each takes up to 0.1 ms."""
     return [20_000]
 
 
-def did_you_mean(name: str, candidates: Collection[str]) -> str:
+def did_you_mean(name: str, candidates: TextCollection) -> str:
     """Return ' Did you mean "x"?' for the most similar candidate, or "" if none is similar."""
     import difflib  # imported here because it is only needed for error messages
     suggestion_budget()[0] -= len(candidates)
@@ -400,7 +411,7 @@ class Unknown:
 
     # How the value is made of others, such as ("template", "a-", another unknown). A part that
     # is costly and seldom needed is a ``partial``, which ``value_symbol`` calls.
-    recipe: tuple[Any, ...] = ()
+    recipe: AnyTuple = ()
     depth = 0  # how many recipes are nested in this one
     not_null = False
     exists = False  # whether it is an attribute in the state, so that reading it cannot fail
@@ -532,7 +543,7 @@ def unclosed(sign: str, position: int) -> SyntaxProblem:
     return SyntaxProblem(position, f'Unclosed "{sign}"', f'Add the missing "{CLOSING[sign]}".')
 
 
-def quoted(text: str, start: int) -> tuple[str, int]:
+def quoted(text: str, start: int) -> TextAt:
     """Return a quoted string's text, and where it ends. Escapes are decoded, except inside ${ }."""
     pieces = []
     position = start + 1
@@ -572,7 +583,7 @@ def closing_brace(text: str, start: int) -> int:
     return end + 1
 
 
-def heredoc(text: str, start: int) -> tuple[str, int]:
+def heredoc(text: str, start: int) -> TextAt:
     """Return the text inside a heredoc, and the position after its end mark."""
     opening = HEREDOC.match(text, start)
     if opening is None:
@@ -639,7 +650,7 @@ def trimmed_template(text: str) -> str:
         literal = text[position:start - len(mark)]
         literal = literal.lstrip() if found.endswith("~}") else literal
         found += literal.rstrip() if text.startswith("~", start) else literal
-        found = found + text[start - len(mark):end + 1]
+        found += text[start - len(mark):end + 1]
         position = end + 1
     return found
 
@@ -697,7 +708,7 @@ def parse_reference(text: str) -> Reference:
     whole = steps
     if root == "resource" and len(steps) > 2:
         steps = steps[1:]
-        names = names - 1
+        names -= 1
     elif root not in NO_BLOCK and root not in BLOCK_OBJECTS:
         root = "resource"
     size = BLOCK_OBJECTS.get(root, 2)
@@ -766,7 +777,7 @@ class Expression(NamedTuple):
 
     kind: str
     value: Any = None
-    parts: tuple[Any, ...] = ()
+    parts: AnyTuple = ()
     source: str = ""  # the template in which the node stands, from ``start`` to ``end``
     start: int = 0
     end: int = 0
@@ -1003,7 +1014,7 @@ def template_items(text: str) -> Iterator[Expression]:
         if trims:
             lines[0] = lines[0].lstrip()
         if text.startswith("~", start):
-            start = start + 1
+            start += 1
             lines[-1] = lines[-1].rstrip()
         trims = text.endswith("~", start, end)
         end = end - 1 if trims else end
@@ -1097,18 +1108,19 @@ def references_in(tree: Expression, hidden: frozenset[str] = frozenset()) -> lis
         node, hidden, guarded = pending.pop()
         kind = node.kind
         parts = node.parts
-        if kind in ("reference", "splat") and node.value:
+        named = node.value
+        if kind in ("reference", "splat") and named:
             parts = parts[1:]
-            if node.value.whole[0] not in hidden:
-                found.append(node.value)
+            if named.whole[0] not in hidden:
+                found.append(named)
         elif kind == "call":
-            if not (node.value in FUNCTION_NAMES or node.value.startswith("provider::") or guarded):
-                found.append(Reference(node.value, "function", ""))
-            guarded = guarded or node.value in ("can", "try")
-            parts = parts[:1] if node.value == "convert" else parts  # the second one is a type
+            if not (named in FUNCTION_NAMES or named.startswith("provider::") or guarded):
+                found.append(Reference(named, "function", ""))
+            guarded = guarded or named in ("can", "try")
+            parts = parts[:1] if named == "convert" else parts  # the second one is a type
         elif kind == "for":
             collection, condition, key, value = parts
-            inner = hidden | {node.value.key, node.value.value}
+            inner = hidden | {named.key, named.value}
             parts = (collection,)
             pending += [(part, inner, guarded) for part in (condition, value, key)]
         elif kind == "conditional":
@@ -1213,6 +1225,10 @@ class Address(NamedTuple):
         return [self.part(0, size + 1) for size in range(len(self.names))]
 
 
+KeysOfBlocks = dict[Address, tuple[set[Value], set[Value]]]  # the old and the new keys
+Addresses = list[Address]
+
+
 ADDRESS_STEP = lazy_pattern(r"\[|[^.\[]+")
 
 
@@ -1253,7 +1269,7 @@ class WrittenBody(dict[str, Any]):
     __slots__ = ("spots",)
 
     def __init__(self) -> None:
-        self.spots: dict[str, Spot] = {}
+        self.spots: ByName[Spot] = {}
 
     def add(self, name: str, value: Value, spot: Spot) -> "WrittenBody":
         """Set an argument, and return the body."""
@@ -1402,7 +1418,7 @@ def native_body(text: str, position: int, file: str, stops: str) -> tuple[Writte
         body.spots[name] = spot
 
 
-def argument_name(text: str, position: int, file: str, opening: int, stops: str) -> tuple[str, int]:
+def argument_name(text: str, position: int, file: str, opening: int, stops: str) -> TextAt:
     """Return the name of an argument or the key of an object, and where the value begins."""
     key = (ARGUMENT if stops == "\n" else OBJECT_KEY).match(text, position)
     if key:
@@ -1477,7 +1493,7 @@ def json_object(pairs: list[tuple[str, Value]]) -> Document:
     body = dict(pairs)
     if len(body) == len(pairs):
         return body
-    groups: dict[str, Repeated] = {}
+    groups: ByName[Repeated] = {}
     for key, value in pairs:
         groups.setdefault(key, Repeated()).append(value)
     return {key: values if len(values) > 1 else values[0] for key, values in groups.items()}
@@ -1580,7 +1596,7 @@ def places_inside(text: str, position: int) -> tuple[Places, int]:
 
 
 @cached_for_one_command
-def line_starts(text: str) -> list[int]:
+def line_starts(text: str) -> Numbers:
     """Return where the lines of a text begin."""
     return [0, *(match.end() for match in re.finditer("\n", text))]
 
@@ -1625,10 +1641,17 @@ def placed(diagnostics: Iterable[Diagnostic], sources: FileTexts) -> Diagnostics
 # resource "aws_vpc" "main" { cidr_block = var.cidr }
 #   ->  config.blocks {"aws_vpc.main": Block(...)}, config.uses {"aws_vpc.main": [var.cidr]}
 
-ADDRESSES = {  # how the labels of a block form its address
-    "resource": "{}.{}", "data": "data.{}.{}", "ephemeral": "ephemeral.{}.{}", "variable": "var.{}",
-    "output": "output.{}", "module": "module.{}", "provider": "provider.{}", "check": "check.{}",
-    "action": "action.{}.{}"}
+# How the labels of a block form its address.
+ADDRESSES = pairs_in("""
+    resource  | {}.{}
+    data      | data.{}.{}
+    ephemeral | ephemeral.{}.{}
+    variable  | var.{}
+    output    | output.{}
+    module    | module.{}
+    provider  | provider.{}
+    check     | check.{}
+    action    | action.{}.{}""")
 RESOURCES = ("resource", "data", "ephemeral")  # the kinds of blocks that declare resources
 
 
@@ -1718,10 +1741,10 @@ class Config:
 
     def __init__(self, sources: FileTexts) -> None:
         self.sources = sources  # maps each file name to the file's text; shared by all modules
-        self.blocks: dict[str, Block] = {}
-        self.uses: dict[str, list[Use]] = {}  # the references of each block
-        self.triggered: dict[str, list[Use]] = {}  # extra references, caused by action_trigger
-        self.modules: dict[str, Config | None] = {}  # a module with missing files maps to None
+        self.blocks: ByName[Block] = {}
+        self.uses: ByName[list[Use]] = {}  # the references of each block
+        self.triggered: ByName[list[Use]] = {}  # extra references, caused by action_trigger
+        self.modules: ByName[Config | None] = {}  # a module with missing files maps to None
         self.others: list[Block] = []  # unnamed blocks: terraform, import, moved, removed
         self.expressions: list[tuple[Block, Path]] = []  # templates that minigraph cannot evaluate
         self.problems: Diagnostics = []
@@ -1774,7 +1797,7 @@ class Disk:
     def close(self) -> None:
         """Give back what was needed for reading."""
 
-    def listing(self, directory: str) -> dict[str, bool]:
+    def listing(self, directory: str) -> ByName[bool]:
         """Map each name in a directory to whether it leads to a directory."""
         with suppress(FileNotFoundError, NotADirectoryError), os.scandir(directory) as entries:
             return {each.name: isdir(each) if each.is_symlink() else each.is_dir()
@@ -1850,7 +1873,7 @@ def decoded_text(data: bytes) -> str:
     return data.decode(encoding_of(data), "replace").removeprefix("\ufeff")
 
 
-def read_directory(disk: Disk, directory: str, config: Config, shown: str) -> FileTexts:
+def read_directory(disk: Disk, directory: str, config: Config, shown: str = "") -> FileTexts:
     """Map each configuration file's name to its text, and report unreadable files."""
     texts = {}
     for name in configuration_files(directory, disk):
@@ -1953,12 +1976,13 @@ def turn_triggers(block: Block, config: Config) -> None:
             for _, settings, place in nested_blocks(block.body, "lifecycle")
             for _, trigger, path in nested_blocks(settings, "action_trigger")
             if "before_" not in str(trigger.get("events"))}
-    for use in config.uses[block.address] if late else ():
-        if use.path[:-1] in late:
-            action = use.reference.target
-            turned = use.reference._replace(target=block.address, root="resource", steps=())
-            config.triggered.setdefault(action, []).append(use._replace(reference=turned))
-            config.triggered.setdefault(block.address, []).extend(config.uses.get(action, ()))
+    if late:
+        for use in config.uses[block.address]:
+            if use.path[:-1] in late:
+                action = use.reference.target
+                turned = use.reference._replace(target=block.address, root="resource", steps=())
+                config.triggered.setdefault(action, []).append(use._replace(reference=turned))
+                config.triggered.setdefault(block.address, []).extend(config.uses.get(action, ()))
     config.uses[block.address] = [use for use in config.uses[block.address]
                                   if use.path[:-1] not in late]
 
@@ -2007,9 +2031,10 @@ def declare(config: Config, labels: Names, block: Block, override: bool) -> None
         if kind == "provider" and body.get("alias"):
             address += f".{body['alias']}"
         add_block(config, Block(address, kind, body, spot), labels, override)
-        for inner in nested_blocks(body, "data", 2) if kind == "check" else ():
-            data = Block("", "data", inner.body, spot_inside(block, inner.path))
-            declare(config, inner.labels, data, override)
+        if kind == "check":
+            for inner in nested_blocks(body, "data", 2):
+                data = Block("", "data", inner.body, spot_inside(block, inner.path))
+                declare(config, inner.labels, data, override)
 
 
 def add_block(config: Config, block: Block, names: Names, override: bool) -> None:
@@ -2605,8 +2630,9 @@ def without_logins(text: str) -> str:
 
 def without_credentials(text: str) -> str:
     """Return a text without the login of any URL in it, ?token=... or "password: ..."."""
-    return re.sub(r"(?i)((?:password|secret|token|sig|key)=|(?:password|secret|token|_key)\"?:"
-                  r"[ \"']+)[^&\s\"]+", r"\1(hidden)", without_logins(text))
+    return re.sub(r"(?i)((?:password|secret|token|sig|key)=)[^&\s\"]+"
+                  r"|((?:password|secret|token|_key)[\"']?:[ \"']+)[^\n\"]+", r"\1\2(hidden)",
+                  without_logins(text))
 
 
 def secret_entries(value: Value) -> Values:
@@ -3115,8 +3141,15 @@ def formatted_list(pattern: str, *values: Value) -> Value:
     return found
 
 
-POSIX_CLASSES = {"alpha": "a-zA-Z", "digit": "0-9", "alnum": "a-zA-Z0-9", "lower": "a-z",
-                 "upper": "A-Z", "space": r"\s", "word": r"\w", "xdigit": "0-9a-fA-F"}
+POSIX_CLASSES = pairs_in(r"""
+    alpha  | a-zA-Z
+    digit  | 0-9
+    alnum  | a-zA-Z0-9
+    lower  | a-z
+    upper  | A-Z
+    space  | \s
+    word   | \w
+    xdigit | 0-9a-fA-F""")
 PATTERN_PIECE = r"(?s)\\.|\[\^?\]?(?:\[:\w+:\]|\\.|[^\]\\])*\]|\(\?(?:P?<\w+>|[ims]*[:)])?|."
 
 
@@ -3429,7 +3462,7 @@ PARAMETERS = {"string": STRING, "number": NUMERIC, "whole": NUMERIC, "strings": 
               "names": SetValue(), "groups": collection_type(Map, STRINGS)}
 
 
-def functions_from(rows: Mapping[str, Callable[..., Value]]) -> dict[str, Function]:
+def functions_from(rows: Mapping[str, Callable[..., Value]]) -> ByName[Function]:
     """Return functions by name. Each key of ``rows`` reads "NAME(TAKES) -> GIVES, NEEDS"."""
     found = {}
     for signature, run in rows.items():
@@ -4000,7 +4033,7 @@ class Files:
                       and self.disk.is_file(join(place, name))]
         return SetValue(sorted(found))
 
-    def functions(self) -> dict[str, Function]:
+    def functions(self) -> ByName[Function]:
         """Return the functions that look at files."""
         return functions_from({
             **{f"file{form}(string) -> string": partial(self.encoded, form)
@@ -4049,7 +4082,7 @@ class Work:
         self.steps = steps
         self.measured: dict[int, tuple[Value, Contents]] = {}  # keeps values, so no id is reused
         self.values: dict[Any, Value] = {}
-        self.waiting: dict[Any, Callable[[], Value]] = {}  # the values being computed, in order
+        self.waiting: dict[Any, Computation] = {}  # the values being computed, in order
         self.depth = 0
         self.saw_secret = False  # whether the present operation has looked into a sensitive value
         self.doubts = 0  # counts operations that might fail if we had what is not in the files
@@ -4092,7 +4125,7 @@ class Work:
         """Pay for an operation that looks at the whole of a value."""
         self.spend(self.contents(value).size // (4 * ELEMENT_SIZE))
 
-    def remembered(self, owner: object, name: str, compute: Callable[[], Value]) -> Value:
+    def remembered(self, owner: object, name: str, compute: Computation) -> Value:
         """Return a named value, computing it only once. One that has an error is not known.
 
         A chain of locals can be longer than Python's stack is deep. So at some depth the stack is
@@ -4125,7 +4158,7 @@ class Work:
             self.depth, self.saw_secret, self.doubts = before
 
 
-def value_or_unknown(name: str, compute: Callable[[], Value]) -> Value:
+def value_or_unknown(name: str, compute: Computation) -> Value:
     """Return what ``compute`` gives. If it fails, return an unknown value that says why."""
     try:
         return compute()
@@ -4147,11 +4180,11 @@ class Evaluator:
 
     def __init__(self, cwd: str = "", work: Work | None = None) -> None:
         self.values: Document = {}  # values by address; a missing address counts as unknown
-        self.marks: dict[str, Paths] = {}  # address -> the sensitive parts of its value
+        self.marks: ByName[Paths] = {}  # address -> the sensitive parts of its value
         self.known_before: Document = {
             "module": ".", "root": ".", "cwd": cwd, "workspace": "default"}
         self.work = work or Work()
-        self.functions: dict[str, Function] = {}  # functions besides those in FUNCTIONS
+        self.functions: ByName[Function] = {}  # functions besides those in FUNCTIONS
 
     def learn(self, address: str, value: Value, sensitive: Paths) -> None:
         """Store the value of an address, for the expressions that refer to it."""
@@ -4194,7 +4227,7 @@ class Evaluator:
         return object_of([self.evaluate(key, (*path, key), bound) for key in value],
                          [self.evaluate(value[key], (*path, key), bound) for key in value])
 
-    def sensitive_paths(self, name: str, raw: Value) -> set[Path]:
+    def sensitive_paths(self, name: str, raw: Value) -> PathSet:
         """Return the paths to the parts of an argument that refer to sensitive values."""
         found = set()
         for path, text, _ in templates_of((name,), raw) if self.marks else ():
@@ -4205,7 +4238,7 @@ class Evaluator:
                     for mark in self.marks.get(part.target, ()):
                         shared = min(len(mark), len(part.steps))
                         if mark[:shared] == part.steps[:shared]:
-                            found.add(path + mark[shared:][:cut])
+                            found.add((path + mark[shared:])[:cut])
         return found
 
     def compute(self, node: Expression, bound: Bound = UNBOUND) -> Value:
@@ -4521,17 +4554,18 @@ class Evaluator:
         function = self.functions.get(name) or FUNCTIONS.get(name)
         if name in ("templatefile", "templatestring"):
             function = Function("string map", ANY, partial(self.rendered, name), "outline")
+        work = self.work
         if function is None:
-            self.work.has_missed_file |= name in ("sops_decrypt_file", "run_cmd")
+            work.has_missed_file |= name in ("sops_decrypt_file", "run_cmd")
             return unknown_from(name, values, blamed=unknown_because(f"{name}()"))
         values = list(checked_arguments(function, values))
         if name not in ("length", "lookup", "element", "contains"):
             for value in values:
-                self.work.go_through(value)
+                work.go_through(value)
         blamed = [value for value in values if isinstance(value, Unknown)
-                  or function.needs == "all" and self.work.contents(value).unknown]
+                  or function.needs == "all" and work.contents(value).unknown]
         if blamed and function.needs != "nothing":
-            self.work.has_missed_file |= "file" in name
+            work.has_missed_file |= "file" in name
             result = unknown_from(name, values, function.gives, blamed)
             result.refined |= function.gives is ANY or name == "jsonencode"
             is_bare = all(isinstance(each, Unknown) and not each.recipe for each in values)
@@ -4543,17 +4577,17 @@ class Evaluator:
         except (TypeError, AttributeError):  # an argument has a type that the function lacks
             raise NotComputed from None
         except BrokenData as error:
-            where = f"line {error.line} of {self.work.files.get(values[0], 'a text')}"
+            where = f"line {error.line} of {work.files.get(values[0], 'a text')}"
             if not error.is_sure:
                 return unknown_from(name, values, blamed=unknown_because(
                     where, f"is broken, or has syntax that minigraph's {name}() lacks"))
             error.origin = Origin(where, f"is broken, so {name}() fails")
             raise
-        if name in ("file", "templatefile") and isinstance(found, str) and not self.work.saw_secret:
-            self.work.files[composed(found)] = normpath(values[0])
+        if name in ("file", "templatefile") and isinstance(found, str) and not work.saw_secret:
+            work.files[composed(found)] = normpath(values[0])
         if isinstance(found, str):
             check_size(len(found))
-            self.work.go_through(found)
+            work.go_through(found)
             return composed(found)
         return found
 
@@ -4668,7 +4702,7 @@ class Inputs:
         self.directory = directory or "."
         self.disk = disk
         self.files = Files(directory, top, disk)
-        self.variables: dict[str, Given] = {}
+        self.variables: ByName[Given] = {}
         self.others: Origin | None = None  # set if any other variable may have a value too
         self.workspace = selected_workspace(directory)
         self.sources: FileTexts = {}  # the text of each file of variables
@@ -4693,16 +4727,18 @@ class Inputs:
         names = variable_files(self.disk, self.directory)
         always = [name for name in names if READ_ALWAYS.fullmatch(name) and os.sep not in name]
         paths = {name: name for name in always}
-        for name in self.disk.listing(self.files.directory) if self.files.overlay else ():
-            if READ_ALWAYS.fullmatch(name):  # it is in the module of a unit
-                path = join(self.files.directory, name)
-                paths.setdefault(name, relpath(path, self.directory))
+        if self.files.overlay:
+            for name in self.disk.listing(self.files.directory):
+                if READ_ALWAYS.fullmatch(name):  # it is in the module of a unit
+                    path = join(self.files.directory, name)
+                    paths.setdefault(name, relpath(path, self.directory))
         for name in sorted(paths, key=lambda name: (".auto." in name, name)):
             self.add_file(paths[name])
         above = dirname(abspath(self.directory))
         shared = [join("..", name) for name in self.disk.listing(above)
                   if ".tfvars" in name] if is_inside(above, self.files.top) else []
-        names += sorted(shared) if shared and not configuration_files(above, self.disk) else []
+        if shared and not configuration_files(above, self.disk):
+            names += sorted(shared)
         for name in () if "var-file" in dict(options) else names:
             if name not in always and VARIABLE_FILE.fullmatch(name):
                 self.leave_open(name)
@@ -4837,15 +4873,16 @@ def given_value(given: Given, variable: Block) -> Value:
     """Return what a variable is given. A text is an expression, unless the type is a plain one."""
     is_plain = "type" not in variable.body or (
         type_tree(variable).text in ("string", "number", "bool"))
-    if not given.is_text or not is_known(given.value) or holds_secret(given.value):
-        return given.value
-    if is_plain and unmarked(given.value) is None:
+    given_as = given.value
+    if not given.is_text or not is_known(given_as) or holds_secret(given_as):
+        return given_as
+    if is_plain and unmarked(given_as) is None:
         raise NotComputed  # a plain variable may get the text "null" from Terragrunt
-    if not isinstance(given.value, str):  # Terragrunt passes it as JSON
-        return encode_json(wholly_unmarked(given.value)) if is_plain else given.value
+    if not isinstance(given_as, str):  # Terragrunt passes it as JSON
+        return encode_json(wholly_unmarked(given_as)) if is_plain else given_as
     if is_plain:
-        return given.value
-    value = constant_value(f"${{{given.value}\n}}")
+        return given_as
+    value = constant_value(f"${{{given_as}\n}}")
     require(value is not UNKNOWN, 'a value such as ["a"] or { a = 1 }')
     return value
 
@@ -4869,7 +4906,7 @@ def argument_names(body: Body) -> AttributeNames:
     return {*body, *(found.labels[0] for found in nested_blocks(body, "dynamic", 1))}
 
 
-def ignored_paths(body: Body) -> set[Path]:
+def ignored_paths(body: Body) -> PathSet:
     """Return the paths in ignore_changes. The empty path stands for "all"."""
     listed = settings_of(body, "lifecycle").get("ignore_changes", [])
     if not isinstance(listed, list):
@@ -4910,7 +4947,7 @@ class ModuleInstance(Evaluator):
         self.parent = parent
         self.call = call
         self.key = key
-        self.prefix: str = f"{parent.address_of(call, key)}." if parent and call else ""
+        self.prefix = f"{parent.address_of(call, key)}." if parent and call else ""
         self.functions = parent.functions if parent else inputs.files.functions()
         self.children: dict[tuple[str, Value], ModuleInstance] = {}
         unselected = Unknown(STRING, Origin(
@@ -4926,7 +4963,7 @@ class ModuleInstance(Evaluator):
         """Return a value of this module, which is computed only once."""
         return self.work.remembered(self, self.prefix + name, partial(compute, *arguments))
 
-    def placed(self, name: str, block: Block, path: Path, compute: Callable[[], Value]) -> Value:
+    def placed(self, name: str, block: Block, path: Path, compute: Computation) -> Value:
         """Like ``remembered``, but what cannot be computed learns where it is written."""
         def with_place() -> Value:
             value = value_or_unknown(self.prefix + name, compute)
@@ -5026,13 +5063,14 @@ class ModuleInstance(Evaluator):
         require(value is not None, "a value other than null")
         if path[-1] == "enabled":
             return SINGLE if convert(value, BOOL) else {}
-        require(path[-1] == "count" or isinstance(value, COLLECTIONS), "a map or a set")
-        count = whole_value(value) if path[-1] == "count" else len(value)
+        is_count = path[-1] == "count"
+        require(is_count or isinstance(value, COLLECTIONS), "a map or a set")
+        count = whole_value(value) if is_count else len(value)
         require(count >= 0, "a count that is not negative")
         if count > MAX_INSTANCES:
             raise LimitReached("Too many instances", f"The limit is {MAX_INSTANCES:,} instances.")
         self.work.spend(count)
-        if path[-1] == "count":
+        if is_count:
             return dict.fromkeys(range(count))
         if marked is not value:
             return unknown_because(f"a key of {self.address_of(block)}", "may be a secret")
@@ -5231,7 +5269,7 @@ def input_problems(root: ModuleInstance) -> Diagnostics:
 
 
 # Maps each block to the addresses of its instances, or to the unknown value that hides them.
-Instances = dict[str, Union[list[str], Unknown]]
+Instances = dict[str, Union[Nodes, Unknown]]
 
 
 def instances_of(root: ModuleInstance) -> Instances:
@@ -5311,14 +5349,14 @@ class Term(NamedTuple):
     @property
     def place(self) -> str:
         """The file and line of the expression, or the option that gives the value."""
-        name = self.block.name
-        place = self.module.inputs.place(name, self.steps) if self.node.kind == "given" else ""
-        if place not in ("", FROM_PLAN):
-            return place
+        if self.node.kind == "given":
+            place = self.module.inputs.place(self.block.name, self.steps)
+            if place not in ("", FROM_PLAN):
+                return place
         return self.module.config.line_of(self.spot)
 
     @property
-    def identity(self) -> tuple[Any, ...]:
+    def identity(self) -> AnyTuple:
         """Something hashable that is equal for equal terms."""
         rounds = tuple((loop.steps, comparable_text(self.bound.get(name)))  # a set has no positions
                        for name, loop in self.loops.items())
@@ -5374,9 +5412,10 @@ def definitions_of(term: Term) -> Terms:
     found = []
     for key, rest in instances_named(term, block):
         child = module.child(block, key)
-        for output in child.config.of_kind("output") if child else ():
-            if child and (not rest or output.address == f"output.{rest[0]}"):
-                found.append(term_at(child, output, ("value", *rest[1:])))
+        if child:
+            for output in child.config.of_kind("output"):
+                if child and (not rest or output.address == f"output.{rest[0]}"):
+                    found.append(term_at(child, output, ("value", *rest[1:])))
         if block.kind != "module" and rest and rest[0] in block.body:
             found.append(term_at(module, block, rest, key))
     return found
@@ -5537,7 +5576,8 @@ def collection_members(term: Term) -> tuple[list[Member], Terms]:
         for name in node.value:
             key = term.member(name).part(tree_of(name))
             members.append((key_from(key) if "{" in name else name, term.member(name)))
-            choosers += [key] if "{" in name else []
+            if "{" in name:
+                choosers += [key]
     elif node.kind == "tuple":
         members = [(number, term.part(part)._replace(within=(*term.within, number)))
                    for number, part in enumerate(node.parts)]
@@ -5582,15 +5622,16 @@ def deciding_terms(start: Term) -> Terms:
             continue
         seen.add(term.identity)
         inputs, _, choosers = sources_of(term)
-        if term.node.kind == "operator" and term.node.value in ("&&", "||"):
+        kind = term.node.kind
+        if kind == "operator" and term.node.value in ("&&", "||"):
             deciding = term.node.value == "||"
             inputs = [each for each in inputs if unmarked(each.value) is deciding][:1] or inputs
-        if term.node.kind not in ("reference", "written"):
+        if kind not in ("reference", "written"):
             inputs = [each for each in inputs if references_in(each.node)]
-            if term.node.kind == "for" and choosers[1:]:
+            if kind == "for" and choosers[1:]:
                 choosers = choosers[1:]  # there are elements, so the condition drops them
             inputs = inputs or [each for each in choosers if references_in(each.node)]
-        if term.node.kind == "written" or not inputs:
+        if kind == "written" or not inputs:
             found.append(term)
         else:
             pending += reversed(inputs)
@@ -5658,7 +5699,7 @@ def load_config(directory: str, texts: ModuleTexts | None = None,
     root = Config({})
     inputs = root.inputs = inputs or (Inputs(directory) if texts else Inputs(directory).add_usual())
     disk = inputs.disk
-    files = texts[""] if texts else read_directory(disk, directory or ".", root, "")
+    files = texts[""] if texts else read_directory(disk, directory or ".", root)
     read_files(root, {**files, **inputs.generated}, "")
     installed = {key: f".terraform/modules/{key}" for key in texts} if texts else (
         installed_modules(directory))
@@ -5739,6 +5780,8 @@ def check_module_size(root: Config) -> None:
 # A node without dependencies, such as "d", does not have to be a key of the graph.
 
 Edge = tuple[str, str]  # (a, b) means that a needs b
+Edges = list[Edge]
+EdgeSet = set[Edge]
 LOOPS_A_TANGLE = 20  # the maximum number of loops to list per strongly connected component
 
 
@@ -5811,9 +5854,9 @@ def nearest_node(deps: Deps, start: str, is_wanted: NodeTest) -> str:
     return ""
 
 
-def closure(deps: Deps, limit: int) -> dict[str, Names] | None:
+def closure(deps: Deps, limit: int) -> RecordedNeeds | None:
     """Return the transitive closure of a graph, or None if it has more than ``limit`` edges."""
-    result: dict[str, Names] = {}
+    result: RecordedNeeds = {}
     interned: dict[Names, Names] = {}  # to store equal tuples only once
     total = 0
     for node in topological_order(deps):
@@ -5889,7 +5932,7 @@ def find_cycle(deps: Deps) -> Nodes | None:
     return None
 
 
-def left_behind(graph: Mapping[str, Collection[str]]) -> Nodes:
+def left_behind(graph: Mapping[str, TextCollection]) -> Nodes:
     """Return the nodes of a graph in depth-first postorder."""
     left = []
     seen = set()
@@ -5928,7 +5971,7 @@ def components(deps: Deps) -> NodeLists:
 class Order:
     """Tells in one step whether a node needs one of some ``names``, as it has a bit for each."""
 
-    def __init__(self, deps: Deps, names: Iterable[str], around: Deps | None = None) -> None:
+    def __init__(self, deps: Deps, names: TextSource, around: Deps | None = None) -> None:
         self.bits = {name: 1 << number for number, name in enumerate(names)}
         marks = dict(self.bits)
         for node, outer in as_map(around).items():  # to need a node is to need those around it too
@@ -5953,7 +5996,7 @@ def tangles(deps: Deps) -> NodeLists:
                   if len(members) > 1 or members[0] in deps.get(members[0], ()))
 
 
-def condensed(deps: Deps) -> tuple[Deps, dict[str, Nodes]]:
+def condensed(deps: Deps) -> tuple[Deps, ByName[Nodes]]:
     """Merge each loop into a node like "a <-> b". Return (new graph, {merged node: members})."""
     knots = {" <-> ".join(members): members for members in tangles(deps)}
     if not knots:
@@ -5967,13 +6010,13 @@ def condensed(deps: Deps) -> tuple[Deps, dict[str, Nodes]]:
     return result, knots
 
 
-def within(deps: Deps, members: Iterable[str]) -> Deps:
+def within(deps: Deps, members: TextSource) -> Deps:
     """Return the subgraph that has only ``members`` and the edges between them."""
     together = frozenset(members)
     return {node: deps[node] & together for node in members}
 
 
-def loop_edges(deps: Deps) -> set[Edge]:
+def loop_edges(deps: Deps) -> EdgeSet:
     """Return every edge that is part of a loop."""
     return {(node, dep) for members in tangles(deps)
             for node, found in within(deps, members).items() for dep in found}
@@ -5996,7 +6039,7 @@ def find_cycles(deps: Deps) -> NodeLists:
     return sorted(loops, key=lambda loop: (len(loop), loop))
 
 
-def contract(deps: Deps, keep: Iterable[str]) -> Deps:
+def contract(deps: Deps, keep: TextSource) -> Deps:
     """Return the graph of the names in ``keep``. A path through other names becomes one edge."""
     kept = frozenset(keep)
     others = {node: found - kept for node, found in deps.items() if node not in kept}
@@ -6018,7 +6061,7 @@ def deciding_edges(deps: Deps, keep: AbstractSet[str]) -> Deps:
     keeps only its latest dependency, and the members of a loop form a ring.
     """
     found = {}
-    latest: dict[str, tuple[int, str]] = {}  # (minus its wave, its name) for what a node stands for
+    latest: ByName[tuple[int, str]] = {}  # (minus its wave, its name) for what a node stands for
     for members in components(deps):
         wave, name = min((latest[need] for node in members for need in deps.get(node, ())
                           if need in latest), default=(0, ""))
@@ -6107,15 +6150,15 @@ class Causes:
     """Why each edge of a configuration graph exists. A ``Cause`` is made only when asked for."""
 
     def __init__(self) -> None:
-        self.scopes: dict[str, Scope] = {}
+        self.scopes: ByName[Scope] = {}
         self.uses: dict[Edge, Use] = {}
         self.between_stacks: dict[Edge, Cause] = {}
-        self.explicit: set[Edge] = set()  # the edges that exist only because of depends_on
+        self.explicit: EdgeSet = set()  # the edges that exist only because of depends_on
         # Maps each missing module to its definite dependencies (from count, depends_on, etc.).
         # Input variables are left out, because an input may affect only part of the module.
         self.missing: Deps = {}
         self.open: list[OpenEnd] = []
-        self.likely: set[Edge] = set()  # the edges that the files suggest but do not prove
+        self.likely: EdgeSet = set()  # the edges that the files suggest but do not prove
 
     @property
     def config(self) -> Config:
@@ -6270,11 +6313,9 @@ def needs_of(scope: Scope, block: Block) -> list[Needed]:
         found += [(scope.prefix + target, use)
                   for target, use in edges_of(scope.config, block.address)]
     if block.kind == "variable" and scope.call and scope.parent:
-        name = block.name
-        outside = scope.parent
-        found += [(outside.prefix + target, use)
-                  for target, use in edges_of(outside.config, scope.call.address)
-                  if use.path[0] == name]
+        found += [(scope.parent.prefix + target, use)
+                  for target, use in edges_of(scope.parent.config, scope.call.address)
+                  if use.path[0] == block.name]
     if block.kind in RESOURCES:
         provider = provider_node(scope, block)
         if provider:
@@ -6356,12 +6397,12 @@ def is_data(address: str) -> bool:
     return module_of(address)[1].startswith("data.")
 
 
-def resource_graph(deps: Deps, others: Iterable[str] = ()) -> Deps:
+def resource_graph(deps: Deps, others: TextSource = ()) -> Deps:
     """Reduce a graph to its resources and ``others``, keeping the order between them."""
     return contract(deps, set(filter(is_resource, deps)).union(others))
 
 
-def explicit_edges(deps: Deps, causes: Causes, contracted: Deps) -> set[Edge]:
+def explicit_edges(deps: Deps, causes: Causes, contracted: Deps) -> EdgeSet:
     """Return those edges of a contracted graph that exist only because of depends_on."""
     if not causes.explicit:
         return set()
@@ -6458,7 +6499,7 @@ def reduced_around(deps: Deps) -> Deps:
             for node, found in deps.items()}
 
 
-def implied_edges(needs: list[list[int]], start: int) -> Iterator[tuple[int, int]]:
+def implied_edges(needs: list[Numbers], start: int) -> Iterator[tuple[int, int]]:
     """Yield the redundant edges whose target's number is in ``range(start, start + BITS)``."""
     bits = {start + place: 1 << place for place in range(min(BITS, len(needs) - start))}
     reach: dict[int, int] = {}  # node number -> bit mask of the nodes that it can reach
@@ -6474,19 +6515,19 @@ def implied_edges(needs: list[list[int]], start: int) -> Iterator[tuple[int, int
                     yield position, target
 
 
-def sort_key(address: str) -> tuple[Any, ...]:
+def sort_key(address: str) -> AnyTuple:
     """Return a key for Terraform's order: module, then data sources first, then type and name."""
     module, rest = module_of(address)
     kind, _, name = rest.removeprefix("data.").partition(".")
     return module.split("."), not rest.startswith("data."), kind, name
 
 
-def frames(order: Iterable[str]) -> Iterator[tuple[str, Iterator[str]]]:
+def frames(order: TextSource) -> Iterator[tuple[str, TextStream]]:
     """Group sorted nodes by the path of their module, which is "" for the root module."""
     return groupby(order, lambda node: module_of(node)[0])
 
 
-def drawing_order(deps: Deps) -> tuple[Counts, list[Edge]]:
+def drawing_order(deps: Deps) -> tuple[Counts, Edges]:
     """Sort the graph for drawing. Return the index of each node, and the sorted edges."""
     order = sorted(set(deps).union(*deps.values()), key=sort_key)
     rank = {node: position for position, node in enumerate(order)}
@@ -6522,7 +6563,7 @@ def render_dot(deps: Deps, explicit: Collection[Edge] = (), red: Collection[Edge
 BRING_MODULES = '"terraform init" or "terraform get" downloads them.'
 
 
-def near_nodes(deps: Deps, nodes: Iterable[str], depth: int) -> NodeSet:
+def near_nodes(deps: Deps, nodes: TextSource, depth: int) -> NodeSet:
     """Return these nodes and their neighbors in both directions, up to ``depth`` edges away."""
     found = set(nodes)
     for graph in (deps, invert(deps)):
@@ -6614,8 +6655,8 @@ class Drawn(NamedTuple):
     """A graph to draw."""
 
     deps: Deps
-    explicit: set[Edge] = set()
-    red: set[Edge] = set()  # edges on loops
+    explicit: EdgeSet = set()
+    red: EdgeSet = set()  # edges on loops
     actions: TextMap = {}  # node -> its planned action, such as "create"
     notes: Texts = ()
     noun: str = "resource"
@@ -6628,7 +6669,7 @@ class Drawn(NamedTuple):
     facts: Document = {}  # further keys of a JSON answer
     likely: AbstractSet[Edge] = frozenset()
     left_out: AbstractSet[str] = frozenset()  # the blocks that have no instances
-    rules: dict[str, Deps] = {}  # the edges that each rule of a plan has made
+    rules: ByName[Deps] = {}  # the edges that each rule of a plan has made
     written: tuple[Config, Deps, Causes] | None = None  # the files, with their graph
 
 
@@ -6640,12 +6681,12 @@ def modules_around(node: str) -> Nodes:
     return re.findall(rf"module\.[^.\[]+(?:{KEY})?", module_of(node)[0])
 
 
-def module_paths(node: str) -> Iterator[str]:
+def module_paths(node: str) -> TextStream:
     """Yield the full address of each module that contains a node, outermost first."""
     return accumulate(modules_around(node), "{}.{}".format)
 
 
-def foldings(nodes: Iterable[str], opened: Sequence[Any] = ()) -> Iterator[NodeMap]:
+def foldings(nodes: TextSource, opened: Sequence[Any] = ()) -> Iterator[NodeMap]:
     """Yield {node: name of its box} dicts, each with one more level of modules folded."""
     modules = {node: modules_around(node) for node in nodes}
     least = {node: max((len(commonprefix([found, path])) for path in opened), default=0)
@@ -6756,7 +6797,7 @@ class Picture:
         self.critical = set(drawn.critical)
         self.alone = self.column.keys() - {node for link in self.links for node in link}
         # bands[module][column] lists the nodes that have a box or lane in that column.
-        self.bands: dict[str, dict[int, Nodes]] = {}
+        self.bands: ByName[dict[int, Nodes]] = {}
         for node in sorted(self.column, key=sort_key):
             band = self.bands.setdefault(module_of(node)[0], {})
             for column in range(self.column[node], last[node] + 1):
@@ -6767,7 +6808,7 @@ class Picture:
         self.left = [20.0]
         for width in self.widths:
             self.left.append(self.left[-1] + width + GUTTER)
-        self.middle: dict[tuple[str, int], float] = {}
+        self.middle: dict[TextAt, float] = {}
         self.frames: list[tuple[str, float, float]] = []
         for _ in range(4):  # each pass improves the positions that the previous pass chose
             self.height = self.place_rows()
@@ -6790,7 +6831,8 @@ class Picture:
                         self.middle[node, column] = height + size / 2
                         height += size + GAP
                     bottom = max(bottom, height)
-            self.frames += [(module, top, bottom)] if module else []
+            if module:
+                self.frames += [(module, top, bottom)]
             top = bottom + GAP
         return top
 
@@ -6828,12 +6870,13 @@ def render_svg(drawn: Drawn, is_in_page: bool = False) -> str:
              f' height="{height}" viewBox="0 0 {width} {height}">',
              "" if is_in_page else f"<style>{PICTURE_STYLE}{FIT.format(width, height)}</style>",
              ARROW_HEAD.format(12 if drawn.weights else 7), *frames_drawn(picture)]
-    loads: dict[tuple[str, int], int] = Counter()  # lane -> total weight of the edges in it
-    passed: dict[tuple[str, int], WordSet] = {}  # lane -> CSS classes of the edges in it
+    loads: dict[TextAt, int] = Counter()  # lane -> total weight of the edges in it
+    passed: dict[TextAt, WordSet] = {}  # lane -> CSS classes of the edges in it
     for left, right in picture.links:
         mark = link_mark(drawn, left, right)
         last = picture.column[right] - 1
-        mark += " critical" if {(left, right), (right, left)} & critical else ""
+        if {(left, right), (right, left)} & critical:
+            mark += " critical"
         weight = drawn.weights.get((left, right), 0) + drawn.weights.get((right, left), 0)
         for column in range(picture.column[left], last):
             loads[left, column] += weight
@@ -6886,7 +6929,7 @@ def link_mark(drawn: Drawn, left: str, right: str) -> str:
     return "explicit" if edge in drawn.explicit else "plain"
 
 
-def frames_drawn(picture: Picture) -> Iterator[str]:
+def frames_drawn(picture: Picture) -> TextStream:
     """Yield an SVG frame around each module, including its nested modules."""
     from html import escape
     for module, top, _ in picture.frames:
@@ -7107,7 +7150,7 @@ def variable_problems(variable: Block) -> Flaws:
 
 def check_once(config: Config) -> Iterator[Diagnostic]:
     """Yield an error for each duplicate of a block such as backend, except in override files."""
-    seen: dict[str, Spot] = {}
+    seen: ByName[Spot] = {}
     for block in config.of_kind("terraform"):
         for name in ("backend", "cloud", "required_providers"):
             for found in nested_blocks(block.body, name, int(name == "backend")):
@@ -7228,7 +7271,7 @@ class Schema(NamedTuple):
     kinds: TextMap = {}  # every attribute -> "string", "number", "map" or "dynamic"
     sensitive: AttributeNames = set()
     source: str = ""  # "hashicorp/local", or "" for terraform_data, which is built in
-    forms: dict[str, TextPair] = {}  # argument -> (regex to match, description for errors)
+    forms: ByName[TextPair] = {}  # argument -> (regex to match, description for errors)
     choice: Texts = ()  # at least one of these arguments must be set
     most: int = 1  # the maximum number of ``choice`` arguments that may be set
 
@@ -7246,7 +7289,7 @@ class Problem(tuple[str, str, str]):
     severity: str
 
 
-CHECKS: dict[str, Callable[[Attributes], list[Problem]]] = {}  # validators for user-defined types
+CHECKS: ByName[Callable[[Attributes], list[Problem]]] = {}  # validators for user-defined types
 
 CONTENTS = ("content", "content_base64", "source", "sensitive_content")
 PERMISSIONS = ("file_permission", "directory_permission")
@@ -7256,7 +7299,7 @@ DURATIONS = ("create_duration", "destroy_duration")
 MODE = (r"0?[0-7]{3}|\+[0-7]{2,3}|-00+", 'three or four octal digits, such as "0644"')
 DURATION = (r"[0-9]+(\.[0-9]+)?(ms|s|m|h)", 'a number followed by ms, s, m or h, such as "30s"')
 
-SCHEMAS: dict[str, Schema] = {
+SCHEMAS: ByName[Schema] = {
     "local_file": Schema(
         arguments={"filename": None, **dict.fromkeys(CONTENTS),
                    **dict.fromkeys(PERMISSIONS, "0777")},
@@ -7317,7 +7360,7 @@ def to_map(value: Value) -> Value:
     return value if isinstance(value, Unknown) else result
 
 
-CONVERSIONS: dict[str, Callable[[Value], Value]] = {
+CONVERSIONS: ByName[Callable[[Value], Value]] = {
     "string": to_string, "number": to_number, "map": to_map, "dynamic": lambda value: value}
 
 
@@ -7401,11 +7444,11 @@ class State:
         self.lineage = lineage
         self.serial = serial
         self.terraform_version = TERRAFORM_VERSION
-        self.objects: dict[str, Instance] = {}
-        self.deposed: dict[str, dict[str, Instance]] = {}  # address -> deposed key -> object
+        self.objects: ByName[Instance] = {}
+        self.deposed: ByName[ByName[Instance]] = {}  # address -> deposed key -> object
         self.outputs: Outputs = {}
         self.foreign: Documents = []  # resources that minigraph cannot plan or apply
-        self.rest: Document = {"check_results": None}  # other top-level keys, written back as read
+        self.rest = {"check_results": None}  # other top-level keys, written back as read
         self.direct = False  # True if indirect dependencies are omitted (see RECORDED_LIMIT)
 
     def copy(self) -> "State":
@@ -7416,7 +7459,7 @@ class State:
         twin.deposed = {address: dict(found) for address, found in self.deposed.items()}
         return twin
 
-    def objects_of(self, address: str) -> dict[str, Instance]:
+    def objects_of(self, address: str) -> ByName[Instance]:
         """Return the current and deposed objects at an address. The current one's key is empty."""
         current = {"": self.objects[address]} if address in self.objects else {}
         return {**current, **dict(sorted(self.deposed.get(address, {}).items()))}
@@ -7658,7 +7701,7 @@ compact_json = json.JSONEncoder(  # serializes a value as one line of JSON
     ensure_ascii=False, check_circular=False, separators=(",", ":"), default=plain_number).encode
 
 
-def state_pieces(state: State) -> Iterator[str]:
+def state_pieces(state: State) -> TextStream:
     """Yield the text of a state file in pieces, because the whole text may be 120 MB long."""
     outputs = {
         name: {"value": plain(value), "type": type_of(value), **present(sensitive=sensitive),
@@ -7850,9 +7893,9 @@ class Stack(NamedTuple):
     """A root module that can be planned: it uses only ``SCHEMAS`` types and plain references."""
 
     config: Config
-    resources: dict[str, Resource]
-    locals: dict[str, Block]
-    outputs: dict[str, Block]
+    resources: ByName[Resource]
+    locals: ByName[Block]
+    outputs: ByName[Block]
 
 
 def plannable(config: Config) -> Stack:
@@ -7937,7 +7980,7 @@ def at_fault(error: MinigraphError, address: str, block: Block | None,
             for item in error.diagnostics]
 
 
-def evaluate_argument(evaluator: Evaluator, block: Block, name: str) -> tuple[Value, set[Path]]:
+def evaluate_argument(evaluator: Evaluator, block: Block, name: str) -> tuple[Value, PathSet]:
     """Return the value of one argument and the paths to its sensitive parts."""
     raw = block.body.get(name)
     try:
@@ -8375,7 +8418,7 @@ def refresh(plan: Plan, read: Read) -> NodeSet:
 
 def plan_nodes(plan: Plan, failed: NodeSet) -> None:
     """Plan the kept nodes in dependency order. Skip a node if one of its dependencies failed."""
-    planned: dict[str, Change] = {}
+    planned: ByName[Change] = {}
     only_shown = plan.mode == "refresh-only"
     for address in topological_order(plan.deps):
         if address not in plan.kept:
@@ -8412,7 +8455,7 @@ def leave_object(plan: Plan, address: str) -> None:
         plan.changes.append(Change(address, instance.type, "noop", "", found, found))
 
 
-def plan_node(plan: Plan, address: str, planned: dict[str, Change]) -> Change:
+def plan_node(plan: Plan, address: str, planned: ByName[Change]) -> Change:
     """Return the change of one resource, and store its planned attributes in the evaluator.
 
     As in Terraform, a changed object keeps the dependencies recorded in the state. It also gets
@@ -8433,7 +8476,7 @@ def plan_node(plan: Plan, address: str, planned: dict[str, Change]) -> Change:
     return change
 
 
-def is_triggered(resource: Resource, planned: dict[str, Change], new: bool) -> bool:
+def is_triggered(resource: Resource, planned: ByName[Change], new: bool) -> bool:
     """Return whether a resource or attribute in replace_triggered_by is going to change.
 
     As in OpenTofu 1.13, creating a listed resource counts, unless ``resource`` is also new. So does
@@ -8570,6 +8613,9 @@ class Step(NamedTuple):
     change: Any = None  # the planned change that the step carries out
 
 
+Steps = Sequence[Step]
+
+
 class Needs(NamedTuple):
     """The dependencies between objects, taken from either the configuration or the state."""
 
@@ -8586,11 +8632,11 @@ class StepGraph(NamedTuple):
     """What each step waits for."""
 
     deps: Deps  # contains the steps, plus helper nodes that each represent a group of steps
-    steps: dict[str, Step]
-    rules: dict[str, Deps]  # maps each rule to the edges that it adds
+    steps: ByName[Step]
+    rules: ByName[Deps]  # maps each rule to the edges that it adds
     notes: Lines  # messages about dependencies that were dropped to break loops
 
-    def wait(self, step: Step, others: Iterable[str], rule: str) -> None:
+    def wait(self, step: Step, others: TextSource, rule: str) -> None:
         """Make ``step`` wait for ``others``, and record ``rule`` as the reason."""
         if others:
             waits = self.rules.setdefault(rule, {})
@@ -8602,7 +8648,7 @@ def destroy_node(address: str, deposed: str = "") -> str:
     return f"{address} (destroy deposed {deposed})" if deposed else f"{address} (destroy)"
 
 
-def apply_graph(steps: Sequence[Step], configured: Deps, sources: Sequence[Needs]) -> StepGraph:
+def apply_graph(steps: Steps, configured: Deps, sources: Sequence[Needs]) -> StepGraph:
     """Return what each step waits for, following Terraform's ordering rules.
 
     Creates and updates follow ``configured``, the graph of the configuration. Destroys follow
@@ -8664,7 +8710,7 @@ def joined(graph: StepGraph) -> StepGraph:
 # each object gets a no-op helper node that represents the rest of the chain.
 
 
-def wait_for_users(graph: StepGraph, waiting: Sequence[Step], steps: Sequence[Step], needs: Needs,
+def wait_for_users(graph: StepGraph, waiting: Steps, steps: Steps, needs: Needs,
                    rule: str) -> None:
     """Make each step in ``waiting`` wait for its dependents among ``steps``."""
     if not waiting:
@@ -8680,7 +8726,7 @@ def wait_for_users(graph: StepGraph, waiting: Sequence[Step], steps: Sequence[St
             graph.wait(step, found.get(step.address, ()), rule)
 
 
-def wait_for_needs(graph: StepGraph, waiting: Sequence[Step], steps: Sequence[Step], needs: Needs,
+def wait_for_needs(graph: StepGraph, waiting: Steps, steps: Steps, needs: Needs,
                    rule: str) -> None:
     """Make each step in ``waiting`` wait for its dependencies among ``steps``."""
     if not waiting or not steps:
@@ -8709,7 +8755,7 @@ def pass_on(graph: StepGraph, found: Deps, onward: Deps, label: str) -> None:
             found[other].add(node)
 
 
-def between_providers(steps: Sequence[Step], configured: Deps,
+def between_providers(steps: Steps, configured: Deps,
                       sources: Sequence[Needs]) -> list[Needs]:
     """Apply rule 8: a provider's dependencies never wait for that provider to destroy objects.
 
@@ -8729,7 +8775,7 @@ def between_providers(steps: Sequence[Step], configured: Deps,
     return parted(sources, steps, before)
 
 
-def parted(sources: Sequence[Needs], steps: Sequence[Step], deaf: Deps) -> list[Needs]:
+def parted(sources: Sequence[Needs], steps: Steps, deaf: Deps) -> list[Needs]:
     """Split each source by provider. Steps in ``deaf[p]`` don't wait for provider p's destroys."""
     found = []
     for needs in sources:
@@ -8761,7 +8807,7 @@ def break_loops(graph: StepGraph) -> StepGraph:
     return graph._replace(deps=deps, notes=notes)
 
 
-def give_way(waits: Deps, loop: NodeSet, passing: Deps) -> set[Edge]:
+def give_way(waits: Deps, loop: NodeSet, passing: Deps) -> EdgeSet:
     """Remove from ``waits`` the edges between members of ``loop``, and return those edges."""
     given_up = set()
     for name in loop & waits.keys():
@@ -8787,7 +8833,7 @@ def steps_of(changes: Iterable[Change]) -> list[Step]:
     return steps
 
 
-def needs_in_state(state: State, objects: Iterable[str]) -> Needs:
+def needs_in_state(state: State, objects: TextSource) -> Needs:
     """Return the dependencies that the state records for ``objects``."""
     stored = state_deps(state)
     first = {address: stored[address] for address in objects if address in stored}
@@ -8832,7 +8878,7 @@ class Walk:
         heapify(self.ready)
         self.running: NodeSet = set()
         self.completed: Nodes = []
-        self.failed: dict[str, BaseException] = {}
+        self.failed: ByName[BaseException] = {}
         self.skipped: NodeMap = {}  # maps each skipped node to the failed node it needs
         self.unstarted: Nodes = []  # nodes that never ran because the walk was stopped
 
@@ -8895,6 +8941,8 @@ def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = 10, *,
     ``weigh`` estimates durations, so that the longest chain starts first. ``tick`` is called
     regularly. No node starts once ``stopped`` returns true. The walk takes O((V + E) log V) time.
     """
+    if parallelism < 1:
+        raise ValueError("parallelism must be at least 1")
     import queue
     from threading import Thread  # concurrent.futures would take longer to import than a short run
     walked = Walk(deps, weigh)
@@ -9091,7 +9139,7 @@ class TimeSleep(Provider):
         pause(prior["destroy_duration"], runtime)
 
 
-PROVIDERS: dict[str, Provider] = {
+PROVIDERS: ByName[Provider] = {
     "local_file": LocalFile(), "random_pet": RandomPet(), "terraform_data": TerraformData(),
     "time_sleep": TimeSleep()}
 
@@ -9647,7 +9695,7 @@ def provider_host(state: State) -> str:
     return found[1] if found else "registry.terraform.io"
 
 
-def recorded_dependencies(plan: Plan, state: State) -> dict[str, Names]:
+def recorded_dependencies(plan: Plan, state: State) -> RecordedNeeds:
     """Return each resource's dependencies. Omit indirect ones if RECORDED_LIMIT is exceeded."""
     needs = closure(plan.configured, RECORDED_LIMIT)
     state.direct = needs is None
@@ -9692,12 +9740,12 @@ class Apply:
         self.graph = plan_steps(plan)
         self.state = plan.prior.copy()
         self.host = provider_host(plan.before_refresh)
-        self.needs: dict[str, Names] = {}  # each resource's dependencies, for the state
+        self.needs: RecordedNeeds = {}  # each resource's dependencies, for the state
         self.cbd = effective_cbd(plan.stack, plan.configured)  # includes untargeted resources
         self.owners: Counts = {}  # the number of objects that manage each file path
         self.new_keys: TextMap = {}  # the deposed keys assigned in this run, by address
         self.settled: NodeSet = set()  # the locals that are already evaluated
-        self.tasks: dict[str, Task] = {}
+        self.tasks: ByName[Task] = {}
         self.counts = {"create": 0, "update": 0, "delete": 0}
         self.errors: Diagnostics = []
         self.journal: Journal | None = None
@@ -10065,6 +10113,9 @@ class Planned(NamedTuple):
         return self.marks or tuple((name,) for name in sorted(self.secret))
 
 
+PlannedChanges = list[Planned]
+
+
 class Recorded(NamedTuple):
     """What the state records about an object."""
 
@@ -10076,8 +10127,8 @@ class Recorded(NamedTuple):
 class RealPlan(NamedTuple):
     """A plan made by Terraform or OpenTofu, with everything needed to order its steps."""
 
-    changes: list[Planned]
-    objects: dict[str, Recorded]  # each object's metadata from the state, by address
+    changes: PlannedChanges
+    objects: ByName[Recorded]  # each object's metadata from the state, by address
     files: ModuleTexts  # the configuration
     targets: Words  # the addresses passed to -target
     notes: Lines  # warnings about information missing from the plan
@@ -10145,7 +10196,8 @@ def read_shown_plan(data: bytes, name: str) -> RealPlan:
         raise MinigraphError("Unsupported plan format", f"{name} has format {version}, but only 0"
                              ' and 1 are supported. Pass the file saved by "plan -out" instead.')
     notes = [FLAG_UNKNOWN] if '"delete"' in text else []
-    notes += [CUT_SHORT] if plan.get("errored") else []
+    if plan.get("errored"):
+        notes += [CUT_SHORT]
     notes += [] if "configuration" in plan else [NO_CONFIGURATION]
     try:
         changes = list(map(shown_change, plan.get("resource_changes") or ()))
@@ -10331,8 +10383,9 @@ def marked_paths(mask: Value, path: Path = ()) -> Iterator[Path]:
     """Yield the paths at which a mask such as after_sensitive is true."""
     if mask is True:
         yield path
-    for step, inner in pairs_of(mask) if isinstance(mask, COLLECTIONS) else ():
-        yield from marked_paths(inner, (*path, step))
+    if isinstance(mask, COLLECTIONS):
+        for step, inner in pairs_of(mask):
+            yield from marked_paths(inner, (*path, step))
 
 
 def with_later(value: Value, unknown: Value) -> Value:
@@ -10348,7 +10401,7 @@ def with_later(value: Value, unknown: Value) -> Value:
     return value
 
 
-def shown_objects(plan: Document) -> dict[str, Recorded]:
+def shown_objects(plan: Document) -> ByName[Recorded]:
     """Return each object's recorded dependencies, from the prior state in a JSON plan."""
     objects = {}
     pending = [((plan.get("prior_state") or {}).get("values") or {}).get("root_module") or {}]
@@ -10556,7 +10609,7 @@ def packed_size(content: bytes, code: int, at: int) -> tuple[str, int, int]:
     return "unknown", 1 << code - 0xd4, at
 
 
-def recorded_objects(state: Document) -> dict[str, Recorded]:
+def recorded_objects(state: Document) -> ByName[Recorded]:
     """Map the address of each non-deposed object in a state to its recorded metadata."""
     return {address: Recorded(tuple(item.get("dependencies") or ()),
                               bool(item.get("create_before_destroy")), stored_attributes(item))
@@ -10584,7 +10637,7 @@ def check_unpacked(size: int, name: str) -> None:
                            ' as the output of "show -json".')
 
 
-def members_of(data: bytes, name: str) -> dict[str, bytes]:
+def members_of(data: bytes, name: str) -> ByName[bytes]:
     """Unpack zip or gzip data into {file name: contents}. Plain data gives {name: data}."""
     import gzip
     import io
@@ -10711,7 +10764,7 @@ def printed_value(text: str) -> Value:
     return LATER if text == "(known after apply)" else text
 
 
-def printed_sides(lines: Iterator[str], is_list: bool, marks: Deps,
+def printed_sides(lines: TextStream, is_list: bool, marks: Deps,
                   argument: str = "") -> Values:
     """Read lines up to a closing bracket. Return the old and the new value, and that last line.
 
@@ -10766,7 +10819,7 @@ def printed_sides(lines: Iterator[str], is_list: bool, marks: Deps,
     return [*sides, ""]
 
 
-def printed_heredoc(lines: Iterator[str], column: int) -> Values:
+def printed_heredoc(lines: TextStream, column: int) -> Values:
     """Read the lines after <<-EOT. Return the old and the new text, and the last line."""
     found = []
     line = ""
@@ -10778,7 +10831,7 @@ def printed_heredoc(lines: Iterator[str], column: int) -> Values:
             line]
 
 
-def printed_change(heading: "re.Match[str]", lines: Iterator[str]) -> Planned:
+def printed_change(heading: "re.Match[str]", lines: TextStream) -> Planned:
     """Return the change that a heading begins."""
     address, deposed, said = heading.groups("")
     for line in lines:
@@ -10814,38 +10867,39 @@ def streamed_change(event: Document) -> Planned:
 def read_plan_text(text: str, name: str) -> RealPlan | None:
     """Return the plan that "plan" has printed, with -json or without, or None if there is none."""
     plan = RealPlan([], {}, {}, [], [TEXT_LACKS], tool=tool_of(text), is_stateless=True)
-    drift: list[Planned] = []
+    drift: PlannedChanges = []
     lines = iter(plan_lines(text))
     around = []
+    changes = plan.changes
     for line in lines:
         around.append(line)
         if '{"@level"' in line:
             plan.notes[1:] = [STREAM_LACKS]
             with suppress(LookupError, *DAMAGE):  # most lines are no changes
                 event = json.loads(line[line.index('{"@level"'):])
-                {"planned_change": plan.changes,
+                {"planned_change": changes,
                  "resource_drift": drift}[event["type"]].append(streamed_change(event))
         elif (heading := PLAN_HEADING.search(line)) and "." in heading[1]:
             is_drift = heading[3].startswith(("has changed", "has been"))
-            (drift if is_drift else plan.changes).append(printed_change(heading, lines))
+            (drift if is_drift else changes).append(printed_change(heading, lines))
     rest = "\n".join(around)
     sums = set(re.findall(r"Plan: (?:\d+ to import, )?(\d+) to add, (\d+) to change, (\d+) to d",
                           rest))
     is_quiet = re.search(r"No changes\. |without\s.{0,99}\s?changing", rest)
     starts = re.findall(r"the following actions|No changes\. |\"operation\":\"plan", rest)
-    if not (plan.changes or drift or sums or is_quiet):
+    if not (changes or drift or sums or is_quiet):
         return None
-    is_repeated = len({(each.address, each.deposed) for each in plan.changes}) < len(plan.changes)
-    if len(sums) > 1 or starts[1:] and (plan.changes or len({*starts}) > 1) or is_repeated and (
+    is_repeated = len({(each.address, each.deposed) for each in changes}) < len(changes)
+    if len(sums) > 1 or starts[1:] and (changes or len({*starts}) > 1) or is_repeated and (
             STREAM_LACKS not in plan.notes):  # a stream does not say which object is deposed
         raise MinigraphError(f"{name} holds several plans", "Cut the text so that it has only one,"
                              " and ask in the directory of that stack.")
-    counts = tuple(str(sum(word in each.action for each in plan.changes))
+    counts = tuple(str(sum(word in each.action for each in changes))
                    for word in ("create", "update", "delete"))
     if re.search(r"then encountered a problem|Planning failed|\"@level\":\"error", rest) or (
-            not plan.changes and re.search(r"Error: .*\n[\s│]*on \S+ line", rest)):
+            not changes and re.search(r"Error: .*\n[\s│]*on \S+ line", rest)):
         plan.notes.append(CUT_SHORT)
-    elif sums != {counts} and (sums or plan.changes or not is_quiet):
+    elif sums != {counts} and (sums or changes or not is_quiet):
         plan.notes.append(INCOMPLETE)
     for address, known in re.findall(rf"{PLANNED_NAME}: Refreshing state... \[id=(.*)\]", rest):
         plan.objects[address] = Recorded(attributes={"id": known})
@@ -11063,7 +11117,7 @@ def real_steps(plan: RealPlan, config: PlannedConfig) -> list[Step]:
     return steps
 
 
-def with_instances(steps: Sequence[Step], configured: Deps, tool: Tool = ANY_TOOL) -> Deps:
+def with_instances(steps: Steps, configured: Deps, tool: Tool = ANY_TOOL) -> Deps:
     """Return the graph of the configuration, with a node added for each create, update and read.
 
     A block that refers to aws_x.y waits for all its instances. One that refers to aws_x.y[0] waits
@@ -11073,15 +11127,16 @@ def with_instances(steps: Sequence[Step], configured: Deps, tool: Tool = ANY_TOO
     every: Deps = {}  # maps each block to a set of both its instances and its dependencies
     same_key: Deps = {}  # maps module.m.x.y[0] to {module.m[0].x.y[0], module.m[1].x.y[0], ...}
     for step in steps:
+        own = step.name
         if step.destroys:
             continue
-        where = read_address(step.name)
-        graph[step.name] = configured.get(where.block, set())
-        if where.block != step.name:
-            every.setdefault(where.block, set(graph[step.name])).add(step.name)
+        where = read_address(own)
+        graph[own] = configured.get(where.block, set())
+        if where.block != own:
+            every.setdefault(where.block, set(graph[own])).add(own)
         keyed = where.block + key_text(where.key)
-        if keyed not in (where.block, step.name):
-            same_key.setdefault(keyed, set()).add(step.name)
+        if keyed not in (where.block, own):
+            same_key.setdefault(keyed, set()).add(own)
     graph.update({**every, **same_key})
     if tool.runs_modules_apart:
         part_module_instances(graph, [step.name for step in steps if not step.destroys], configured)
@@ -11112,7 +11167,7 @@ def part_module_instances(graph: Deps, names: Texts, configured: Deps) -> None:
                 graph[name] |= configured.get(other.block, set())
 
 
-def needs_of_objects(plan: RealPlan, steps: Sequence[Step], configured: Deps) -> Needs:
+def needs_of_objects(plan: RealPlan, steps: Steps, configured: Deps) -> Needs:
     """Return the direct and indirect dependencies of each step's object.
 
     They come from the state for existing objects, and from the configuration for new ones. Within
@@ -13077,13 +13132,16 @@ kubernetes_namespace | data | always metadata.name metadata.namespace | sometime
 kubernetes_namespace_v1 | data | always metadata.name metadata.namespace | sometimes spec
 kubernetes_persistent_volume | data | always metadata.name metadata.namespace | sometimes spec
 kubernetes_persistent_volume_claim | data | always metadata.name metadata.namespace | sometimes spec
+    | defaults metadata.namespace=default
 kubernetes_persistent_volume_claim_v1 | data | always metadata.name metadata.namespace | sometimes
-    spec
+    spec | defaults metadata.namespace=default
 kubernetes_persistent_volume_v1 | data | always metadata.name metadata.namespace | sometimes spec
 kubernetes_secret | always metadata.name metadata.namespace type | sometimes immutable | when
-    binary_data=immutable data=immutable | defaults type=Opaque | secret binary_data data
+    binary_data=immutable data=immutable | defaults metadata.namespace=default type=Opaque | secret
+    binary_data data
 kubernetes_secret_v1 | always metadata.name metadata.namespace type | sometimes immutable | when
-    binary_data=immutable data=immutable | defaults type=Opaque | secret binary_data data
+    binary_data=immutable data=immutable | defaults metadata.namespace=default type=Opaque | secret
+    binary_data data
 local | version 2.9.0
 local_file | always content content_base64 directory_permission file_permission filename
     sensitive_content source | defaults directory_permission=0777 file_permission=0777 | secret
@@ -13180,6 +13238,7 @@ class Finding(NamedTuple):
 
 
 Findings = list[Finding]
+FindingStream = Iterator[Finding]
 
 
 class PlanReview(NamedTuple):
@@ -13189,10 +13248,10 @@ class PlanReview(NamedTuple):
     graph: StepGraph
     config: PlannedConfig
     direct: Deps  # the resources each block refers to, directly or through locals and outputs
-    holders: dict[str, list[Planned]]  # maps each destroyed name or id to the objects that use it
+    holders: ByName[PlannedChanges]  # maps each destroyed name or id to the objects that use it
     renamed: Collection[Address]  # ``Losses`` reports these
 
-    def users(self, change: Planned, *actions: str) -> list[Planned]:
+    def users(self, change: Planned, *actions: str) -> PlannedChanges:
         """Return the users of the changed object whose planned action is one of ``actions``."""
         found = {user.address: user for text in identities(change.before)
                  for user in self.holders[text] if user.action in actions}
@@ -13203,7 +13262,7 @@ def plan_findings(plan: RealPlan, graph: StepGraph, config: PlannedConfig,
                   renamed: Collection[Address] = ()) -> Findings:
     """Return the dangers in a plan, rule by rule."""
     gone = real_changes(plan, *DESTROYING)
-    holders: dict[str, list[Planned]] = {}
+    holders: ByName[PlannedChanges] = {}
     for change in gone:
         holders.update((text, []) for text in identities(change.before))
     for change in real_changes(plan, "update", "no-op"):
@@ -13229,7 +13288,7 @@ def one_a_block(findings: Iterable[Finding]) -> Findings:
     return found
 
 
-def real_changes(plan: RealPlan, *actions: str) -> list[Planned]:
+def real_changes(plan: RealPlan, *actions: str) -> PlannedChanges:
     """Filter changes by action, omitting data sources, deposed objects and ONLY_VALUES types."""
     return [change for change in plan.changes
             if change.action in actions and not change.deposed and not is_data(change.address)
@@ -13237,7 +13296,7 @@ def real_changes(plan: RealPlan, *actions: str) -> list[Planned]:
             and not read_address(change.address).resource.startswith(ONLY_VALUES)]
 
 
-def lost_with_provider(review: PlanReview) -> Iterator[Finding]:
+def lost_with_provider(review: PlanReview) -> FindingStream:
     """Report resources that are destroyed while a provider's configuration still needs them."""
     settings = review.config.settings
     made = grouped(sorted(filterfalse(is_data, review.plan.objects)),
@@ -13265,7 +13324,7 @@ def shared_alone(old: Planned, new: Planned) -> str:
     return name if old.before.get(name) and old.before[name] == new.after.get(name) else ""
 
 
-def removed_too_early(review: PlanReview) -> Iterator[Finding]:
+def removed_too_early(review: PlanReview) -> FindingStream:
     """Yield a finding for each object that is destroyed before its users stop using it."""
     for change in real_changes(review.plan, "delete"):
         users = [user.address for user in review.users(change, "update")
@@ -13281,7 +13340,7 @@ def removed_too_early(review: PlanReview) -> Iterator[Finding]:
                 f' create_before_destroy = true }}" to it, then remove {change.address}.')
 
 
-def gone_while_used(review: PlanReview) -> Iterator[Finding]:
+def gone_while_used(review: PlanReview) -> FindingStream:
     """Yield a finding for each object that is destroyed and recreated while others use it."""
     found = []
     graph = review.graph
@@ -13327,7 +13386,7 @@ def who_asks(config: PlannedConfig, block: str) -> str:
         config.causes.block_of(node), "create_before_destroy"))
 
 
-def name_taken(review: PlanReview) -> Iterator[Finding]:
+def name_taken(review: PlanReview) -> FindingStream:
     """Report replacements that are created while the old object still has the same name."""
     for change in real_changes(review.plan, "create, delete"):
         name = clashing_name(change)
@@ -13352,10 +13411,9 @@ def name_taken(review: PlanReview) -> Iterator[Finding]:
                 f" from {asking or change.block}.")
 
 
-def order_lost(review: PlanReview) -> Iterator[Finding]:
+def order_lost(review: PlanReview) -> FindingStream:
     """Report objects that may be destroyed before their dependents because of a ``moved`` block."""
-    moved = [change for change in real_changes(review.plan, *DESTROYING) if change.previous]
-    for change in moved:
+    for change in filter(operator.attrgetter("previous"), real_changes(review.plan, *DESTROYING)):
         old = without_keys(change.previous)
         users = []
         for user in real_changes(review.plan, "delete"):
@@ -13370,7 +13428,7 @@ def order_lost(review: PlanReview) -> Iterator[Finding]:
                 "Apply twice: first only the moved block, then the other changes.")
 
 
-def prevented_changes(plan: RealPlan, config: PlannedConfig) -> Iterator[Finding]:
+def prevented_changes(plan: RealPlan, config: PlannedConfig) -> FindingStream:
     """Report each change that prevent_destroy will stop."""
     for change in plan.changes:
         if change.action in DESTROYING and not (change.doubt or change.deposed) and (
@@ -13415,7 +13473,7 @@ def with_metadata(attributes: Attributes) -> Attributes:
     return {name: value for name, value in found.items() if value is not LATER}
 
 
-def named_after(kind: str, arguments: Iterable[str]) -> Words:
+def named_after(kind: str, arguments: TextSource) -> Words:
     """Return the arguments named after the type, such as node_group_name for aws_eks_node_group."""
     return [name for name in arguments if re.search("_(name|id|identifier)$", name)
             and f"_{kind}".endswith(f"_{name.rpartition('_')[0]}")]
@@ -13478,14 +13536,14 @@ def moves_in(config: Config, kind: str = "moved") -> dict[Move, Block]:
     return found
 
 
-def removed_blocks(config: Config) -> dict[str, Body]:
+def removed_blocks(config: Config) -> ByName[Body]:
     """Map what each removed block names to the settings in its lifecycle."""
     return {".".join(move.home + move.old.names): settings_of(block.body, "lifecycle")
             for move, block in moves_in(config, "removed").items()}
 
 
 # Moves by the names in their old address, and by its last key. SOME_KEY stands for all keys.
-MoveIndex = dict[tuple[tuple[str, ...], Value], list[Move]]
+MoveIndex = dict[tuple[Names, Value], list[Move]]
 
 
 def indexed_moves(config: Config) -> MoveIndex:
@@ -13550,6 +13608,7 @@ def kept_as(root: ModuleInstance, address: Address,
 # aws_s3_bucket.a is now called aws_s3_bucket.b  ->  Move(old=aws_s3_bucket.a, new=aws_s3_bucket.b)
 
 Located = tuple[Spot, Finding]
+LocatedFindings = Iterator[Located]
 HAPPENED = {"replace_because_tainted": "is tainted",
             "replace_by_request": "was named with -replace"}
 
@@ -13605,7 +13664,7 @@ def renamed_objects(gone: Objects, came: Objects) -> dict[Address, Address]:
     pairs = {}
     left = dict(came)
     for test in tests:
-        groups: dict[Value, list[Address]] = {}
+        groups: dict[Value, Addresses] = {}
         for address, each in reversed(left.items()):
             groups.setdefault((each.kind, test(address, each)), []).append(address)
         for address, each in gone.items():
@@ -13643,13 +13702,14 @@ def likeness(old: Address, one: Described, new: Address, other: Described) -> fl
 
 
 def fewest_moves(root: ModuleInstance, pairs: dict[Address, Address],
-                 before: Objects) -> dict[Move, list[Address]]:
+                 before: Objects) -> dict[Move, Addresses]:
     """Return the moved blocks that keep the objects, each as general as it can be."""
-    found: dict[Move, list[Address]] = {}
-    under: dict[tuple[str, Value], list[Address]] = {}
-    for address in before if pairs else ():
-        for level in {*zip(*address), *((name, None) for name in address.names)}:
-            under.setdefault(level, []).append(address)
+    found: dict[Move, Addresses] = {}
+    under: dict[tuple[str, Value], Addresses] = {}
+    if pairs:
+        for address in before:
+            for level in {*zip(*address), *((name, None) for name in address.names)}:
+                under.setdefault(level, []).append(address)
 
     @cache
     def is_right(move: Move) -> bool:
@@ -13682,7 +13742,7 @@ def possible_moves(root: ModuleInstance, old: Address, new: Address) -> Iterator
 
 
 def shifted_objects(before: Objects, after: Objects
-                    ) -> Iterator[tuple[list[Address], list[tuple[Address, Address]]]]:
+                    ) -> Iterator[tuple[Addresses, list[tuple[Address, Address]]]]:
     """Yield the objects under a count whose elements shift, and the (old, new) place of each."""
     rows: dict[tuple[Address, Address], dict[int, Address]] = {}
     for address in {**before, **after}:
@@ -13735,13 +13795,14 @@ class Losses:
                      and not is_part(address.block, intended)}
         self.replaced = {address: change for address, change in self.changes.items()
                          if change.action in DESTROYING[1:] and change.before and not change.doubt}
-        # No moved block keeps an object that would be replaced along with one that it names.
-        lost = {text for each in self.replaced.values()
+        pairs = renamed_objects(self.gone, {address: each for address, each in self.after.items()
+                                            if address not in self.before})
+        # No moved block keeps an object that would be replaced because one that it names is lost.
+        lost = {text for address in {*self.replaced, *self.gone} - pairs.keys()
+                for each in [self.changes[address]]
                 for text in identities(each.before) - identities(each.after)}
-        self.renamed = renamed_objects(
-            {address: each for address, each in self.gone.items() if lost.isdisjoint(
-                leaves_of(list(map(each.arguments.get, type_row(each.kind).get("always", ())))))},
-            {address: each for address, each in self.after.items() if address not in self.before})
+        self.renamed = {old: new for old, new in pairs.items() if lost.isdisjoint(leaves_of(list(
+            map(self.gone[old].arguments.get, type_row(old.kind).get("always", ())))))}
 
     def finding(self, rule: str, lost: Sequence[Address], other: Address, told: str, fix: str,
                 place: Address) -> Located:
@@ -13756,7 +13817,7 @@ class Losses:
         return nearest_spot(self.root, place, self.old), Finding(
             rule, "error" if holders else "warning", next(names), next(names), told, fix)
 
-    def renames(self) -> Iterator[Located]:
+    def renames(self) -> LocatedFindings:
         """Yield a finding for each moved block that would keep objects."""
         looks = Counter((each.module, self.before[each].look) for each in self.renamed)
         for move, lost in fewest_moves(self.root, self.renamed, self.before).items():
@@ -13775,7 +13836,7 @@ class Losses:
                 f" If that is a rename, a moved block in this file keeps {what}.",
                 f"moved {{\n  from = {old}\n  to   = {new}\n}}", target.part(0, len(move.home) + 1))
 
-    def findings(self, imports: Sequence[Block] = ()) -> Iterator[Located]:
+    def findings(self, imports: Sequence[Block] = ()) -> LocatedFindings:
         """Yield all findings. ``imports`` has the import blocks of other stacks."""
         yield from self.renames()
         told = set(self.renamed)
@@ -13794,7 +13855,7 @@ class Losses:
                 "index-shift", lost or [shifts[0][0]], shifts[0][1], f"{what}. {some(steps, 3)}.",
                 "First change count to for_each, with a moved block for each index. Then edit the"
                 " list.", row[0])
-        groups: dict[TextPair, list[Address]] = {}
+        groups: dict[TextPair, Addresses] = {}
         for each in [*self.gone, *self.replaced]:
             change = self.changes[each]
             how = "is destroyed" if each in self.gone else (
@@ -13805,7 +13866,7 @@ class Losses:
             yield self.finding("data-loss", lost, Address(), f"{lost[0]} {how}.",
                                self.advice(lost, imports), lost[0])
 
-    def advice(self, lost: list[Address], imports: Sequence[Block]) -> str:
+    def advice(self, lost: Addresses, imports: Sequence[Block]) -> str:
         """Return how to accept the loss of a block's objects, and how to keep them."""
         address = lost[0]
         former = self.changes[lost[0]].previous
@@ -13835,9 +13896,10 @@ def replacement_reason(change: Planned) -> str:
     """Return what replaces an object, as the end of a sentence with "because"."""
     if change.forced:
         return f"a change of {some(sorted(set(change.forced)))} forces that"
-    return {"replace_by_triggers": "it has replace_triggered_by", **{
-        reason: f"it {what}" for reason, what in HAPPENED.items()}}.get(
-            change.reason, "the provider cannot update it")
+    if change.reason in HAPPENED:
+        return f"it {HAPPENED[change.reason]}"
+    return "it has replace_triggered_by" if change.reason == "replace_by_triggers" else (
+        "the provider cannot update it")
 
 
 def shell_word(text: str) -> str:
@@ -13922,7 +13984,7 @@ class Edit(NamedTuple):
     what: str = ""
     lead: Lead | None = None
     rank: int = RECORDED
-    rivals: tuple[Any, ...] = ()  # other edits that would explain the same changes
+    rivals: AnyTuple = ()  # other edits that would explain the same changes
 
 
 class Delay(NamedTuple):
@@ -13948,9 +14010,9 @@ def fate_text(change: Planned) -> str:
     return f"may be {text.partition(' ')[2]}" if change.doubt else text
 
 
-def instance_keys(changes: Iterable[Planned]) -> dict[Address, tuple[set[Value], set[Value]]]:
+def instance_keys(changes: Iterable[Planned]) -> KeysOfBlocks:
     """Map each block and module call to its instance keys before and after the plan."""
-    found: dict[Address, tuple[set[Value], set[Value]]] = {}
+    found: KeysOfBlocks = {}
     for change in changes:
         for level in read_address(change.address).inwards():
             before, after = found.setdefault(level.with_key(None), (set(), set()))
@@ -13974,7 +14036,7 @@ class PlanFacts:
         self.root = self.evaluator(config.causes.config, "after")
         self.old = self.evaluator(old, "before") if old else None
         self.losses = Losses(plan, self.root, self.old)
-        self.renamed: NodeMap = {}  # the former name of each new block or module call
+        self.renamed = {}  # the former name of each new block or module call
         for former, address in self.losses.renamed.items():
             gone = outermost_gone(self.root, former)
             new = [level.block for level in address.inwards()
@@ -14007,7 +14069,7 @@ class PlanFacts:
                 if isinstance(text, str) and len(text) > 4}.union(map(str, leaves_of(entries)))
 
     @cached_property
-    def unchanged(self) -> set[Path]:
+    def unchanged(self) -> PathSet:
         """The named values that cannot have changed, because an unchanged argument uses them."""
         pending = []
         for changes in self.blocks.values():
@@ -14022,7 +14084,7 @@ class PlanFacts:
                     pending.append(body.member(name))
             if "count" in body.block.body and all(each.before and each.after for each in changes):
                 pending.append(body.member("count"))
-        found: set[Path] = set()
+        found: PathSet = set()
         for term in pending:  # the list grows in the loop
             kind = term.node.kind
             if kind == "reference" and term.node.value.root in ("var", "local", "module"):
@@ -14191,7 +14253,8 @@ def changed_keys(facts: PlanFacts, level: Address, body: Term) -> DirectCauses:
     old, new = (forms.get(type(keys[0]), "") if keys else None for keys in (before, after))
     if before and after and old != new:
         form = f"now has {new}" if new else f"no longer has {old}"
-        form += f" instead of {old}" if old and new else ""
+        if old and new:
+            form += f" instead of {old}"
         return [edit_in(body, body.name, f"{form}; to keep the object, write a moved block")]
     if level.block in facts.renamed and not before:
         return [edit_in(body, body.name, f"is new, and looks like {facts.renamed[level.block]},"
@@ -14583,15 +14646,16 @@ class WayBack:
         self.facts = PlanFacts(plan, config, old)
         self.config = config
         self.objects = self.facts.objects
-        self.deps: Deps = {}
-        self.nodes: dict[str, Behind] = {}
+        self.deps = {}
+        self.nodes: ByName[Behind] = {}
         self.names: dict[Any, str] = {}  # the node of each cause, by what identifies the cause
-        self.edits: dict[str, list[Edit]] = {}  # the ways on which each edit was reached
+        self.edits: ByName[list[Edit]] = {}  # the ways on which each edit was reached
         self.heads: NodeMap = {}  # maps the node of each change to its object's address
         self.pending: Nodes = []
-        for address, change in self.objects.items() if not whole_cause(self) else ():
-            if change.action != "no-op":
-                self.add_object(address, change)
+        if not whole_cause(self):
+            for address, change in self.objects.items():
+                if change.action != "no-op":
+                    self.add_object(address, change)
         for node in self.pending:  # the list grows in the loop
             cause = self.nodes[node]
             # The steps behind a reference grow without end if a value names a part of itself.
@@ -14634,14 +14698,14 @@ class WayBack:
             key = (edit_place(cause), cause.rank)
         else:
             key = (cause.module, cause.use.spot)
-        if key not in self.names:
-            self.names[key] = f"#{len(self.names):07}"
-            self.nodes[self.names[key]] = cause
-            self.deps[self.names[key]] = set()
-            self.pending.append(self.names[key])
+        node = self.names.setdefault(key, f"#{len(self.names):07}")
+        if node not in self.nodes:
+            self.nodes[node] = cause
+            self.deps[node] = set()
+            self.pending.append(node)
         if isinstance(cause, Edit):
-            self.edits.setdefault(self.names[key], []).append(cause)
-        return self.names[key]
+            self.edits.setdefault(node, []).append(cause)
+        return node
 
 
 def edit_place(edit: Edit) -> Path:
@@ -14684,7 +14748,7 @@ def is_edit_of_key(edit: Edit, change: Planned) -> bool:
         for key in read_address(change.address).keys)
 
 
-def explain(way: WayBack) -> list[tuple[Edit, list[Planned]]]:
+def explain(way: WayBack) -> list[tuple[Edit, PlannedChanges]]:
     """Return a few edits that explain the whole plan, each with the changes that it explains.
 
     Every edit that a change leads to is named. For changes that have only suspects, this is a
@@ -14848,12 +14912,13 @@ def explanation(way: WayBack) -> Documents:
 
 def chain_of(way: WayBack, address: str, config: Config) -> tuple[Lines, str]:
     """Trace a change back to the edit that caused it. Return the steps and a summary sentence."""
-    state = fate_text(way.objects[address])
+    change = way.objects[address]
+    state = fate_text(change)
     whole = whole_cause(way)
     if whole:
         return [], f"{address} {state} because {edit_sentence(way, whole)}."
     ends = sorted(reachable(way.deps, address) & way.edits.keys())
-    explained = sorted(explain(way), key=lambda cause: way.objects[address] not in cause[1])
+    explained = sorted(explain(way), key=lambda cause: change not in cause[1])
     found = next(((edit, node) for edit, _ in explained for node in ends
                   if edit_place(edit) == edit_place(way.edits[node][0])
                   or is_part(edit.name, [way.edits[node][0].name])), None)
@@ -14883,7 +14948,7 @@ def chain_of(way: WayBack, address: str, config: Config) -> tuple[Lines, str]:
     lines.append(edit_sentence(way, edit))
     because = edit_sentence(way, edit, " changed:")
     if edit.name == address:
-        if edit.lead and edit.what and way.objects[address].action == "create":
+        if edit.lead and edit.what and change.action == "create":
             return lines, f"{because}."  # avoid saying "x is new because it is new"
         because = because.replace(address, "it", 1)
     return lines, f"{address} {state} because {because}{late}."
@@ -14904,7 +14969,7 @@ def order_asked(change: Planned, planned: PlannedConfig, config: Config) -> Line
             f" it and asks for create_before_destroy ({config.line_of(block.spot)}).", advice]
 
 
-def late_reads(way: WayBack) -> Iterator[Finding]:
+def late_reads(way: WayBack) -> FindingStream:
     """Report objects that are replaced only because depends_on delays reading a data source."""
     waits = {node: each for node, each in way.nodes.items()
              if isinstance(each, Delay) and each.use.explicit}
@@ -15018,7 +15083,7 @@ class ArgumentRules(NamedTuple):
     """Judges the edited arguments of one object by the row of its type."""
 
     kind: str
-    ignored: set[Path]
+    ignored: PathSet
     arguments: Document  # the new values
 
     def field(self, name: str, path: Path) -> Words:
@@ -15046,8 +15111,7 @@ class ArgumentRules(NamedTuple):
         elif all(isinstance(side, list) for side in sides) and all(
                 isinstance(item, dict) for side in sides for item in side):
             gone, came = without_common(was or [], becomes or [])
-            pairs = itertools.zip_longest(gone, came, fillvalue=(0, None))
-            for (_, old), (at, new) in pairs:
+            for (_, old), (at, new) in itertools.zip_longest(gone, came, fillvalue=(0, None)):
                 yield from self.differences((*path, at), old, new)
             is_reordered = was and not (gone or came or self.field("sets", path))
             level = MAY_DIFFER if is_reordered or {} in dict(gone + came).values() else SAME
@@ -15143,6 +15207,12 @@ class ForecastInstance(ModuleInstance):
     def forecast(self) -> "Forecast":
         """The forecast that this belongs to. A root module is told, and the others inherit it."""
         return cast(ForecastInstance, self.parent).forecast
+
+    @cached_property
+    def regions(self) -> Document:
+        """The region of each provider block, by a name such as aws.west."""
+        return {each.address.partition(".")[2]: self.argument(each, ("region",))
+                for each in self.config.of_kind("provider")}
 
     def address(self, block: Block, key: Value) -> Address:
         """Return the address of an instance of a block."""
@@ -15240,13 +15310,14 @@ class ForecastInstance(ModuleInstance):
             found = self.body_values({name: written for name, written in block.body.items()
                                       if name not in META_ARGUMENTS}, self.bound_in(block, key))
             old_name, new_name = type_row(block.type).get("renamed", ("", ""))
-            if old_name in found:
+            if old_name in found and (old_name,) not in ignored_paths(block.body):
                 found[new_name] = found.pop(old_name)
             if block.kind == "module":
+                passed = handed_over(block).values()
                 *_, root = self.outwards()
-                found["the region"] = [*filter(None, (
-                    root.argument(each, ("region",)) for each in root.config.of_kind("provider")
-                    if "alias" not in each.body))]
+                found["the region"] = {
+                    name: region for name, region in cast(ForecastInstance, root).regions.items()
+                    if region and (name in passed if passed else "." not in name)}
             provider = block.kind in RESOURCES and provider_term(term_at(self, block, (), key))
             if provider:
                 settings = cast(ForecastInstance, provider.module).arguments(provider.block, None)
@@ -15352,6 +15423,7 @@ def open_switches(body: Term) -> list[Unknown]:
 def written_forms(causes: Causes, root: ModuleInstance) -> TextMap:
     """Map each node to a text that changes with all that is written for it."""
     found: TextMap = {}
+    providers = [each.body for each in root.config.of_kind("provider")]
     for prefix, scope in causes.scopes.items():
         call = scope.call.body if scope.call else {}
         around = [found.get(f"{scope.parent.prefix}(call)") if scope.parent else "",
@@ -15365,7 +15437,7 @@ def written_forms(causes: Causes, root: ModuleInstance) -> TextMap:
                 home, provider = provider_block(scope, provider_of(block))
                 given = provider and home.config.blocks[provider].body
             elif prefix + address in causes.missing:
-                given = [each.body for each in root.config.of_kind("provider")]
+                given = providers
             found[prefix + address] = f"{shared} {block.body} {given!r}"
     return found
 
@@ -15395,7 +15467,7 @@ class Forecast:
         self.objects = {address: body for block in old_blocks if edited or self.moves
                         for address, body in bodies_of(self.old, block).items()
                         if body.block.kind in ("resource", "module")}
-        self.moved: dict[Address, Address] = {}
+        self.moved = {}
         for start in self.objects:
             end = moved_address(start, self.moves)
             if end in self.objects and moved_address(end, self.moves) == end:
@@ -15405,8 +15477,8 @@ class Forecast:
         self.arrivals = grouped(self.moved, lambda start: without_first_index(self.moved[start]))
         self.open_blocks = {(end.block, SOME_KEY in end.keys) for end in self.moved.values()}
         self.affected = edited.union(*(reachable(invert(deps), *edited) for deps, _ in self.graphs))
-        self.switched_off = {node for node in old_blocks if node in edited and not is_data(node)}
-        self.switched_off -= {start.block for start in self.objects}
+        self.switched_off = {*filterfalse(is_data, old_blocks)} & edited - {
+            start.block for start in self.objects}
         self.imports = {read_address(str(each.body.get("to"))) for each in new.of_kind("import")}
 
     def kept(self, start: Address) -> Address | None:
@@ -15428,7 +15500,7 @@ class Forecast:
             f"the change of {address}", self.decided, address)
         return found if isinstance(found, Planned) else Planned(str(address), "no-op")
 
-    def certainty(self, nodes: Iterable[str], *actions: str) -> int:
+    def certainty(self, nodes: TextSource, *actions: str) -> int:
         """Return how sure it is that an object of these blocks gets one of the actions."""
         def of_block(block: str) -> int:
             return max((MAY_DIFFER if each.doubt else DIFFERS
@@ -15458,9 +15530,8 @@ class Forecast:
             is_open = (address.block, SOME_KEY not in address.keys) in self.open_blocks
             return Planned(name, "create", doubt=MAY_HAPPEN if is_open else doubt)
         was, becomes = (wholly_unmarked(arguments_of(each)) for each in (former, body))
-        aliases = [provider_of(each.block).partition(".")[2] for each in (former, body)
-                   if each.block.kind == "resource"]
-        if len({*aliases}) > 1:  # the files do not tell whether it is the same account
+        aliases = [provider_of(each.block).partition(".")[2] for each in (former, body)]
+        if len({*aliases}) > 1 and former.module.prefix == body.module.prefix:  # another account?
             was["provider"], becomes["provider"] = (each or "default" for each in aliases)
         elif None in (was.get("provider"), becomes.get("provider")):  # it is configured elsewhere
             was["provider"] = becomes["provider"] = None
@@ -15920,6 +15991,9 @@ class Missing(NamedTuple):
     reference: str = ""
 
 
+Proposals = Iterator[Missing]  # what a rule finds, before the pairs that have an order are dropped
+
+
 class Found(NamedTuple):
     """A resource or a module call. ``kind`` is the resource type, without a suffix such as _v1."""
 
@@ -16019,7 +16093,7 @@ class Survey:
     def __init__(self, deps: Deps, causes: Causes) -> None:
         self.deps = deps
         self.causes = causes
-        self.found: dict[str, Found] = {}  # all resources and data sources, by node
+        self.found = {}  # all resources and data sources, by node
         used = {node: {need for need in needs if not need.endswith(CALL)}
                 for node, needs in deps.items() if node not in causes.missing}
         for prefix, scope in causes.scopes.items():
@@ -16094,7 +16168,7 @@ def row_of_840435a(row: Hidden) -> Hidden:
     return row._replace(needed_says=row.about) if row.about else row
 
 
-def by_type(survey: Survey) -> Iterator[Missing]:
+def by_type(survey: Survey) -> Proposals:
     """Yield the dependencies that the rules in HIDDEN require."""
     for row in HIDDEN:
         row = row_of_840435a(row)
@@ -16142,9 +16216,9 @@ def everything_said(found: Found, *names: str) -> str:
                                  for name in names or block.body if name in block.body]))
 
 
-def lines_said(pending: list[tuple[str, Term]]) -> dict[str, None]:
+def lines_said(pending: list[tuple[str, Term]]) -> ByName[None]:
     """Return the lines of ``everything_said``. Those of a local or variable are made only once."""
-    lines: dict[str, None] = {}
+    lines: ByName[None] = {}
     while pending:
         name, term = pending.pop()
         node = term.node
@@ -16182,7 +16256,7 @@ def own_name(found: Found) -> TextPair:
     return (found.text(names[0]), names[0]) if names else ("", "")
 
 
-def by_name(survey: Survey) -> Iterator[Missing]:
+def by_name(survey: Survey) -> Proposals:
     """Yield the resources that hard-code the name of another one instead of referring to it.
 
     For example, role = "web" names the aws_iam_role that is called "web". The argument must be
@@ -16223,7 +16297,7 @@ def can_mean(waiter: Found, end: str, other: Found) -> bool:
             and not f"_{waiter.kind}".endswith(f"_{end}"))
 
 
-def names_used(found: Found, ends: WordSet) -> Iterator[tuple[str, str, tuple[str, str, str]]]:
+def names_used(found: Found, ends: WordSet) -> Iterator[tuple[str, str, TextTriple]]:
     """Yield (argument, its text, what ``named_in`` finds) for each name that a block spells out.
 
     The argument is "" if the name is only a part of it, so that no reference can replace it.
@@ -16256,7 +16330,7 @@ def project_of(found: Found) -> str:
 
 
 @cached_for_one_command
-def named_in(argument: str, text: str) -> tuple[str, str, str]:
+def named_in(argument: str, text: str) -> TextTriple:
     """Parse a hard-coded name or ARN into (type, name, attribute), like ("role", "app", "arn")."""
     for pattern, attribute in WITH_NAMES.items():
         match = re.fullmatch(pattern, f"{argument} = {text}")
@@ -16265,13 +16339,11 @@ def named_in(argument: str, text: str) -> tuple[str, str, str]:
     return re.sub(r"_(name|id|arn|identifier)\Z", "", argument), text, ""
 
 
-def by_look_up(survey: Survey) -> Iterator[Missing]:
+def by_look_up(survey: Survey) -> Proposals:
     """Yield the data sources that look up an object which the same stack creates."""
     for waiter, found in survey.found.items():
-        body = found.block.body
-        kind = found.kind
-        made = survey.types.get(kind[len("data."):], ()) if found.block.kind == "data" else ()
-        asked = body.keys() - {"depends_on", "provider"}
+        made = survey.types.get(found.kind[len("data."):], ()) if found.block.kind == "data" else ()
+        asked = found.block.body.keys() - {"depends_on", "provider"}
         if not made or not any(re.search("(name|_id|bucket|identifier)$", name) for name in asked):
             continue
         texts = {name: found.text(name) for name in asked}
@@ -16285,19 +16357,20 @@ def by_look_up(survey: Survey) -> Iterator[Missing]:
                     yield Missing(LOOKED_UP, waiter, needed)
 
 
-def by_own_log(survey: Survey) -> Iterator[Missing]:
+def by_own_log(survey: Survey) -> Proposals:
     """Yield resources that must wait for their log group, because AWS would auto-create it."""
     groups = {survey.found[node].text("name"): node
-              for node in survey.types.get("aws_cloudwatch_log_group", ())}
-    for kind, pattern in LOG_GROUPS.items() if groups else ():
-        for waiter in survey.types.get(kind, ()):
-            name = survey.found[waiter].text("function_name" if "lambda" in kind else "name")
-            needed = groups.get(pattern.format(name))
-            if name and needed:
-                yield Missing(OWN_LOG, waiter, needed)
+              for node in survey.of_type("aws_cloudwatch_log_group")}
+    if groups:
+        for kind, pattern in LOG_GROUPS.items():
+            for waiter in survey.types.get(kind, ()):
+                name = survey.found[waiter].text("function_name" if "lambda" in kind else "name")
+                needed = groups.get(pattern.format(name))
+                if name and needed:
+                    yield Missing(OWN_LOG, waiter, needed)
 
 
-def by_file(survey: Survey) -> Iterator[Missing]:
+def by_file(survey: Survey) -> Proposals:
     """Yield the resources whose provisioner or source uses a file written by the same stack."""
     files = {node: survey.found[node].text("filename")
              for node in survey.of_type("local_(sensitive_)?file")}
@@ -16322,9 +16395,9 @@ def needs_api(name: str, api: str) -> bool:
     return api in (named or accumulate(re.findall("[a-z]+", name)))
 
 
-def apis_switched_on(survey: Survey) -> dict[str, NodeSet]:
+def apis_switched_on(survey: Survey) -> ByName[NodeSet]:
     """Return which resources enable each Google API: {"run": {"google_project_service.run"}}."""
-    found: dict[str, NodeSet] = {}
+    found: ByName[NodeSet] = {}
     for node in survey.of_type("google_project_services?"):
         said = everything_said(survey.found[node], "service", "services", "for_each")
         ending = r"\.googleapis\.com"
@@ -16333,18 +16406,19 @@ def apis_switched_on(survey: Survey) -> dict[str, NodeSet]:
         for api in set(re.findall(rf"(?m) = ([\w-]+){ending}", said)) - ALWAYS_ON:
             found.setdefault(api, set()).add(node)
     # If a data source uses an API without waiting for it, the API must already be enabled.
-    for kind, nodes in survey.types.items() if found else ():
-        for api in list(found) if kind.startswith("data.google_") else ():
-            if needs_api(kind[len("data.google_"):], api) and any(
-                    found[api].isdisjoint(reachable(survey.deps, node)) for node in nodes):
-                del found[api]
+    if found:
+        for kind, nodes in survey.types.items():
+            for api in list(found) if kind.startswith("data.google_") else ():
+                if needs_api(kind[len("data.google_"):], api) and any(
+                        found[api].isdisjoint(reachable(survey.deps, node)) for node in nodes):
+                    del found[api]
     return found
 
 
-def by_api(survey: Survey) -> Iterator[Missing]:
+def by_api(survey: Survey) -> Proposals:
     """Yield resources that must wait until a Google API is enabled, including any time_sleep."""
     services = apis_switched_on(survey)
-    pauses = {need: sleep for sleep in survey.types.get("time_sleep", ())
+    pauses = {need: sleep for sleep in survey.of_type("time_sleep")
               for need in survey.deps[sleep]}
     for waiter in survey.of_type(r"google_(?!project_service)\w+") if services else ():
         found = survey.found[waiter]
@@ -16362,10 +16436,10 @@ def by_api(survey: Survey) -> Iterator[Missing]:
                         yield Missing(row, waiter, pauses.get(needed, needed))
 
 
-def by_kind(survey: Survey) -> Iterator[Missing]:
+def by_kind(survey: Survey) -> Proposals:
     """Yield the Kubernetes manifests whose kind is installed by a Helm chart of the same stack."""
     charts = {node: survey.found[node].text("chart").rpartition("/")[2]
-              for node in survey.types.get("helm_release", ())}
+              for node in survey.of_type("helm_release")}
     for waiter in survey.of_type("kubectl_manifest"):  # depends_on cannot help kubernetes_manifest
         said = everything_said(survey.found[waiter], "yaml_body", "manifest")
         groups = re.findall(r"(?<![\w./-])([a-z][\w-]*(?:\.[\w-]+)+)/v\d", said)
@@ -16487,7 +16561,10 @@ class Gap(NamedTuple):
     level: str = "warning"
 
 
-def gaps(survey: Survey, waiters: Collection[str] | None = None) -> list[Gap]:
+Gaps = list[Gap]
+
+
+def gaps(survey: Survey, waiters: TextCollection | None = None) -> Gaps:
     """Return the dependencies that the configuration needs but does not declare.
 
     The RULES propose pairs, mostly from the table HIDDEN. We drop those that are already ordered,
@@ -16507,22 +16584,22 @@ def gaps(survey: Survey, waiters: Collection[str] | None = None) -> list[Gap]:
     connected = {pair for pair in pairs if order.waits(pair.waiter, pair.needed)
                  or order.waits(pair.needed, pair.waiter)}
     satisfied = {(pair.row, pair.waiter) for pair in connected if not pair.row.each}
-    nearest: dict[tuple[str, Spot], int] = {}  # used to pick the module call nearest to the waiter
-    for gap in possible:
-        target = gap.pair.waiter, survey.found[gap.pair.needed].block.spot
-        nearest[target] = max(len(gap.waiter.scope.prefix), nearest.get(target, 0))
+    # Of the calls of one module, only the one that is nearest to the waiter counts.
+    rivals = grouped(possible, lambda gap: (gap.pair.waiter,
+                                            survey.found[gap.pair.needed].block.spot))
+    nearest = {gap.pair for group in rivals.values()
+               for most in [max(len(each.waiter.scope.prefix) for each in group)]
+               for gap in group if len(gap.waiter.scope.prefix) == most}
     found = {}  # keyed by source position to avoid duplicates
     for gap in possible:
-        row = gap.pair.row
+        pair = gap.pair
         place = (gap.waiter.block.spot, gap.needed.block.spot)
         makes_loop = order.waits(gap.needed.node, gap.waiter.node)
-        target = gap.pair.waiter, survey.found[gap.pair.needed].block.spot
-        is_nearest = len(gap.waiter.scope.prefix) == nearest[target]
-        if (gap.pair in connected or makes_loop or place in found or place[0] == place[1]
-                or not is_nearest or not can_meet(survey, gap.pair)
+        if (pair in connected or makes_loop or place in found or place[0] == place[1]
+                or pair not in nearest or not can_meet(survey, pair)
                 or gap.waiter.block.kind == "module" and not can_wait(survey, gap.waiter.node)):
             continue
-        has_other = (row, gap.pair.waiter) in satisfied
+        has_other = (pair.row, pair.waiter) in satisfied
         found[place] = gap._replace(level="note") if has_other or is_minor(gap) else gap
     kept = without_loops(survey.deps, found.values())
     return kept if waiters else without_implied(with_head_starts(survey, kept), order)
@@ -16536,12 +16613,12 @@ SLOW_TYPES = (r"aws_(eks_(cluster|node_group)|db_instance|rds_cluster_instance|m
               r"|api_management|\w+_flexible_server|(application|virtual_network)_gateway)")
 
 
-def with_head_starts(survey: Survey, found: list[Gap]) -> list[Gap]:
+def with_head_starts(survey: Survey, found: Gaps) -> Gaps:
     """Lower a warning to a note if something slow holds the waiter back for minutes anyway."""
     if not found:
         return found
     slow = survey.of_type(SLOW_TYPES)
-    for node in survey.types.get("time_sleep", ()):
+    for node in survey.of_type("time_sleep"):
         with suppress(ValueError):
             if parse_duration(survey.found[node].text("create_duration")) >= 120:
                 slow.append(node)
@@ -16556,7 +16633,7 @@ def with_head_starts(survey: Survey, found: list[Gap]) -> list[Gap]:
     return [gap._replace(level="note") if is_safe(gap.pair) else gap for gap in found]
 
 
-def without_implied(found: list[Gap], order: Order) -> list[Gap]:
+def without_implied(found: Gaps, order: Order) -> Gaps:
     """Mark each gap that closes by itself once another one is mended."""
     waiters: Counts = {}  # who is told to wait for a node, as a bitmask
     covered: Counts = {}  # what a node will wait for through its new dependencies
@@ -16606,7 +16683,7 @@ def can_wait(survey: Survey, call: str) -> bool:
         not data or data.isdisjoint(counts | reachable(survey.deps, *counts)))
 
 
-def without_loops(deps: Deps, found: Collection[Gap]) -> list[Gap]:
+def without_loops(deps: Deps, found: Collection[Gap]) -> Gaps:
     """Return the missing dependencies that can be added without creating a loop."""
     advised = dict(deps)
     for gap in found:
@@ -16628,7 +16705,7 @@ def seen_from(survey: Survey, node: str, other: str) -> Found:
     return found
 
 
-def depends_on(block: Block, needs: Iterable[str]) -> str:
+def depends_on(block: Block, needs: TextSource) -> str:
     """Return the whole depends_on line of a block, with ``needs`` added."""
     now = list(map(bare_text, block.body.get("depends_on") or ()))
     names = dict.fromkeys([*now, *needs])
@@ -16637,19 +16714,18 @@ def depends_on(block: Block, needs: Iterable[str]) -> str:
     return f"depends_on = [{', '.join(names)}]"
 
 
-def hidden_dependencies(survey: Survey) -> Iterator[Located]:
+def hidden_dependencies(survey: Survey) -> LocatedFindings:
     """Yield a finding for each missing dependency, using module-relative addresses."""
     found = gaps(survey)
     by_block = grouped(found, lambda gap: (gap.waiter.block.spot, gap.level))
     for gap in found:
         pair = gap.pair
         (scope, block, _) = gap.waiter
-        needed_block = gap.needed.block
         entries = [each.needed.block.address for level in ("warning", gap.level)
                    for each in by_block.get((block.spot, level), ())]
         waiter, needed = (name[len(scope.prefix):] for name in (pair.waiter, pair.needed))
         yield block.spot, Finding(
-            "hidden-dependency", gap.level, block.address, needed_block.address,
+            "hidden-dependency", gap.level, block.address, gap.needed.block.address,
             f"{waiter} can run before {needed}. {pair.row.wrong}",
             reference_to(gap) or depends_on(block, entries))
 
@@ -16668,7 +16744,7 @@ def reference_to(gap: Gap) -> str:
     return gap.pair.reference.format(address)
 
 
-def loops(survey: Survey) -> Iterator[Located]:
+def loops(survey: Survey) -> LocatedFindings:
     """Yield a finding for each loop."""
     for loop in find_cycles(certain(survey.deps, survey.causes)):
         cause = survey.causes[loop[0], loop[1]]
@@ -16678,7 +16754,7 @@ def loops(survey: Survey) -> Iterator[Located]:
             'Remove one of these references. Run "minigraph validate" to see where they are.')
 
 
-def refused_moves(survey: Survey) -> Iterator[Located]:
+def refused_moves(survey: Survey) -> LocatedFindings:
     """Yield a finding for the moved blocks that the real tools refuse to plan."""
     deps: Deps = {}
     spots = {}
@@ -16694,10 +16770,11 @@ def refused_moves(survey: Survey) -> Iterator[Located]:
                         "Remove it, or write both of its addresses inside the same module.")
                     break
         old, new = (".".join([*move.home, str(side)]) for side in (move.old, move.new))
-        *calls, source = (survey.causes.block_of(".".join([*move.home, str(level)]))
-                          for level in move.old.inwards())
-        if source and (move.new.keys[-1] is None or not source.is_repeated) and all(
-                call and not call.is_repeated for call in calls):
+        source, *calls = map(survey.causes.block_of, [old, *module_paths(old)])
+        # A download may be stale, and a repeated module may have no instance of this name.
+        if source and not is_downloaded(source.spot) and (
+                move.new.keys[-1] is None or not repetition_of(source)) and not any(
+                map(repetition_of, filter(None, calls))):
             yield block.spot, Finding(
                 "still-declared", "error", old, new,
                 f"This block says that {old} has moved, but it is still declared, so no plan can"
@@ -16712,7 +16789,7 @@ def refused_moves(survey: Survey) -> Iterator[Located]:
             "Remove the moved block that no longer applies.")
 
 
-def written_twice(survey: Survey) -> Iterator[Located]:
+def written_twice(survey: Survey) -> LocatedFindings:
     """Yield a finding for each depends_on entry that other dependencies already imply."""
     deps = certain(survey.deps, survey.causes)
     if find_cycle(deps):
@@ -16737,7 +16814,7 @@ def written_twice(survey: Survey) -> Iterator[Located]:
             f"Remove {target[len(scope.prefix):]} from depends_on.")
 
 
-def delayed_reads(survey: Survey) -> Iterator[Located]:
+def delayed_reads(survey: Survey) -> LocatedFindings:
     """Report each depends_on that can delay reading a data source. Skip unused data sources."""
     needed_by = cache(lambda: invert(contract(survey.deps, survey.uses)))
     for prefix, scope in survey.causes.scopes.items():
@@ -16757,9 +16834,9 @@ def delayed_reads(survey: Survey) -> Iterator[Located]:
                     f"If possible, remove depends_on and use {needs[0]} in an argument instead.")
 
 
-def blocked_terms(root: ModuleInstance) -> dict[str, tuple[Term, Unknown]]:
+def blocked_terms(root: ModuleInstance) -> ByName[tuple[Term, Unknown]]:
     """Return each count, for_each or enabled that is unknown until apply, by its block."""
-    found: dict[str, tuple[Term, Unknown]] = {}
+    found: ByName[tuple[Term, Unknown]] = {}
     for module in root.inwards():
         for block in () if module.doubt() else module.config.of_kind("module", *RESOURCES):
             value = module.instances(block)
@@ -16769,7 +16846,7 @@ def blocked_terms(root: ModuleInstance) -> dict[str, tuple[Term, Unknown]]:
     return found
 
 
-def unknown_instances(survey: Survey) -> Iterator[Located]:
+def unknown_instances(survey: Survey) -> LocatedFindings:
     """Report each block whose instances a plan from an empty state cannot know."""
     blocked = blocked_terms(survey.root)
     for node, (switch, value) in blocked.items():
@@ -16828,7 +16905,7 @@ def blocked_finding(node: str, switch: Term, value: Unknown) -> Located:
 CLUSTER_TYPES = r"(aws_eks|google_container|kind|\w+_(kubernetes|lke|k8s|containerengine))_cluster"
 
 
-def early_manifests(survey: Survey) -> Iterator[Located]:
+def early_manifests(survey: Survey) -> LocatedFindings:
     """Report each kubernetes_manifest whose cluster is new: planning it needs the cluster's API."""
     manifests = survey.of_type("kubernetes_manifest")
     existing = instances_of(survey.root) if manifests else {}
@@ -16865,7 +16942,7 @@ class Reviewed(NamedTuple):
     data_sources: int = 0  # how many of the checked blocks are data sources
 
 
-def file_and_line(spot: Spot, config: Config) -> tuple[str, int]:
+def file_and_line(spot: Spot, config: Config) -> TextAt:
     """Return the file and the line of a spot. It is 0 in a plan's JSON, or if a block is gone."""
     if spot.at < 0:
         return spot.file, 0
@@ -16883,7 +16960,7 @@ class IgnoreComment(NamedTuple):
     block: TextPair = ("", "")
 
 
-def ignored_lines(config: Config) -> dict[tuple[str, int], IgnoreComment]:
+def ignored_lines(config: Config) -> dict[TextAt, IgnoreComment]:
     """Map each silenced (file, line) to its comment."""
     found = {}
     files = [file for file, text in config.sources.items() if "minigraph:ignore" in text]
@@ -16943,7 +17020,7 @@ def review_config(config: Config, losses: Sequence[Located] = (),
         file, line = file_and_line(spot, config)
         above = [each for each in starts if each[0] == file and each[1] <= line]
         comment = ignored.get((file, line)) or ignored.get(max(above, default=(file, line)))
-        stops_plan = finding.rule in ("loop", "prevent-destroy")
+        stops_plan = finding.rule in ("loop", "prevent-destroy", "still-declared")
         if comment and not stops_plan and not (number < len(losses) and comment in spent):
             used.append(comment)
         elif finding.level != IMPLIED and (stops_plan or not is_downloaded(spot)):
@@ -17018,7 +17095,8 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
         for finding in result.findings:
             file = path_in(directory, finding.file)
             pair = f"{module_of(finding.address)[1]} {module_of(finding.needs)[1]}"
-            pair += finding.message if finding.rule in ("renamed", "data-loss", "invalid") else ""
+            if finding.rule in ("renamed", "data-loss", "invalid"):
+                pair += finding.message
             key = file, finding.line, finding.rule, pair
             findings.setdefault(key, finding._replace(file=file))
     order = sorted(findings.values(),
@@ -17060,10 +17138,11 @@ class UnitFile(Evaluator):
             return follow(self.names[root], part.whole[1:])
         if root == "local" and name in self.locals:
             return follow(self.local(name), steps)
-        if root == "include" and "" in self.unit.included:
-            return follow(self.unit.included[""].exposed(), part.whole[1:])
-        if root == "include" and name in self.unit.included:
-            return follow(self.unit.included[name].exposed(), steps)
+        included = self.unit.included
+        if root == "include" and "" in included:
+            return follow(included[""].exposed(), part.whole[1:])
+        if root == "include" and name in included:
+            return follow(included[name].exposed(), steps)
         unknown = unknown_because(part.text, "only Terragrunt knows")
         blocks = self.unit.labelled(root).get(str(name), ())  # another path gives other outputs
         return unknown.but(recipe=("output", [each.body.get("config_path") for _, each in blocks],
@@ -17129,12 +17208,13 @@ class UnitFile(Evaluator):
     def other_file(self, name: str, *default: Value) -> Value:
         """Return the result of read_terragrunt_config()."""
         path = path_in(self.directory, name)
-        path = join(path, UNIT) if self.unit.disk.is_directory(path) else path
-        if not self.unit.disk.exists(self.unit.readable.path(path)):
+        unit = self.unit
+        path = join(path, UNIT) if unit.disk.is_directory(path) else path
+        if not unit.disk.exists(unit.readable.path(path)):
             return default[0]
-        if path not in self.unit.read:
-            self.unit.read[path] = UnitFile(path, self.unit, dirname(path))
-        return self.unit.read[path].exposed()
+        if path not in unit.read:
+            unit.read[path] = UnitFile(path, unit, dirname(path))
+        return unit.read[path].exposed()
 
     def environment(self, name: str, *default: str) -> Value:
         """Return the result of get_env(). A variable of the environment may hold a secret."""
@@ -17190,12 +17270,12 @@ class Unit:
         if values is None and self.disk.is_file(beside):
             values = constant_value(read_settings(self.disk, beside).body)
             self.asked.add(beside)
-        self.names: Document = {} if values is None else {"values": values}
-        self.included: dict[str, UnitFile] = {}  # by label
-        self.deep: set[UnitFile] = set()  # the includes with merge_strategy = "deep"
-        self.read: dict[str, UnitFile] = {}  # by path
+        self.names = {} if values is None else {"values": values}
+        self.included = {}  # by label
+        self.deep = set()  # the includes with merge_strategy = "deep"
+        self.read: ByName[UnitFile] = {}  # by path
         self.unset: WordSet = set()  # the variables of the environment that it asks for in vain
-        self.unread: list[Cause] = []  # the places that name a file which we cannot read
+        self.unread = []  # the places that name a file which we cannot read
         self.own = UnitFile(path, self, directory)
         self.files = [self.own]
         body = self.own.body
@@ -17225,9 +17305,9 @@ class Unit:
                 return file.value(settings[name])
         return None
 
-    def labelled(self, kind: str) -> dict[str, list[tuple[UnitFile, Nested]]]:
+    def labelled(self, kind: str) -> ByName[list[tuple[UnitFile, Nested]]]:
         """Return the blocks of a type by their label, with more than one only in a deep merge."""
-        found: dict[str, list[tuple[UnitFile, Nested]]] = {}
+        found: ByName[list[tuple[UnitFile, Nested]]] = {}
         for file in self.files:
             for block in nested_blocks(file.body, kind, 1):
                 if block.labels[0] not in found or file in self.deep:
@@ -17284,7 +17364,7 @@ class Unit:
         return unmarked(self.own.value(self.own.body.get("skip")))
 
     @cached_property
-    def generated(self) -> dict[str, str | None]:
+    def generated(self) -> ByName[str | None]:
         """The files that ``generate`` blocks write, with None for those that we cannot compute."""
         found = {}
         for label, ((file, block), *_) in self.labelled("generate").items():
@@ -17306,16 +17386,17 @@ class Unit:
     def inputs(self, options: VariableOptions = ()) -> Inputs:
         """Return what the unit gives its module. Terragrunt passes ``inputs`` as TF_VAR_NAME."""
         inputs = Inputs(self.directory, self.top, self.disk)
-        inputs.files.directory = self.module or self.directory
-        inputs.files.asked = self.asked
-        if configuration_files(inputs.files.directory, self.disk):
-            inputs.files.roots.add(inputs.files.directory)
+        files = inputs.files
+        files.directory = self.module or self.directory
+        files.asked = self.asked
+        if configuration_files(files.directory, self.disk):
+            files.roots.add(files.directory)
         inputs.generated = {name: text for name, text in self.generated.items() if text}
         if self.module not in ("", self.directory) and self.disk.is_directory(self.directory):
-            inputs.generated.update(read_directory(self.disk, self.directory, Config({}), ""))
-            inputs.files.overlay = self.directory
-        inputs.files.made = [str(file.value(block.body.get("path")))
-                             for (file, block), *_ in self.labelled("generate").values()]
+            inputs.generated.update(read_directory(self.disk, self.directory, Config({})))
+            files.overlay = self.directory
+        files.made = [str(file.value(block.body.get("path")))
+                      for (file, block), *_ in self.labelled("generate").values()]
         if self.unread:
             inputs.give_up("may be set in an included file that minigraph cannot read")
         for file in reversed(self.files):
@@ -17528,9 +17609,9 @@ class GitDisk(Disk):
 
     def __init__(self, top: str, version: str) -> None:
         self.top = top
-        self.entries: dict[str, GitEntry] = {}  # what differs from the work tree, by its path
+        self.entries: ByName[GitEntry] = {}  # what differs from the work tree, by its path
         self.folders: Deps = {}  # the names that these entries put into each directory
-        self.readers: dict[str, Any] = {}  # one running "git cat-file" for each repository
+        self.readers: ByName[Any] = {}  # one running "git cat-file" for each repository
         self.places: TextMap = {}  # what ``real`` has found
         self.add_entries(top, version)
         for path, entry in self.entries.items():
@@ -17638,7 +17719,7 @@ class GitDisk(Disk):
             raise FileNotFoundError(errno.ENOENT, "no such file", path)
         return self.content(place) if self.mode(place) else read_bytes(place)
 
-    def listing(self, directory: str) -> dict[str, bool]:
+    def listing(self, directory: str) -> ByName[bool]:
         """Map each name in this version of a directory to whether it leads to a directory."""
         place = self.real(directory)
         found = {} if self.mode(place) else super().listing(place)
@@ -17653,7 +17734,7 @@ class GitDisk(Disk):
 
 # A state is identified by its backend type and location: ("s3", "my-bucket", "vpc.tfstate").
 # An unknown piece of a name is written as WILDCARD.
-StateName = tuple[str, ...]
+StateName = Names
 # For each backend type, the arguments that identify a state.
 STATE_NAMES = pairs_in("""
     azurerm    | storage_account_name container_name key
@@ -17686,7 +17767,7 @@ class StackOrder(NamedTuple):
     deps: Deps
     causes: Causes
     files: Config  # source texts and errors, used to show the file and line of each cause
-    notes: dict[str, Lines]  # notes for the user, as lines grouped by heading
+    notes: ByName[Lines]  # notes for the user, as lines grouped by heading
     snapshot: "Snapshot"
 
 
@@ -17780,13 +17861,13 @@ class Snapshot:
         self.disk = disk
         self.top = realpath(directory)
         self.files = Config({})
-        self.configs: dict[str, Config] = {}  # the blocks of each directory, without references
-        self.settings: dict[str, FileNames] = {}  # .tfvars files of a directory and its subfolders
+        self.configs: ByName[Config] = {}  # the blocks of each directory, without references
+        self.settings: ByName[FileNames] = {}  # .tfvars files of a directory and its subfolders
         self.samples: FileNames = []  # what looks like a stack, but has the name of something else
         self.reading: FileSet = set()  # directories whose expressions may name other files
         self.directories: FileNames = []  # all that have configuration files
         self.called: FileSet = set()  # those of them that serve as a module
-        self.units: dict[str, Unit] = {}
+        self.units: ByName[Unit] = {}
 
     def __enter__(self) -> "Snapshot":
         return self
@@ -17811,6 +17892,10 @@ class Snapshot:
         """Return whether a directory is a module or a unit."""
         return bool(configuration_files(place, self.disk) or self.unit_in(place))
 
+    def text_in(self, place: str) -> str:
+        """Return all that the configuration files of a directory say."""
+        return " ".join(read_directory(self.disk, place, Config({})).values())
+
     def is_working(self, place: str) -> bool:
         """Return whether a directory declares something to apply, or may."""
         config = self.config_in(place)
@@ -17819,7 +17904,7 @@ class Snapshot:
     @cached_property
     def is_stack(self) -> bool:
         """Whether the top is a stack. Data sources do not count, as it may hold them for others."""
-        texts = read_directory(self.disk, self.top, unread := Config({}), "")
+        texts = read_directory(self.disk, self.top, unread := Config({}))
         with suppress(SyntaxProblem, RecursionError):
             files = (parsed_file(text.removeprefix("\ufeff"), name) for name, text in texts.items())
             return unread.incomplete or any(
@@ -17841,11 +17926,11 @@ class Snapshot:
             below[:] = [name for name in below if name not in TOOL_FOLDERS]
             is_module = any(re.search(rf"{CONFIG_FILE}$", name) for name in names)
             unit = UNIT in "".join(names) and self.unit_in(place)
-            self.directories += [place] if is_module else []
+            if is_module:
+                self.directories += [place]
             if is_module and not SAMPLES.search(self.name(place)):
                 plain.append(place)
-            elif is_module and not unit and 'backend "' in "".join(
-                    read_directory(self.disk, place, Config({}), "").values()):
+            elif is_module and not unit and 'backend "' in self.text_in(place):
                 self.samples.append(self.name(place))
             around = place if is_module or unit else dirname(place)
             self.settings.setdefault(around, []).extend(
@@ -18051,16 +18136,18 @@ class Snapshot:
         """Yield a stack's dependencies. A file that cannot be read may hide any dependency."""
         unit = self.units.get(stack)
         config = self.config_of(stack)
-        for file in [*unit.files, *unit.read.values()] if unit else ():
-            _, self.files.sources[self.name(file.path)], problem = file.settings
-            if problem:
-                spot = Spot(self.name(file.path), problem.position)
-                self.files.report(spot, problem.summary, problem.detail)
-                yield Need(UNKNOWN, Cause("", "a file has errors", spot))
-        for need in unit.needs() if unit else ():
-            assert need.cause.spot
-            spot = need.cause.spot._replace(file=self.name(need.cause.spot.file))
-            yield need._replace(cause=need.cause._replace(spot=spot))
+        if unit:
+            for file in [*unit.files, *unit.read.values()]:
+                _, self.files.sources[self.name(file.path)], problem = file.settings
+                if problem:
+                    spot = Spot(self.name(file.path), problem.position)
+                    self.files.report(spot, problem.summary, problem.detail)
+                    yield Need(UNKNOWN, Cause("", "a file has errors", spot))
+        if unit:
+            for need in unit.needs():
+                assert need.cause.spot
+                spot = need.cause.spot._replace(file=self.name(need.cause.spot.file))
+                yield need._replace(cause=need.cause._replace(spot=spot))
         modules = self.modules_in(config)
         if any(each.incomplete for each in modules):
             spots = [item.spot for each in modules for item in each.problems]
@@ -18248,7 +18335,7 @@ def order_change(old: Config, new: Config) -> OrderChange:
         waits[0], waits[1], added, removed)
 
 
-def references_lost(old: Config, new: Config) -> Iterator[Located]:
+def references_lost(old: Config, new: Config) -> LocatedFindings:
     """Report a reference to a missing module that has given way to a name which the module gets.
 
     ``by_name`` cannot know what such a module makes, but here the old reference tells.
@@ -18259,7 +18346,8 @@ def references_lost(old: Config, new: Config) -> Iterator[Located]:
             text, call = written_part(block.body, use.path)[0], causes.block_of(need)
             if call and block.kind == "resource" and any(
                     name.endswith("name") and text == given for name, given in call.body.items()
-            ) and need not in reachable(deps, node):
+            ) and need not in reachable(deps, node) and not re.search(
+                    "tags|labels|display|description", str(use.path)):  # these are only text
                 yield block.spot, Finding(
                     "hidden-dependency", "warning", block.address, call.address,
                     f"{block.address} can run before {call.address}. {BY_NAME.wrong}",
@@ -18334,7 +18422,7 @@ def is_data_file(path: str) -> bool:
                          path)
 
 
-def touched_stacks(tree: Snapshot, changed: Texts) -> dict[str, list[Touch]]:
+def touched_stacks(tree: Snapshot, changed: Texts) -> ByName[list[Touch]]:
     """Return the stacks that changed files touch, or may touch. The surest file comes first."""
     homes = {}
     for stack, module in tree.stacks.items():
@@ -18345,7 +18433,7 @@ def touched_stacks(tree: Snapshot, changed: Texts) -> dict[str, list[Touch]]:
                             for scope in scopes_in(tree.load(stack))]
         homes[stack] = [stack, *(each.directory for each in modules)]
     owners = {*tree.configs, *tree.units}
-    owned: dict[str, FileNames] = {}  # the changed files of each module or unit, and its folders
+    owned: ByName[FileNames] = {}  # the changed files of each module or unit, and its folders
     for path in changed:
         place = path  # a submodule of git is listed as a directory
         while place not in owners and place != dirname(place):
@@ -18381,7 +18469,7 @@ def stacks_around(tree: Snapshot, path: str) -> str:
     return path
 
 
-def module_touches(disk: Disk, place: str, owned: dict[str, FileNames], changed: FileSet,
+def module_touches(disk: Disk, place: str, owned: ByName[FileNames], changed: FileSet,
                    reason: str) -> Iterator[Touch]:
     """Yield the changed files in the directory of a module or unit, also through links."""
     for path in owned.get(place, ()):
@@ -18470,7 +18558,7 @@ def blocks_with_paths(config: Config) -> list[tuple[Block, Words]]:
         and (block.kind, name) != ("module", "source") and path_nodes(text)])]
 
 
-def paths_named(evaluator: Evaluator, body: Value, bound: Bound, directory: str) -> Iterator[str]:
+def paths_named(evaluator: Evaluator, body: Value, bound: Bound, directory: str) -> TextStream:
     """Yield the paths that functions in some arguments read, or that their values mention."""
     for _, written in texts_in(body):
         for node, is_path in path_nodes(written):
@@ -18518,10 +18606,13 @@ class ToldChange(NamedTuple):
     var_file: str
 
 
-def told_changes(way: WayBack, stack: str = ".", var_file: str = "") -> list[ToldChange]:
+ToldChanges = list[ToldChange]
+
+
+def told_changes(way: WayBack, stack: str = ".", var_file: str = "") -> ToldChanges:
     """Return the changes of the managed objects in a plan or a forecast, each with its cause."""
     words = {"adds": "create", "updates": "update", "replaces": "replace", "removes": "delete"}
-    causes: dict[str, list[Edit]] = {}
+    causes: ByName[list[Edit]] = {}
     for edit, changes in explain(way):
         for change in changes:
             causes.setdefault(change.address, []).append(edit)
@@ -18588,7 +18679,7 @@ class StackPair:
         self.not_compared: list[NotCompared] = []
         self.read: FileSet = set()  # the files that the forecasts have seen
         self.outputs: NodeSet = set()  # those that get another value
-        self.forecasts: dict[str, AskedChange] = {}  # one for each file of variables, or for ""
+        self.forecasts: ByName[AskedChange] = {}  # one for each file of variables, or for ""
         self.errors: Diagnostics = []  # those that the change brings in its inputs
         self.old = self.new = self.nothing = load_config(stack, {"": {}})
         try:
@@ -18703,6 +18794,11 @@ class StackPair:
         tool = tool_of(lock.text)
         forecast = Forecast(old, new, (old.inputs, inputs), tool, bool(data))
         plan = forecast.plan()
+        if self.former not in ("", self.change.in_old(self.stack)) and (
+                WILDCARD in self.change.new.backends_of(self.stack, "")[0].state):
+            is_guess = True
+            self.leave_out("", f"It was compared with {self.change.old.name(self.former)}, but the"
+                           " files do not tell whether it has the same state.")
         if is_guess:
             plan.changes[:] = [each if new.sources and each.reason == BLOCK_GONE[0]
                                else each._replace(doubt=MAY_HAPPEN) for each in plan.changes]
@@ -18715,7 +18811,8 @@ class StackPair:
         if self.forecasts and not var_file:
             # Only what no file shows is news. And nothing says that anyone runs the bare defaults.
             shown = {(each.block if not has_values else each.address, each.action)
-                     for other in self.forecasts.values() for each in other.plan.changes}
+                     for other in self.forecasts.values() for each in other.plan.changes
+                     if self.old.inputs.unchosen or not each.doubt}
             is_used = has_values or not self.old.inputs.unchosen
             plan.changes[:] = [
                 each if is_used else each._replace(doubt=MAY_HAPPEN) for each in plan.changes
@@ -18754,12 +18851,12 @@ class StackPair:
             self.leave_out(address, reason, fix)
 
     @cached_property
-    def ways(self) -> dict[str, WayBack]:
+    def ways(self) -> ByName[WayBack]:
         """The forecasts with their causes."""
         return {name: WayBack(*each) for name, each in self.forecasts.items()}
 
     @cached_property
-    def changes(self) -> list[ToldChange]:
+    def changes(self) -> ToldChanges:
         """What happens to the objects, with each file of variables."""
         return [each for name, way in self.ways.items()
                 for each in told_changes(way, self.name, name)]
@@ -18801,7 +18898,7 @@ class StackPair:
             finding_from(each, "invalid") for each in errors])
 
 
-def blind_spots(forecast: Forecast, plan: RealPlan, lock: Body) -> Iterator[tuple[str, str, str]]:
+def blind_spots(forecast: Forecast, plan: RealPlan, lock: Body) -> Iterator[TextTriple]:
     """Yield (address, reason, what would help) for all that a forecast leaves open."""
     (old, then), (new, now) = forecast.graphs
     other_version = "Its source or version has changed, and the files of both are not here."
@@ -18810,7 +18907,8 @@ def blind_spots(forecast: Forecast, plan: RealPlan, lock: Body) -> Iterator[tupl
         if call in new and (node in then.missing) != (call in now.missing):
             yield call, other_version, PLAN_SETTLES
     for start, end in forecast.moved.items():
-        if start.block not in then.missing and is_part(end.block, list(now.missing)):
+        if start != end and start.block not in then.missing and (
+                now.missing.keys() & module_paths(end.block)):
             yield start.block, "It is moved into a module whose files are not here.", PLAN_SETTLES
     limits = [each.origin for each in forecast.new.work.values.values()
               if operation_of(each) == "limit"]
@@ -18823,11 +18921,12 @@ def blind_spots(forecast: Forecast, plan: RealPlan, lock: Body) -> Iterator[tupl
         block = change.block
         names = sorted({each.path[0] for each in change.differences})
         provider = kind.partition("_")[0]
-        for known in type_row(kind).get("version", ()) if names else ():
-            if versions.get(provider, known).split(".")[0] != known.split(".")[0]:
-                yield f"provider.{provider}", (
-                    f"The lock file has version {versions[provider]}, but the forecast follows"
-                    f" the rules of {known}."), PLAN_SETTLES
+        if names:
+            for known in type_row(kind).get("version", ()):
+                if versions.get(provider, known).split(".")[0] != known.split(".")[0]:
+                    yield f"provider.{provider}", (
+                        f"The lock file has version {versions[provider]}, but the forecast follows"
+                        f" the rules of {known}."), PLAN_SETTLES
         if kind == "module" and {"source", "version"}.intersection(names):
             yield block, other_version, PLAN_SETTLES
         elif kind == "module" and names:
@@ -18855,7 +18954,7 @@ class Comparison:
         self.new = new
         self.changed = self.differing_files()
         self.touches = touched_stacks(new, self.changed) if self.changed else {}
-        self.removed: FileNames = []
+        self.removed = []
         settings = list(filter(SETTINGS_FILES.search, self.changed))
         places = set(map(dirname, settings))
         self.models = self.moved_directories(places)
@@ -18895,9 +18994,8 @@ class Comparison:
     def moved_directories(self, places: FileSet) -> TextMap:
         """Map each new directory to one that is gone and had most of the same words."""
         def words(side: Snapshot, place: str) -> WordSet:
-            texts = read_directory(side.disk, place, Config({}), "").values()
             unit = side.unit_in(place)
-            return set(" ".join([*texts, unit.own.settings.text if unit else ""]).split())
+            return set(f"{side.text_in(place)} {unit.own.settings.text if unit else ''}".split())
         old = self.old
         new = self.new
         found = {}
@@ -18916,8 +19014,7 @@ class Comparison:
     def former(self, stack: str) -> str:
         """Return the old directory of a stack, or "" if the stack is new."""
         model = self.models.get(stack)
-        if model and any(WILDCARD not in each.state and each in self.new.backends_of(stack, "")
-                         for each in self.old.backends_of(model, "")):
+        if model and {*self.old.backends_of(model, "")} & {*self.new.backends_of(stack, "")}:
             return model
         return self.in_old(stack) if self.old.has_files(self.in_old(stack)) else ""
 
@@ -18928,7 +19025,7 @@ class Comparison:
             not self.old.is_stack)
 
     @cached_property
-    def pairs(self) -> dict[str, StackPair]:
+    def pairs(self) -> ByName[StackPair]:
         """The touched and the removed stacks, by their directory."""
         # A stack does not read a file of variables from afar, unless the command line says so.
         formers = {stack: self.former(stack) for stack, touches in sorted(self.touches.items())
@@ -18960,7 +19057,7 @@ class Comparison:
             or not CHOSEN_FILES.search(path)
             and homes & {*map(dirname, (path, self.in_old(path)))})]
 
-    def not_compared(self, skipped: Collection[str] = ()) -> list[NotCompared]:
+    def not_compared(self, skipped: TextCollection = ()) -> list[NotCompared]:
         """Return all that was not compared. The caller takes care of the ``skipped`` files."""
         new = self.new
         found = [each for pair in self.pairs.values() for each in pair.not_compared]
@@ -18977,11 +19074,10 @@ class Comparison:
             found.append(NotCompared(".", new.name(path),
                                      "It has changed, but no stack here is known to use it.", fix))
         for pair in self.pairs.values():
-            found += [NotCompared(reader, "", f"It reads the outputs of {pair.name}, where"
-                                  f" {some(sorted(pair.outputs))} gets another value.",
-                                  f"Plan it after {pair.name} is applied.")
-                      for reader, needs in (sorted(self.order.deps.items()) if pair.outputs else ())
-                      if pair.name in needs]
+            if readers := pair.outputs and invert(stack_order(new).deps).get(pair.name):
+                found.append(NotCompared(
+                    pair.name, "", f"Its output {some(sorted(pair.outputs))} gets another value,"
+                    f" which may change {some(sorted(readers))}.", "Plan there after this apply."))
         names = {basename(path) for path in self.changed
                  if is_data_file(path) and not DOCUMENTS.search(path)}
         for place in sorted({*map(dirname, self.changed)} & new.called - new.stacks.keys()):
@@ -18990,26 +19086,20 @@ class Comparison:
                 found.append(NotCompared(".", new.name(place), "It was compared as a module, but"
                                          " it has a provider, as a stack would.", "Ask there."))
         for place in sorted({*new.directories} - new.called - new.stacks.keys()) if names else ():
-            text = "".join(read_directory(new.disk, place, Config({}), "").values())
-            if not names.isdisjoint(re.findall(r'[/"]([^/"\s]+)"', text)):
+            if not names.isdisjoint(re.findall(r'[/"]([^/"\s]+)"', new.text_in(place))):
                 found.append(NotCompared(".", new.name(place), "It names a file that has changed,"
                                          " but it is not a stack from here.", "Ask there."))
         return list(dict.fromkeys(found))
 
-    @cached_property
-    def order(self) -> StackOrder:
-        """The order of the stacks after the change."""
-        return stack_order(self.new)
-
     def problems(self) -> Diagnostics:
         """Return the problems between the stacks that the old revision did not have."""
-        if not ((self.touches or self.removed) and problems_between(self.order)):
+        if not ((self.touches or self.removed) and problems_between(stack_order(self.new))):
             return []
         then = stack_order(self.old)
         names = {self.old.name(old): self.new.name(new) for new, old in self.models.items()}
         known = {(names.get(node, node), names.get(need, need))
                  for node, need in loop_edges(then.deps)}
-        return new_errors(problems_between(self.order, known),
+        return new_errors(problems_between(stack_order(self.new), known),
                           problems_between(then, loop_edges(then.deps)))
 
 
@@ -19119,7 +19209,7 @@ def logged_applies(text: str) -> list[LoggedApply]:
     text = unit_lines(text)
     marks = log_marks(with_action_steps(event_lines(text) or text))
     runs = []
-    latest: dict[str, list[Mark]] = {}
+    latest: ByName[list[Mark]] = {}
     for mark, unit in zip(marks, units_of(marks)):
         run = latest.get(unit, [])
         while mark.kind == "plan" and run and run[-1].action in READING:
@@ -19192,7 +19282,7 @@ def log_marks(text: str) -> list[Mark]:
             if margin <= least.get(word, margin) + 1 or mark.kind in ("error", "blamed")]
 
 
-def margin_of(before: str) -> tuple[str, int]:
+def margin_of(before: str) -> TextAt:
     """Return the last word in the prefix of a log line, and the width of the indent after it."""
     edge = before.rstrip(" \t\"'\\+~=->")
     word = re.findall(r"[^\W\d]+", edge[-50:])[-1:]
@@ -19230,7 +19320,7 @@ def marks_in(line: str, number: int, place: str) -> Iterator[tuple[str, Mark]]:
         number += 1
 
 
-def step_at_end(text: str) -> tuple[str, str, str]:
+def step_at_end(text: str) -> TextTriple:
     """Split "text aws_vpc.a (deposed object 1f2e)" into "text ", "aws_vpc.a" and "1f2e"."""
     for _ in range(MAX_ESCAPING):  # each pass removes one level of escaping from ["key"]
         found = STEP_END.search(text)
@@ -19360,29 +19450,30 @@ def timed_steps(marks: Sequence[Mark], times: Sequence[float]) -> list[Timed]:
     Without time stamps, times are estimated from lines like "Still creating... [10s elapsed]".
     """
     steps: list[Timed] = []
-    running: dict[TextPair, list[int]] = {}
+    running: dict[TextPair, Numbers] = {}
     unended: dict[int, int] = {}  # maps each unfinished step to its latest event (both by index)
     now = 0.0
     for line, mark in enumerate(marks):
         now = times[line] if times else now
+        kind = mark.kind
         if not mark.address:
-            if mark.kind in ("error", "done"):
-                end_lost_steps(steps, unended, now, mark.kind == "error")
+            if kind in ("error", "done"):
+                end_lost_steps(steps, unended, now, kind == "error")
             continue
         key = (mark.address, mark.action)
-        if mark.kind == "still" and key in running and not running[key]:
+        if kind == "still" and key in running and not running[key]:
             continue  # ignore a "Still ..." line that was logged after its step ended
         numbers = running.setdefault(key, [])
-        if mark.kind == "start" or not numbers:  # the log may lack the step's first line
+        if kind == "start" or not numbers:  # the log may lack the step's first line
             numbers.append(len(steps))
             start = now - (mark.seconds or 0.0)
             steps.append(Timed(mark.address, mark.action, start if times else max(0.0, start), None,
                                now, mark.number, deposed=mark.deposed))
-        number = numbers[-1 if mark.kind == "start" else 0]  # assume the oldest step ends first
+        number = numbers[-1 if kind == "start" else 0]  # assume the oldest step ends first
         step = steps[number]
         told = not times and mark.seconds is not None
         now = max(now, step.start + (mark.seconds or 0.0)) if told else now
-        if mark.kind in ("start", "still"):
+        if kind in ("start", "still"):
             steps[number] = step._replace(seen=now, failed=False)
             unended[number] = mark.number
         else:
@@ -19390,7 +19481,7 @@ def timed_steps(marks: Sequence[Mark], times: Sequence[float]) -> list[Timed]:
             unended.pop(number, None)
             steps[number] = step._replace(
                 start=now - (mark.seconds or 0.0) if told else step.start, end=now, seen=now,
-                ended=mark.number, failed=mark.kind == "failed")
+                ended=mark.number, failed=kind == "failed")
     return steps
 
 
@@ -19491,7 +19582,7 @@ def step_name(step: Timed) -> str:
 def worker_rows(steps: Timeline) -> Counts:
     """Assign each step a timeline row (1, 2, ...) so that steps in the same row never overlap."""
     busy: list[tuple[float, int]] = []  # a heap of (when the row becomes free, row number)
-    free: list[int] = []
+    free: Numbers = []
     rows = {}
     for name in sorted(steps, key=lambda name: steps[name].began):
         while busy and busy[0][0] <= steps[name].began:
@@ -19517,7 +19608,7 @@ def rebuilt_from_ends(steps: Timeline, decided: NodeMap) -> Timeline:
 def believed_needs(needs: Deps, steps: Timeline) -> Deps:
     """Return a graph in topological order, without the waits that the log contradicts."""
     believed: Deps = {}
-    ends: dict[str, tuple[float, float]] = {}  # the line and the time by which a node was done
+    ends: ByName[tuple[float, float]] = {}  # the line and the time by which a node was done
     for name in topological_order(needs):
         step = steps.get(name)
         found = set(needs.get(name, ()))
@@ -19568,7 +19659,7 @@ def last_needs(needs: Deps, steps: Timeline) -> NodeMap:
     """Map each node to the last step it waited for, or to an empty string if there was none."""
     ends = {name: (step.ended if step.end is None else step.seen, step.ended, name)
             for name, step in steps.items()}
-    last: dict[str, tuple[float, float, str]] = {}
+    last: ByName[tuple[float, float, str]] = {}
     decided = {}
     for name in needs:
         began = float("inf")
@@ -19601,7 +19692,7 @@ def predicted_times(needs: Deps, seconds: Durations,
     """
     names = [name for name in needs if name not in seconds] + list(seconds)
     rank = {name: number for number, name in enumerate(names)}
-    users: list[list[int]] = [[] for _ in names]
+    users: list[Numbers] = [[] for _ in names]
     for number, name in enumerate(names):
         for need in needs[name]:
             users[rank[need]].append(number)
@@ -19610,7 +19701,7 @@ def predicted_times(needs: Deps, seconds: Durations,
     return {count: served(users, counts, lengths, count) for count in workers}
 
 
-def served(users: list[list[int]], counts: list[int], lengths: list[float], workers: int) -> float:
+def served(users: list[Numbers], counts: Numbers, lengths: list[float], workers: int) -> float:
     """Simulate an apply and return its duration. Step i has ``counts[i]`` dependencies."""
     waiting = list(counts)
     queue = [number for number, count in enumerate(waiting) if not count]
@@ -19733,19 +19824,20 @@ def ending_of(apply: LoggedApply, timings: Timings, text: str, graph: Deps,
     failures = []
     explained = set()
     for name, step in failed.items():
-        because = sorted(set(reachable(users, name)) & skipped, key=sort_key) if users else []
+        because = sorted(reachable(users, name) & skipped, key=sort_key) if users else []
         explained.update(because)
+        has_failed = step.failed or step.address in errors
         failures.append(Failure(
             name, None if step.end is None else step.seconds, errors.get(step.address, ""), because,
-            step.failed or step.address in errors,
+            has_failed,
             races_lost(step, steps, skipped if sure else (), survey)
-            if survey and (step.failed or step.address in errors) else []))
+            if survey and (has_failed) else []))
     done = [name for name, step in steps.items() if step.end is not None and not step.failed]
     others = sorted(skipped - explained, key=sort_key) if sure else []
     return Ending(done, failures, others, sure, unnamed)
 
 
-def races_lost(step: Timed, steps: Timeline, skipped: Collection[str],
+def races_lost(step: Timed, steps: Timeline, skipped: TextCollection,
                survey: Survey) -> list[Race]:
     """Find resources that a failed step needed but did not wait for, and that were not ready."""
     found = []
@@ -19977,12 +20069,12 @@ def relevant_attributes(plan: Plan) -> Documents:
 # change_lines({"a": 1}, {"a": 2})  ->  ["{", "  - a = 1", "  + a = 2", "}"]
 
 
-def text_of(lines: Iterable[str]) -> str:
+def text_of(lines: TextSource) -> str:
     """Join lines into one string, ending each with a newline."""
     return "".join(f"{line}\n" for line in lines)
 
 
-def indented(lines: Iterable[str]) -> Lines:
+def indented(lines: TextSource) -> Lines:
     """Return lines indented by four spaces."""
     return [f"    {line}" for line in lines]
 
@@ -20094,14 +20186,15 @@ def painted(text: str) -> str:
 # Change("random_pet.a", ..., "create", ...)  ->  "  # random_pet.a will be created\n  + ..."
 
 WIDTH = 77  # the longest line of a paragraph
-PLANNED = {  # how a plan describes a resource, keyed by the action or by the reason for it
-    "create": "will be created",
-    "update": "will be updated in-place",
-    "delete": "will be destroyed",
-    "replace": "must be replaced",
-    "replace_because_tainted": "is tainted, so it must be replaced",
-    "replace_by_request": "will be replaced, as requested",
-    "replace_by_triggers": "will be replaced due to changes in replace_triggered_by"}
+# How a plan describes a resource, keyed by the action or by the reason for it.
+PLANNED = pairs_in("""
+    create                  | will be created
+    update                  | will be updated in-place
+    delete                  | will be destroyed
+    replace                 | must be replaced
+    replace_because_tainted | is tainted, so it must be replaced
+    replace_by_request      | will be replaced, as requested
+    replace_by_triggers     | will be replaced due to changes in replace_triggered_by""")
 SYMBOLS = {  # for each action, its symbol in a plan and its description in the legend
     "create": ("  +", "create"),
     "update": ("  ~", "update in-place"),
@@ -20319,10 +20412,9 @@ def order_lines(found: NodeLists, path: Nodes, noun: str, whole: bool) -> Lines:
         return [*lines, f"critical path ({steps}): {' -> '.join(path)}"]
     found = [sorted(wave, key=sort_key) for wave in found]
     shown = full = [wave_lines(wave, True) for wave in found]
-    if sum(map(len, shown)) > LONG_TEXT and not whole:
-        shown = [wave_lines(wave, False) for wave in found]
-    if sum(map(len, shown)) > LONG_TEXT and not whole:
-        shown = list(map(short_wave, found))
+    for shorter in (partial(wave_lines, whole=False), short_wave):
+        if sum(map(len, shown)) > LONG_TEXT and not whole:
+            shown = list(map(shorter, found))
     lines = [f"{counted(total, noun)} in {counted(len(found), 'wave')}"]
     for number, (wave, text) in enumerate(zip(found, shown), 1):
         lines += ["", f"wave {number} ({len(wave)}):", *text]
@@ -20394,7 +20486,7 @@ class OrderAnswer(NamedTuple):
     drawn: Drawn
     waves: NodeLists
     path: Nodes
-    knots: dict[str, Nodes]
+    knots: ByName[Nodes]
 
     def document(self) -> Document:
         """Return the answer as JSON."""
@@ -20413,7 +20505,8 @@ class OrderAnswer(NamedTuple):
                          for nodes in (*self.waves, self.path))
         lines = order_lines(marked, path, noun, whole or noun == "stack") if path else [
             "nothing to order"]
-        lines += ["", drawn.remark] if drawn.remark else []
+        if drawn.remark:
+            lines += ["", drawn.remark]
         if self.knots and noun != "stack":
             lines += ["", wrapped(f'Parts joined by "<->" refer to each other. {AFTER_INIT}')]
         return text_of(lines + ["\n" + wrapped(f"Note: {note}") for note in drawn.notes])
@@ -20460,7 +20553,7 @@ class ReviewAnswer(NamedTuple):
     result: Reviewed
     scope: str = ""  # what follows the number of resources, such as " of 3 stacks"
     facts: Document = {}  # further keys of the JSON
-    changes: list[ToldChange] | None = None  # None if the review is not about a change
+    changes: ToldChanges | None = None  # None if the review is not about a change
     not_compared: Sequence[NotCompared] = ()
     ways: Mapping[str, Sequence[WayBack]] = {}  # the plans of each stack, in the order of stacks
 
@@ -20469,7 +20562,7 @@ class ReviewAnswer(NamedTuple):
         return [item for item in self.result.findings if whole or item.level != "note"]
 
     @property
-    def destroyed(self) -> list[ToldChange]:
+    def destroyed(self) -> ToldChanges:
         """What is deleted or replaced, or may be. Data in doubt has a line in ``not_compared``."""
         return [each for each in self.changes or () if each.action == "delete" or (
             each.action == "replace"
@@ -20492,7 +20585,8 @@ class ReviewAnswer(NamedTuple):
                       and each.action in ("delete", "replace")]), "object", "may be destroyed"),
                 (result.missing, "module", "not here, so not checked"),
                 (len(self.not_compared), "part", "of the change not compared")):
-            text += f"; {counted(amount, noun)} {what}" if amount else ""
+            if amount:
+                text += f"; {counted(amount, noun)} {what}"
         return f"{text}."
 
     def text(self, whole: bool) -> str:
@@ -20512,7 +20606,7 @@ class ReviewAnswer(NamedTuple):
         return {**found, **forecast_document(self.changes, self.not_compared)}
 
 
-def forecast_document(changes: list[ToldChange], not_compared: Iterable[NotCompared]) -> Document:
+def forecast_document(changes: ToldChanges, not_compared: Iterable[NotCompared]) -> Document:
     """Return the keys of a JSON answer that describe a change."""
     deleted = {(each.stack, each.address): each.address
                for each in changes if each.action == "delete" and each.sure}
@@ -20547,19 +20641,18 @@ def left_out_lines(items: Sequence[NotCompared]) -> Lines:
     """Return the lines that list what was not compared. Those with the same remedy share it."""
     lines = []
     for fix in dict.fromkeys(item.fix for item in items):
-        lines += [*(f"  {left_out_text(item)}" for item in items if item.fix == fix),
-                  f"    -> {fix}"]
-    return lines and ["Not compared:", *lines, ""]
+        lines += [*(left_out_text(item) for item in items if item.fix == fix), f"  -> {fix}"]
+    return titled("Not compared:", lines)
 
 
 def forecast_lines(pair: StackPair, since: str, not_compared: Sequence[NotCompared]) -> Lines:
     """Return the changes of a stack under a heading for each file of variables."""
     lines = []
-    for name, group in groupby(pair.changes, lambda each: each.var_file):
-        changes = list(group)
+    for name, changes in grouped(pair.changes, lambda each: each.var_file).items():
         counts = Counter(each.action if each.sure else "" for each in changes)
         sums = [f"{counts[action]} to {action}" for action in ACTION_SIGNS if counts[action]]
-        sums += [f"{counts['']} that may change"] if counts[""] else []
+        if counts[""]:
+            sums += [f"{counts['']} that may change"]
         lines += [f"Forecast{name and f' with {name}'}, if {since} is what was applied:"
                   f" {', '.join(sums)}.", *signed_lines(changes), ""]
     return lines + left_out_lines(not_compared) or ["No object changes."]
@@ -20582,9 +20675,10 @@ def findings_text(findings: Iterable[Finding]) -> str:
             where = f"{len(places)} places, "
         lines += [f"  {where}{first.level}:", *indented(said_of(group))]
         fixes = {item.fix for item in places.values()}
-        for item in places.values() if len(places) > 1 else ():
-            own = f" -> {item.fix}" if len(fixes) > 1 else ""
-            lines.append(f"      {basename(item.file)}:{item.line} {item.address}{own}")
+        if len(places) > 1:
+            for item in places.values():
+                own = f" -> {item.fix}" if len(fixes) > 1 else ""
+                lines.append(f"      {basename(item.file)}:{item.line} {item.address}{own}")
         lines += ["    -> " + first.fix.replace("\n", "\n       "), ""] if len(fixes) == 1 else [""]
     return "\n".join(lines)
 
@@ -20650,7 +20744,8 @@ def sarif_document(findings: Sequence[Finding]) -> Document:
     names = sorted({finding.rule for finding in findings})
     results = []
     for finding in findings:
-        place = {"artifactLocation": {"uri": quote(os.fsencode(from_top(finding.file)))},
+        path = from_top(finding.file).replace(os.sep, "/")
+        place = {"artifactLocation": {"uri": quote(os.fsencode(path))},
                  "region": region_of(finding.file, finding.line)}
         results.append({
             "ruleId": finding.rule, "ruleIndex": names.index(finding.rule), "level": finding.level,
@@ -20665,14 +20760,17 @@ def sarif_document(findings: Sequence[Finding]) -> Document:
             "runs": [{"tool": {"driver": driver}, "results": results}]}
 
 
+def titled(title: str, items: TextSource) -> Lines:
+    """Return lines under a title and above an empty line, or nothing if there are none."""
+    lines = [f"  {item}" for item in items]
+    return lines and [title, *lines, ""]
+
+
 def edge_changes(change: OrderChange) -> Lines:
     """Return the lines that list the edges that come and go."""
-    lines = []
-    for title, told in (("New edges:", change.came), ("Edges that are gone:", change.gone)):
-        if told:
-            lines += [title, *(f"  {edge.address} needs {edge.needs}: {edge.cause}"
-                               for edge in told), ""]
-    return lines
+    came, gone = ([f"{edge.address} needs {edge.needs}: {edge.cause}" for edge in edges]
+                  for edges in (change.came, change.gone))
+    return titled("New edges:", came) + titled("Edges that are gone:", gone)
 
 
 def order_change_text(change: OrderChange, whole: bool) -> str:
@@ -20682,12 +20780,9 @@ def order_change_text(change: OrderChange, whole: bool) -> str:
     lines = edge_changes(change)
     for title, waits in (("So these now wait, and did not before:", change.now_waits),
                          ("So these no longer wait:", change.no_longer)):
-        if waits:
-            lines += [title, *(f"  {node} for {some(sorted(found), len(found) if whole else 3)}"
-                               for node, found in waits.items()), ""]
-    for title, names in (("New:", change.added), ("Gone:", change.removed)):
-        if names:
-            lines += [title, *(f"  {name}" for name in names), ""]
+        lines += titled(title, (f"{node} for {some(sorted(found), len(found) if whole else 3)}"
+                                for node, found in waits.items()))
+    lines += titled("New:", change.added) + titled("Gone:", change.removed)
     if not (change.now_waits or change.no_longer):
         lines += ["What was there before runs in the same order.", ""]
     return text_of(lines[:-1])
@@ -20708,12 +20803,10 @@ def touched_lines(document: Document) -> Lines:
     for number, wave in groupby(document["touched"], lambda each: each["wave"]):
         lines += [f"wave {number}:",
                   *(f"  {each['stack']}: {each['file']} ({each['reason']})" for each in wave)]
-    for key, title in (("dependents", "Not touched, but they depend on those above:"),
-                       ("removed",
-                        "Removed or renamed; their objects stay until you destroy them:")):
-        if document[key]:
-            lines += ["", title, *(f"  {name}" for name in document[key])]
-    return lines
+    return [*lines, "",
+            *titled("Not touched, but they depend on those above:", document["dependents"]),
+            *titled("Removed or renamed; their objects stay until you destroy them:",
+                    document["removed"])][:-1]
 
 
 def causes_text(causes: Sequence[Document]) -> str:
@@ -20752,7 +20845,7 @@ def markdown_text(text: str) -> str:
         word, gap=" " if "`" in word else "")) + end for word, end in words)
 
 
-def steps_pictured(stack: str, way: WayBack) -> Iterator[str]:
+def steps_pictured(stack: str, way: WayBack) -> TextStream:
     """Yield a small picture of the first steps of a plan, if it surely replaces something."""
     if way.facts.losses.replaced:
         graph = real_graph(way.facts.plan, way.config)
@@ -20770,7 +20863,7 @@ def render_markdown(answer: ReviewAnswer, whole: bool) -> str:
     findings = sorted(answer.shown(whole),
                       key=lambda each: (each.rule != "data-loss", LEVELS.index(each.level)))
     sums = Counter((each.stack, each.action if each.sure else "") for each in changes)
-    sections: list[tuple[str, Iterable[str], str]] = [
+    sections: list[tuple[str, TextSource, str]] = [
         ("", (f"\n**{each.rule}** ({each.level}) "
               + markdown_text(f"{each.file}:{each.line or ''} {each.message}".lstrip(":"))
               + "\n\n" + in_backticks(each.fix, 3, "\n") + "\n" for each in findings), ""),
@@ -20797,8 +20890,8 @@ def render_markdown(answer: ReviewAnswer, whole: bool) -> str:
             if len(item.encode()) > room:
                 left_out += 1
             else:
-                kept = kept + item
-                room = room - len(item.encode())
+                kept += item
+                room -= len(item.encode())
         text += kept and start + kept + end
     if left_out:
         text += (f"\nLeft out to fit into a comment: {counted(left_out, 'item')}."
@@ -21085,7 +21178,7 @@ def module_pictures(drawn: Drawn, whole: bool) -> TextMap:
     return found
 
 
-def render_page(drawn: Drawn, order: Deps, changes: list[ToldChange], whole: bool) -> str:
+def render_page(drawn: Drawn, order: Deps, changes: ToldChanges, whole: bool) -> str:
     """Return a graph as a page. ``order`` is the graph before -focus, which decides the waves."""
     config, deps, causes = drawn.written or (Config({}), {}, Causes())
     told = {each.address: each for each in changes}
@@ -21303,7 +21396,7 @@ class View:
             sys.stderr.write(painted(text) if self.color and sys.stderr.isatty() else text)
             sys.stderr.flush()
 
-    def remarks(self, notes: Iterable[str], gap: str = "") -> None:
+    def remarks(self, notes: TextSource, gap: str = "") -> None:
         """Write each note to stderr as a paragraph, with ``gap`` after it."""
         self.note(text_of(wrapped(f"Note: {note}") + gap for note in notes))
 
@@ -21418,7 +21511,8 @@ def ending_lines(ending: Ending) -> Lines:
             doubt = "" if ending.sure else ", or because there was nothing to do"
             lines.append(wrapped(
                 f"Not started because of it{doubt}: {some(whole_steps(failure.not_begun))}."))
-    lines += ["", *(wrapped(f"Error: {error}") for error in ending.errors)] if ending.errors else []
+    if ending.errors:
+        lines += ["", *(wrapped(f"Error: {error}") for error in ending.errors)]
     if ending.others:
         either = " either" if ending.failures else ""
         lines += ["", wrapped(f"Not started{either}: {some(whole_steps(ending.others))}.")]
@@ -21446,8 +21540,9 @@ def timings_report(text: str, graph: Deps | None = None, order: Callable[[], Dep
     """Return the report on a log's last apply: as text, as JSON, and as a trace for a browser."""
     applies = logged_applies(text)
     failure = units_failure(text, applies)
+    before = text_of(failure_lines(failure))
     if not applies and failure:
-        return text_of(failure_lines(failure)), failure, {"traceEvents": []}
+        return before, failure, {"traceEvents": []}
     if not applies and re.search(r"(Apply|Destroy) complete!.* [1-9]\d* (added|changed|des)", text):
         raise MinigraphError(
             "This apply did not log its steps", "It was probably run with -concise, which leaves"
@@ -21459,17 +21554,18 @@ def timings_report(text: str, graph: Deps | None = None, order: Callable[[], Dep
             ' 12s" or the same in JSON. The log of a plan does not show times.')
     if len({apply.unit for apply in applies}) > 1:
         report, document, trace = units_report(applies, graph, order())
-        return text_of(failure_lines(failure)) + report, {**document, **failure}, trace
-    timings = timings_of(applies[-1].steps, graph, tool_of(text))
-    before = f"The last of {len(applies)} applies in this log:\n\n" if len(applies) > 1 else ""
+        return before + report, {**document, **failure}, trace
+    last = applies[-1]
+    timings = timings_of(last.steps, graph, tool_of(text))
+    if len(applies) > 1:
+        before += f"The last of {len(applies)} applies in this log:\n\n"
     after = "" if timings.chain else f"\n{wrapped(NO_GRAPH)}\n"
     needs = planned.deps if planned else graph or {}
-    own = any(without_keys(step.address) in needs for step in applies[-1].steps)
-    ending = ending_of(applies[-1], timings, text, needs if own else {}, planned if own else None)
-    before = text_of(failure_lines(failure)) + before
+    own = any(without_keys(step.address) in needs for step in last.steps)
+    ending = ending_of(last, timings, text, needs if own else {}, planned if own else None)
     document = {**timings_document(timings), **failure,
                 **present(ending=ending_document(ending) if ending else None)}
-    return (before + render_timings(timings, gaps_in(applies[-1]), ending) + after,
+    return (before + render_timings(timings, gaps_in(last), ending) + after,
             document, trace_document(timings))
 
 
@@ -21499,7 +21595,7 @@ def failure_lines(failure: Document) -> Lines:
     return [*map(wrapped, lines), ""] if lines else []
 
 
-def units_needs(order: Deps, units: Collection[str]) -> Deps:
+def units_needs(order: Deps, units: TextCollection) -> Deps:
     """Convert the stack dependency graph ``order`` to use the stack names found in the log."""
     unit_of = {stack: unit for unit in units for stack in order
                if f"/{stack}".endswith(f"/{unit.strip('./')}") or unit.endswith(f"/{stack}")}
@@ -21517,10 +21613,11 @@ def units_report(logged: Sequence[LoggedApply], graph: Deps | None,
     fitting = [apply.unit for apply in applies if graph and {
         without_keys(step.address) for step in apply.steps} <= graph.keys()]
     for apply, start in zip(applies, starts_of(applies)):
-        known = graph if fitting == [apply.unit] else None  # use the graph if no other apply fits
-        units[apply.unit] = found = timings_of(apply.steps, known)
-        end = start + found.total
-        whole[apply.unit] = Timed(apply.unit, "apply", start, end, end, start, end)
+        unit = apply.unit
+        known = graph if fitting == [unit] else None  # use the graph if no other apply fits
+        units[unit] = timings_of(apply.steps, known)
+        end = start + units[unit].total
+        whole[unit] = Timed(unit, "apply", start, end, end, start, end)
     last = max(whole, key=lambda unit: whole[unit].seen)
     needs = units_needs(order, whole)
     run = timings_of(list(whole.values()), None if find_cycle(needs) else needs)
@@ -21528,11 +21625,10 @@ def units_report(logged: Sequence[LoggedApply], graph: Deps | None,
              *bar_lines(run, list(whole))]
     if len(run.chain) > 1:
         lines += ["", f"These had to run in this order: {' -> '.join(run.chain)}"]
-    for apply in applies:
-        times = [other.unit for other in logged].count(apply.unit)
-        heading = f"{apply.unit}, the last of {times} applies:" if times > 1 else f"{apply.unit}:"
-        ending = ending_of(apply, units[apply.unit], "", {})
-        lines += ["", heading, render_timings(units[apply.unit], gaps_in(apply), ending)[:-1]]
+    for apply, (unit, found) in zip(applies, units.items()):
+        times = sum(other.unit == unit for other in logged)
+        lines += ["", f"{unit}, the last of {times} applies:" if times > 1 else f"{unit}:",
+                  render_timings(found, gaps_in(apply), ending_of(apply, found, "", {}))[:-1]]
     if not all(found.chain for found in units.values()):
         lines += ["", wrapped(NO_GRAPH)]
     documents = {unit: {"start": seconds_number(whole[unit].start), **timings_document(found)}
@@ -21826,9 +21922,9 @@ def what_is_here(directory: str) -> str:
 def directories_below(directory: str) -> FileNames:
     """Return the subdirectories that hold configuration, nearest first."""
     found = []
-    for place, inner, files in os.walk(directory):
-        inner[:] = sorted(name for name in inner if not name.startswith("."))
-        if any(re.search(rf"{CONFIG_FILE}\Z", name) for name in files):
+    for place, inner, _ in os.walk(directory):
+        inner[:] = [name for name in inner if not name.startswith(".")]
+        if configuration_files(place):
             found.append(relpath(place, directory))
     return sorted(found, key=lambda place: (place.count(os.sep), place))
 
@@ -22224,7 +22320,7 @@ def forecast_here(context: Setting) -> AskedChange:
     return AskedChange(plan._replace(notes=notes), planned, old)
 
 
-def missing_note(missing: Collection[str]) -> str:
+def missing_note(missing: TextCollection) -> str:
     """Return a paragraph about the modules whose files are missing."""
     return wrapped(
         f"The files of {counted(len(missing), 'module')} are missing: {some(sorted(missing))}. Such"
@@ -22261,7 +22357,8 @@ def asked_graph(context: Setting, data: bool, needed: bool = True,
     found = cycle.diagnostics if cycle else [  # a missing provider does not affect the graph
         item for item in check_config(config, causes) if item.summary != NO_PROVIDER]
     root = root_instance(config)
-    found += input_problems(root) if running else []
+    if running:
+        found += input_problems(root)
     context.view.diagnostics(found)
     status = 1 if errors_among(found) else 0
     drawn = Drawn(whole, causes.explicit, written=(config, whole, causes))
@@ -22308,8 +22405,7 @@ def what_runs(context: Setting, root: ModuleInstance, nodes: NodeSet, drawn: Dra
     drawn = drawn._replace(facts={**drawn.facts, "instances": {
         node: None if node in unknown else each for node, each in found.items()
         if not module_of(node)[1].startswith(("data.", "ephemeral.", "action.", "module."))}})
-    backend = backend_block(root.config)
-    has_hidden_state = backend is not None or bool(unit_here(context))
+    has_hidden_state = backend_block(root.config) or unit_here(context)
     if context.options["full"] or of_destroy(context.options) and has_hidden_state:
         return drawn
     off = {node for node, each in found.items() if not each}
@@ -22325,7 +22421,8 @@ def instances_remark(root: ModuleInstance, off: int, unknown: Sequence[Unknown])
     lines = []
     sources = [*dict.fromkeys(given.source for name, given in inputs.variables.items()
                               if given.source and f"var.{name}" in root.config.blocks)]
-    sources += [f"the workspace {inputs.workspace}"] if inputs.workspace else []
+    if inputs.workspace:
+        sources += [f"the workspace {inputs.workspace}"]
     if off:
         used = f"{some(sources, 3)} and the defaults" if sources else "the default values"
         lines.append(f"Left out: {counted(off, 'block')} without instances, given {used}."
@@ -22353,9 +22450,9 @@ def turned_round(drawn: Drawn) -> Drawn:
                           marks={destroy_node(node): mark for node, mark in drawn.marks.items()})
 
 
-def note_on_stacks(context: Setting, ends: list[OpenEnd], more_notes: dict[str, Lines]) -> None:
+def note_on_stacks(context: Setting, ends: list[OpenEnd], more_notes: ByName[Lines]) -> None:
     """Print what the files do not tell about some stacks, and other notes under their headings."""
-    notes: dict[str, Lines] = {}
+    notes: ByName[Lines] = {}
     for end in dict.fromkeys(ends):
         needs = f" needs {some(end.likely)}" if end.likely else ""
         notes.setdefault(end.reason, []).append(f"{end.node}{needs}: {end.text}")
@@ -22487,7 +22584,7 @@ def cmd_order(context: Setting) -> int:
 
 
 MERMAID_EDGES, MERMAID_TEXT = 500, 50_000  # Mermaid's default limits on edges and characters
-FORMATS: dict[str, Callable[[Drawn], str]] = {
+FORMATS: ByName[Callable[[Drawn], str]] = {
     "dot": lambda drawn: render_dot(drawn.deps, drawn.explicit, drawn.red),
     "svg": render_svg, "mermaid": render_mermaid,
     "json": lambda drawn: json_text(graph_document(drawn)) + "\n"}
@@ -22558,7 +22655,8 @@ def folding_note(whole: Deps, small: Drawn) -> str:
     """Return a note saying what was folded or left out of a picture, and how to see it."""
     sources = sum(map(is_data, whole.keys() - small.deps.keys()))
     hidden = [f"{counted(len(small.sizes), 'module')} folded"] if small.sizes else []
-    hidden += [f"{counted(sources, 'data source')} left out"] if sources else []
+    if sources:
+        hidden += [f"{counted(sources, 'data source')} left out"]
     return (f"{len(whole)} nodes are drawn as {len(small.deps)}, with {' and '.join(hidden)}."
             " Use -focus=ADDRESS to draw one part, or -full to draw everything.\n")
 
@@ -22632,7 +22730,7 @@ def output_text(name: str, outputs: Outputs, options: Document) -> str:
     return value if isinstance(value, str) else json_text(value)
 
 
-def no_such_object(address: str, known: Collection[str]) -> StateError:
+def no_such_object(address: str, known: TextCollection) -> StateError:
     """Return the error for an address that is not in the state."""
     return StateError("No such object in the state",
                       f"The state does not contain {address}.{did_you_mean(address, known)}")
@@ -22973,7 +23071,7 @@ def asked_directories(context: Setting) -> Checked:
 
 
 def plan_failures(plan: RealPlan, loops: Diagnostics,
-                  others: Findings) -> Iterator[Finding]:
+                  others: Findings) -> FindingStream:
     """Report that the real tool could not finish a plan. The cause may be among the ``others``."""
     for loop in loops:
         edges, _, advice = loop.detail.partition("\n\n")
@@ -22985,9 +23083,10 @@ def plan_failures(plan: RealPlan, loops: Diagnostics,
         causes = [each for each in others
                   if each.rule == "unknown-until-apply" and each.address not in planned]
         if causes:
-            yield Finding("failed-plan", "error", causes[0].address, causes[0].needs,
-                          f"{CUT_SHORT} The likely cause is that {causes[0].address} cannot be"
-                          f" planned until {causes[0].needs} exists.", causes[0].fix)
+            cause = causes[0]
+            yield Finding("failed-plan", "error", cause.address, cause.needs,
+                          f"{CUT_SHORT} The likely cause is that {cause.address} cannot be"
+                          f" planned until {cause.needs} exists.", cause.fix)
         else:
             yield Finding("failed-plan", "error", "", "", CUT_SHORT,
                           "The file does not hold the error. Plan again to see it.")
@@ -23068,17 +23167,18 @@ def review_changes(context: Setting) -> ReviewAnswer:
     problems = []
     ends = []
     for change in comparisons:
+        top = change.new.top
         if not (change.new.stacks or change.new.directories or change.changed
                 or os.environ.get("PRE_COMMIT")):
-            raise ConfigError("No configuration files", what_is_here(change.new.top))
+            raise ConfigError("No configuration files", what_is_here(top))
         document = touched_document(change)
         rank = {each["stack"]: each["wave"] for each in document["touched"]}
         for pair in sorted(change.pairs.values(), key=lambda each: rank.get(each.name, math.inf)):
             pairs[here.name(pair.stack)] = pair
-        others = {each.new.top for each in comparisons} - {change.new.top}
+        others = {each.new.top for each in comparisons} - {top}
         skipped = {path for path in change.changed if dirname(path) in others
-                   or context.arguments and not is_inside(path, change.new.top)}
-        left_out += [each._replace(stack=here.name(path_in(change.new.top, each.stack)))
+                   or context.arguments and not is_inside(path, top)}
+        left_out += [each._replace(stack=here.name(path_in(top, each.stack)))
                      for each in change.not_compared(skipped)]
         problems += change.problems()
         ends += [each for each in document.get("not_known", ())
@@ -23154,7 +23254,8 @@ def stack_diff(pair: StackPair, since: str, whole: bool,
                 if each.level != "note" and each.rule != "invalid"]
     forecast = forecast_document(pair.changes, not_compared)
     text = order_change_text(order, whole) if is_there else ""
-    text += f"\nNew findings:\n\n{findings_text(findings)}" if findings else ""
+    if findings:
+        text += f"\nNew findings:\n\n{findings_text(findings)}"
     return DiffAnswer(
         {**change_document(order), "same": not any(order) and "destroyed" not in forecast,
          **forecast, "errors_before": len(earlier),
@@ -23203,16 +23304,16 @@ def whole_diff(change: Comparison, since: str, whole: bool) -> DiffAnswer:
 
 def cmd_diff(context: Setting) -> int:
     """Show what a change does to each object, and how it alters the order."""
-    names = context.arguments or ["HEAD"]
-    end = re.fullmatch(r"[^.].*?\.\.\.?([^.].*)", names[0])
-    if end and len(names) == 1 and end[1] != "HEAD":  # main...topic compares two commits
-        names = [names[0], end[1]]
+    old, *new = names = context.arguments or ["HEAD"]
+    end = re.fullmatch(r"[^.].*?\.\.\.?([^.].*)", old)
+    if end and not new and end[1] != "HEAD":  # main...topic compares two commits
+        new = [end[1]]
     if len(names) == 2 and all(isdir(context.path(name)) for name in names):
         change = Comparison(*(Snapshot(context.path(name), context.variables) for name in names))
     else:
-        change = context.comparison(names[0], [*names, WORK_TREE][1])
-        names = [names[0].partition("..")[0] or "HEAD"]
-    document, lines, errors = whole_diff(change, names[0], context.options["all"])
+        change = context.comparison(old, new[0] if new else WORK_TREE)
+        old = old.partition("..")[0] or "HEAD"
+    document, lines, errors = whole_diff(change, old, context.options["all"])
     status = note_on_touched(context, change) if change.is_above else 0
     context.view.diagnostics(errors)
     context.answer(document, text_of(lines))
@@ -23330,14 +23431,9 @@ def open_between(context: Setting, question: Question, first: NodeSet,
             if end.node in before - second and (end.possible - deps[end.node]) & after]
 
 
-def edges_out(deps: Deps, nodes: NodeSet) -> list[Edge]:
+def edges_out(deps: Deps, nodes: NodeSet) -> Edges:
     """Return the edges that start inside the set ``nodes`` and end outside it."""
     return [(node, need) for node in sorted(nodes) for need in sorted(deps[node] - nodes)]
-
-
-def edge_documents(edges: Iterable[Edge], cause: EdgeCause) -> Documents:
-    """Return edges for ``why -json``."""
-    return [{"address": edge[0], "needs": edge[1], "cause": cause(edge)} for edge in edges]
 
 
 def edge_lines(context: Setting, edges: Iterable[Edge], cause: EdgeCause) -> str:
@@ -23399,18 +23495,19 @@ class WhyAnswer(NamedTuple):
 
     verdict: str
     status: int
-    edges: list[list[Edge]]  # the paths, or what one name needs and what needs it
-    paragraphs: list[str | list[Edge]]
+    edges: list[Edges]  # the paths, or what one name needs and what needs it
+    paragraphs: list[str | Edges]
     existence: Lines  # what switches one of the blocks off, or leaves its instances open
 
     def document(self, cause: EdgeCause) -> Document:
         """Return the answer as JSON."""
-        groups = [edge_documents(edges, cause) for edges in self.edges]
+        groups = [[{"address": edge[0], "needs": edge[1], "cause": cause(edge)} for edge in edges]
+                  for edges in self.edges]
         found = {"answer": self.verdict, "paths": groups} if self.verdict else dict(
             zip(("needs", "needed_by"), groups))
         return {**found, **present(instances=self.existence)}
 
-    def text(self, lines: Callable[[list[Edge]], str]) -> str:
+    def text(self, lines: Callable[[Edges], str]) -> str:
         """Return the answer as text. ``lines`` formats a group of edges."""
         return "\n\n".join(each if isinstance(each, str) else lines(each)
                            for each in self.paragraphs if each) + "\n"
@@ -23448,10 +23545,10 @@ def paths_answer(context: Setting, question: Question, first: NodeSet,
     most = MOST_PATHS if context.options["all"] else 1
     paths = shortest_paths(sure, first, second, most) or shortest_paths(deps, first, second, most)
     back = shortest_paths(sure, second, first, most) or shortest_paths(deps, second, first, most)
-    edges = [list(zip(path, path[1:])) for path in paths or back]
+    onward, backward = ([list(zip(path, path[1:])) for path in side] for side in (paths, back))
+    edges = onward or backward
     unknown = {beyond[edge] for path in edges for edge in path if edge in beyond}
-    modules = {doubtful[edge] for path in paths + back for edge in zip(path, path[1:])
-               if edge in doubtful}
+    modules = {doubtful[edge] for path in onward + backward for edge in path if edge in doubtful}
     answer = "waits"
     texts = []
     status = 0
@@ -23465,7 +23562,7 @@ def paths_answer(context: Setting, question: Question, first: NodeSet,
     elif paths and back and modules and (unknown or modules.intersection(paths[0], back[0])):
         answer = "refer to each other"
         status = 2
-        edges += [list(zip(path, path[1:])) for path in back]
+        edges += backward
         texts = ["They refer to each other:",
                  wrapped(f"Not here yet: {some(sorted(modules))}. {AFTER_INIT}")]
     elif unknown:
@@ -23698,7 +23795,7 @@ def command_in(words: Words) -> str:
     return ""
 
 
-def options_of(name: str) -> dict[str, Option]:
+def options_of(name: str) -> ByName[Option]:
     """Return a command's options by name. Every command with -json also accepts -format."""
     names = f"{COMMANDS[name].options} no-color".split()
     if "json" in names:
@@ -23713,10 +23810,10 @@ def options_of(name: str) -> dict[str, Option]:
 def settle_format(name: str, options: Document) -> None:
     """Treat -json and -format=json as synonyms. Reject formats the command does not support."""
     if "json" in options:
-        options["format"] = options["format"] or ("json" if options["json"] else "")
-        options["json"] = options["format"] == "json"
-        if options["format"] and options["format"] not in FORMATS_OF[name]:
-            raise MinigraphError(f'There is no format "{options["format"]}"',
+        form = options["format"] or ("json" if options["json"] else "")
+        options.update(format=form, json=form == "json")
+        if form and form not in FORMATS_OF[name]:
+            raise MinigraphError(f'There is no format "{form}"',
                                  f"Use {' or '.join(FORMATS_OF[name])}.")
 
 
@@ -23734,14 +23831,15 @@ def help_text(name: str) -> str:
 
 def unknown_command(words: Words) -> MinigraphError:
     """Return the error for an unknown command. It suggests what the user probably meant."""
-    if words[0].startswith("-"):
+    first = words[0]
+    if first.startswith("-"):
         advice = "Write the command first and its options after it. Use -chdir only once."
-        return MinigraphError(f"{words[0]} cannot come before the command", advice)
-    typed = " ".join(words[:2]) if words[0] == "state" else words[0]
+        return MinigraphError(f"{first} cannot come before the command", advice)
+    typed = " ".join(words[:2]) if first == "state" else first
     known = COMMANDS.keys() - {"state rm"}  # never suggest this destructive command
     hint = "" if typed in INSTEAD else (
         did_you_mean(" ".join(words[:2]), known) or did_you_mean(typed, known))
-    advice = INSTEAD.get(words[0], 'Run "minigraph -help" to list the commands.')
+    advice = INSTEAD.get(first, 'Run "minigraph -help" to list the commands.')
     return MinigraphError(f'minigraph has no command "{typed}".{hint}', advice)
 
 
@@ -23766,11 +23864,10 @@ def read_options(name: str, words: Texts) -> tuple[Document, Words]:
         if option == "plan" and options[option]:
             raise MinigraphError("-plan is given twice", "Ask about one plan at a time.")
         default = known[option].default
-        read = known[option].read
         try:
             if not equals:  # the next word is the value, unless the option is a boolean flag
                 text = "true" if isinstance(default, bool) else next(rest)
-            value = read(text)
+            value = known[option].read(text)
         except (KeyError, ValueError, StopIteration):
             problem = f'cannot be "{text}"' if text else f"needs a value: -{option}=..."
             raise MinigraphError(f"-{option} {problem}", advice) from None

@@ -36,6 +36,16 @@ class WhatAMissingModuleGets(Edited):
         self.assertIn("region", self.left_out(missing() + block('provider "aws"', 'region = "us-«east¦west»-1"')))
         self.assertEqual("", self.left_out(missing() + block('provider "aws"', "max_retries = «1¦2»")))
 
+    def test_only_the_providers_that_it_is_handed_count(self):
+        call = missing("providers = { aws = aws.b }")
+        for default, other, expected in (("«a¦b»", "c", False), ("a", "«b¦c»", True)):
+            self.assertEqual(expected, "region" in self.left_out(call + block('provider "aws"', f'region = "{default}"') + block(
+                'provider "aws"', 'alias = "b"', f'region = "{other}"')))
+
+    def test_a_tag_may_get_its_name_without_a_reference(self):
+        self.assertEqual("", self.rules(missing('name = "shop"') + block(
+            "aws_sns_topic.t", 'tags = { Env = «module.m.name¦"shop"» }')))
+
     def test_nobody_knows_whether_an_object_that_moves_into_it_finds_a_block(self):
         self.assertIn("aws_db_instance.a: It is moved into a module", self.left_out(
             f'«{database()}¦{missing()}{moved("aws_db_instance.a", "module.m.aws_db_instance.typo")}»'))
@@ -55,12 +65,13 @@ class AnotherState(Edited):
         self.assertEqual("", self.left_out(
             backend('backend "s3"', 'bucket = "b"', 'key = "k"', "«¦use_lockfile = true»") + database()))
 
-    def test_a_new_directory_continues_an_old_one_only_if_the_files_give_both_the_same_state(self):
-        text = backend('backend "s3"', 'bucket = "b"') + database()
-        for old, new, expected in (('key = "a"', 'key = "a"', ""), ('key = "a"', 'key = "b"', "create a, delete a"),
-                                   ("", "", "create a, delete a")):
+    def test_a_new_directory_surely_continues_an_old_one_only_if_the_files_give_both_the_same_state(self):
+        text = backend('backend "s3"', 'bucket = "b"') + database('db_name = "NAME"')
+        for old, new, expected in (('key = "a"', 'key = "a"', "replace a"), ('key = "a"', 'key = "b"', "create a, delete a"),
+                                   ("", "", "replace? a")):
             self.assertEqual(expected, ", ".join(sorted(self.forecast({
-                "other/main.tf": backend('backend "local"'), "prod/main.tf": f"«{text}¦»", "qa/main.tf": f"«¦{text}»",
+                "other/main.tf": backend('backend "local"'), "prod/main.tf": f"«{text}¦»",
+                "qa/main.tf": f"«¦{text.replace('NAME', 'other')}»",
                 "prod/backend.hcl": f"«{old}¦»", "qa/backend.hcl": f"«¦{new}»"}).split(", "))))
 
 
@@ -80,7 +91,7 @@ class ValuesFromElsewhere(Edited):
 
     def test_a_stack_that_reads_a_changed_output_is_named(self):
         reader = block("data.terraform_remote_state.a", 'backend = "s3"', 'config = { bucket = "b", key = "k" }')
-        for output, expected in (('value = "«x¦y»"', ": It reads the outputs of a, where n gets another value."),
+        for output, expected in (('value = "«x¦y»"', ": Its output n gets another value, which may change b."),
                                  ('value = "x"\n«¦description = "A name"»', "")):
             self.assertEqual(expected, self.left_out({
                 "a/main.tf": backend('backend "s3"', 'bucket = "b"', 'key = "k"') + block('output "n"', output),
@@ -108,6 +119,10 @@ class WhichFileOfVariablesIsUsed(Edited):
         self.assertEqual("replace? a", self.forecast(
             {**self.stack, "terraform.tfvars": 'name = "prod"', "staging.tfvars": '«¦name = "staging"»'}))
 
+    def test_a_first_such_file_does_not_hide_what_happens_without_it(self):
+        self.assertIn("data-loss", self.rules({
+            "main.tf": block('variable "size"', "default = 1") + database('db_name = "«a¦b»"'), "dev.tfvars": "«¦size = 2»"}))
+
     def test_a_file_that_goes_while_another_comes_may_only_have_moved(self):
         self.assertEqual("create a, delete? a", self.forecast(
             {**self.stack, "prod.tfvars": '«name = "prod"¦»', "env/prod.tfvars": '«¦name = "prod"»'}))
@@ -126,11 +141,21 @@ class AsTheRealPlanHasIt(Edited):
             'module "m"', 'source = "./m"', "«¦count = 1»")
             + "«¦" + moved("module.m.terraform_data.a", "module.m[0].terraform_data.a") + "»"}))
 
+    def test_a_module_without_instances_declares_nothing(self):
+        self.assertEqual("", self.rules({
+            "m/main.tf": block("terraform_data.a") + f'«¦{moved("terraform_data.a", "terraform_data.b")}»',
+            "main.tf": block('module "m"', 'source = "./m"', "count = 0")}))
+
+    def test_the_default_namespace_may_be_written_out(self):
+        self.assertEqual("", self.forecast(block("kubernetes_secret.a", block("metadata", '«¦namespace = "default"»'))))
+
     def test_the_random_types_tell_an_empty_text_from_none(self):
         self.assertEqual("replace a", self.forecast(block("random_id.a", "byte_length = 2", '«¦prefix = ""»')))
 
     def test_two_names_of_one_argument_are_the_same_argument(self):
         self.assertEqual("", self.forecast(block("random_password.a", "length = 8", "«number¦numeric» = false")))
+        self.assertEqual("", self.forecast(block(
+            "random_password.a", "number = «true¦false»", block("lifecycle", "ignore_changes = [number]"))))
 
     def test_the_new_id_of_terraform_data_is_not_null(self):
         self.assertEqual("replace a", self.forecast(block("terraform_data.a", "triggers_replace = «1¦2»") + block(
@@ -149,6 +174,7 @@ class ASecretStaysOutOfTheAnswer(Edited):
                 block('variable "token"', 'default = "hunter2"') + block("aws_instance.a", 'user_data = "${var.token} «1¦2»"'),
                 block("terraform_data.a", f'for_each = {{ DB_PASSWORD = "{secret}" }}', "input = each.value"),
                 {"main.tf": block("helm_release.a", 'values = [file("a.yaml")]'), "a.yaml": f"db:\n  password: {secret}"},
+                block("terraform_data.a", f"input = \"'password': 'two {secret}'\""),
                 block("kubernetes_secret.a", f'data = {{ x = "{secret}" }}')):
             printed = self.compared(texts).out
             self.assertIn("  ~ ", printed)

@@ -46,6 +46,12 @@ class AMovedBlockIsOfferedOnlyWhereItHelps(Edited):
         self.assertEqual(["renamed", ""], [self.rules(block("azurerm_public_ip.ip", f'name = "{name}"') + grant)
                                            for name in ("one", "«one¦two»")])
 
+    def test_an_object_follows_one_that_is_renamed_but_not_one_that_is_lost(self):
+        policy = block('resource "aws_iam_role_policy" "«old¦new»"', 'name = "p"', "role = aws_iam_role.«old¦new».id")
+        self.assertEqual(["renamed renamed", ""], [
+            self.rules(block('resource "aws_iam_role" "«old¦new»"', f'name = "{name}"') + policy)
+            for name in ("one", "«one¦two»")])
+
 
 class MovesInsideEachOther(Edited):
 

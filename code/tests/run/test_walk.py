@@ -88,6 +88,9 @@ class Order(unittest.TestCase):
             result = main.walk(graph, failing(), source.choice((1, 2, 10)), prepare=watch.begin, finish=watch.end)
             self.assertEqual(([], set(names)), (watch.early, set(result.completed)), number)
 
+    def test_a_walk_without_workers_is_refused(self) -> None:
+        self.assertRaises(ValueError, started, deps("a"), 0)
+
     def test_the_longest_chain_of_dependents_goes_first(self) -> None:
         self.assertEqual(["z", "a", "y", "b", "x"], started(deps("x>y, y>z, b>a")))
 
