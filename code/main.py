@@ -146,6 +146,7 @@ TextCollection = Collection[str]
 TextStream = Iterator[str]
 TextSource = Iterable[str]
 WordSet = set[str]
+FixedNames = frozenset[str]
 TextMap = dict[str, str]
 TextPair = tuple[str, str]
 TextAt = tuple[str, int]  # a text and a position or line
@@ -153,10 +154,15 @@ TextPairs = list[TextPair]
 TextTriple = tuple[str, str, str]
 Counts = dict[str, int]  # a whole number for each name
 Numbers = list[int]
+NumberMap = dict[int, int]
+NumberPair = tuple[int, int]
 Durations = dict[str, float]  # seconds, by the name of a step
+TimeOrNone = Optional[float]  # None if a log does not tell
 Nodes = list[str]  # addresses of blocks, steps or stacks
 NodeLists = list[Nodes]  # waves, paths or loops
 NodeTest = Callable[[str], bool]
+Estimate = Callable[[str], float]  # how long a node will take
+TextChange = Callable[[str], str]
 NodeSet = set[str]
 NodeMap = dict[str, str]  # maps each node to one other
 Deps = dict[str, NodeSet]  # a graph: maps each address to the addresses that it needs
@@ -166,6 +172,7 @@ Value = Any
 Values = list[Value]
 AnyTuple = tuple[Any, ...]
 Computation = Callable[[], Value]
+ValueFunction = Callable[..., Value]
 COLLECTIONS = dict, list  # the values that have elements
 Document = dict[str, Value]  # a JSON object
 Documents = list[Document]
@@ -502,7 +509,7 @@ class SyntaxProblem(Exception):
         self.detail = detail
 
 
-def code_end(text: str, start: int, stops: str) -> tuple[int, int]:
+def code_end(text: str, start: int, stops: str) -> NumberPair:
     """Return the end of an expression, and the position of the delimiter after it.
 
     Comments can lie between the two. A delimiter is a character in ``stops`` outside of brackets,
@@ -549,7 +556,7 @@ def quoted(text: str, start: int) -> TextAt:
     position = start + 1
     while True:
         match = STRING_MARK.search(text, position)
-        if match is None or match[0] == "\n":
+        if not match or match[0] == "\n":
             raise SyntaxProblem(start, "Unterminated string",
                                 "A closing quote or a closing brace is missing on this line.")
         pieces.append(text[position:match.start()])
@@ -586,17 +593,18 @@ def closing_brace(text: str, start: int) -> int:
 def heredoc(text: str, start: int) -> TextAt:
     """Return the text inside a heredoc, and the position after its end mark."""
     opening = HEREDOC.match(text, start)
-    if opening is None:
+    if not opening:
         raise SyntaxProblem(start, "Invalid heredoc", "Write a name right after <<, as in <<EOT."
                             " The text begins on the next line.")
     mark = re.compile(rf"^[ \t]*{re.escape(opening[2])}[ \t]*\r?$", re.MULTILINE)
-    closing = mark.search(text, opening.end())
-    if closing and "<<" in text[opening.end():closing.start()]:
-        closing = mark_outside(text, opening.end(), mark)
-    if closing is None:
+    begin = opening.end()
+    closing = mark.search(text, begin)
+    if closing and "<<" in text[begin:closing.start()]:
+        closing = mark_outside(text, begin, mark)
+    if not closing:
         raise SyntaxProblem(start, "Unterminated heredoc",
                             f'End the heredoc with "{opening[2]}" on a line of its own.')
-    content = text[opening.end():closing.start()]
+    content = text[begin:closing.start()]
     if opening[1]:
         lines = content.split("\n")
         # HCL trims at ~ first. So a line after ~} does not begin, and one with {~ has no margin.
@@ -616,7 +624,7 @@ def mark_outside(text: str, start: int, mark: "re.Pattern[str]") -> "Optional[re
     while True:
         closing = mark.search(text, position)
         inner = TEMPLATE_MARK.search(text, position)
-        if closing is None or inner is None or closing.start() < inner.start():
+        if not closing or not inner or closing.start() < inner.start():
             return closing
         position = closing_brace(text, inner.start()) if len(inner[0]) == 2 else inner.end()
 
@@ -1096,7 +1104,7 @@ def nodes_in(tree: Expression) -> list[Expression]:
     return nodes
 
 
-def references_in(tree: Expression, hidden: frozenset[str] = frozenset()) -> list[Reference]:
+def references_in(tree: Expression, hidden: FixedNames = frozenset()) -> list[Reference]:
     """Return the references in a tree from left to right, without the loop variables ``hidden``.
 
     A call of an unknown function is returned with root="function", so that it can be reported.
@@ -1328,7 +1336,7 @@ def read_native(text: str, file: str) -> WrittenBody:
     position = skip_blanks(text, 0)
     while position < len(text):
         head = BLOCK_HEAD.match(text, position)
-        if head is None:
+        if not head:
             raise SyntaxProblem(position, "Expected a block",
                                 'Only blocks are allowed here, such as "locals { a = 1 }". Put the'
                                 " opening brace on the same line as the name of the block.")
@@ -1510,7 +1518,7 @@ def exact_json(text: str, make: Callable[[Any], Value] | None = None) -> Value:
                       parse_int=read_number, parse_constant=refuse_constant)
 
 
-def with_texts(value: Value, change: Callable[[str], str]) -> Value:
+def with_texts(value: Value, change: TextChange) -> Value:
     """Return a copy of a value with ``change`` applied to every string, including object keys."""
     if isinstance(value, dict):
         return {change(key): with_texts(item, change) for key, item in value.items()}
@@ -1631,7 +1639,7 @@ def placed(diagnostics: Iterable[Diagnostic], sources: FileTexts) -> Diagnostics
     found: dict[Diagnostic, None] = {}
     for diagnostic in diagnostics:
         spot = diagnostic.spot
-        if spot and diagnostic.place is None and spot.file in sources:
+        if spot and not diagnostic.place and spot.file in sources:
             diagnostic = diagnostic._replace(place=place_of(spot, sources[spot.file]))
         found[diagnostic] = None
     return sorted(found, key=lambda item: item.place or Place("", 0))
@@ -1699,6 +1707,9 @@ class Use(NamedTuple):
         return spot_inside(self.block, self.path)._replace(near=self.reference.text)
 
 
+Uses = list[Use]
+
+
 def path_text(path: Path, value: Value) -> str:
     """Format a path, as in ingress[0].from_port. The index is omitted for an unrepeated block."""
     text = ""
@@ -1742,8 +1753,8 @@ class Config:
     def __init__(self, sources: FileTexts) -> None:
         self.sources = sources  # maps each file name to the file's text; shared by all modules
         self.blocks: ByName[Block] = {}
-        self.uses: ByName[list[Use]] = {}  # the references of each block
-        self.triggered: ByName[list[Use]] = {}  # extra references, caused by action_trigger
+        self.uses: ByName[Uses] = {}  # the references of each block
+        self.triggered: ByName[Uses] = {}  # extra references, caused by action_trigger
         self.modules: ByName[Config | None] = {}  # a module with missing files maps to None
         self.others: list[Block] = []  # unnamed blocks: terraform, import, moved, removed
         self.expressions: list[tuple[Block, Path]] = []  # templates that minigraph cannot evaluate
@@ -2048,10 +2059,10 @@ def add_block(config: Config, block: Block, names: Names, override: bool) -> Non
                       "An override file cannot set depends_on. Set it in the original block.")
     base = config.blocks.get(block.address)
     default_provider = block.kind == "provider" and "alias" not in block.body
-    if base is None and override and not (config.incomplete or default_provider):
+    if not base and override and not (config.incomplete or default_provider):
         config.report(block.spot, f"Nothing to override: {block.address}",
                       "Override files only change existing blocks. Put new ones in other files.")
-    elif base is not None and not override:
+    elif base and not override:
         config.report(block.spot, f"Duplicate {block.kind} {block.address}",
                       f"It is already declared at {config.line_of(base.spot)}.")
     else:
@@ -2170,7 +2181,7 @@ def provider_keys(name: str, value: Value) -> Iterator[tuple[Path, Value]]:
         yield (name,), value
 
 
-def uses_in(block: Block, config: Config) -> list[Use]:
+def uses_in(block: Block, config: Config) -> Uses:
     """Return a block's references."""
     uses = []
     for path, value in referring_arguments(block):
@@ -2185,7 +2196,7 @@ def uses_in(block: Block, config: Config) -> list[Use]:
     return uses
 
 
-def argument_uses(block: Block, path: Path, value: Value, config: Config) -> list[Use]:
+def argument_uses(block: Block, path: Path, value: Value, config: Config) -> Uses:
     """Return the references in one argument. Invalid templates are reported and skipped."""
     uses = []
     for place, text, hidden in templates_of(path, value):
@@ -2213,7 +2224,7 @@ def templates_of(path: Path, value: Value) -> list[Text]:
     return found
 
 
-def templates_in(value: Value, path: Path, hidden: frozenset[str], found: list[Text]) -> None:
+def templates_in(value: Value, path: Path, hidden: FixedNames, found: list[Text]) -> None:
     """Add every string and object key that may hold ${ } or %{ } to ``found``."""
     if isinstance(value, str):
         if "{" in value:
@@ -2235,7 +2246,7 @@ def templates_in(value: Value, path: Path, hidden: frozenset[str], found: list[T
                 templates_in(item, (*path, key), hidden, found)
 
 
-def bare_references(block: Block, path: Path, value: Value, config: Config) -> list[Use]:
+def bare_references(block: Block, path: Path, value: Value, config: Config) -> Uses:
     """Return the references of a list of addresses, such as depends_on."""
     explicit = path == ("depends_on",)
     found = []
@@ -2364,6 +2375,9 @@ class ListValue(list[Any]):
     element: Value = ""
 
 
+TYPED_COLLECTIONS = ListValue, Map  # these know the type of their elements
+
+
 class SetValue(ListValue):
     """A set, in the order in which Terraform goes through it."""
 
@@ -2425,7 +2439,7 @@ def as_sensitive(value: Value) -> Sensitive:
 def collection_like(model: Value, items: Value) -> Value:
     """Return a collection of ``items`` that has the same type as ``model``."""
     made = type(model)(items)
-    if isinstance(model, (ListValue, Map)):
+    if isinstance(model, TYPED_COLLECTIONS):
         made.element = model.element
     return made
 
@@ -2709,7 +2723,7 @@ def common_type(values: Iterable[Value]) -> Value:
         return BOOL
     if str in forms and forms <= {str, bool, int, Decimal, Rounded}:
         return STRING
-    declared_types = [each.element for each in samples if isinstance(each, (ListValue, Map))]
+    declared_types = [each.element for each in samples if isinstance(each, TYPED_COLLECTIONS)]
     if all(issubclass(form, list) for form in forms):
         if not declared_types and len(set(map(len, samples))) == 1:
             return [common_type(column) for column in zip(*samples)]
@@ -2731,7 +2745,7 @@ def convert(value: Value, kind: Value) -> Value:
         return value
     if isinstance(value, Sensitive):
         return as_sensitive(convert(value.value, kind))
-    if isinstance(value, (Null, Unknown)) or isinstance(value, (ListValue, Map)) and not value:
+    if isinstance(value, (Null, Unknown)) or isinstance(value, TYPED_COLLECTIONS) and not value:
         if not may_convert(sample_of(value), kind):
             raise NotComputed
     if value is None or isinstance(value, Null):
@@ -2739,7 +2753,7 @@ def convert(value: Value, kind: Value) -> Value:
     if isinstance(value, LazyObject) and isinstance(kind, ObjectType) and not kind.defaults:
         value = {name: value.attribute(name) for name in kind}
     if isinstance(value, Unknown):
-        if isinstance(kind, (ListValue, Map)) and kind.element is ANY:
+        if isinstance(kind, TYPED_COLLECTIONS) and kind.element is ANY:
             kind = collection_type(type(kind), getattr(value.sample, "element", ANY))
         return value.but(sample=kind)
     if isinstance(kind, COLLECTIONS):
@@ -2768,7 +2782,7 @@ def may_convert(sample: Value, kind: Value) -> bool:
         return True
     if any(isinstance(sample, form) != isinstance(kind, form) for form in (list, dict)):
         return False
-    if isinstance(sample, (ListValue, Map)) and isinstance(kind, (ListValue, Map)):
+    if isinstance(sample, TYPED_COLLECTIONS) and isinstance(kind, TYPED_COLLECTIONS):
         return may_convert(sample.element, kind.element)
     return {type(sample), type(kind)} != {bool, int}
 
@@ -2778,7 +2792,7 @@ def convert_collection(value: Value, kind: Value) -> Value:
     form = list if isinstance(kind, list) else dict
     require(isinstance(value, form), "a list" if form is list else "a map or an object")
     loose = type(value) if isinstance(value, (LooseList, LooseMap)) else form
-    if isinstance(kind, (ListValue, Map)):
+    if isinstance(kind, TYPED_COLLECTIONS):
         items = [convert(item, kind.element)
                  for item in (value if form is list else value.values())]
         if any(leaf is ANY for leaf in leaves_of(type_outline(kind))):
@@ -2819,7 +2833,7 @@ def or_default(value: Value, default: Value) -> Value:
 
 def type_outline(kind: Value) -> Value:
     """Return a type in a form that can be compared with ==."""
-    if isinstance(kind, (ListValue, Map)):
+    if isinstance(kind, TYPED_COLLECTIONS):
         return [type(kind), type_outline(kind.element)]
     if isinstance(kind, dict):
         return {name: type_outline(item) for name, item in kind.items()}
@@ -2937,7 +2951,7 @@ def follow(value: Value, steps: Sequence[Any], text: str = "") -> Value:
             value = value.attribute(step)
         elif isinstance(value, Unknown):
             sample = value.sample
-            if isinstance(sample, (ListValue, Map)) and not sample:
+            if isinstance(sample, TYPED_COLLECTIONS) and not sample:
                 if isinstance(sample, list) and is_name(str(step)) or isinstance(sample, SetValue):
                     raise NotComputed
                 sample = sample.element
@@ -3450,7 +3464,7 @@ class Function(NamedTuple):
 
     takes: str  # a key of PARAMETERS for each argument; "?" marks an optional one, "*" any number
     gives: Value  # the type of the result, or ANY if it varies or may be null
-    run: Callable[..., Value]
+    run: ValueFunction
     needs: str = "all"  # how much has to be known: "all", the "outline" of collections or "nothing"
 
 
@@ -3462,7 +3476,7 @@ PARAMETERS = {"string": STRING, "number": NUMERIC, "whole": NUMERIC, "strings": 
               "names": SetValue(), "groups": collection_type(Map, STRINGS)}
 
 
-def functions_from(rows: Mapping[str, Callable[..., Value]]) -> ByName[Function]:
+def functions_from(rows: Mapping[str, ValueFunction]) -> ByName[Function]:
     """Return functions by name. Each key of ``rows`` reads "NAME(TAKES) -> GIVES, NEEDS"."""
     found = {}
     for signature, run in rows.items():
@@ -3690,7 +3704,7 @@ def set_product(*factors: Value) -> Value:
                    collection_type(form, [each.element for each in lists]))
 
 
-def set_operation(combine: Callable[..., Value], *sets: Value) -> Value:
+def set_operation(combine: ValueFunction, *sets: Value) -> Value:
     """Return the union, intersection or difference of sets."""
     kind = common_type(sets)
     tables = [{identity_of(item): item for item in convert(each, kind)} for each in sets]
@@ -3743,7 +3757,7 @@ def substring(text: str, offset: int, length: int) -> str:
     return single_letters(text)[offset:][:length if length >= 0 else None]
 
 
-def in_case(change: Callable[[str], str], text: str) -> str:
+def in_case(change: TextChange, text: str) -> str:
     """Change the case of a text letter by letter, as Go does."""
     found = change(text) if text.isascii() else "".join(map(change, text))
     if len(found) != len(text):
@@ -4555,7 +4569,7 @@ class Evaluator:
         if name in ("templatefile", "templatestring"):
             function = Function("string map", ANY, partial(self.rendered, name), "outline")
         work = self.work
-        if function is None:
+        if not function:
             work.has_missed_file |= name in ("sops_decrypt_file", "run_cmd")
             return unknown_from(name, values, blamed=unknown_because(f"{name}()"))
         values = list(checked_arguments(function, values))
@@ -4790,7 +4804,7 @@ class Inputs:
     def place(self, name: str, steps: Path = ()) -> str:
         """Return where a variable, or a part of it, is set: "prod.tfvars:3" or "-var"."""
         given = self.variables[name]
-        if given.file is None:
+        if not given.file:
             return given.source
         spot = spot_inside(given.file, (name, *steps))
         return f"{given.source}:{place_of(spot, self.sources[given.source]).line}"
@@ -4959,7 +4973,7 @@ class ModuleInstance(Evaluator):
         """Return the full address of an instance of a block in this module."""
         return self.prefix + block.address + ("" if key is SOME_KEY else key_text(key))
 
-    def remembered(self, name: str, compute: Callable[..., Value], *arguments: Value) -> Value:
+    def remembered(self, name: str, compute: ValueFunction, *arguments: Value) -> Value:
         """Return a value of this module, which is computed only once."""
         return self.work.remembered(self, self.prefix + name, partial(compute, *arguments))
 
@@ -4979,9 +4993,9 @@ class ModuleInstance(Evaluator):
         if not isinstance(part, Reference) or part.root in KNOWN_BEFORE:
             return super().resolve(part)
         block = declared(self.config, part)
-        if block is None and part.root == "var":  # a generated file may declare it
+        if not block and part.root == "var":  # a generated file may declare it
             block = Block(part.target, "variable", {}, Spot(""))
-        if block is None:
+        if not block:
             return unknown_because(self.prefix + part.text, "is not declared")
         return follow(self.value_of(block), part.steps, part.text)
 
@@ -5107,7 +5121,7 @@ class ModuleInstance(Evaluator):
         """Return an instance of a called module, or None if it is missing or calls itself."""
         config = self.config.modules.get(call.address)
         if (call.address, key) not in self.children:
-            if config is None or any(config is module.config for module in self.outwards()):
+            if not config or any(config is module.config for module in self.outwards()):
                 return None
             self.children[call.address, key] = type(self)(config, self.inputs, self, call, key)
         return self.children[call.address, key]
@@ -5154,7 +5168,7 @@ class ModuleInstance(Evaluator):
     def output(self, call: Block, key: Value, name: str) -> Value:
         """Return an output of a called module."""
         child = self.child(call, key)
-        if child is None or child.config.incomplete:
+        if not child or child.config.incomplete:
             return unknown_because(f"{self.address_of(call, key)}.{name}",
                                    'comes from a module that "terraform init" has to fetch')
         if f"output.{name}" not in child.config.blocks:
@@ -5254,7 +5268,7 @@ def input_problems(root: ModuleInstance) -> Diagnostics:
     found = list(root.inputs.problems)
     for name, given in root.inputs.variables.items():
         block = root.config.blocks.get(f"var.{name}")
-        if block is None and given.source == "-var" and not root.config.incomplete:
+        if not block and given.source == "-var" and not root.config.incomplete:
             names = [each.name for each in root.config.of_kind("variable")]
             found.append(Diagnostic(f'There is no variable "{name}"', "-var sets it, but the root"
                                     f" module does not declare it.{did_you_mean(name, names)}"))
@@ -5403,7 +5417,7 @@ def definitions_of(term: Term) -> Terms:
         return [term_at(module, term.block, ("for_each", term.key, *steps[1:]))]
     block = declared(module.config, reference)
     steps = [*reference.steps, *term.steps]
-    if block is None or root in term.bound:
+    if not block or root in term.bound:
         return []
     if block.kind == "local":
         return [term_at(module, block, (block.name, *steps))]
@@ -5453,7 +5467,7 @@ def term_of(root: ModuleInstance, address: str | Address) -> Term | None:
     found = None
     for name, key in zip(*(read_address(address) if isinstance(address, str) else address)):
         block = module.config.blocks.get(name) if module else None
-        if module is None or block is None:
+        if not module or not block:
             return None
         found = term_at(module, block, (), key)
         module = module.child(block, found.key)
@@ -6102,7 +6116,7 @@ class Scope(NamedTuple):
     parent: Scope | None = None
     # Every block in this module waits for these nodes, which represent the count, for_each and
     # depends_on arguments of the enclosing module calls.
-    gates: frozenset[str] = frozenset()
+    gates: FixedNames = frozenset()
 
 
 @cached_for_one_command
@@ -6142,7 +6156,7 @@ class OpenEnd(NamedTuple):
     node: str
     reason: str  # the heading under which such places are listed
     text: str  # the argument, with its file and line
-    possible: frozenset[str] = frozenset()  # the nodes that it might wait for
+    possible: FixedNames = frozenset()  # the nodes that it might wait for
     likely: Names = ()  # those of them for which the graph has an edge
 
 
@@ -6281,7 +6295,7 @@ def called_scope(scope: Scope, call: Block) -> Scope | None:
     """Return the scope inside a module call, or None if the module is missing or calls itself."""
     child = scope.config.modules.get(call.address)
     above = scope
-    if child is None:
+    if not child:
         return None
     while above.parent and above.config is not child:
         above = above.parent
@@ -6359,7 +6373,7 @@ def provider_settings(scope: Scope, name: str) -> str:
 def provider_block(scope: Scope, name: str) -> tuple[Scope, str]:
     """Return the scope and address of a provider's block. The address is "" if there is none."""
     while f"provider.{name}" not in scope.config.blocks:
-        if scope.call is None or scope.parent is None:
+        if not scope.call or not scope.parent:
             return scope, ""
         given = handed_over(scope.call)
         if name in given:
@@ -6499,10 +6513,10 @@ def reduced_around(deps: Deps) -> Deps:
             for node, found in deps.items()}
 
 
-def implied_edges(needs: list[Numbers], start: int) -> Iterator[tuple[int, int]]:
+def implied_edges(needs: list[Numbers], start: int) -> Iterator[NumberPair]:
     """Yield the redundant edges whose target's number is in ``range(start, start + BITS)``."""
     bits = {start + place: 1 << place for place in range(min(BITS, len(needs) - start))}
-    reach: dict[int, int] = {}  # node number -> bit mask of the nodes that it can reach
+    reach: NumberMap = {}  # node number -> bit mask of the nodes that it can reach
     for position in range(start, len(needs)):
         direct = beyond = 0
         for target in needs[position]:
@@ -7184,7 +7198,7 @@ def check_reference(config: Config, use: Use) -> Diagnostic | None:
         return Diagnostic("Invalid reference", f'"{reference.text}" is not an address. Write '
                           "TYPE.NAME, data.TYPE.NAME, local.NAME, var.NAME or module.NAME.")
     block = declared(config, reference)
-    if block is None:
+    if not block:
         hint = ROOT_HINTS.get(target.split(".")[0]) or did_you_mean(target, config.blocks).strip()
         return None if config.incomplete else Diagnostic(
             f"Reference to undeclared {target}",
@@ -7258,6 +7272,7 @@ def check_output(config: Config, use: Use) -> Diagnostic | None:
 #   ->  {"length": 3, "separator": "-", "prefix": None, "keepers": None}
 
 Attributes = dict[str, Value]  # the attributes of an object or a resource block, by name
+AttributesOrNone = Optional[Attributes]  # None means that the object does not exist
 
 
 class Schema(NamedTuple):
@@ -8106,8 +8121,8 @@ class Change(NamedTuple):
     type: str
     verb: str  # create, update, replace, delete or noop
     reason: str  # why the object is replaced, such as "the object is tainted"
-    before: Attributes | None  # None if there was no object
-    after: Attributes | None  # None after a delete; may hold unknown values
+    before: AttributesOrNone  # None if there was no object
+    after: AttributesOrNone  # None after a delete; may hold unknown values
     create_before_destroy: bool = False
     forced: Texts = ()  # the arguments that force a replacement
     deposed: str = ""  # the object's key if it is deposed
@@ -8128,7 +8143,7 @@ class OutputChange(NamedTuple):
 
 
 def with_unknown_computed(type_name: str, args: Attributes,
-                          before: Attributes | None = None) -> Attributes:
+                          before: AttributesOrNone = None) -> Attributes:
     """Return ``args`` plus the computed attributes. Attributes that may change are unknown."""
     schema = SCHEMAS[type_name]
     attributes = dict(args)
@@ -8196,13 +8211,13 @@ def plan_resource(evaluator: Evaluator, resource: Resource, prior: Instance | No
     args = without_ignored(resource, written, prior) if prior else written
     before = prior.attributes if prior else {}
     changed = [name for name in sorted(args) if not same(args[name], before.get(name))]
-    forced = [] if prior is None or prior.tainted else [
+    forced = [] if not prior or prior.tainted else [
         name for name in changed if name in SCHEMAS[resource.type].force_new
         and not (name == "keepers" and only_adds_nulls(before[name], args[name]))]
     verb = "replace"
     reason = ""
     code = ""
-    if prior is None:
+    if not prior:
         verb = "create"
         code = "replace_by_triggers" if triggered else ""
     elif triggered:
@@ -8281,7 +8296,7 @@ class Plan:
 
 
 # read(address, deposed key, instance) returns the object as it is now, or None if it is gone.
-Read = Callable[[str, str, Instance], Optional[Attributes]]
+Read = Callable[[str, str, Instance], AttributesOrNone]
 
 
 def make_plan(stack: Stack, state: State, options: PlanOptions, read: Read, cwd: str = "") -> Plan:
@@ -8485,7 +8500,7 @@ def is_triggered(resource: Resource, planned: ByName[Change], new: bool) -> bool
     for use in resource.triggers:
         reference = use.reference
         change = planned.get(reference.target)
-        if change is None or change.verb == "noop" or new and change.verb == "create":
+        if not change or change.verb == "noop" or new and change.verb == "create":
             continue
         if not reference.steps or change.before is None:
             return True
@@ -8526,7 +8541,7 @@ def plan_output(plan: Plan, name: str) -> OutputChange:
             "Set sensitive = true in the output to confirm that this is intended.", output.spot))
     stored = plan.before_refresh.outputs.get(name)
     plan.prior.set_output(name, after, sensitive)
-    if stored is None:
+    if not stored:
         verb = "noop" if after is None else "create"
         return OutputChange(name, verb, None, after, False, sensitive)
     verb = "noop" if stored.sensitive == sensitive and same(stored.value, after) else "update"
@@ -8842,7 +8857,7 @@ def needs_in_state(state: State, objects: TextSource) -> Needs:
 
 def plan_steps(plan: Plan) -> StepGraph:
     """Return the steps of a plan with their order. The first call stores them in ``plan.steps``."""
-    if plan.steps is None:
+    if not plan.steps:
         graph = plan.configured
         first = {address: graph[address] for address in plan.uses_configured if address in graph}
         sources = [Needs("configured", first, graph, PLANNED_USER_GONE),
@@ -8870,7 +8885,7 @@ TURN = 1.0  # the longest wait between two calls of ``tick``, in seconds
 class Walk:
     """The progress of a graph walk: which nodes are waiting, running, done, failed or skipped."""
 
-    def __init__(self, deps: Deps, weigh: Callable[[str], float]) -> None:
+    def __init__(self, deps: Deps, weigh: Estimate) -> None:
         self.chains = dependent_chains(deps, weigh)
         self.dependents = invert(deps)
         self.waiting = {node: len(found) for node, found in deps.items()}
@@ -8914,7 +8929,7 @@ class Walk:
         self.unstarted = sorted(self.waiting.keys() - ended)
 
 
-def dependent_chains(deps: Deps, weigh: Callable[[str], float]) -> Durations:
+def dependent_chains(deps: Deps, weigh: Estimate) -> Durations:
     """Map each node to its own weight plus that of its heaviest chain of dependents."""
     weights = {node: weigh(node) for node in deps}
     chains = dict(weights)
@@ -8929,7 +8944,7 @@ def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = 10, *,
          finish: Callable[[str, Any, BaseException | None], None] = lambda *_: None,
          tick: Callable[[], None] = lambda: None,
          stopped: Callable[[], bool] = lambda: False,
-         weigh: Callable[[str], float] = lambda node: 1,
+         weigh: Estimate = lambda node: 1,
          instant: NodeTest = lambda node: False) -> Walk:
     """Visit every node after its dependencies, running at most ``parallelism`` nodes at once.
 
@@ -8996,7 +9011,7 @@ class StepError(MinigraphError):
     """A provider call failed. If it still created an object, ``attributes`` describes it."""
 
     def __init__(self, summary: str, detail: str = "",
-                 attributes: Attributes | None = None) -> None:
+                 attributes: AttributesOrNone = None) -> None:
         super().__init__(summary, detail)
         self.attributes = attributes
 
@@ -9015,7 +9030,7 @@ class Provider:
 
     instant = False  # whether all calls are so quick that they need no worker thread
 
-    def read(self, attributes: Attributes, runtime: Runtime) -> Attributes | None:
+    def read(self, attributes: Attributes, runtime: Runtime) -> AttributesOrNone:
         """Return the object as it is now, or None if it is gone."""
         return attributes
 
@@ -9030,7 +9045,7 @@ class Provider:
     def delete(self, prior: Attributes, runtime: Runtime) -> None:
         """Remove the object. If this raises no error, the object is also removed from the state."""
 
-    def recover(self, planned: Attributes, runtime: Runtime) -> tuple[str, Attributes | None]:
+    def recover(self, planned: Attributes, runtime: Runtime) -> tuple[str, AttributesOrNone]:
         """Inspect an interrupted create. Return ("absent", "whole" or "partial", attributes)."""
         return "absent", None
 
@@ -9040,7 +9055,7 @@ class LocalFile(Provider):
 
     instant = True  # one thread makes all calls, so two objects never write the same file at once
 
-    def read(self, attributes: Attributes, runtime: Runtime) -> Attributes | None:
+    def read(self, attributes: Attributes, runtime: Runtime) -> AttributesOrNone:
         """Return the attributes, or None if the file is gone or has other content."""
         try:
             found = read_file(attributes["filename"], runtime)
@@ -9079,7 +9094,7 @@ class LocalFile(Provider):
         except OSError as error:
             raise file_failure("Delete", f"remove {prior['filename']}", error) from None
 
-    def recover(self, planned: Attributes, runtime: Runtime) -> tuple[str, Attributes | None]:
+    def recover(self, planned: Attributes, runtime: Runtime) -> tuple[str, AttributesOrNone]:
         """Check how much of the file an interrupted create wrote; see ``Provider.recover``."""
         try:
             wanted = content_of(planned, runtime)
@@ -9563,7 +9578,7 @@ def recover(path: str, known: bytes, runtime: Runtime) -> tuple[State, Lines] | 
             " run did. Repair the file, or delete it to continue without recovery.") from None
     newer = None if written_by_run else newer_state(known, state)
     remarks = replay(state, entries, runtime)
-    if newer is None:
+    if not newer:
         return state, remarks
     made = {entry.address for entry in entries if entry.verb == "create"}
     return newer, add_missing(newer, state, made)
@@ -9597,7 +9612,7 @@ def settle(state: State, entry: Entry, runtime: Runtime) -> str:
         return f"its {entry.verb} was interrupted and will be done again"
     made = recovered_file(entry.instance, runtime) if entry.instance else None
     record(state, entry._replace(did="end" if made else "fail", instance=made))
-    if made is None:
+    if not made:
         return "its create was interrupted and left nothing"
     if made.tainted:
         return "its create was interrupted; a part of the object exists, so it is tainted"
@@ -9662,7 +9677,7 @@ class Stop:
 
 def reader(stack: Stack, runtime: Runtime, emit: Emit) -> Read:
     """Return a callback that refreshes one object during planning and reports its progress."""
-    def read(address: str, key: str, instance: Instance) -> Attributes | None:
+    def read(address: str, key: str, instance: Instance) -> AttributesOrNone:
         entry = Entry("start", "", address, "read", key)
         emit("refresh_start", entry=entry, attributes=instance.attributes)
         try:
@@ -9790,7 +9805,7 @@ class Apply:
     def weigh(self, node: str) -> float:
         """Estimate a step's duration in seconds: its sleep time, if known, plus a millisecond."""
         step = self.graph.steps.get(node)
-        if step is None:
+        if not step:
             return 0.0
         duration = (step.change.before.get("destroy_duration") if step.destroys
                     else step.change.after.get("create_duration"))
@@ -9802,10 +9817,10 @@ class Apply:
     def prepare(self, node: str) -> bool:
         """Log and report the start of a step. Return False if the step has nothing to do."""
         step = self.graph.steps.get(node)
-        if step is None:
+        if not step:
             return False
         task = self.destroy_task(step) if step.destroys else self.apply_task(step)
-        if task is None:
+        if not task:
             return False
         self.note(task.entry)
         if self.broken:
@@ -9886,7 +9901,7 @@ class Apply:
                 evaluate_value(plan.evaluator, plan.stack.locals[node])
                 self.settled.add(node)
 
-    def work(self, node: str) -> Attributes | None:
+    def work(self, node: str) -> AttributesOrNone:
         """Call the provider. This runs in a worker thread, unless the provider is ``instant``."""
         entry, instance, shared, *_ = self.tasks[node]
         provider = PROVIDERS[instance.type]
@@ -9898,7 +9913,7 @@ class Apply:
         provider.delete(instance.attributes, runtime)
         return None
 
-    def finish(self, node: str, outcome: Attributes | None,
+    def finish(self, node: str, outcome: AttributesOrNone,
                error: BaseException | None) -> None:
         """Record in the state and in the journal how a step ended, and tell the user.
 
@@ -10092,7 +10107,7 @@ class Planned(NamedTuple):
     after: Attributes = {}  # values known only after apply appear as LATER
     reason: str = ""  # the "action_reason" field in the plan's JSON
     forced: Names = ()  # the arguments that force a replacement
-    secret: frozenset[str] = frozenset()  # the attributes that contain something sensitive
+    secret: FixedNames = frozenset()  # the attributes that contain something sensitive
     marks: Paths = ()  # the paths of the sensitive values, if the plan has them
     doubt: str = ""  # why a forecast is not sure of this change: MAY_HAPPEN or MAY_EXIST
     differences: Sequence["Difference"] = ()  # what a forecast has found, the weightiest first
@@ -10536,7 +10551,7 @@ def fields(content: bytes) -> Iterator[tuple[int, Any]]:
         at += size
 
 
-def packed_number(content: bytes, at: int) -> tuple[int, int]:
+def packed_number(content: bytes, at: int) -> NumberPair:
     """Decode the protobuf varint at offset ``at``. Return its value and the next offset."""
     number = shift = 0
     while content[at] > 127:
@@ -13583,10 +13598,10 @@ def kept_as(root: ModuleInstance, address: Address,
     module: ModuleInstance | None = root
     kept = list(address.keys)
     for at, (name, key) in enumerate(zip(*address)):
-        if module is None:
+        if not module:
             break
         block = module.config.blocks.get(name)
-        if block is None:
+        if not block:
             return None
         form = next((form for word, form in (("count", int), ("for_each", str))
                      if word in block.body), type(None))
@@ -14075,7 +14090,7 @@ class PlanFacts:
         for changes in self.blocks.values():
             change = changes[0]
             body = term_of(self.root, change.address) if change.before and change.after else None
-            if body is None:
+            if not body:
                 continue
             for name in body.block.body.keys() - ignored_arguments(body.block.body):
                 hidden = name not in META_ARGUMENTS and change.before.get(NOT_SHOWN)
@@ -14147,7 +14162,7 @@ def what_changed(facts: PlanFacts, change: Planned) -> list[DirectCauses]:
         return [[Edit(address, HAPPENED[change.reason])]]
     if drift and drift.action == "delete":
         return [[Edit(address, "was removed outside of Terraform")]]
-    if body is None or change.action in ("create", "delete", "forget"):
+    if not body or change.action in ("create", "delete", "forget"):
         return [changed_instances(facts, change)]
     found: list[DirectCauses] = []
     if change.reason == "replace_by_triggers":
@@ -14351,11 +14366,11 @@ def changed_objects(facts: PlanFacts, lead: Lead, block: Block) -> DirectCauses:
         address = module.address_of(block, key)
         body = term_at(module, block, (), key)
         change = facts.objects.get(address)
-        if change is None and block.kind == "data" and (  # these plans lack the old result
+        if not change and block.kind == "data" and (  # these plans lack the old result
                 facts.plan.is_shown or TEXT_LACKS in facts.plan.notes):
             found.append(edit_in(body, body.name, DOUBTED, SUSPECTED))
             found.append(lead.to(body) if lead.rank == SETTLED else lead.suspect(body))
-        if change is None or change.action == "no-op":
+        if not change or change.action == "no-op":
             continue
         was, becomes = (written_part(side, steps)[0] for side in (change.before, change.after))
         if steps and was is change.before and becomes is change.after and NOT_SHOWN in was:
@@ -14579,7 +14594,7 @@ def compared_with_old(facts: PlanFacts, lead: Lead) -> DirectCauses | None:
             call = module.config.blocks.get(each.call.address)
             module = module.child(call, each.key) if call else None
     block = module.config.blocks.get(term.block.address) if module else None
-    if module is None or block is None:
+    if not module or not block:
         return []
     if files := read_files_of(lead, SETTLED):
         name = Expression("call", "file", term.node.parts[:1])
@@ -14710,7 +14725,7 @@ class WayBack:
 
 def edit_place(edit: Edit) -> Path:
     """Return what identifies an edit. A line of a module is one edit for all its calls."""
-    if edit.lead is None or edit.what:
+    if not edit.lead or edit.what:
         return edit.name, edit.what
     return edit.lead.term.block.spot, edit.name[len(without_keys(edit.lead.term.module.prefix)):]
 
@@ -14733,7 +14748,7 @@ def whole_cause(way: WayBack) -> Edit | None:
 
 def doubt_of(edit: Edit) -> int:
     """Rank a suspect from 0 (likely) upwards: people edit their own values most often."""
-    if edit.lead is None:
+    if not edit.lead:
         return 0
     term = edit.lead.term
     is_value = term.node.kind in ("literal", "given", "written", "invalid") and (
@@ -14848,7 +14863,7 @@ def old_and_new(way: WayBack, lead: Lead, is_secret: bool, sign: str = "") -> st
 
 def place_of_edit(edit: Edit) -> str:
     """Return the file and line of an edit, or "" if it has none."""
-    if edit.lead is None:
+    if not edit.lead:
         return ""
     term = edit.lead.term
     if term.node.kind == "written":
@@ -14871,7 +14886,7 @@ def edit_sentence(way: WayBack, edit: Edit, changed: str = ":") -> str:
     if edit.lead and edit.what == CHANGED_OUTSIDE:
         values = old_and_new(way, edit.lead, edit.lead.is_secret)
         return placed_text(edit, f"{edit.name} {edit.what}: {values}")
-    if edit.what or edit.rank == SUSPECTED or edit.lead is None:
+    if edit.what or edit.rank == SUSPECTED or not edit.lead:
         texts = [placed_text(each, f"{each.name} {each.what or 'may have been edited'}")
                  for each in (edit, *edit.rivals)]
         more = f", or one of {len(texts) - 4} more" if texts[4:] else ""
@@ -14922,7 +14937,7 @@ def chain_of(way: WayBack, address: str, config: Config) -> tuple[Lines, str]:
     found = next(((edit, node) for edit, _ in explained for node in ends
                   if edit_place(edit) == edit_place(way.edits[node][0])
                   or is_part(edit.name, [way.edits[node][0].name])), None)
-    if found is None:
+    if not found:
         return [], f"{address} changes, and neither the plan nor the configuration shows why."
     lines = []
     late = ""
@@ -14959,7 +14974,7 @@ def order_asked(change: Planned, planned: PlannedConfig, config: Config) -> Line
     asking = who_asks(planned, change.block) if change.action == "create, delete" else ""
     block = planned.causes.block_of(asking)
     name = clashing_name(change)
-    if block is None or asking == change.block:
+    if not block or asking == change.block:
         return []
     advice = f"-> Remove create_before_destroy from {asking}."
     if name:
@@ -15520,7 +15535,7 @@ class Forecast:
         doubt = MAY_EXIST if open_switches(body) else ""
         if body.block.kind not in ("resource", "module"):
             return self.delayed_read(name, body, doubt) if body.block.kind == "data" else None
-        if former is None:
+        if not former:
             is_imported = address in self.imports or address.block in self.new.imported and any(
                 each.block == address.block and SOME_KEY in each.keys + address.keys
                 for each in self.imports)
@@ -15621,7 +15636,7 @@ class Forecast:
             then = open_switches(former)
             body = term_of(self.new, kept or end)
             now = open_switches(body) if body else []
-            if kept is None:
+            if not kept:
                 is_forgotten = is_part(end.block, forgotten) or body and (
                     settings_of(body.block.body, "lifecycle").get("destroy") is False)
                 doubt = MAY_EXIST if then else ""
@@ -17066,7 +17081,7 @@ def finding_from(item: Diagnostic, rule: str) -> Finding:
 
 def from_outside(item: Diagnostic, directory: str) -> Diagnostic:
     """Return the diagnostic with ``directory`` prepended to its file path."""
-    if item.place is None:
+    if not item.place:
         return item._replace(summary=f"{directory}: {item.summary}")
     file = path_in(directory, item.place.file)
     return item._replace(place=item.place._replace(file=file))
@@ -18116,7 +18131,7 @@ class Snapshot:
         if unit and (kind := unit.setting("remote_state", "backend")):
             return [backend_from(kind, unit.setting("remote_state", "config"), home)]
         block = backend_block(config)
-        if block is None:
+        if not block:
             is_open = config.incomplete or unit and (
                 unit.unread or not unit.module or None in unit.generated.values())
             return [backend_from(UNKNOWN if is_open else "local", {}, home)]
@@ -18272,7 +18287,7 @@ def load_stack(directory: str, options: VariableOptions = (), unit: Unit | None 
 
 def module_of_unit(directory: str, unit: Unit | None) -> str:
     """Return the directory of a Terragrunt unit's local source module, or "" if there is none."""
-    if unit is None or unit.module in ("", unit.directory):
+    if not unit or unit.module in ("", unit.directory):
         return ""
     return path_in(directory, relpath(unit.module, unit.directory))
 
@@ -18626,7 +18641,7 @@ def cause_of_change(way: WayBack, change: Planned, edits: list[Edit]) -> str:
     """Return a few words on why an object changes: storage_encrypted false -> true (a.tf:4)."""
     facts = way.facts
     body = term_of(facts.root, change.address)
-    if body is None:
+    if not body:
         file = facts.old and nearest_spot(facts.root, read_address(change.address), facts.old).file
         is_whole = facts.old and not facts.root.config.sources
         return "its stack or file of variables is removed" if is_whole else (
@@ -19152,13 +19167,16 @@ class Mark(NamedTuple):
 
     kind: str  # the type of event: "still", "error" or a value of SIGNS, such as "start"
     number: int  # its index among all marks of the log
-    stamp: float | None  # the time of day in the line, in seconds
+    stamp: TimeOrNone  # the time of day in the line, in seconds
     around: str  # the text before and after the event on its log line
     text: str = ""  # the rest of the line after a phrase such as "Error: " or "Apply complete!"
     address: str = ""
     action: str = ""
-    seconds: float | None = None  # how long the step had run by then, if the log says so
+    seconds: TimeOrNone = None  # how long the step had run by then, if the log says so
     deposed: str = ""
+
+
+LogMarks = Sequence[Mark]
 
 
 class Timed(NamedTuple):
@@ -19167,7 +19185,7 @@ class Timed(NamedTuple):
     address: str
     action: str  # create, update, delete, read, open, renew or close
     start: float
-    end: float | None  # None if the log does not show it
+    end: TimeOrNone  # None if the log does not show it
     seen: float  # the time at which the log last mentioned the step
     began: float  # the index of the step's first log event; used to order steps with equal times
     ended: float = float("inf")  # the index of its last log event, or infinity if it never ended
@@ -19198,7 +19216,7 @@ class LoggedApply(NamedTuple):
 
     steps: list[Timed]
     unit: str  # the name of this apply, if several ran side by side
-    clock: float | None  # the time of day when it began, if known
+    clock: TimeOrNone  # the time of day when it began, if known
     errors: TextPairs  # (first line of the message, resource address) for each error
     done: str  # the summary after "Apply complete!", such as "3 added, 0 changed, ..."
     masked: bool  # whether the log hides how long steps took
@@ -19333,12 +19351,12 @@ def step_at_end(text: str) -> TextTriple:
 
 
 @lru_cache(maxsize=10_000)
-def seconds_told(length: str) -> float | None:
+def seconds_told(length: str) -> TimeOrNone:
     """Return the seconds in a duration such as 1m20s, or None if it is missing or masked by ***."""
     return parse_duration(length) if length and "*" not in length else None
 
 
-def time_in(text: str) -> float | None:
+def time_in(text: str) -> TimeOrNone:
     """Return the first clock time in a text, such as 10:15:30, in seconds since midnight."""
     found = re.search(TIME, text)
     if not found:
@@ -19346,7 +19364,7 @@ def time_in(text: str) -> float | None:
     return int(found[1]) * 3600 + int(found[2]) * 60 + float(found[3].replace(",", "."))
 
 
-def units_of(marks: Sequence[Mark]) -> Words:
+def units_of(marks: LogMarks) -> Words:
     """Name the apply that logged each event. Names are empty unless applies ran in parallel.
 
     Tools such as Terragrunt print the name at a fixed position in each line. So look for a word
@@ -19378,7 +19396,7 @@ def words_around(around: str) -> dict[int, str]:
     return words
 
 
-def beginnings_lost(steps: Sequence[Mark], names: Texts) -> int:
+def beginnings_lost(steps: LogMarks, names: Texts) -> int:
     """Count events with no matching start event, assuming event i is from apply ``names[i]``."""
     begun = set()
     lost = 0
@@ -19391,7 +19409,7 @@ def beginnings_lost(steps: Sequence[Mark], names: Texts) -> int:
     return lost
 
 
-def stamped_times(marks: Sequence[Mark]) -> list[float]:
+def stamped_times(marks: LogMarks) -> list[float]:
     """Return the elapsed seconds at each log event, or [] if there are no usable time stamps."""
     times = []
     now = 0.0
@@ -19414,7 +19432,7 @@ def stamped_times(marks: Sequence[Mark]) -> list[float]:
     return times if now >= longest - ROUNDING else []
 
 
-def timed_apply(unit: str, marks: Sequence[Mark]) -> LoggedApply:
+def timed_apply(unit: str, marks: LogMarks) -> LoggedApply:
     """Build one apply's steps, errors and times from its log events."""
     times = stamped_times(marks)
     steps = timed_steps(marks, times)
@@ -19444,14 +19462,14 @@ def owner_of_error(text: str, ids: TextMap) -> str:
     return owners[0] if len(owners) == 1 else ""
 
 
-def timed_steps(marks: Sequence[Mark], times: Sequence[float]) -> list[Timed]:
+def timed_steps(marks: LogMarks, times: Sequence[float]) -> list[Timed]:
     """Return the steps of one apply, in the order in which they began.
 
     Without time stamps, times are estimated from lines like "Still creating... [10s elapsed]".
     """
     steps: list[Timed] = []
     running: dict[TextPair, Numbers] = {}
-    unended: dict[int, int] = {}  # maps each unfinished step to its latest event (both by index)
+    unended: NumberMap = {}  # maps each unfinished step to its latest event (both by index)
     now = 0.0
     for line, mark in enumerate(marks):
         now = times[line] if times else now
@@ -19485,7 +19503,7 @@ def timed_steps(marks: Sequence[Mark], times: Sequence[float]) -> list[Timed]:
     return steps
 
 
-def end_lost_steps(steps: list[Timed], unended: dict[int, int], now: float, failed: bool) -> None:
+def end_lost_steps(steps: list[Timed], unended: NumberMap, now: float, failed: bool) -> None:
     """Mark every unfinished step as completed, or as failed if ``failed`` is set."""
     # Errors are printed last, so a step may have failed long before ``now``. But if it is the
     # only unfinished step, assume that the apply was waiting for it and that it ran until ``now``.
@@ -19734,7 +19752,7 @@ def length_text(seconds: float) -> str:
     return f"{round(seconds, 3):.2g}s" if seconds < 9.95 else elapsed_text(round(seconds))
 
 
-def seconds_number(time: float | None) -> Decimal | None:
+def seconds_number(time: TimeOrNone) -> Decimal | None:
     """Return seconds for JSON, rounded to thousandths."""
     return None if time is None else Decimal(str(round(time, 3)))
 
@@ -19761,7 +19779,7 @@ class Failure(NamedTuple):
     """A failed step of an apply."""
 
     name: str
-    seconds: float | None  # None if the log does not say
+    seconds: TimeOrNone  # None if the log does not say
     error: str  # the first line of the error message
     not_begun: Nodes  # the steps that could not begin because this one failed
     is_sure: bool  # False if the log just stops, without an error for this step
@@ -19906,7 +19924,7 @@ def hidden_names(type_name: str, paths: Iterable[Path]) -> AttributeNames:
     return names | {"output"} if "input" in names else names
 
 
-def sensitive_part(type_name: str, attributes: Attributes | None,
+def sensitive_part(type_name: str, attributes: AttributesOrNone,
                    paths: Iterable[Path]) -> Value:
     """Return a sensitivity mask such as {"content": True}, or False if ``attributes`` is None."""
     if attributes is None:
@@ -21335,7 +21353,7 @@ class View:
     def __init__(self, log: bool = False) -> None:
         self.log = log
         self.color = not os.environ.get("NO_COLOR")
-        self.hidden: Callable[[str], str] = str  # takes out what must not be printed
+        self.hidden: TextChange = str  # takes out what must not be printed
         self.compact = False  # show only the first line of each warning
         self.steps: list[tuple[float, str]] = []  # time and text of each log line about a step
         self.broken = self.busy = False  # ``busy`` is True once doing() has scheduled a SIGALRM
@@ -21360,7 +21378,7 @@ class View:
                 sys.stdout.flush()
         except OSError as error:
             self.broken = isinstance(error, BrokenPipeError)
-            if self.stop is None:  # only apply and destroy survive a failure to print
+            if not self.stop:  # only apply and destroy survive a failure to print
                 raise
             if self.broken:
                 self.stop.event.set()
@@ -21654,7 +21672,7 @@ def gaps_in(apply: LoggedApply) -> Lines:
 
 def timings_document(timings: Timings) -> Document:
     """Return what ``timings -json`` prints. Times are in seconds, or null if they are unknown."""
-    def rounded(**times: float | None) -> Document:
+    def rounded(**times: TimeOrNone) -> Document:
         return {name: seconds_number(time) for name, time in times.items()}
     steps = {
         name: {"address": step.address, "action": step.action, **rounded(
@@ -21932,7 +21950,7 @@ def directories_below(directory: str) -> FileNames:
 def held_state(context: Setting, path: str, data: bytes, busy: bool = False) -> tuple[State, bool]:
     """Return (state, whether it was recovered from the journal). If ``busy``, do not recover."""
     found = None if busy else recover(beside(path, "journal"), data, context.runtime())
-    if found is None:
+    if not found:
         try:
             return read_state(data.decode("utf-8"), path), False
         except UnicodeDecodeError:
@@ -22131,7 +22149,7 @@ def load_plan(context: Setting, name: str) -> Plan:
                          ' "minigraph plan -out=FILE".') from None
     gone = set(map(tuple, saved["gone"]))
 
-    def read(address: str, deposed: str, instance: Instance) -> Attributes | None:
+    def read(address: str, deposed: str, instance: Instance) -> AttributesOrNone:
         return None if (address, deposed) in gone else instance.attributes
     stack = plannable(load_config(context.directory or ".", {"": saved["sources"]}))
     state = read_state(saved["state"], name)
@@ -22186,7 +22204,7 @@ def asked_steps(context: Setting) -> StepGraph | None:
         return steps_of_plan(context)
     if of_destroy(options):
         state = present_state(context)
-        if state is None:
+        if not state:
             return None
         if not state.foreign:
             return destroy_graph(state)
@@ -22688,12 +22706,12 @@ def cmd_show(context: Setting) -> int:
         raise StateError(f"{path} was saved by terraform or tofu", 'Use "terraform show" to print'
                          ' the plan, or "minigraph why -plan=FILE" to explain its changes.')
     state = present_state(context, path)
-    if state is None and context.arguments:
+    if not state and context.arguments:
         raise StateError(f"{path} cannot be shown", "There is no such file.")
     if as_json:
         view.line(state_document(state or State()))
     else:
-        view.write("No state.\n" if state is None else state_shown(state))
+        view.write("No state.\n" if not state else state_shown(state))
     return 0
 
 
@@ -22739,7 +22757,7 @@ def no_such_object(address: str, known: TextCollection) -> StateError:
 def objects_at(context: Setting) -> Documents:
     """Return the state objects named on the command line, or all of them if none is named."""
     state = present_state(context)
-    if state is None:
+    if not state:
         raise StateError("No state file was found", f"{context.state_path()} does not exist.")
     found = state_objects(state)
     known = {form["address"] for form in found}
@@ -23048,7 +23066,7 @@ def asked_directories(context: Setting) -> Checked:
     for directory in dict.fromkeys(normpath(
             path if isdir(path) else dirname(path)) for path in paths):
         below = stacks_below(directory, context.variables)
-        if below is None:
+        if not below:
             units.append(unit_here(context._replace(directory=directory)))
             module = module_of_unit(directory, units[-1]) or directory
             found.stacks.append((module, partial(
@@ -23913,8 +23931,9 @@ def run_command(argv: Texts) -> int:
         words.remove(word)  # -chdir may appear anywhere on the command line
         directory = word.partition("=")[2]
     if words[:1] == ["help"]:
-        has_help = words[1:] in ([], ["help"], ["state"]) or command_in(words[1:])
-        words = ["-help", *words[1:]] if has_help else words[1:]
+        rest = words[1:]
+        has_help = rest in ([], ["help"], ["state"]) or command_in(rest)
+        words = ["-help", *rest] if has_help else rest
     if not words or not HELP.isdisjoint(words):
         View().write(help_text(command_in([word for word in words if word not in HELP])))
         return 0 if words else 1
