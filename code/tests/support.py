@@ -78,6 +78,11 @@ def run(directory: str, *words: str, stream: Callable[[], io.StringIO] = io.Stri
     return Ran(status, out.getvalue(), err.getvalue())
 
 
+def unwrapped(text: str) -> str:
+    """Return a message on one line. Where it is wrapped depends on the length of the paths in it."""
+    return " ".join(text.split())
+
+
 def data(**resources: Any) -> dict[str, Any]:
     """Return a configuration with these terraform_data."""
     return {"resource": {"terraform_data": resources}}

@@ -19,6 +19,29 @@ def rows(table: str) -> list[list[str]]:
     return [line.split(ARROW) for line in re.sub(r"\n +", " ", text).splitlines()]
 
 
+def planned(address, actions, before=None, after=None, provider="x", **more):
+    """Return an entry of resource_changes."""
+    inner = {name: more.pop(name) for name in ("after_unknown", "after_sensitive", "replace_paths")
+             if name in more}
+    return {"address": address, "provider_name": f"registry.terraform.io/hashicorp/{provider}",
+            "change": {"actions": actions.split(), "before": before, "after": after, **inner},
+            **more}
+
+
+def resource(address, *references, **more):
+    """Return a resource of the configuration in a plan."""
+    return {"mode": "managed", "type": "x_y", "name": address, **more,
+            "expressions": {"v": {"references": references}} if references else {}}
+
+
+def declared(text, modules):
+    """Return the blocks that a text declares, as the configuration in a plan lists them."""
+    return {"resources": [resource(name, type=kind, mode="data" if word == "data" else "managed")
+                          for word, kind, name in re.findall(r'(?m)^(\w+) "(.*)" "(.*)"', text)],
+            "module_calls": {name: {"module": declared(modules[name], modules)}
+                             for name in re.findall(r'module "(\w+)"', text)}}
+
+
 class Specs(Edited):
     """Specs that compare whole answers."""
 
@@ -39,6 +62,20 @@ class Specs(Edited):
         """Return all that a command prints."""
         ran = self.run_main(*words)
         return ran.out + ran.err
+
+    def plan(self, changes, *resources, version="1.7.0", state=None, module=None, **more):
+        """Write the output of show -json to p. ``state`` maps each object to what it needed."""
+        objects = [{"address": address, "depends_on": needs}
+                   for address, needs in (state or {}).items()]
+        self.files({"p": {
+            "format_version": "1.2", "terraform_version": version, "resource_changes": changes,
+            "prior_state": {"values": {"root_module": {"resources": objects}}},
+            "configuration": {"root_module": {"resources": resources, **(module or {})}},
+            **more}})
+
+    def show_json(self, text, changes, modules, **more):
+        """Write the plan of a configuration with this text."""
+        self.plan(changes, module=declared(text, modules), **more)
 
     def keys(self, *words: str, place: str = "") -> str:
         """Return the keys of the instances of x_y.a, or why they are not known."""

@@ -162,7 +162,7 @@ def survivors(
     if is_noticed(code, sorted(seconds, key=seconds.get)[:50], 120):
         sys.exit("The specs fail in the copy even without a fault. Measure them again.")
     for mutation in drawn:
-        names = sorted(specs_of(mutation, by_line), key=seconds.get)
+        names = sorted(specs_of(mutation, by_line) & seconds.keys(), key=seconds.get)
         (code / "main.py").write_bytes(mutation.applied(source))
         shutil.rmtree(code / "__pycache__", ignore_errors=True)
         if not names or not is_noticed(code, names, 30 + 2 * sum(map(seconds.get, names))):

@@ -250,3 +250,49 @@ class TheWayBackInAForecast(Committed, Specs):
                 that it needs
 
             Nothing waits for aws_instance.i.""")
+
+
+class WhatCannotBeComputed(Specs):
+
+    def action(self, code):
+        text = (block('variable "x"') + block('variable "y"') + block("x_y.o") + block("x_y.p")
+                + block("locals", "edited = «1¦2»") + block("aws_s3_bucket.a", f"bucket = {code}"))
+        return self.forecast(text).removesuffix(" a") or "nothing"
+
+    def test_partly_known_texts_differ_if_no_values_can_make_them_equal(self):
+        self.agree("""
+            "«a¦b»${var.«x¦y»}"  ->  replace
+            "${var.«x¦y»}«a¦b»"  ->  replace
+            "«a¦ab»${var.«x¦y»}"  ->  replace?
+            "«ab¦a»${var.«x¦y»}"  ->  replace?
+            "${var.«x¦y»}«a¦ba»"  ->  replace?
+            "${var.«x¦y»}«ba¦a»"  ->  replace?
+            «"${var.x}-m-${var.y}"¦"a-m-b"»  ->  replace?
+            «"${var.x}-m-${var.y}"¦"-m-b"»  ->  replace?
+            «"${var.x}-m-${var.y}"¦"a-n-b"»  ->  replace
+            «"${var.x}"¦"a"»  ->  replace?
+            "${var.x}-${local.edited}"  ->  replace
+            "${upper(var.x)}«-¦_»${upper(var.y)}"  ->  replace""", self.action)
+
+    def test_it_may_change_with_all_that_goes_into_it(self):
+        self.agree("""
+            try(var.x.a, local.edited)  ->  replace?
+            try(local.edited, var.x.a)  ->  replace
+            try(var.x.a, "b", «1¦2»)  ->  replace?
+            format("%«5¦6»s", var.x)  ->  replace?
+            «format("%v", var.x)¦var.x»  ->  nothing
+            «format("%q", var.x)¦var.x»  ->  replace?
+            pathexpand("~/«a¦b»")  ->  replace
+            pathexpand("~«/¦_»a")  ->  replace
+            var.x[*].«a¦b»  ->  replace?
+            uuidv5(var.x, «1¦2»)  ->  replace?
+            var.x ? "a" : local.edited  ->  replace?
+            «upper¦lower»(var.x)  ->  replace?
+            1 / «3¦7»  ->  replace?
+            join("", [for a in var.x : «upper¦lower»(a)])  ->  replace?""", self.action)
+
+    def test_it_stays_if_they_all_do(self):
+        self.agree("""
+            "${var.x}${local.edited > 0}"  ->  nothing
+            try(x_y.o.name, local.edited)  ->  nothing
+            can(var.x.a) ? "a" : "b${local.edited * 0}"  ->  nothing""", self.action)

@@ -3,39 +3,17 @@ from __future__ import annotations
 
 import io
 import json
+import os
 import re
 import tarfile
 import zipfile
 
 from stacks import block, drawing
 from support import write
-from tables import Specs
-
-
-def change(address, actions, before=None, after=None, provider="x", **more):
-    """Return an entry of resource_changes."""
-    inner = {name: more.pop(name) for name in ("after_unknown", "after_sensitive") if name in more}
-    return {"address": address, "provider_name": f"registry.terraform.io/hashicorp/{provider}",
-            "change": {"actions": actions.split(), "before": before, "after": after, **inner},
-            **more}
-
-
-def resource(address, *references, **more):
-    """Return a resource of the configuration in a plan."""
-    return {"mode": "managed", "type": "x_y", "name": address, **more,
-            "expressions": {"v": {"references": references}} if references else {}}
+from tables import Specs, planned, resource
 
 
 class Shown(Specs):
-
-    def plan(self, changes, *resources, version="1.7.0", state=None, module=None, **more):
-        """Write the output of show -json. ``state`` maps each object to what it needed."""
-        objects = [{"address": address, "depends_on": needs}
-                   for address, needs in (state or {}).items()]
-        write(self.directory, "p", {
-            "format_version": "1.2", "terraform_version": version, "resource_changes": changes,
-            "prior_state": {"values": {"root_module": {"resources": objects}}},
-            "configuration": {"root_module": {"resources": resources, **(module or {})}}, **more})
 
     def steps(self):
         found = json.loads(self.done("order", "-plan=p", "-json"))["waves"]
@@ -78,7 +56,7 @@ class WhatIsNoPlan(Shown):
             Unpack p first.""")
 
     def test_a_plan_is_found_in_other_output_but_two_are_refused(self):
-        self.plan([change("x_y.a", "create")], resource("a"), more={"format_version": "1.0"})
+        self.plan([planned("x_y.a", "create")], resource("a"), more={"format_version": "1.0"})
         text = self.text("p")
         write(self.directory, "p", f"[command] terraform show\n{text}\n::debug::done")
         self.assertEqual("a", self.steps())
@@ -93,7 +71,7 @@ class ValuesInJson(Shown):
 
     def told_of(self, before, after, **more):
         self.root(block("x_y.a", "v = 1"))
-        self.plan([change("x_y.a", "update", {"v": before}, {"v": after}, **more)], resource("a"))
+        self.plan([planned("x_y.a", "update", {"v": before}, {"v": after}, **more)], resource("a"))
         return self.causes()
 
     def test_only_the_marked_part_is_secret(self):
@@ -105,10 +83,10 @@ class ValuesInJson(Shown):
 
     def test_an_unknown_element_leads_to_what_it_refers_to(self):
         self.root(block("x_y.a", "v = [1, x_y.b.id]") + block("x_y.b"))
-        self.plan([change("x_y.a", "update", {"v": [1, "i"]}, {"v": [1, None]},
-                          after_unknown={"v": [False, True]}),
-                   change("x_y.b", "delete create", {"id": "i"}, {}, after_unknown={"id": True},
-                          action_reason="replace_because_tainted")], resource("a"), resource("b"))
+        self.plan([planned("x_y.a", "update", {"v": [1, "i"]}, {"v": [1, None]},
+                           after_unknown={"v": [False, True]}),
+                   planned("x_y.b", "delete create", {"id": "i"}, {}, after_unknown={"id": True},
+                           action_reason="replace_because_tainted")], resource("a"), resource("b"))
         self.says(self.done("why", "-plan=p"), """
             2 changes, 1 cause:
             x_y.b is tainted
@@ -127,7 +105,7 @@ class ValuesInJson(Shown):
             """, lambda row: self.told_of(*json.loads(row)))
 
     def test_without_the_files_a_reference_is_still_followed(self):
-        self.plan([change("x_y.a", "update", {"v": "a"}, {"v": "b"})], resource("a", "var.v"),
+        self.plan([planned("x_y.a", "update", {"v": "a"}, {"v": "b"})], resource("a", "var.v"),
                   module={"variables": {"v": {}}}, variables={"v": {"value": "b"}})
         self.says(self.causes(), 'x_y.a.v: "a" is now "b", from var.v')
 
@@ -137,7 +115,7 @@ class ValuesInJson(Shown):
                     "d.tfvars": "v = 4\n", "terraform.tfvars": "\nv = 4\n"})
 
         def causes(value):
-            self.plan([change("x_y.a", "update", {"v": 1}, {"v": int(value)})], resource("a"),
+            self.plan([planned("x_y.a", "update", {"v": 1}, {"v": int(value)})], resource("a"),
                       variables={"v": {"value": int(value)}})
             return self.causes()
         self.agree("""
@@ -156,7 +134,7 @@ class StepsInJson(Shown):
 
         def arrows(row):
             version, *keys = row.split()
-            self.plan([change(f"module.m[{at}].x_y.{name}", "create")
+            self.plan([planned(f"module.m[{at}].x_y.{name}", "create")
                        for at in (0, 1) for name in ("a[0]", "b", "c")], version=version,
                       module={"module_calls": {"m": call}}, **dict.fromkeys(keys, True))
             return re.sub(r"x_y\.|module\.m", "", drawing(self.done("graph", "-plan=p")))
@@ -177,7 +155,7 @@ class StepsInJson(Shown):
             return {"address": f"action.x_y.{name}", "lifecycle_action_trigger": {
                 "triggering_resource_address": "x_y.a", "action_trigger_event": event,
                 **dict(numbers)}}
-        self.plan([change("x_y.a", "create")], resource("a"), action_invocations=[
+        self.plan([planned("x_y.a", "create")], resource("a"), action_invocations=[
             run("p", "BeforeCreate", 0, 1), run("z", "BeforeCreate"), run("p", "AfterCreate", 1),
             run("q", "AfterCreate", 1, 1), {"address": "action.x_y.alone"}])
         self.says(self.steps(), """
@@ -297,3 +275,126 @@ class PlanFiles(Shown):
     def test_a_plan_without_changes_says_so(self):
         self.save(block("x_y.a"), packed("x_y.a", 0, b"\x01"))
         self.says(self.told("why", "-plan=p"), "This plan changes no resource.")
+
+    def causes_of(self, text, *fields, **more):
+        self.save(text, *fields, **more)
+        return self.causes()
+
+    def test_the_longest_short_forms_and_fields_of_fixed_size_are_passed_over(self):
+        longest = (b"\x93\x8f" + b"\xa1a\x01" * 15 + b"\x9f" + b"\x01" * 15 + b"\xbf" + b"a" * 31)
+        value = b"\x82\xa1l" + longest + b"\xa1n%c"
+        number, content = packed("x_y.a", 3, value % 1, value % 2)
+        fixed = b"\x79" + b"\xff" * 8 + b"\x7d" + b"\xff" * 4  # field 15, with 64 and 32 bits
+        self.says(self.causes_of(block("x_y.a", "v = 1"), (40, 127), (number, fixed + content)), """
+            x_y.a.v.n: 1 is now 2 (main.tf:2)""")
+
+    def test_a_variable_has_the_value_of_the_plan(self):
+        given = 2, message((1, "n"), (2, message((1, b"\x02"))))
+        self.says(self.causes_of(
+            block('variable "n"') + block("x_y.a", "count = var.n"), given,
+            packed("x_y.a[0]", 0, b"\x01"), packed("x_y.a[1]", 1, b"\x01")), """
+            x_y.a.count: 1 is now 2, from var.n (main.tf:1)""")
+        self.says(self.causes_of(block('variable "n"') + block("x_y.a", "v = var.n ? 1 : 0"),
+                                 (2, message((1, "n"), (2, message((1, b"\xc3"))))),
+                                 packed("x_y.a", 3, b"\x00", b"\x01")), """
+            x_y.a.v: 0 is now 1, from var.n (main.tf:1)""")
+
+    def test_a_destroy_says_so_itself(self):
+        self.says(self.causes_of(block("x_y.a"), packed("x_y.a", 5, b"\x01"), (17, 1)), """
+            the plan was made with -destroy""")
+
+    def test_a_sensitive_path_may_end_in_a_key(self):
+        def causes(key):
+            step = message((2, message((1, b"\xa1" + key.encode()))))
+            path = message((1, message((1, "v"))), (1, step))
+            sides = [(2, message((1, b"\x81\xa1v\x82\xa1a\x01\xa1b%c" % n))) for n in (1, 2)]
+            return self.causes_of(block("x_y.a", "v = 1"), (3, message(
+                (13, "x_y.a"), (9, message((1, 3), *sides, (4, path))))))
+        self.agree("""
+            a  ->  x_y.a.v.b: 1 is now 2 (main.tf:2)
+            b  ->  x_y.a.v: another sensitive value (main.tf:2)""", causes)
+
+    def test_the_number_of_a_reason_depends_on_the_tool(self):
+        def notes(row):
+            number, *tool = row.split()
+            self.save(block("x_y.a"), packed("x_y.a", 6, more=[(12, int(number))]),
+                      lock='# This file is maintained automatically by "tofu init".' * len(tool))
+            told = " ".join(self.run_main("why", "-plan=p").err.split())
+            return told.partition(",")[0] or "known"
+        self.agree("""
+            13  ->  known
+            14  ->  Note: minigraph does not know the reason of x_y.a (number 14)
+            14 tofu  ->  known
+            16 tofu  ->  known
+            17 tofu  ->  Note: minigraph does not know the reason of x_y.a (number 17)""", notes)
+
+    def test_it_may_be_packed_once_more(self):
+        self.save(block("x_y.a"), packed("x_y.a", 1))
+        with zipfile.ZipFile(self.path("artifact"), "w") as archive:
+            archive.write(self.path("p"), "p")
+            archive.writestr("notes.txt", "")
+        os.replace(self.path("artifact"), self.path("p"))
+        self.assertEqual("a", self.steps())
+
+    def test_a_resource_waits_for_what_its_later_action_needs_only_from_terraform_1_16_on(self):
+        text = (block("x_y.a", "v = x_y.c.id", block("lifecycle", block(
+            "action_trigger", "events = [after_create]", "actions = [action.x_y.n]")))
+            + block('action "x_y" "n"', block("config", "v = x_y.b.id"))
+            + block("x_y.b", "v = x_y.d.id") + block("x_y.c") + block("x_y.d"))
+        run = 30, message((1, "action.x_y.n"), (6, message((1, "x_y.a"), (2, 2))))
+
+        def arrows(version):
+            self.save(text, *(packed(f"x_y.{name}", 1) for name in "abcd"), run, (14, version))
+            return drawing(self.done("graph", "-plan=p")).replace("x_y.", "")
+        self.agree("""
+            1.15.9  ->  action.n>a b, a>c, b>d
+            1.16  ->  action.n>a, a>b c, b>d""", arrows)
+
+    def test_a_loop_that_only_a_destroy_between_two_providers_closes_is_none(self):
+        def rules(provider):
+            self.save(block("x_y.a"), packed("x_y.a", 7, more=[(8, 'provider["x"]')]),
+                      packed("x_y.c", 5, more=[(8, f'provider["{provider}"]')]),
+                      state={"a": {"dependencies": ["x_y.c"]}, "c": {"dependencies": ["x_y.a"]}})
+            found = json.loads(self.run_main("review", "-plan=p", "-json").out)["findings"]
+            return ", ".join(f"{each['rule']} at {each['address']}" for each in found) or "none"
+        self.agree("""
+            x  ->  loop at x_y.a
+            other  ->  none""", rules)
+
+
+class Text(Shown):
+
+    def told_of(self, lines, end="Plan: 0 to add, 1 to change, 0 to destroy."):
+        self.root(block("x_y.a", "v = 1"))
+        text = "".join(f"      {line}\n" for line in lines.replace("_", " ").split("; "))
+        write(self.directory, "p", '  # x_y.a will be updated in-place\n'
+              f'  ~ resource "x_y" "a" {{\n{text}    }}\n{end}\n')
+        ran = self.run_main("why", "-plan=p", "-json")
+        if ran.status:
+            return ran.err.split("\n")[1]
+        return "; ".join(each["text"] for each in json.loads(ran.out)["causes"])
+
+    def test_a_text_of_several_lines_ends_at_the_column_of_its_name(self):
+        """A "_" stands for a blank."""
+        self.agree(r"""
+            - v = <<-EOT; ______a; __EOT -> null; ~ w = 1 -> 1
+                ->  x_y.a.v: "a\n" is gone (main.tf:2)
+            ~ v = <<-EOT; ______EOT; ____+ EOT b; __EOT
+                ->  x_y.a.v: "EOT\n" is now "EOT\nEOT b\n" (main.tf:2)
+            ~ v = [; ____+ <<-EOT; __________a; ______EOT,; __]
+                ->  x_y.a.v: [] is now ["a\n"] (main.tf:2)""", self.told_of)
+
+    def test_an_empty_value_counts_only_where_it_is_added(self):
+        self.agree("""
+            - v = [] -> null  ->  Neither the plan nor the configuration shows why
+            + v = [1]  ->  x_y.a.v: now [1] (main.tf:2)
+            - v = 1 -> (known after apply)  ->  Neither the plan nor the configuration shows why
+            ~ v = [; - 1,; + (known after apply),; ]
+                ->  x_y.a.v: [1] is now [(known after apply)] (main.tf:2)""", self.told_of)
+
+    def test_two_sums_or_two_starts_are_several_plans(self):
+        total = "Plan: 0 to add, 1 to change, 0 to destroy."
+        for end in (f"{total}\n{total.replace('1', '2')}", "the following actions\n" * 2):
+            self.assertEqual("Error: p holds several plans", self.told_of("~ v = 0 -> 1", end))
+        self.says(self.told_of("~ v = 0 -> 1", f"the following actions\n{total}\n{total}"), """
+            x_y.a.v: 0 is now 1 (main.tf:2)""")

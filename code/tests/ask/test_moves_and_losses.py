@@ -300,3 +300,38 @@ class DangersOfAReplacement(Specs):
                 makes aws_instance.i stop using it. Most clouds refuse to destroy an object that is
                 in use. -> Apply twice: first keep aws_security_group.g and add "lifecycle {
                 create_before_destroy = true }" to it, then remove aws_security_group.g.""")
+
+    def test_the_steps_in_a_gap_are_counted(self):
+        text = (block("aws_vpc.v", 'cidr_block = "«a¦b»"')
+                + block("aws_subnet.s", "vpc_id = aws_vpc.v.id")
+                + block("aws_network_interface.n", "subnet_id = aws_subnet.s.id")
+                + block("x_y.user", "v = aws_network_interface.n.id"))
+        self.says(self.findings(text).partition(" -> ")[0], """
+            gone-while-used (warning): aws_network_interface.n is gone while in use by x_y.user: it
+                is destroyed first and recreated 4 other steps later.""")
+
+
+class TheToolInTheLockFile(Specs):
+
+    def test_it_decides_what_happens_without_a_moved_block_or_a_lifecycle(self):
+        def changes(row):
+            tool, case = row.split()
+            texts = {"count": edit("m", "m[1]"), "removed": {
+                "main.tf": f"«{declared('a')}¦{block('removed', 'from = aws_vpc.a')}»"}}[case]
+            lock = f'# This file is maintained automatically by "{tool} init".\n'
+            return self.forecast({**texts, ".terraform.lock.hcl": lock}) or "nothing"
+        self.agree("""
+            terraform count  ->  delete module.m.a, create module.m[0].a
+            tofu count  ->  nothing
+            terraform removed  ->  delete a
+            tofu removed  ->  nothing""", changes)
+
+    def test_enabled_keeps_the_object_of_index_0(self):
+        def changes(lines):
+            return self.forecast(block('variable "x"') + block("aws_vpc.a", lines)) or "nothing"
+        self.agree("""
+            «count = 1¦lifecycle { enabled = true }»  ->  nothing
+            «lifecycle { enabled = true }¦count = 1»  ->  nothing
+            «for_each = var.x¦count = 1»  ->  delete? a[*], create? a[0]
+            for_each = «var.x¦{}»  ->  delete? a[*]
+            for_each = «var.x¦{ a = 1 }»  ->  create? a["a"], delete? a[*]""", changes)

@@ -122,3 +122,147 @@ class AHeadStart(Reviewed):
             + block("aws_s3_bucket_ownership_controls.o", "bucket = aws_s3_bucket.b.id")
             + block("aws_s3_bucket_acl.a", "bucket = aws_s3_bucket.b.id",
                     "depends_on = [time_sleep.t]")))
+
+
+class WhatABlockSays(Reviewed):
+    """A public policy has to wait for the block that allows public access."""
+
+    BUCKET = block("aws_s3_bucket.b") + block(
+        "aws_s3_bucket_public_access_block.open", "bucket = aws_s3_bucket.b.id",
+        "block_public_policy = false")
+
+    def is_public(self, code):
+        found = self.fixes(
+            self.BUCKET + block('variable "who"', 'default = "*"')
+            + block("locals", 'all = { Principal = "*" }', 'one = { who = "*", other = "me" }')
+            + block("data.aws_iam_policy_document.d", block("principals", 'identifiers = ["*"]'))
+            + block("data.x_y.d", 'identifiers = ["*"]')
+            + block("aws_s3_bucket_policy.p", "bucket = aws_s3_bucket.b.id", f"policy = {code}"))
+        return "private" if found == "nothing" else "public"
+
+    def test_locals_variables_and_policy_documents_are_read_too(self):
+        self.agree("""
+            jsonencode({ Action = "a", Principal = "*", Sid = "s" })  ->  public
+            jsonencode({ Principal = "me", Action = "*" })  ->  private
+            jsonencode({ Principal = "*", Effect = "Deny" })  ->  private
+            jsonencode(local.all)  ->  public
+            "Principal: ${var.who}"  ->  public
+            "Principal: ${local.one.other}"  ->  private
+            data.aws_iam_policy_document.d.json  ->  public
+            data.x_y.d.json  ->  private""", self.is_public)
+
+
+class InOneModule(Reviewed):
+    """A scaling policy has to wait for its target, if both are in the same place."""
+
+    def meet(self, row):
+        target, policy = (side.split("; ") for side in row.split(" | "))
+        found = self.fixes(
+            block('provider "aws"', 'region = "a"') + block("x_y.a") + block("x_y.b")
+            + block('provider "aws"', 'alias = "same"', 'region = "a"')
+            + block('provider "aws"', 'alias = "far"', 'region = "b"')
+            + block("aws_appautoscaling_target.t", *target)
+            + block("aws_appautoscaling_policy.p", *policy))
+        return "apart" if found == "nothing" else "together"
+
+    def test_the_provider_and_the_arguments_tell_the_place(self):
+        self.agree("""
+            v = 1 | provider = aws  ->  together
+            v = 1 | provider = aws.same  ->  together
+            v = 1 | provider = aws.far  ->  apart
+            provider = aws.far | provider = aws.far  ->  together
+            resource_id = "a" | resource_id = "b"  ->  apart
+            resource_id = "a" | v = 1  ->  together
+            resource_id = x_y.a.id | resource_id = x_y.a.id  ->  together
+            resource_id = x_y.a.id | resource_id = x_y.b.id  ->  apart
+            resource_id = x_y.a.id | resource_id = "b"  ->  together""", self.meet)
+
+    def test_a_default_does_not_switch_a_block_off_but_an_option_does(self):
+        self.root(block('variable "on"', "default = false") + block("aws_appautoscaling_policy.p")
+                  + block("aws_appautoscaling_target.t", "count = var.on ? 1 : 0"))
+        self.assertEqual([2, 0, 2], [self.run_main("review", *words).status
+                                     for words in ([], ["-var=on=false"], ["-var=on=true"])])
+
+
+class SeveralThatWouldDo(Reviewed):
+
+    STACK = (block("aws_iam_role.r")
+             + block("aws_iam_role_policy.p", "role = aws_iam_role.r.id")
+             + block("aws_iam_role_policy.q", "role = aws_iam_role.r.id"))
+
+    def test_with_one_of_them_the_other_is_a_note(self):
+        self.agree("""
+            aws_eks_cluster.c; role_arn = aws_iam_role.r.arn
+                ->  warning: depends_on = [aws_iam_role_policy.p, aws_iam_role_policy.q]; warning:
+                depends_on = [aws_iam_role_policy.p, aws_iam_role_policy.q]
+            aws_eks_cluster.c; role_arn = aws_iam_role.r.arn; depends_on = [aws_iam_role_policy.p]
+                ->  note: depends_on = [aws_iam_role_policy.p, aws_iam_role_policy.q]
+            aws_lambda_function.f; role = aws_iam_role.r.arn
+                ->  note: depends_on = [aws_iam_role_policy.p, aws_iam_role_policy.q]; note:
+                depends_on = [aws_iam_role_policy.p, aws_iam_role_policy.q]
+            """, self.beside(self.STACK))
+
+
+class Google(Reviewed):
+
+    APIS = "".join(block(f"google_project_service.{name}", f'service = "{name}.googleapis.com"')
+                   for name in ("pubsub", "network", "networksecurity"))
+
+    def test_the_longest_name_of_an_api_counts_and_a_pause_stands_for_its_api(self):
+        pause = block("time_sleep.t", "depends_on = [google_project_service.pubsub]")
+        self.agree("""
+            google_network_security_rule.a
+                ->  warning: depends_on = [google_project_service.networksecurity]
+            google_pubsub_topic.a  ->  warning: depends_on = [time_sleep.t]
+            google_pubsub_topic.a; depends_on = [google_project_service.pubsub]  ->  nothing
+            google_pubsub_topic.a; depends_on = [time_sleep.t]  ->  nothing
+            """, self.beside(self.APIS + pause))
+
+    def test_a_look_up_that_waits_does_not_prove_that_the_api_is_on(self):
+        self.agree("""
+            data.google_pubsub_topic.d  ->  nothing
+            data.google_pubsub_topic.d; depends_on = [google_project_service.pubsub]
+                ->  warning: depends_on = [google_project_service.pubsub]
+            data.google_other.d  ->  warning: depends_on = [google_project_service.pubsub]
+            """, self.beside(self.APIS + block("google_pubsub_topic.a")))
+
+
+class Loops(Reviewed):
+
+    def test_the_finding_is_at_the_first_edge(self):
+        def first(text):
+            self.root(text)
+            found = json.loads(self.run_main("review", "-json").out)["findings"][0]
+            return found["address"], found["needs"], found["line"]
+        self.assertEqual(("x_y.a", "x_y.b", 2), first(
+            block("x_y.a", "v = x_y.b") + block("x_y.b", "v = x_y.c")
+            + block("x_y.c", "v = x_y.a")))
+        self.assertEqual(("x_y.a", "x_y.b", 1), first("".join(
+            block("moved", f"from = x_y.{old}", f"to = x_y.{new}")
+            for old, new in ("ab", "bc", "ca"))))
+
+    def test_a_manifest_names_one_of_the_clusters_that_it_waits_for(self):
+        self.says(self.fixes(
+            block("aws_eks_cluster.a") + block("aws_eks_cluster.b") + block("kubernetes_manifest.m")
+            + block('provider "kubernetes"', "host = [aws_eks_cluster.a.id, aws_eks_cluster.b.id]")
+        ), """
+            warning: Move the manifest to a later stack, or apply once with
+                -target=aws_eks_cluster.a""")
+
+
+class AnIgnoreComment(Reviewed):
+
+    def test_holds_for_all_lines_of_its_block_and_for_no_other(self):
+        late = block("x_y.a", "", "", "for_each = toset([x_y.new.id])")
+        comment, new = "# minigraph:ignore known\n", block("x_y.new")
+        self.says("\n".join(self.fixes(text) for text in (
+            new + comment + late, comment + new + late, late + comment + new)), """
+            nothing
+            warning: Remove this comment.; warning: Give the elements fixed keys, or apply once with
+                -target=x_y.new
+            warning: Give the elements fixed keys, or apply once with -target=x_y.new; warning:
+                Remove this comment.""")
+        self.files({"a.tf": comment + new})
+        self.says(self.fixes(late), """
+            warning: Remove this comment.; warning: Give the elements fixed keys, or apply once with
+                -target=x_y.new""")

@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import json
 import os
+from unittest import mock
 
 from stacks import block, drawing
 from support import run
@@ -74,6 +75,21 @@ class Functions(InUnit):
             "${file("../a.txt")}${file("../a.txt")}"  ->  "AA"
             """, self.value)
 
+    def test_only_what_one_file_settles_is_read_from_it(self):
+        self.files({"a.hcl": block("locals", "n = 1") + block("include", 'path = "root.hcl"')
+                    + block("terraform") + "inputs = {\n  n = 2\n}\n",
+                    "b.hcl": block("terraform", "n = 3") + 'inputs = {\n  (lower("N")) = 4\n}\n'})
+
+        def value(row):
+            name, section = row.split()
+            found = self.value(f'read_terragrunt_config("../../{name}.hcl").{section}.n')
+            return found if found.startswith('"') else "not known"
+        self.agree("""
+            a locals  ->  "1"
+            a inputs  ->  not known
+            b inputs  ->  "4"
+            b terraform  ->  not known""", value)
+
     def test_an_include_is_exposed_with_its_label_or_without(self):
         self.files({"root.hcl": block("locals", 'team = "web"')})
         bare = block("include", 'path = "../../root.hcl"')
@@ -84,6 +100,8 @@ class Functions(InUnit):
         self.agree("""
             run_cmd("echo", "a")  ->  run_cmd() at main.tf:1, which minigraph cannot compute
             dependency.db.outputs.host  ->  dependency.db.outputs.host, which only Terragrunt knows
+            local.none  ->  local.none, which only Terragrunt knows
+            include.none.locals  ->  include.none.locals, which only Terragrunt knows
             get_env("MINIGRAPH_UNSET")  ->  $MINIGRAPH_UNSET, which is not set
             get_env("MINIGRAPH_UNSET", "default")  ->  "default"
             """, self.value)
@@ -145,6 +163,9 @@ class Inputs(InUnit):
             required_var_files = ["none.tfvars"]
                 ->  var.v, which Terragrunt may set in a way that minigraph cannot follow
             optional_var_files = [run_cmd("a")]
+                ->  var.v, which Terragrunt may set in a way that minigraph cannot follow
+            arguments = ["-lock=false"]  ->  "unset"
+            optional_var_files = ["../v/a.tfvars", run_cmd("a")]
                 ->  var.v, which Terragrunt may set in a way that minigraph cannot follow
             arguments = ["-lock=false", "-var=v=1"]
                 ->  var.v, which Terragrunt may set in a way that minigraph cannot follow
@@ -301,3 +322,17 @@ class StackFiles(Specs):
             Add the missing "}".
             These stacks have a dependency that cannot be determined from the files:
                 live: a file has errors (live/terragrunt.stack.hcl:1)""")
+
+    def test_a_unit_is_made_in_a_hidden_directory_unless_it_says_otherwise(self):
+        self.order(unit("db", "no_dot_terragrunt_stack = true") + unit("net"))
+        self.files({"app/terragrunt.hcl": block(
+            "dependencies", 'paths = ["../live/db", "../live/.terragrunt-stack/net"]')})
+        self.assertEqual("app>live/db live/net", drawing(self.done("graph")))
+
+    def test_one_file_makes_only_so_many_units(self):
+        with mock.patch("main.MAX_MADE_UNITS", 2):
+            self.assertIn("live/a, live/b", self.order(unit("a") + unit("b")))
+            self.says(self.order(unit("a") + unit("b") + unit("c")), """
+            Error: Too many units
+
+            live/terragrunt.stack.hcl generates more than the limit of 2 units.""")

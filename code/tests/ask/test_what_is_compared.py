@@ -216,3 +216,122 @@ class Revisions(Committed, Specs):
         found = json.loads(self.done("diff", "-json"))
         self.says(f"{found['touched'][0]['reason']}: {found['changes'][0]['cause']}", """
             its own file, through a link: cidr_block "a" -> "b" (vpc.tf:2)""")
+
+
+class SeveralTouches(Specs):
+
+    def test_the_surest_is_named_and_documents_count_only_by_name(self):
+        def touch(row):
+            code, *names = row.split(" | ")
+            found = self.answer({
+                "z/main.tf": block("x_y.a"), **dict.fromkeys(names, "# «1¦2»"),
+                "app/main.tf": block('variable "x"') + block("x_y.a", f"v = {code}")})["touched"]
+            return "; ".join(f"{each['stack']}: {each['file']}" for each in found) or "nothing"
+        self.agree("""
+            1 | app/a.sh | app/b.tf  ->  app: app/b.tf
+            file("../z.txt") | app/a.sh | z.txt  ->  app: z.txt
+            file("../${var.x}.txt") | a.txt | app/b.tf  ->  app: app/b.tf
+            1 | a.tfvars | app/b.tf  ->  app: app/b.tf; z: a.tfvars
+            1 | z/a.tfvars  ->  z: z/a.tfvars
+            file(var.x) | doc/a.md  ->  nothing
+            file(var.x) | doc/a.txt  ->  app: doc/a.txt
+            file("../doc/${var.x}") | doc/a.md  ->  app: doc/a.md
+            "${path.module}/../doc/a.txt" | doc/a.txt  ->  app: doc/a.txt
+            upper("../doc/a.txt") | doc/a.txt  ->  nothing
+            "see../doc/a.txt" | doc/a.txt  ->  nothing""", touch)
+
+    def test_a_path_may_come_from_a_file_of_variables_or_a_hook(self):
+        def touched(texts):
+            found = self.answer({"z/main.tf": block("x_y.a"), "a.sh": "«1¦2»", **texts})["touched"]
+            return [each["stack"] for each in found]
+        self.assertEqual(["app"], touched({
+            "app/main.tf": block('variable "v"') + block("x_y.a"),
+            "app/a.tfvars": 'v = "../a.sh"'}))
+        self.assertEqual(["app"], touched({"app/terragrunt.hcl": block("terraform", block(
+            'before_hook "h"', 'execute = ["${get_terragrunt_dir()}/../a.sh"]'))}))
+
+
+class CausesInAnAnswer(Specs):
+
+    def causes(self, texts):
+        return "; ".join(each["cause"] for each in self.answer(texts)["changes"])
+
+    def test_a_stack_that_is_gone(self):
+        self.says(self.causes({"a/main.tf": f"«{VPC}¦»", "b/main.tf": VPC}), """
+            its stack or file of variables is removed""")
+
+    def test_a_value_from_another_object(self):
+        objects = (block("aws_vpc.a", 'cidr_block = "«a¦b»"') + block("aws_vpc.b")
+                   + block("aws_vpc.c"))
+        self.agree("""
+            aws_vpc.a.id  ->  v comes from aws_vpc.a.id
+            "-${aws_vpc.a.id}"  ->  v comes from aws_vpc.a.id
+            aws_vpc.«b¦c».id  ->  v comes from aws_vpc.c.id
+            [aws_vpc.«b¦c».id]  ->  v gets another value (main.tf:9)""", lambda code: self.causes(
+            objects + block("aws_vpc.z", f"v = {code}")).partition("; ")[2])
+
+    def test_the_keys_inside_a_secret_are_left_out(self):
+        self.says(self.causes(block("aws_vpc.a", "v = sensitive({ key = «1¦2» })")), """
+            v gets another sensitive value (main.tf:2)""")
+
+    def test_of_several_edits_the_one_behind_the_weightiest_argument_is_placed(self):
+        self.says(self.causes(block("locals", "a = «1¦2»", "b = «1¦2»", "c = «1¦2»") + block(
+            "aws_vpc.a", "v = local.a", "w = [local.b == 0, local.c]", "cidr_block = local.c")), """
+            cidr_block 1 -> 2 (main.tf:4)""")
+
+
+class AModuleOnItsOwn(Specs):
+
+    def test_blocks_that_are_off_by_default_count_unless_it_is_a_stack(self):
+        text = block('variable "on"', "default = false") + block(
+            "aws_vpc.«a¦b»", "count = var.on ? 1 : 0") + block("x_y.a")
+        more = {"nothing": {}, "backend": {"b.tf": backend("a")},
+                "provider": {"b.tf": block('provider "aws"')}, "state": {"terraform.tfstate": "{}"},
+                "values": {"terraform.tfvars": "on = false"}}
+        self.agree("""
+            nothing  ->  renamed
+            backend  ->  none
+            provider  ->  none
+            state  ->  none
+            values  ->  none""", lambda name: self.rules({"main.tf": text, **more[name]}) or "none")
+
+
+class Units(Specs):
+
+    def test_what_cannot_be_read_or_computed_is_left_out_and_nothing_is_forecast_from_it(self):
+        def answer(lines):
+            found = self.answer({"m/main.tf": VPC, "m/b.tf": "«¦# new»",
+                                 "app/terragrunt.hcl": lines.replace("; ", "\n") + "\n"})
+            return "; ".join([*(each["action"] for each in found["changes"]),
+                              *(each["reason"] for each in found["not_compared"]
+                                if each["stack"] == "app")]) or "nothing"
+        self.agree("""
+            terraform { source = "../m" }; inputs = { cidr = "«a¦b»" }  ->  replace
+            terraform { source = "«../m¦git::x»" }  ->  Its module is not here.
+            terraform { source = "../m" }; inputs = «{¦{}»
+                ->  The old revision has a file that cannot be read.
+            terraform { source = "../m" }; inputs = run_cmd("«a¦b»")
+                ->  Some of its inputs or generated files are not known.
+            terraform { source = "../m" }; inputs = run_cmd("a")  ->  nothing""", answer)
+
+
+class MovedDirectories(Specs):
+
+    def test_the_one_that_is_most_alike_is_taken_for_the_old_one(self):
+        def stack(key, *names):
+            return backend(key) + "".join(block(f"aws_vpc.{name}", f"{name}=0") for name in names)
+        self.says(self.forecast({
+            "a/main.tf": f"«{stack('a', 'a')}¦»", "b/main.tf": f"«{stack('b', 'b')}¦»",
+            "new/main.tf": f"«¦{stack('b', 'b')}»"}), "delete a")
+
+
+class FilesThatAreReadInTheDark(Specs):
+
+    def test_they_are_named_if_a_function_or_a_data_source_may_read_them(self):
+        self.agree("""
+            x_y.a; v = file(var.x)  ->  : It may read a.txt in a way that minigraph cannot follow.
+            data.local_file.a; filename = "a.txt"
+                ->  : It may read a.txt in a way that minigraph cannot follow.
+            x_y.a; v = upper(var.x)  ->  nothing""", lambda row: self.left_out({
+            "main.tf": block('variable "x"') + block("x_y.b") + block(*row.split("; ")),
+            "a.txt": "«1¦2»"}) or "nothing")

@@ -9,7 +9,7 @@ import shutil
 from typing import Any
 from unittest import mock
 
-from support import FIXTURES, InStack, failing, write
+from support import FIXTURES, InStack, failing, write, unwrapped
 
 import main
 
@@ -589,8 +589,8 @@ class SavedPlans(InStack):
             with self.subTest(name=name):
                 write(self.directory, "q", content)
                 self.assertIn('Pass a file written by "minigraph plan -out=FILE".', self.refused("apply", "q"))
-        self.assertIn("nofile: no such file or directory.\n", self.refused("apply", "nofile"))
-        self.assertIn(".: is a directory", self.refused("apply", "."))
+        self.assertIn("nofile: no such file or directory.", unwrapped(self.refused("apply", "nofile")))
+        self.assertIn(".: is a directory", unwrapped(self.refused("apply", ".")))
 
     def test_a_saved_plan_without_changes_applies(self) -> None:
         self.done("apply")

@@ -439,3 +439,73 @@ class LargeResults(Values):
             indent(30000000, "a")  ->  too large
             setproduct(range(999), range(999))  ->  too large
             length(format("%100000s", "a"))  ->  100000""")
+
+
+class Yaml(Values):
+
+    def test_the_margin_of_a_block_of_text(self):
+        self.check(r"""
+            yamldecode("a:\n  b: |\n  c: 1")  ->  {"a":{"b":null,"c":1}}
+            yamldecode("a:\n  b: |\n   x\n")  ->  {"a":{"b":"x\n"}}
+            yamldecode("a:\n  b: |1\n    x\n")  ->  {"a":{"b":" x\n"}}
+            yamldecode("|\n x\n")  ->  "x\n"
+            yamldecode("|1\n  x\n")  ->  " x\n"
+            yamldecode("a: |\nb: 1")  ->  {"a":null,"b":1}""")
+
+    def test_what_may_follow_a_marker_an_anchor_or_a_key(self):
+        self.check(r"""
+            yamldecode("--- 1")  ->  1
+            yamldecode("--- a: 1")  ->  error
+            yamldecode("a: &x b: 1")  ->  open
+            yamldecode("-\n- 1")  ->  [null,1]
+            yamldecode("a:\n  b:\n- 1")  ->  error
+            yamldecode("1\n---\n")  ->  error
+            yamldecode("[1]\n2")  ->  error
+            yamldecode("- 2024-01-02T03:04:05Z")  ->  ["2024-01-02T03:04:05Z"]
+            yamldecode("- 2024-01-02T03:04:05")  ->  open
+            yamldecode("? a")  ->  open""")
+
+
+class Corners(Values):
+
+    def test_of_numbers(self):
+        self.check(r"""
+            format("%.1f", 0.2500000015)  ->  "0.3"
+            format("%.1f", 0.2499999985)  ->  "0.2"
+            format("%.1f", 0.2500000005)  ->  open
+            [range(2, 2), abs(0.5), basename("//")]  ->  [[],0.5,"/"]
+            100000000 * 1000000000  ->  100000000000000000
+            1073741824 * 1073741824  ->  open
+            chunklist([1], 0)  ->  [[1]]
+            base64decode("YQ=!")  ->  open""")
+
+    def test_of_collections_with_several_types(self):
+        self.check(r"""
+            merge(tomap({ a = 1 }), tomap({ b = 2 }), {}) == { a = 1, b = 2 }  ->  true
+            merge(tomap({ a = 1 })) == tomap({ a = 1 })  ->  true
+            concat(tolist([1]), ["a"])  ->  [1,"a"]
+            coalescelist([1], toset([2]))  ->  open
+            coalescelist([1], local.u)  ->  open
+            coalescelist(null, [1])  ->  open
+            contains([1, var.x], 1)  ->  true""")
+
+    def test_of_unknown_arguments(self):
+        self.check(r"""
+            format("%s", "a-${local.u}") == "b"  ->  late
+            format("%q", local.u)  ->  late
+            formatlist("%s%s", [1], var.x)  ->  open
+            flatten([var.x.a])  ->  open
+            flatten([terraform_data.u.output])  ->  open
+            flatten([jsondecode(local.u)])  ->  late
+            lookup(jsondecode(local.u), "a", 1)  ->  late
+            reverse(split(",", local.u))  ->  open
+            keys(jsondecode(local.u))  ->  open
+            index(split(",", local.u), local.u)  ->  late
+            jsonencode(local.u) == "a"  ->  open
+            upper(local.u) == "a"  ->  late
+            element(split(",", local.u), 0) == "a"  ->  open
+            length(local.u) + 1 == 1  ->  open
+            [1, 2][length(local.u)] == 3  ->  open
+            slice(split(",", local.u), 0, 1)[0] == "a"  ->  open
+            terraform_data.u.output  ->  late
+            pathexpand("~/a") == "/b"  ->  open""")

@@ -152,3 +152,60 @@ class WhatKeepsABlockFromBeingPlanned(Specs):
 
             (?) marks 1 block whose instances are not known. It needs x_y.new.id, which
             is unknown until apply.""")
+
+
+class ThroughInstances(Specs):
+
+    def reasons(self, code):
+        self.root(block("locals", "zero = 0", "one = 1", "rows = {", "  a = { n = local.one }",
+                        "  b = { n = local.zero }", "}")
+                  + block("x_y.each", "for_each = local.rows", "size = each.value.n")
+                  + block("x_y.row", "count = 2",
+                          "v = { n = count.index == 0 ? local.one : local.zero }")
+                  + block('module "m"', 'source = "./m"', "v = local.rows")
+                  + block("x_y.a", f"count = {code}"),
+                  m=block('variable "v"') + block('output "first"', "value = 1")
+                  + block('output "rows"', "value = var.v"))
+        _, *lines = self.done("why", "x_y.a").partition("\n\n")[0].splitlines()
+        return ", ".join(map(str.strip, lines))
+
+    def test_only_the_instance_and_the_part_that_are_named_count(self):
+        self.agree("""
+            x_y.each["b"].size  ->  local.zero is 0 (main.tf:2)
+            x_y.each[lower("B")].size  ->  local.zero is 0 (main.tf:2)
+            x_y.row[1].v.n  ->  local.zero is 0 (main.tf:2)
+            (x_y.row[*].v)[1].n  ->  local.zero is 0 (main.tf:2)
+            module.m.rows.b.n  ->  local.zero is 0 (main.tf:2)
+            lookup(module.m.rows, "b").n  ->  local.zero is 0 (main.tf:2)
+            [for each in [local.rows.b] : each.n][0]  ->  local.zero is 0 (main.tf:2)
+            """, self.reasons)
+
+    def test_a_line_inside_a_long_expression_is_found(self):
+        self.root(block("locals", "sizes = merge(", "  { a = 1 },", "  {", "    b = x_y.new.id",
+                        "  },", ")")
+                  + block("x_y.new") + block("x_y.a", "count = length(local.sizes.b)"))
+        self.says(self.done("why", "x_y.a").partition("\n\n")[0], """
+            x_y.a cannot be planned until x_y.new exists:
+              x_y.a.count uses local.sizes.b (main.tf:12)
+              local.sizes uses x_y.new.id (main.tf:5)
+              It needs x_y.new.id, which is unknown until apply.""")
+
+    def test_the_advice_stands_where_the_unknown_value_is_passed_in(self):
+        self.root(block("x_y.new") + block('module "a"', 'source = "./a"', "", "v = x_y.new.id"),
+                  a=block('variable "v"') + block('module "b"', 'source = "../b"', "v = var.v"),
+                  b=block('variable "v"') + block("x_y.a", "for_each = toset([var.v])"))
+        self.says(self.told("review"), """
+            main.tf
+
+              line 6, warning:
+                module.a.module.b.x_y.a cannot be planned until x_y.new exists
+                Its for_each (b/main.tf:4) takes its keys from var.v, which holds x_y.new.id
+                -> Give the elements fixed keys, or apply once with -target=x_y.new
+
+            1 finding in 2 resources.""")
+
+    def test_a_chain_of_any_length_keeps_its_origin(self):
+        chain = [f"l{at + 1} = upper(local.l{at})" for at in range(70)]
+        self.root(block("x_y.new") + block("locals", "l0 = x_y.new.id", *chain)
+                  + block("x_y.a", "for_each = toset([local.l70])"))
+        self.assertEqual("x_y.new.id, which is unknown until apply", self.keys())

@@ -1,0 +1,93 @@
+"""Each limit on values holds exactly. The limits are lowered here, so that the specs are quick."""
+from __future__ import annotations
+
+from unittest import mock
+
+from stacks import block
+from tables import Values
+
+
+class TheSizeOfAValue(Values):
+
+    def test_a_function_is_stopped_before_it_makes_too_much(self):
+        with mock.patch("main.MAX_VALUE_SIZE", 1000):
+            self.check(r"""
+            length(format("%1000s", "a"))  ->  1000
+            length(format("%1001s", "a"))  ->  too large
+            length(format("a%500s", "b"))  ->  501
+            length(format("a%501s", "b"))  ->  too large
+            length(format("%600.600f", 0))  ->  too large
+            length(indent(1000, "a"))  ->  1
+            length(indent(501, "a\nb"))  ->  too large
+            length(indent(500, "a\n"))  ->  502
+            length(range(25))  ->  25
+            length(range(26))  ->  too large
+            length(slice(var.x, 20, 45))  ->  25
+            length(slice(var.x, 20, 46))  ->  too large
+            length(replace("aa", "/a/", format("%500s", "")))  ->  1000
+            length(replace("aa", "/a/", format("%501s", "")))  ->  too large
+            length(replace(format("%600s", "a"), "/a/", "$0$0"))  ->  too large
+            length(formatlist("%600s", [1, 2]))  ->  too large""")
+
+
+class Patterns(Values):
+
+    def test_one_is_tried_only_if_it_cannot_take_long_on_its_text(self):
+        self.check(r"""
+            length(regexall("(a+)+$", "aaaaaaaaaaaaa"))  ->  1
+            length(regexall("(a+)+$", "aaaaaaaaaaaaaa"))  ->  open
+            length(regexall("(a|b)+", "aaaaaaaaaaaaa"))  ->  1
+            length(regexall("(a|b)+", "aaaaaaaaaaaaaa"))  ->  open
+            length(regexall("a*b*c*", format("%259s", "")))  ->  260
+            length(regexall("a*b*c*", format("%260s", "")))  ->  261
+            length(regexall("a*b*c*", format("%261s", "")))  ->  open
+            length(regexall("(a)*b*c*", format("%259s", "")))  ->  260
+            length(regexall("(a|b)a*b*c*", format("%259s", "")))  ->  open
+            length(regexall("a*b*c*d?", format("%259s", "")))  ->  open
+            fileset(".", "*a*a*a*a*a*")  ->  []
+            fileset(".", "*a*a*a*a*a*a*")  ->  open
+            parseint(format("%064d", 1), 2)  ->  1
+            parseint(format("%065d", 1), 2)  ->  open""")
+
+
+class Instances(Values):
+
+    def setUp(self):
+        super().setUp()
+        self.files({"m/main.tf": block("x_y.a")})
+
+    def test_a_block_may_have_as_many_as_the_limit(self):
+        def keys(count):
+            self.root(block("x_y.a", f"count = {count}"))
+            return self.keys()
+        with mock.patch("main.MAX_INSTANCES", 3):
+            self.agree("""
+            3  ->  0 1 2
+            4  ->  x_y.a's count, which is too large. The limit is 3 instances""", keys)
+
+    def test_the_modules_count_together_with_the_root(self):
+        def order(count):
+            self.root(block('module "m"', 'source = "./m"', f"count = {count}"))
+            return " ".join(self.told("order").split())
+        with mock.patch("main.MAX_INSTANCES", 3):
+            self.agree("""
+            2  ->  wave 1: module.m.x_y.a (x2) critical path (1 step): module.m.x_y.a (x2)
+            3
+                ->  Error: Too many modules The limit is 3 instances of modules. Make a count or
+                for_each smaller.""", order)
+
+
+class Steps(Values):
+
+    def test_each_round_of_a_loop_and_each_conversion_is_paid_for(self):
+        self.scope = ""
+        with mock.patch("main.MAX_STEPS", 1000):
+            self.check("length([for a in range(400) : a])  ->  400")
+            self.check("length([for a in range(500) : a])  ->  too large")
+
+    def test_modules_that_cost_too_much_are_not_listed_one_by_one(self):
+        self.root(block('module "m"', 'source = "./m"', "count = 100"), m=block("x_y.a"))
+        with mock.patch("main.MAX_STEPS", 1000):
+            self.says(self.told("order").partition("\n\n")[2], """
+            (?) marks 1 block whose instances are not known. It needs module.m, which is
+            too large. The limit is 1,000 steps.""")
