@@ -296,3 +296,41 @@ class WhatCannotBeComputed(Specs):
             "${var.x}${local.edited > 0}"  ->  nothing
             try(x_y.o.name, local.edited)  ->  nothing
             can(var.x.a) ? "a" : "b${local.edited * 0}"  ->  nothing""", self.action)
+
+
+class BetweenRevisions(Specs):
+
+    def place(self, row):
+        lines, *others = row.split(" | ")
+        found = self.answer(block('variable "x"') + block("aws_vpc.a", *lines.split("; "))
+                            + "".join(block(*each.split("; ")) for each in others))["changes"]
+        return "; ".join(each["cause"] for each in found).replace("main.tf:", "line ")
+
+    def test_the_innermost_place_that_differs_is_named(self):
+        self.agree(r"""
+            v = var.m.b | variable "m"; default = {; a = 1; b = «1¦2»; }  ->  v 1 -> 2 (line 9)
+            v = local.l | locals; l = [; 1,; local.n,; ]; n = «1¦2»  ->  v [1,1] -> [1,2] (line 11)
+            v = local.l | locals; l = [; 1,; «¦2,»; ]  ->  v [1] -> [1,2] (line 7)
+            v = local.m | locals; m = {; «a¦b» = 1; }  ->  v.b null -> 1 (line 7)
+            v = local.m.a | locals; m = merge({; a = «1¦2»; })  ->  v 1 -> 2 (line 8)
+            v = local.m[var.x] | locals; m = {; a = local.n; }; n = «1¦2»
+                ->  v gets another value (line 10)
+            b {; v = local.n; }; b {; v = 1; } | locals; n = «2¦3»  ->  b[0].v 2 -> 3 (line 12)
+            dynamic "b" {; for_each = [1]; content {; v = local.n; }; } | locals; n = «2¦3»
+                ->  b[0].v 2 -> 3 (line 12)
+            v = local.j | locals; j = <<-T; {; "a": "«one¦two»"; }; T
+                ->  v "{\n\"a\": \"one\"\n}\n" -> "{\n\"a\": \"two\"\n}\n" (line 9)
+            v = "${var.x}${local.n}" | locals; n = «2¦3»  ->  v "${...}2" -> "${...}3" (line 7)
+            v = «var.x.a¦var.x.b»  ->  v gets another value (line 4)
+            v = local.«a¦b» | locals; «a¦b» = «1¦2»  ->  v 1 -> 2 (line 4)""", self.place)
+
+    def test_a_template_file_that_stays_is_not_blamed(self):
+        self.says(self.answer({"main.tf": block("locals", "n = «1¦2»") + block(
+            "aws_vpc.a", 'count = templatefile("t", { n = local.n })'), "t": "${3 - n}"}
+        )["changes"][0]["cause"], "local.n: 1 is now 2 (main.tf:2)")
+
+    def test_long_values_are_cut_only_beyond_sixty_characters(self):
+        self.agree("""
+            57  ->  v "b" -> "Aaab" (line 4)
+            58  ->  v "b" -> "Aaaab... (line 4)
+            """, lambda size: self.place(f'v = "«¦{"a" * int(size)}»b"').replace("a" * 55, "A"))

@@ -398,3 +398,36 @@ class Text(Shown):
             self.assertEqual("Error: p holds several plans", self.told_of("~ v = 0 -> 1", end))
         self.says(self.told_of("~ v = 0 -> 1", f"the following actions\n{total}\n{total}"), """
             x_y.a.v: 0 is now 1 (main.tf:2)""")
+
+    def test_only_the_end_of_a_line_says_that_it_forces_a_replacement(self):
+        self.says(self.told_of('~ v = "a\tb" -> "# forces replacement, or so it says here"'), r"""
+            x_y.a.v: "a\tb" is now "# forces replacement, or so it says here" (main.tf:2)""")
+
+
+class ProvidersInJson(Shown):
+
+    def test_a_resource_waits_for_what_the_provider_of_its_module_needs(self):
+        inner = [resource("b", provider_config_key="module.m:x")]
+        self.plan([planned("module.m.x_y.b", "create"), planned("module.m.z_z.a", "create"),
+                   planned("x_y.c", "create")], resource("c", provider_config_key="x"),
+                  module={"module_calls": {"m": {"module": {
+                      "resources": [*inner, resource("a", type="z_z")]}}}})
+        plan = json.loads(self.text("p"))
+        plan["configuration"]["provider_config"] = {"module.m:x": {
+            "name": "x", "module_address": "module.m",
+            "expressions": {"v": {"references": ["z_z.a.id", "z_z.a", "provider::x::f"]}}}}
+        write(self.directory, "p", plan)
+        self.says(self.steps(), "module.m.z_z.a, c | module.m.b")
+
+    def test_only_a_deletion_brings_the_note_on_create_before_destroy(self):
+        def notes(action):
+            self.root(block("x_y.a"))
+            self.plan([planned("x_y.a", action, {"id": 1})], resource("a"))
+            return "noted" if "create_before_destroy" in self.told("order", "-plan=p") else "none"
+        self.agree("""
+            delete  ->  noted
+            update  ->  none""", notes)
+
+    def test_a_data_source_is_a_step_only_if_it_is_read(self):
+        self.plan([planned("data.x_y.a", "read"), planned("data.x_y.b", "delete")])
+        self.says(self.steps(), "data.a")

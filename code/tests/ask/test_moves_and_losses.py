@@ -335,3 +335,73 @@ class TheToolInTheLockFile(Specs):
             «for_each = var.x¦count = 1»  ->  delete? a[*], create? a[0]
             for_each = «var.x¦{}»  ->  delete? a[*]
             for_each = «var.x¦{ a = 1 }»  ->  create? a["a"], delete? a[*]""", changes)
+
+
+class InsideModules(Specs):
+
+    def answered(self, root, module, **others):
+        found = self.answer({"main.tf": root, "m/main.tf": module, **others})
+        return "; ".join(f"{each['file'].partition('new/')[2]}:{each['line']} {each['rule']} "
+                         + " ".join(each["fix"].split()[:9]) for each in found["findings"])
+
+    def test_a_move_or_a_removed_block_applies_in_each_instance_of_its_module(self):
+        moved = block("moved", "from = aws_vpc.a", "to = aws_vpc.b")
+        removed = block("removed", "from = aws_vpc.a", block("lifecycle", "destroy = false"))
+        for new in (declared("b[2]") + moved, removed):
+            self.assertEqual("", self.forecast({"main.tf": declared('m["k"]'),
+                                                "m/main.tf": f"«{declared('a[2]')}¦{new}»"}))
+
+    def test_a_key_in_the_middle_of_an_address_has_to_fit(self):
+        moved = block("moved", "from = module.m[0].aws_vpc.a", "to = aws_vpc.a")
+        self.says(self.forecast({"main.tf": f"«{declared('m[2]')}¦{declared('a[2]')}{moved}»",
+                                 "m/main.tf": declared("a[2]")}), """
+            delete module.m[1].a[0], delete module.m[1].a[1]""")
+
+    def test_the_advice_is_placed_at_the_block_that_gets_the_object(self):
+        self.says(self.answered("\n" + declared("m"), "\n\n" + block("aws_vpc.«a¦b»")), """
+            m/main.tf:3 renamed moved { from = aws_vpc.a to = aws_vpc.b }""")
+        self.says(self.answered(f"«{declared('a')}¦»\n" + declared("m"),
+                                block("x_y.z") + f"«¦{declared('a')}»"), """
+            main.tf:2 renamed moved { from = aws_vpc.a to = module.m.aws_vpc.a }""")
+
+    def test_a_module_is_moved_as_a_whole_only_if_all_of_it_goes_there(self):
+        self.says(self.answered(declared("m") + f"«¦{declared('m2')}»".replace("./m", "./n"),
+                                block("x_y.z") + f"«{declared('a')}¦»",
+                                **{"n/main.tf": f"«¦{declared('a')}»"}), """
+            main.tf:4 renamed moved { from = module.m.aws_vpc.a to = module.m2.aws_vpc.a }""")
+        self.says(self.answered(f"«{declared('m')}¦{declared('m2')}»", block("aws_vpc.«a¦b»")), """
+            main.tf:1 renamed moved { from = module.m.aws_vpc.a to = module.m2.aws_vpc.b }""")
+
+
+class Pairing(Specs):
+
+    def pairs(self, text):
+        return "; ".join(f"{each['rule']} {each['address']} {each['needs']}".replace("x_y.", "")
+                         for each in self.answer(text)["findings"]) or "none"
+
+    def test_words_that_two_addresses_share_break_a_tie(self):
+        def side(size, *names):
+            return "".join(block(f"x_y.{name}", "a = 1", "b = 1", f"c = {size}") for name in names)
+        self.says(self.pairs(f"«{side(1, 'old_web')}¦{side(2, 'new_db', 'new_web', 'zz')}»"), """
+            renamed old_web new_web""")
+
+    def test_another_key_of_one_block_is_a_rename_only_if_all_is_the_same(self):
+        self.agree("""
+            size = 1  ->  renamed a["a"] a["b"]
+            size = each.key  ->  none""", lambda line: self.pairs(
+            block("x_y.a", 'for_each = toset(["«a¦b»"])', "p = 1", "q = 1", line)))
+
+    def test_a_name_may_be_in_an_argument_that_is_called_after_the_type(self):
+        self.agree("""
+            y_name  ->  none
+            z_name  ->  renamed a b""", lambda name: self.pairs(
+            block("x_y.«a¦b»", f'{name} = "«a¦b»"', "p = 1", "q = 1")))
+
+    def test_a_shift_counts_in_a_type_that_is_not_known(self):
+        self.says(self.pairs(block("locals", 'l = [«"a", "b", "c"¦"c", "a", "b"»]')
+                             + block("x_y.a", "count = 3", "v = local.l[count.index]")), """
+            index-shift a[2] a[0]""")
+
+    def test_only_what_may_not_exist_is_said_to(self):
+        found = self.findings(block('variable "x"') + block("aws_vpc.«a¦b»", "count = var.x"))
+        self.assertIn("That holds only where it exists", found)

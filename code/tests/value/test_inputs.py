@@ -163,3 +163,33 @@ class Repetition(Specs):
                   m=block('variable "b"', "type = object({ name = string })")
                   + block('output "b"', "value = var.b"))
         self.says(self.keys(), "name")
+
+
+class Conversion(Given):
+
+    def test_the_environment_is_read_like_an_option(self):
+        self.declare("type = list(number)")
+        os.environ["TF_VAR_v"] = "[1]"
+        self.assertEqual("[1]", self.keys())
+
+    def test_null_is_kept_unless_the_variable_is_not_nullable(self):
+        def value(row):
+            code, *lines = row.split("; ")
+            self.root(block('module "m"', 'source = "./m"', f"v = {code}") + block('variable "x"')
+                      + block("x_y.a", "for_each = toset([jsonencode(module.m.o)])"),
+                      m=block('variable "v"', "default = 1", *lines)
+                      + block('output "o"', "value = var.v == null"))
+            return self.keys().partition(",")[0]
+        self.agree("""
+            null  ->  true
+            null; nullable = false  ->  false
+            upper(var.x); nullable = false  ->  false
+            var.x  ->  var.x""", value)
+
+    def test_files_above_count_only_if_no_stack_is_there(self):
+        self.declare("default = 1")
+        self.files({".git/HEAD": "", "a.tfvars": "v = 2\n", "app/main.tf": self.text("main.tf")})
+        self.assertEqual("1", self.keys(place="app"))
+        os.remove(self.path("main.tf"))
+        self.says(self.keys(place="app"), """
+            var.v, which depends on the file that you choose, as with -var-file=../a.tfvars""")

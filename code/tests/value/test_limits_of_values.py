@@ -1,6 +1,7 @@
 """Each limit on values holds exactly. The limits are lowered here, so that the specs are quick."""
 from __future__ import annotations
 
+import os
 from unittest import mock
 
 from stacks import block
@@ -91,3 +92,20 @@ class Steps(Values):
             self.says(self.told("order").partition("\n\n")[2], """
             (?) marks 1 block whose instances are not known. It needs module.m, which is
             too large. The limit is 1,000 steps.""")
+
+
+class Modules(Values):
+
+    def test_each_call_counts_with_its_blocks(self):
+        self.root(block('module "a"', 'source = "./a"') + block('module "b"', 'source = "./b"'),
+                  a=block("x_y.a") + block('module "b"', 'source = "../b"'), b=block("x_y.a"))
+        for limit, status in ((7, 0), (6, 1)):
+            with mock.patch("main.MAX_MODULE_BLOCKS", limit):
+                self.assertEqual(status, self.run_main("order").status)
+
+    def test_an_empty_directory_may_be_a_submodule_of_git(self):
+        self.root(block('module "a"', 'source = "./lib/m"'))
+        os.mkdir(self.path("lib"))
+        self.assertIn("The directory lib is empty.", self.refused("validate"))
+        self.files({"lib/other": ""})
+        self.assertIn("There is no directory lib/m.", self.refused("validate"))

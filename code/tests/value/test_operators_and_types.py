@@ -323,3 +323,65 @@ class Modules(Values):
             module.one.id  ->  late
             module.one.key  ->  secret
             try(module.each["a"][lower("none")], 1)  ->  1""")
+
+
+class TypesOfResults(Values):
+
+    def test_the_form_of_a_common_type(self):
+        self.check(r"""
+            (true ? tolist([1]) : [2, 3]) == tolist([1])  ->  true
+            true ? toset([1]) : toset(["a"])  ->  ["1"]
+            (true ? tomap({ a = 1 }) : { a = 2 }) == tomap({ a = 1 })  ->  true
+            (true ? { a = 1 } : { a = 2 }) == { a = 1 }  ->  true
+            (true ? { a = 1 } : { b = 2 }) == tomap({ a = 1 })  ->  true
+            true ? { a = 1, b = true } : { a = "x", b = false }  ->  {"a":"1","b":true}
+            true ? [1, 1 / 3 > 0] : [1.5, "a"]  ->  [1,"true"]
+            tolist([1, 1.5, floor(1 / 3)])  ->  [1,1.5,0]
+            length(tolist([1, 1.5, 1 / 3]))  ->  3
+            tolist(["a", true, 1, 1.5])  ->  ["a","true","1","1.5"]
+            tolist([]) == tolist([])  ->  true
+            regexall("(a)", "a") == tolist([["a"]])  ->  true
+            merge(tomap({ a = 1 }), null) == { a = 1 }  ->  true
+            tolist(true ? null : var.empty)  ->  null
+            tolist(true ? null : [1])  ->  null""")
+
+    def test_an_unknown_value_keeps_its_type(self):
+        self.check(r"""
+            true ? 1 : split(",", local.u)[0]  ->  "1"
+            true ? 1 : (local.u == "a" ? "b" : "c")  ->  "1"
+            true ? 1 : (local.u == "a" ? ["b"] : ["c"])[0]  ->  "1"
+            true ? 1 : upper("ß")  ->  open
+            true ? 1 : can(local.u) ? 2 : 3  ->  1
+            length(local.u == "a" ? { a = 1 } : { a = 2 })  ->  1
+            length(local.u == "a" ? [1] : [1, 2])  ->  late
+            (local.u == "a" ? [1] : [])[0]  ->  late
+            (local.u == "a" ? "b" : "c") == "d"  ->  late
+            (local.u == "a" ? 1 : 2) == 3  ->  open
+            (local.u == "a" ? local.u : "c") == "d"  ->  open
+            local.u == "a" ? [1] : [2]  ->  open
+            local.u == "a" ? null : null  ->  null
+            local.u == terraform_data.n[0].id  ->  late
+            length(local.u) == "a"  ->  open
+            length(local.u) * 2  ->  late
+            length(local.u) - 0  ->  late
+            split(",", local.u)[*]  ->  late
+            local.u[*]  ->  open
+            jsondecode(local.u)[*].a  ->  late
+            index([1], length(local.u))  ->  late
+            setunion(split(",", local.u), ["a"])  ->  open
+            max(length(local.u), 1) == 0  ->  late""")
+
+    def test_a_secret_stays_one_inside_an_unknown_value(self):
+        self.check(r"""
+            length(var.x ? [sensitive(1)] : [2])  ->  secret
+            length({ for x in [1, 2] : x == 1 ? local.u : var.x => x })  ->  late""")
+
+    def test_try_knows_where_a_doubt_comes_from(self):
+        self.check(r"""
+            try(true ? 1 : var.x, 2)  ->  1
+            try(true ? [1] : flatten(var.x), 2)  ->  [1]
+            try(length([[local.u]]), 2)  ->  1
+            try([[local.u], 1], 2)  ->  late
+            [for i in [1] : try(terraform_data.n[*].input, 2)]  ->  open
+            try(terraform_data.u.input, 1)  ->  "in"
+            """)
