@@ -83,6 +83,11 @@ def unwrapped(text: str) -> str:
     return " ".join(text.split())
 
 
+def allowed(seconds: float) -> float:
+    """Return how long a spec may compute. Measuring the coverage makes it several times slower."""
+    return seconds * (5 if sys.gettrace() else 1)
+
+
 def data(**resources: Any) -> dict[str, Any]:
     """Return a configuration with these terraform_data."""
     return {"resource": {"terraform_data": resources}}

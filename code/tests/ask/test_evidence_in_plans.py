@@ -276,6 +276,11 @@ class Collections(InJson):
             v = { a = 1, b = var.p } | null | {"a": 1, "b": "p"}
                 ->  a.v may have been edited (line 13), or var.p may have been edited (line 2) [a]
             v = { a = 1 } | null | {"a": 1}  ->  a.v: now {"a":1} (line 13) [a]
+            v = merge([{ a = 2 }, local.m]...).a | 0 | 1
+                ->  a.v: 0 is now 1, from local.m.a (line 10) [a]
+            v = merge({ a = 2 }, local.m).a | 0 | 1
+                ->  a.v: 0 is now 1, from local.m.a (line 10) [a]
+            v = ([local.m][*].a)[0] | 0 | 1  ->  a.v: 0 is now 1, from local.m.a (line 10) [a]
             v = try(local.m.b, var.p) | "o" | "p"  ->  a.v: "o" is now "p", from var.p (line 2) [a]
             v = try(local.m.a, var.p) | 0 | 1  ->  a.v: 0 is now 1, from local.m.a (line 10) [a]
             v = local.on ? var.p : var.q | "q" | "p"

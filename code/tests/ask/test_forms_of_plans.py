@@ -143,6 +143,10 @@ class StepsInJson(Shown):
             1.7.0
                 ->  [0].b>[0].a[0] [1].a[0], [0].c>[0].b [1].b, [1].b>[0].a[0] [1].a[0], [1].c>[0].b
                 [1].b
+            1.7
+                ->  [0].b>[0].a[0] [1].a[0], [0].c>[0].b [1].b, [1].b>[0].a[0] [1].a[0], [1].c>[0].b
+                [1].b
+            1.8  ->  [0].b>[0].a[0], [0].c>[0].b [1].a[0], [1].b>[1].a[0], [1].c>[0].a[0] [1].b
             1.8.0 applyable
                 ->  [0].b>[0].a[0] [1].a[0], [0].c>[0].b [1].b, [1].b>[0].a[0] [1].a[0], [1].c>[0].b
                 [1].b
@@ -379,6 +383,12 @@ class Text(Shown):
         self.agree(r"""
             - v = <<-EOT; ______a; __EOT -> null; ~ w = 1 -> 1
                 ->  x_y.a.v: "a\n" is gone (main.tf:2)
+            - v = <<-EOT; ______a; __EOT -> null; ~ w = 1 -> 2; - x = 1 -> null
+                ->  x_y.a.x is no longer set (main.tf:1); x_y.a.v: "a\n" is gone (main.tf:2)
+            ~ v = <<-EOT; ____+ a; __EOT # forces replacement; - x = 1 -> null
+                ->  x_y.a.x is no longer set (main.tf:1); x_y.a.v: "" is now "a\n" (main.tf:2)
+            - v = <<-EOT; ______a; EOT -> null; - x = 1 -> null
+                ->  x_y.a.x is no longer set (main.tf:1); x_y.a.v: "a\n" is gone (main.tf:2)
             ~ v = <<-EOT; ______EOT; ____+ EOT b; __EOT
                 ->  x_y.a.v: "EOT\n" is now "EOT\nEOT b\n" (main.tf:2)
             ~ v = [; ____+ <<-EOT; __________a; ______EOT,; __]

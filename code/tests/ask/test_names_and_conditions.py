@@ -2,8 +2,10 @@
 from __future__ import annotations
 
 import json
+from unittest import mock
 
 from stacks import block
+from support import main
 from tables import Specs
 
 
@@ -148,6 +150,7 @@ class WhatABlockSays(Reviewed):
             jsonencode(local.all)  ->  public
             "Principal: ${var.who}"  ->  public
             "Principal: ${local.one.other}"  ->  private
+            "${jsonencode({ Principal = "*" })} "  ->  public
             data.aws_iam_policy_document.d.json  ->  public
             data.x_y.d.json  ->  private""", self.is_public)
 
@@ -266,3 +269,15 @@ class AnIgnoreComment(Reviewed):
         self.says(self.fixes(late), """
             warning: Remove this comment.; warning: Give the elements fixed keys, or apply once with
                 -target=x_y.new""")
+
+
+class ARuleOfOnesOwn(Reviewed):
+
+    def test_it_can_ask_for_an_argument_of_the_waiter(self):
+        rule = main.Hidden("It fails.", "x_first", "", "x_second", only_with="disk")
+        with mock.patch("main.HIDDEN", [rule]):
+            self.agree("""
+            x_second.a; disk {}  ->  warning: depends_on = [x_first.a]
+            x_second.a; dynamic "disk" {; for_each = [1]; content {}; }
+                ->  warning: depends_on = [x_first.a]
+            x_second.a; size = 1  ->  nothing""", self.beside(block("x_first.a")))

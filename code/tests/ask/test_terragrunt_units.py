@@ -90,6 +90,11 @@ class Functions(InUnit):
             b inputs  ->  "4"
             b terraform  ->  not known""", value)
 
+    def test_a_local_is_read_as_a_whole_or_in_part(self):
+        around = block("locals", 'name = "n"', 'all = { a = "a" }')
+        self.assertEqual(['"n"', '"a"'],
+                         [self.value(code, around) for code in ("local.name", "local.all.a")])
+
     def test_an_include_is_exposed_with_its_label_or_without(self):
         self.files({"root.hcl": block("locals", 'team = "web"')})
         bare = block("include", 'path = "../../root.hcl"')
@@ -101,6 +106,7 @@ class Functions(InUnit):
             run_cmd("echo", "a")  ->  run_cmd() at main.tf:1, which minigraph cannot compute
             dependency.db.outputs.host  ->  dependency.db.outputs.host, which only Terragrunt knows
             local.none  ->  local.none, which only Terragrunt knows
+            dependency.db  ->  dependency.db, which only Terragrunt knows
             include.none.locals  ->  include.none.locals, which only Terragrunt knows
             get_env("MINIGRAPH_UNSET")  ->  $MINIGRAPH_UNSET, which is not set
             get_env("MINIGRAPH_UNSET", "default")  ->  "default"

@@ -287,3 +287,11 @@ class TheChain(Logged):
     def test_an_action_that_runs_twice_follows_what_ended_before_it(self):
         run = "Action started: action.x_y.n; Action complete: action.x_y.n"
         self.says(self.chain(f"{run}; p+; q+; p=5; q=9; {run}"), "a[1], action.n")
+
+
+class HoursApart(Logged):
+
+    def test_a_later_apply_is_taken_to_begin_within_half_a_day(self):
+        self.says(self.report(log("01:00:00 [net] a+; 01:00:05 [net] a=5; "
+                                  "12:00:00 [app] b+; 12:00:05 [app] b=5")).splitlines()[0], """
+            2 applies in one run: 11h0m5s, decided by app""")

@@ -199,6 +199,13 @@ class Revisions(Committed, Specs):
             Fetch its history first:
               git fetch --unshallow origin release:refs/remotes/origin/release""")
 
+    def test_an_old_error_stays_old_if_only_its_hint_changes(self):
+        broken = block("x_y.a", "v = x_y.bucket.id")
+        self.commit({"main.tf": broken})
+        self.assertEqual([], self.found({"main.tf": broken + block("x_y.buckets")}))
+        found = self.found({"main.tf": broken.replace("bucket", "other")})
+        self.assertEqual(["invalid"], [rule for rule, _ in found])
+
     def test_without_git_it_says_so(self):
         with mock.patch.dict(os.environ, PATH=self.directory):
             self.says(self.told("diff"), """
@@ -335,3 +342,25 @@ class FilesThatAreReadInTheDark(Specs):
             x_y.a; v = upper(var.x)  ->  nothing""", lambda row: self.left_out({
             "main.tf": block('variable "x"') + block("x_y.b") + block(*row.split("; ")),
             "a.txt": "«1¦2»"}) or "nothing")
+
+
+class AUnitWithUnknownFiles(Specs):
+
+    def test_it_may_use_settings_that_belong_to_no_other_stack(self):
+        def touch(names):
+            found = self.answer({
+                "app/terragrunt.hcl": block("include", 'path = run_cmd("a")'),
+                "db/terragrunt.hcl": "# db", **dict.fromkeys(names.split(), "# «1¦2»")})["touched"]
+            return "; ".join(f"{each['stack']}: {each['file']}" for each in found) or "nothing"
+        self.agree("""
+            shared/a.hcl  ->  app: shared/a.hcl
+            shared/a.txt  ->  nothing
+            db/terragrunt.hcl  ->  db: db/terragrunt.hcl
+            shared/a.hcl app/a.sh  ->  app: app/a.sh""", touch)
+
+
+class TheTopOfTheComparison(Specs):
+
+    def test_it_is_above_the_stacks_even_if_all_of_them_are_removed(self):
+        found = self.answer({"a/main.tf": f"«{VPC}¦»", "b/main.tf": f"«{VPC}¦»"})
+        self.assertEqual(["a", "b"], found["removed"])

@@ -8,7 +8,7 @@ import unittest
 from typing import Any, Optional
 from unittest import mock
 
-from support import deps
+from support import allowed, deps
 
 import main
 
@@ -263,4 +263,4 @@ class Cost(unittest.TestCase):
         graph = {f"n{number}": {f"n{number // 2}"} if number else set() for number in range(20_000)}
         began = time.process_time()
         main.walk(graph, lambda node: None, prepare=lambda node: False)
-        self.assertLess(time.process_time() - began, 4)
+        self.assertLess(time.process_time() - began, allowed(4))

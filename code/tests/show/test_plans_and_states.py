@@ -7,7 +7,7 @@ from decimal import Decimal
 from types import SimpleNamespace
 from typing import Any, Optional
 
-from support import main
+from support import allowed, main
 
 from main import UNKNOWN, Change, Instance, Map, OutputChange, OutputValue, Typed
 
@@ -211,7 +211,7 @@ class Values(Case):
         numbers, start = [str(number) for number in range(5000)], time.process_time()
         edit(numbers, numbers[::-1])
         edit(["x"] * 5000 + numbers, [*numbers, "y"] + ["x"] * 5000)
-        self.assertLess(time.process_time() - start, 4)
+        self.assertLess(time.process_time() - start, allowed(4))
 
 
 class Frame(Case):
@@ -284,7 +284,7 @@ class Frame(Case):
         changes = [change(f"local_file.f{n}", "create", None, file) for n in range(10_000)]
         start = time.process_time()
         self.assertEqual(main.plan_text(plan(*changes)).count("\n"), 7 + 8 * 10_000)
-        self.assertLess(time.process_time() - start, 2)
+        self.assertLess(time.process_time() - start, allowed(2))
 
 
 class Outputs(Case):

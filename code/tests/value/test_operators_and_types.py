@@ -330,6 +330,9 @@ class TypesOfResults(Values):
     def test_the_form_of_a_common_type(self):
         self.check(r"""
             (true ? tolist([1]) : [2, 3]) == tolist([1])  ->  true
+            true ? tolist([1]) : ["a"]  ->  ["1"]
+            true ? toset([1]) : ["a"]  ->  [1]
+            true ? 1 : "${tostring(1 / 3)}-"  ->  open
             true ? toset([1]) : toset(["a"])  ->  ["1"]
             (true ? tomap({ a = 1 }) : { a = 2 }) == tomap({ a = 1 })  ->  true
             (true ? { a = 1 } : { a = 2 }) == { a = 1 }  ->  true

@@ -39,6 +39,7 @@ class WhatSwitchesABlockOff(Specs):
             count = var.on ? local.zero : 1  ->  local.zero is 0 (line 5)
             count = var.on && var.off ? 1 : 0  ->  var.off is false (line 2)
             count = var.off || var.on ? 0 : 1  ->  var.on is true (line 1)
+            count = var.off && local.zero == 1 ? 1 : 0  ->  var.off is false (line 2)
             count = var.off || !var.on ? 1 : 0
                 ->  var.off is false (line 2), var.on is true (line 1)
             count = var.env == "prod" ? 1 : 0  ->  var.env is "dev" (line 3)
@@ -209,3 +210,19 @@ class ThroughInstances(Specs):
         self.root(block("x_y.new") + block("locals", "l0 = x_y.new.id", *chain)
                   + block("x_y.a", "for_each = toset([local.l70])"))
         self.assertEqual("x_y.new.id, which is unknown until apply", self.keys())
+
+    def test_a_target_keeps_its_keys_only_inside_a_module_with_instances(self):
+        self.root(block("x_y.new", "count = 1") + block('module "m"', 'source = "./m"', "count = 1")
+                  + block("x_y.a", 'for_each = toset([x_y.new[0].id, module.m[0].id])'),
+                  m=block("x_y.b") + block('output "id"', "value = x_y.b.id"))
+        finding, = json.loads(self.run_main("review", "-json").out)["findings"]
+        self.says(finding["fix"], """
+            Give the elements fixed keys, or apply once with -target=x_y.new
+                -target='module.m[0].x_y.b'""")
+
+    def test_of_two_sides_that_decide_the_first_is_named(self):
+        self.root(block("locals", "a = false", "b = false")
+                  + block("x_y.a", "count = local.a && local.b ? 1 : 0"))
+        self.says(self.done("why", "x_y.a").partition("\n\n")[0], """
+            x_y.a is switched off: its count is 0 (main.tf:6).
+              local.a is false (main.tf:2)""")
