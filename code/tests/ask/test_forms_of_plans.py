@@ -303,6 +303,13 @@ class PlanFiles(Shown):
                                  packed("x_y.a", 3, b"\x00", b"\x01")), """
             x_y.a.v: 0 is now 1, from var.n (main.tf:1)""")
 
+    def test_a_variable_of_the_plan_chooses_the_element(self):
+        self.says(self.causes_of(
+            block('variable "k"') + block("locals", "m = {", "  a = 1", "  b = 2", "}")
+            + block("x_y.a", "v = local.m[var.k]"), packed("x_y.a", 3, b"\x07", b"\x02"),
+            (2, message((1, "k"), (2, message((1, b"\xa1b")))))), """
+            x_y.a.v: 7 is now 2, from local.m.b (main.tf:6)""")
+
     def test_a_destroy_says_so_itself(self):
         self.says(self.causes_of(block("x_y.a"), packed("x_y.a", 5, b"\x01"), (17, 1)), """
             the plan was made with -destroy""")

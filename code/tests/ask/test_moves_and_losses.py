@@ -301,6 +301,12 @@ class DangersOfAReplacement(Specs):
                 in use. -> Apply twice: first keep aws_security_group.g and add "lifecycle {
                 create_before_destroy = true }" to it, then remove aws_security_group.g.""")
 
+    def test_a_name_is_cut_only_beyond_200_characters(self):
+        for size, is_cut in ((198, False), (199, True)):
+            found = self.findings(block("local_file.a", f'filename = "{"f" * size}"',
+                                        'content = "«a¦b»"', FIRST))
+            self.assertEqual(is_cut, "f..." in found)
+
     def test_the_steps_in_a_gap_are_counted(self):
         text = (block("aws_vpc.v", 'cidr_block = "«a¦b»"')
                 + block("aws_subnet.s", "vpc_id = aws_vpc.v.id")

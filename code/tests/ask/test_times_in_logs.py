@@ -200,6 +200,14 @@ class WrappedLogs(Logged):
         self.agree(r"""
             "x_y.a[\"\u00e9\"]: Creation complete after 2s"  ->  x_y.a["é"] create 2
             x_y.a: Creating...; x_y.a: Creation complete after ***s  ->  x_y.a create 0
+            x_y.a: Creating...\nx_y.b: Creation complete after 1s
+                ->  x_y.a create None, x_y.b create 1
+            ["[net] x_y.a: Creating...", "[net] x_y.a: Creation complete after 2s"]
+                ->  x_y.a create 2
+            x_y.a: Creating...\r\nx_y.a: Creation complete after 2s<br>x_y.b: Creating...
+                ->  x_y.a create 2, x_y.b create None
+            a = "b\nx_y.b: Creating...\nx_y.c: Creating..."; x_y.a: Creation complete after 2s
+                ->  x_y.a create 2
             x_y.a: Creating...\nx_y.a: Creation complete after 2s  ->  x_y.a create 2
             x_y.a: Creating...;   x_y.b: Creating...; x_y.a: Creation complete after 2s
                 ->  x_y.a create 2

@@ -322,6 +322,15 @@ class Units(Specs):
             terraform { source = "../m" }; inputs = run_cmd("a")  ->  nothing""", answer)
 
 
+class Includes(Specs):
+
+    def test_one_that_is_broken_keeps_its_unit_from_being_compared(self):
+        self.says(self.left_out({
+            "app/main.tf": VPC, "root.hcl": "inputs = «{¦{}»\n",
+            "app/terragrunt.hcl": block("include", 'path = "../root.hcl"')}), """
+            : The old revision has a file that cannot be read.""")
+
+
 class MovedDirectories(Specs):
 
     def test_the_one_that_is_most_alike_is_taken_for_the_old_one(self):
