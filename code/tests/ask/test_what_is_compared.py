@@ -89,6 +89,10 @@ class FilesOfVariables(Specs):
         self.assertIn("a.tfvars: It is gone, and was not compared with the new b.tfvars.",
                       self.by_file({"a.tfvars": '«cidr = "a"¦»', "b.tfvars": '«¦cidr = "a"»'}))
 
+    def test_with_the_first_one_only_a_deleted_block_is_sure(self):
+        self.says(self.by_file({"main.tf": VPC + f"«{block('aws_vpc.gone')}¦»",
+                                "a.tfvars": '«¦cidr = "b"»'}), "?")
+
     def test_those_without_a_common_variable_may_be_layers(self):
         self.says(self.by_file({"main.tf": VPC + block('variable "size"'), "b.tfvars": "size = 1",
                                 "a.tfvars": 'cidr = "«a¦b»"'}), """

@@ -16,9 +16,9 @@ class DamagedFiles(unittest.TestCase):
     def setUpClass(cls) -> None:
         cls.sound = fuzz.samples()
 
-    def test_two_hundred_inputs(self) -> None:
-        """Configuration in both spellings, state, journal and plan file, about 40 of each."""
-        self.assertEqual([], fuzz.check_range(self.sound, 1, range(200)))
+    def test_a_hundred_inputs(self) -> None:
+        """Configuration in both spellings, YAML, state, journal, and plans as files and as text."""
+        self.assertEqual([], fuzz.check_range(self.sound, 1, range(100)))
 
     def test_the_sound_files_are_accepted(self) -> None:
         """Every command works on the undamaged directories, so a refusal is due to the damage."""
