@@ -310,6 +310,11 @@ class PlanFiles(Shown):
             (2, message((1, "k"), (2, message((1, b"\xa1b")))))), """
             x_y.a.v: 7 is now 2, from local.m.b (main.tf:6)""")
 
+    def test_a_target_keeps_its_steps_and_what_they_need(self):
+        self.save(block("x_y.a") + block("x_y.b", "v = x_y.a.id") + block("x_y.c"),
+                  *(packed(f"x_y.{name}", 1) for name in "abc"), (5, "x_y.b"))
+        self.assertEqual("a | b", self.steps())
+
     def test_a_destroy_says_so_itself(self):
         self.says(self.causes_of(block("x_y.a"), packed("x_y.a", 5, b"\x01"), (17, 1)), """
             the plan was made with -destroy""")

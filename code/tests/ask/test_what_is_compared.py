@@ -91,7 +91,8 @@ class FilesOfVariables(Specs):
 
     def test_with_the_first_one_only_a_deleted_block_is_sure(self):
         self.says(self.by_file({"main.tf": VPC + f"«{block('aws_vpc.gone')}¦»",
-                                "a.tfvars": '«¦cidr = "b"»'}), "?")
+                                "a.tfvars": '«¦cidr = "b"»'}), """
+            delete with a.tfvars; replace? with a.tfvars""")
 
     def test_those_without_a_common_variable_may_be_layers(self):
         self.says(self.by_file({"main.tf": VPC + block('variable "size"'), "b.tfvars": "size = 1",

@@ -330,6 +330,8 @@ class TypesOfResults(Values):
     def test_the_form_of_a_common_type(self):
         self.check(r"""
             (true ? tolist([1]) : [2, 3]) == tolist([1])  ->  true
+            (true ? [2, 1] : split(",", local.u)) == tolist(["2", "1"])  ->  true
+            true ? [2, 1] : [var.x, 1]  ->  [2,1]
             true ? tolist([1]) : ["a"]  ->  ["1"]
             true ? toset([1]) : ["a"]  ->  [1]
             true ? 1 : "${tostring(1 / 3)}-"  ->  open
