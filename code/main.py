@@ -13428,10 +13428,10 @@ def name_taken(review: PlanReview) -> FindingStream:
 
 def order_lost(review: PlanReview) -> FindingStream:
     """Report objects that may be destroyed before their dependents because of a ``moved`` block."""
-    for change in filter(operator.attrgetter("previous"), real_changes(review.plan, *DESTROYING)):
+    for change in real_changes(review.plan, *DESTROYING):
         old = without_keys(change.previous)
         users = []
-        for user in real_changes(review.plan, "delete"):
+        for user in real_changes(review.plan, "delete") if old not in ("", change.block) else ():
             known = review.plan.objects.get(user.address, Recorded()).dependencies
             if old in known and change.block not in known:
                 users.append(user.address)
