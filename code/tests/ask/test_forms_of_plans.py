@@ -9,7 +9,7 @@ import tarfile
 import zipfile
 
 from stacks import block, drawing
-from support import write
+from support import write, main
 from tables import Specs, planned, resource
 
 
@@ -453,3 +453,10 @@ class ProvidersInJson(Shown):
     def test_a_data_source_is_a_step_only_if_it_is_read(self):
         self.plan([planned("data.x_y.a", "read"), planned("data.x_y.b", "delete")])
         self.says(self.steps(), "data.a")
+
+
+class ANumberInAPlanFile(Specs):
+
+    def test_it_goes_on_after_each_byte_whose_top_bit_is_set(self):
+        self.assertEqual([(127, 1), (128, 2), (300, 2)],
+                         [main.packed_number(data, 0) for data in (b"\x7f\x01", b"\x80\x01", b"\xac\x02")])

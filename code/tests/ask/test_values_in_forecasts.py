@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 from stacks import block
+from support import main
 from tables import Specs
 
 OPEN = block('variable "x"') + block('variable "y"')
@@ -226,3 +227,23 @@ class Lifecycles(Forecasts):
                 ->  b gets another sensitive value (main.tf:3)
             aws_vpc.a; dynamic "b" {; for_each = [«1¦2»]; content { v = b.value }; }
                 ->  b[0].v 1 -> 2 (main.tf:3)""", cause)
+
+
+class WhatAForecastCompares(Specs):
+
+    def test_one_ignored_key_is_enough_to_look_inside_a_value(self):
+        self.assertEqual("", self.forecast(block(
+            "terraform_data.a", "input = { a = «1¦2», b = 1 }",
+            block("lifecycle", 'ignore_changes = [input["a"], triggers_replace]'))))
+
+    def test_a_provider_may_drop_an_empty_entry_of_a_map(self):
+        self.assertEqual(["update? a", "update a"], [
+            self.forecast(block("aws_vpc.a", f'tags = {{ a = "a"«¦, b = "{text}"» }}')) for text in ("", "b")])
+
+    def test_a_null_that_a_variable_no_longer_takes_is_told_from_an_argument_that_is_gone(self):
+        user = block("terraform_data.a", "count = var.v == null ? 1 : 0")
+        for line, nullable, expected in (("v = null", "«¦nullable = false»", "now gets its default"),
+                                         ("«v = null¦»", "", "is no longer set")):
+            change, = self.answer({"m/main.tf": block('variable "v"', "default = 1", nullable) + user,
+                                   "main.tf": block('module "m"', 'source = "./m"', line)})["changes"]
+            self.assertIn(f"module.m.v {expected}", change["cause"])

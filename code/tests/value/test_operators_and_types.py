@@ -390,3 +390,11 @@ class TypesOfResults(Values):
             [for i in [1] : try(terraform_data.n[*].input, 2)]  ->  open
             try(terraform_data.u.input, 1)  ->  "in"
             """)
+
+
+class EqualValues(Values):
+
+    def test_every_element_has_to_have_the_same_type(self):
+        self.check("""
+            [1, ["a"]] == [1, ["a"]]  ->  true
+            [1, ["a"]] == [1, tolist(["a"])]  ->  false""")

@@ -226,3 +226,14 @@ class ThroughInstances(Specs):
         self.says(self.done("why", "x_y.a").partition("\n\n")[0], """
             x_y.a is switched off: its count is 0 (main.tf:6).
               local.a is false (main.tf:2)""")
+
+
+class TheWayToAnUnknownValue(Specs):
+
+    def test_it_leads_past_known_inputs_and_through_values_with_several_unknown_parts(self):
+        self.root(block("x_y.b") + block("x_y.c") + block("locals", 'known = ["k"]', "ids = [x_y.b.id, x_y.c.id]")
+                  + block("x_y.a", "for_each = toset(concat(local.known, local.ids))"))
+        told = self.done("why", "x_y.a").partition("\n\n")[0]
+        self.assertIn("local.ids", told)
+        self.assertIn("uses x_y.b.id", told)
+        self.assertNotIn("local.known", told)
