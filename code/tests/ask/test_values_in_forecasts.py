@@ -2,7 +2,6 @@
 from __future__ import annotations
 
 from stacks import block
-from support import main
 from tables import Specs
 
 OPEN = block('variable "x"') + block('variable "y"')
