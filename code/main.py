@@ -2643,7 +2643,7 @@ def without_logins(text: str) -> str:
 
 
 def without_credentials(text: str) -> str:
-    """Return a text without the login of any URL in it, ?token=... or "password: ..."."""
+    """Return a text without the login of any URL, and without what follows token= or password:."""
     return re.sub(r"(?i)((?:password|secret|token|sig|key)=)[^&\s\"]+"
                   r"|((?:password|secret|token|_key)[\"']?:[ \"']+)[^\n\"]+", r"\1\2(hidden)",
                   without_logins(text))
@@ -10767,7 +10767,8 @@ def plan_lines(text: str) -> Lines:
     lines = [line for line in re.split(r"\r*\n|\r", text) if "::debug::" not in line]
     prefix = next((line[:found.start()] for line in lines if (found := PLAN_HEADING.search(line))),
                   "").rstrip(" \t-+~!")
-    form = re.compile(re.sub(r"(\\ )*\d+", r" *\\d+", re.escape(prefix[:REACH])))  # times differ
+    # The numbers in the prefix, such as times, differ from line to line and may be padded.
+    form = re.compile(re.sub(r"(\\ )*\d+", r" *\\d+", re.escape(prefix[:REACH])))
     return [(line[found.end():] if (found := form.match(line)) else line).rstrip()
             for line in lines]
 
@@ -15273,7 +15274,7 @@ class ForecastInstance(ModuleInstance):
         """Return the value of a variable, or a symbol if we cannot convert it to its type."""
         with suppress(InvalidValue, NotComputed):
             value = super().variable(block)
-            # These are the parts of a type that change the value which it is given.
+            # Defaults and sets change the value that is given, so its symbol has to show them.
             defaults = [node.parts[-1].text for node in nodes_in(type_tree(block))
                         if node.parts[1:] and node.value == "optional"
                         or node.parts and node.value == "set"] if (
@@ -15546,7 +15547,8 @@ class Forecast:
             return Planned(name, "create", doubt=MAY_HAPPEN if is_open else doubt)
         was, becomes = (wholly_unmarked(arguments_of(each)) for each in (former, body))
         aliases = [provider_of(each.block).partition(".")[2] for each in (former, body)]
-        if len({*aliases}) > 1 and former.module.prefix == body.module.prefix:  # another account?
+        # Another alias may stand for another account, which the files do not tell.
+        if len({*aliases}) > 1 and former.module.prefix == body.module.prefix:
             was["provider"], becomes["provider"] = (each or "default" for each in aliases)
         elif None in (was.get("provider"), becomes.get("provider")):  # it is configured elsewhere
             was["provider"] = becomes["provider"] = None
@@ -16421,12 +16423,11 @@ def apis_switched_on(survey: Survey) -> ByName[NodeSet]:
         for api in set(re.findall(rf"(?m) = ([\w-]+){ending}", said)) - ALWAYS_ON:
             found.setdefault(api, set()).add(node)
     # If a data source uses an API without waiting for it, the API must already be enabled.
-    if found:
-        for kind, nodes in survey.types.items():
-            for api in list(found) if kind.startswith("data.google_") else ():
-                if needs_api(kind[len("data.google_"):], api) and any(
-                        found[api].isdisjoint(reachable(survey.deps, node)) for node in nodes):
-                    del found[api]
+    for kind, nodes in survey.types.items():
+        for api in list(found) if kind.startswith("data.google_") else ():
+            if needs_api(kind[len("data.google_"):], api) and any(
+                    found[api].isdisjoint(reachable(survey.deps, node)) for node in nodes):
+                del found[api]
     return found
 
 
@@ -17806,7 +17807,7 @@ class Backend(NamedTuple):
 
     state: StateName
     workspaces: str = ""  # how the names of its other workspaces begin, such as "env:/"
-    tags: str = ""  # those that choose its workspaces
+    tags: str = ""  # the tags by which a cloud block chooses its workspaces
 
     def keeps(self, read: StateName) -> bool:
         """Return whether the files say that a state is kept here."""
@@ -18362,7 +18363,7 @@ def references_lost(old: Config, new: Config) -> LocatedFindings:
             if call and block.kind == "resource" and any(
                     name.endswith("name") and text == given for name, given in call.body.items()
             ) and need not in reachable(deps, node) and not re.search(
-                    "tags|labels|display|description", str(use.path)):  # these are only text
+                    "tags|labels|display|description", str(use.path)):  # these name no object
                 yield block.spot, Finding(
                     "hidden-dependency", "warning", block.address, call.address,
                     f"{block.address} can run before {call.address}. {BY_NAME.wrong}",
@@ -18693,7 +18694,7 @@ class StackPair:
         self.files = {touch.file for touch in change.touches.get(stack, ())}
         self.not_compared: list[NotCompared] = []
         self.read: FileSet = set()  # the files that the forecasts have seen
-        self.outputs: NodeSet = set()  # those that get another value
+        self.outputs: NodeSet = set()  # the names of the outputs that get another value
         self.forecasts: ByName[AskedChange] = {}  # one for each file of variables, or for ""
         self.errors: Diagnostics = []  # those that the change brings in its inputs
         self.old = self.new = self.nothing = load_config(stack, {"": {}})
@@ -18800,7 +18801,11 @@ class StackPair:
                 self.add_forecast("", old, new)
 
     def add_forecast(self, var_file: str, old: Config, new: Config, is_guess: bool = False) -> None:
-        """Make the forecast for one set of inputs. It ``is_guess`` which state they belong to."""
+        """Make the forecast for one set of inputs.
+
+        With ``is_guess``, the files do not tell which state these inputs belong to, so only the
+        deletion of a block is sure.
+        """
         inputs = new.inputs
         own = {abspath(join(inputs.files.directory, name))
                for name in (*new.sources, *old.sources)}
@@ -18825,7 +18830,7 @@ class StackPair:
         has_values = any(each.source for each in old.inputs.variables.values())
         if self.forecasts and not var_file:
             # Only what no file shows is news. And nothing says that anyone runs the bare defaults.
-            shown = {(each.block if not has_values else each.address, each.action)
+            shown = {(each.address if has_values else each.block, each.action)
                      for other in self.forecasts.values() for each in other.plan.changes
                      if self.old.inputs.unchosen or not each.doubt}
             is_used = has_values or not self.old.inputs.unchosen
@@ -18845,6 +18850,12 @@ class StackPair:
         self.forecasts[var_file] = AskedChange(plan, planned_configuration(new, tool), old)
         for side in (old, new):
             self.read.update(map(side.inputs.disk.real, side.inputs.files.asked))
+        self.note_unseen_inputs(forecast, data)
+        for address, reason, fix in blind_spots(forecast, plan, lock.body):
+            self.leave_out(address, reason, fix)
+
+    def note_unseen_inputs(self, forecast: Forecast, data: FileSet) -> None:
+        """Name the changed data files and the environment that a forecast could not see."""
         unread = sorted(filter(is_data_file, data - self.read))
         unit = self.change.old.units.get(self.former)
         causes = forecast.graphs[1][1]
@@ -18862,8 +18873,6 @@ class StackPair:
             self.leave_out(some(sorted(forecast.switched_off)),
                            f"It has no instances while {some(sorted(unit.unset))} is not set.",
                            "Set the environment as your pipeline does.")
-        for address, reason, fix in blind_spots(forecast, plan, lock.body):
-            self.leave_out(address, reason, fix)
 
     @cached_property
     def ways(self) -> ByName[WayBack]:
@@ -22549,7 +22558,7 @@ def show_place(context: Setting, drawn: Drawn, found: NodeLists, name: str) -> N
 def touched_document(change: Comparison, full: bool = True) -> Document:
     """Return the touched stacks in waves, and apart from them the dependent and removed ones."""
     new = change.new
-    below = stack_order(change.new)
+    below = stack_order(new)
     deps = contract(below.deps, below.deps.keys() - set(() if full else below.notes[EXCLUDED]))
     touched = {new.name(stack): touches[0] for stack, touches in change.touches.items()}
     found = order_answer(Drawn(deciding_edges(deps, touched.keys()))).document()["waves"]
@@ -23037,13 +23046,12 @@ def cmd_timings(context: Setting) -> int:
 
     LOG is a file, or "-" for stdin. The default is minigraph's last apply log.
     """
-    view = context.view
     options = context.options
     log = asked_log(context)
     planned = planned_configuration(load_config(context.directory), tool_of(log))
     hidden = [module for module in planned.causes.missing if re.search(f"{module}[.[]", log)]
     if hidden:  # without these modules' files, the dependency graph is incomplete
-        view.note(missing_note(hidden) + "\n\n")
+        context.view.note(missing_note(hidden) + "\n\n")
     text, document, trace = timings_report(
         log, {} if hidden else planned.deps,
         lambda: getattr(stacks_below(context.directory), "deps", {}), planned)
@@ -23217,7 +23225,7 @@ def cmd_review(context: Setting) -> int:
     To silence a block's findings, put "# minigraph:ignore REASON" above it.
     """
     options = context.options
-    whole = context.options["all"]
+    whole = options["all"]
     question = review_changes if options["since"] else review_files
     answer = review_plan(context) if options["plan"] else question(context)
     context.view.diagnostics(answer.result.problems)
