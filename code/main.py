@@ -71,31 +71,15 @@ import math
 import operator
 import re
 import time
-from collections import Counter, namedtuple
+from collections import Counter
 from contextlib import ExitStack, suppress
 from decimal import Context, Decimal
 from functools import cache, cached_property, lru_cache, partial, reduce
 from heapq import heapify, heappop, heappush
 from itertools import accumulate, filterfalse, groupby, islice, product, takewhile
 from json.encoder import encode_basestring  # writes a string as JSON and keeps non-ASCII characters
-from os.path import (abspath, basename, commonprefix, dirname, exists, isdir, isfile, join,
-                     normpath, realpath, relpath)
-from typing import (TYPE_CHECKING, AbstractSet, Any, BinaryIO, Callable, Collection, Iterable,
-                    Iterator, Mapping, Optional, Sequence, TypeVar, Union, cast)
-
-if TYPE_CHECKING:
-    from typing import NamedTuple
-else:
-    class NamedTupleType(type):
-        """Makes what typing.NamedTuple makes, but starts faster, as it reads no annotation."""
-
-        def __new__(cls, name: str, bases: object, body: Document) -> type:
-            fields = body["__annotations__"]
-            defaults = [body.pop(field) for field in fields if field in body]
-            return type(name, (namedtuple(name, fields, defaults=defaults),),
-                        {**body, "__slots__": ()})
-
-    NamedTuple = type.__new__(NamedTupleType, "NamedTuple", (), {})
+from typing import (AbstractSet, Any, BinaryIO, Callable, Collection, Iterable, Iterator, Mapping,
+                    NamedTuple, Optional, Sequence, TypeVar, Union, cast)
 
 # What other programs may rely on: the names of the lesson, and those that the manual has offered.
 __all__ = [
@@ -137,53 +121,15 @@ MAX_BACKTRACKING = 200_000_000  # the ways in which a regular expression could s
 # --- names, values, errors ------------------------------------------------------------
 # "local_file.a" needs "local.dir"  ->  Deps {"local_file.a": {"local.dir"}, "local.dir": set()}
 
-Names = tuple[str, ...]  # the parts of an address, or any other fixed row of names
-Texts = Sequence[str]  # what a function only reads, so that a list and a tuple both do
 Result = TypeVar("Result")
-ByName = dict[str, Result]  # ByName[Block] has a block for each name or address
-Words = list[str]
-TextCollection = Collection[str]
-TextStream = Iterator[str]
-TextSource = Iterable[str]
-WordSet = set[str]
-FixedNames = frozenset[str]
-TextMap = dict[str, str]
-TextPair = tuple[str, str]
-TextAt = tuple[str, int]  # a text and a position or line
-TextPairs = list[TextPair]
-TextTriple = tuple[str, str, str]
-Counts = dict[str, int]  # a whole number for each name
-Numbers = list[int]
-NumberMap = dict[int, int]
-NumberPair = tuple[int, int]
-Durations = dict[str, float]  # seconds, by the name of a step
-TimeOrNone = Optional[float]  # None if a log does not tell
-Nodes = list[str]  # addresses of blocks, steps or stacks
-NodeLists = list[Nodes]  # waves, paths or loops
-NodeTest = Callable[[str], bool]
 Estimate = Callable[[str], float]  # how long a node will take
-TextChange = Callable[[str], str]
-NodeSet = set[str]
-NodeMap = dict[str, str]  # maps each node to one other
-Deps = dict[str, NodeSet]  # a graph: maps each address to the addresses that it needs
-RecordedNeeds = dict[str, Names]  # what each object needs, as a state lists it
+Deps = dict[str, set[str]]  # a graph: maps each address to the addresses that it needs
 # A value is None, a bool, int, Decimal, str (a template), list, dict, Map, Typed or Unknown.
 Value = Any
-Values = list[Value]
-AnyTuple = tuple[Any, ...]
 Computation = Callable[[], Value]
-ValueFunction = Callable[..., Value]
 COLLECTIONS = dict, list  # the values that have elements
 Document = dict[str, Value]  # a JSON object
-Documents = list[Document]
-AttributeNames = set[str]
-Path = AnyTuple  # keys that lead to a part of a value: ("keepers", "a") or ("input", 0)
-Paths = tuple[Path, ...]
-PathSet = set[Path]
-Lines = list[str]  # text for people, without line ends
-FileNames = list[str]  # of files or directories
-FileSet = set[str]
-FileTexts = dict[str, str]  # the text of each file, by its name
+Path = tuple[Any, ...]  # keys that lead to a part of a value: ("keepers", "a") or ("input", 0)
 
 
 class Spot(NamedTuple):
@@ -217,9 +163,6 @@ class Diagnostic(NamedTuple):
     rows: int = 0  # how many lines at the start of ``detail`` form a list, so they are not wrapped
 
 
-Diagnostics = list[Diagnostic]
-
-
 class MinigraphError(Exception):
     """An error that the user can correct. Any other exception that reaches the user is a bug."""
 
@@ -244,7 +187,7 @@ class StateError(MinigraphError):
 class CycleError(MinigraphError):
     """The graph has a loop, so it cannot be ordered. ``path`` lists the loop: ["a", "b", "a"]."""
 
-    def __init__(self, path: Texts, diagnostics: Sequence[Diagnostic] = ()) -> None:
+    def __init__(self, path: Sequence[str], diagnostics: Sequence[Diagnostic] = ()) -> None:
         self.path = list(path)
         super().__init__(list(diagnostics) or [Diagnostic("Cycle: " + " -> ".join(self.path))])
 
@@ -276,7 +219,7 @@ class LazyPattern:
 lazy_pattern = cast("Callable[..., re.Pattern[str]]", LazyPattern)
 
 
-def module_of(address: str) -> TextPair:
+def module_of(address: str) -> tuple[str, str]:
     """Split off the module path: module.net.aws_vpc.main gives ("module.net", "aws_vpc.main")."""
     if not address.startswith("module."):
         return "", address
@@ -286,12 +229,12 @@ def module_of(address: str) -> TextPair:
 
 
 @cached_for_one_command
-def suggestion_budget() -> Numbers:
+def suggestion_budget() -> list[int]:
     """Return how many names ``did_you_mean`` may still compare. Each takes up to 0.1 ms."""
     return [20_000]
 
 
-def did_you_mean(name: str, candidates: TextCollection) -> str:
+def did_you_mean(name: str, candidates: Collection[str]) -> str:
     """Return ' Did you mean "x"?' for the most similar candidate, or "" if none is similar."""
     import difflib  # imported here because it is only needed for error messages
     suggestion_budget()[0] -= len(candidates)
@@ -301,7 +244,7 @@ def did_you_mean(name: str, candidates: TextCollection) -> str:
     return f' Did you mean "{near[0]}"?' if near else ""
 
 
-def some(names: Texts, most: int = 5) -> str:
+def some(names: Sequence[str], most: int = 5) -> str:
     """Join the first ``most`` names with commas and count the rest, as in "a, b and 3 more"."""
     shown = ", ".join(names[:most])
     more = len(names) - most
@@ -321,20 +264,9 @@ def grouped(items: Iterable[Result], key: Callable[[Result], Value]) -> dict[Val
     return groups
 
 
-@cached_for_one_command
-def table_rows(table: str) -> list[Words]:
-    """Return the cells of a table that is written as text, with "|" between them."""
-    return [[cell.strip() for cell in line.split("|")] for line in table.strip().split("\n")]
-
-
-def pairs_in(table: str) -> TextMap:
-    """Return a table of two columns as a dictionary."""
-    return dict(table_rows(table))
-
-
 def path_in(directory: str, *names: str) -> str:
     """Return the path that names lead to from a directory, without "." and "x/.." in it."""
-    return normpath(join(directory, *names))
+    return os.path.normpath(os.path.join(directory, *names))
 
 
 def present(**pairs: Value) -> Document:
@@ -342,7 +274,7 @@ def present(**pairs: Value) -> Document:
     return {key: value for key, value in pairs.items() if value}
 
 
-def type_and_name(address: str) -> TextPair:
+def type_and_name(address: str) -> tuple[str, str]:
     """Return the type and the name in an address such as local_file.a."""
     kind, _, name = address.partition(".")
     return kind, name
@@ -418,7 +350,7 @@ class Unknown:
 
     # How the value is made of others, such as ("template", "a-", another unknown). A part that
     # is costly and seldom needed is a ``partial``, which ``value_symbol`` calls.
-    recipe: AnyTuple = ()
+    recipe: tuple[Any, ...] = ()
     depth = 0  # how many recipes are nested in this one
     not_null = False
     exists = False  # whether it is an attribute in the state, so that reading it cannot fail
@@ -509,7 +441,7 @@ class SyntaxProblem(Exception):
         self.detail = detail
 
 
-def code_end(text: str, start: int, stops: str) -> NumberPair:
+def code_end(text: str, start: int, stops: str) -> tuple[int, int]:
     """Return the end of an expression, and the position of the delimiter after it.
 
     Comments can lie between the two. A delimiter is a character in ``stops`` outside of brackets,
@@ -550,7 +482,7 @@ def unclosed(sign: str, position: int) -> SyntaxProblem:
     return SyntaxProblem(position, f'Unclosed "{sign}"', f'Add the missing "{CLOSING[sign]}".')
 
 
-def quoted(text: str, start: int) -> TextAt:
+def quoted(text: str, start: int) -> tuple[str, int]:
     """Return a quoted string's text, and where it ends. Escapes are decoded, except inside ${ }."""
     pieces = []
     position = start + 1
@@ -590,7 +522,7 @@ def closing_brace(text: str, start: int) -> int:
     return end + 1
 
 
-def heredoc(text: str, start: int) -> TextAt:
+def heredoc(text: str, start: int) -> tuple[str, int]:
     """Return the text inside a heredoc, and the position after its end mark."""
     opening = HEREDOC.match(text, start)
     if not opening:
@@ -663,7 +595,7 @@ def trimmed_template(text: str) -> str:
     return found
 
 
-def template_parts(text: str) -> TextPairs:
+def template_parts(text: str) -> list[tuple[str, str]]:
     """Split a template into ("lit", text), ("ref", expression) and ("directive", "if x") pairs.
 
     An interpolation that trims white space, such as ${~ x ~}, becomes ("trimming", "x").
@@ -785,7 +717,7 @@ class Expression(NamedTuple):
 
     kind: str
     value: Any = None
-    parts: AnyTuple = ()
+    parts: tuple[Any, ...] = ()
     source: str = ""  # the template in which the node stands, from ``start`` to ``end``
     start: int = 0
     end: int = 0
@@ -1104,7 +1036,7 @@ def nodes_in(tree: Expression) -> list[Expression]:
     return nodes
 
 
-def references_in(tree: Expression, hidden: FixedNames = frozenset()) -> list[Reference]:
+def references_in(tree: Expression, hidden: frozenset[str] = frozenset()) -> list[Reference]:
     """Return the references in a tree from left to right, without the loop variables ``hidden``.
 
     A call of an unknown function is returned with root="function", so that it can be reported.
@@ -1185,7 +1117,7 @@ def bare_text(written: Value) -> str:
 class Address(NamedTuple):
     """The address of an object, a block or a module. The examples are for module.m["a"].x.y[0]."""
 
-    names: Names = ()  # ("module.m", "x.y")
+    names: tuple[str, ...] = ()  # ("module.m", "x.y")
     keys: Path = ()  # ("a", 0); None stands for no key, and SOME_KEY for one that is not known
 
     def __str__(self) -> str:
@@ -1199,7 +1131,7 @@ class Address(NamedTuple):
     @property
     def module(self) -> str:
         """What all addresses in the same instance of the module begin with: module.m["a"]."""
-        return f"{self.part(0, -1)}." if self.names[1:] else ""
+        return f"{self.part(0, -1)}." if len(self.names) > 1 else ""
 
     @property
     def resource(self) -> str:
@@ -1234,7 +1166,6 @@ class Address(NamedTuple):
 
 
 KeysOfBlocks = dict[Address, tuple[set[Value], set[Value]]]  # the old and the new keys
-Addresses = list[Address]
 
 
 ADDRESS_STEP = lazy_pattern(r"\[|[^.\[]+")
@@ -1244,8 +1175,8 @@ ADDRESS_STEP = lazy_pattern(r"\[|[^.\[]+")
 def read_address(written: str) -> Address:
     """Read an address in any of its spellings, such as a.b.0, a.b[ "x" ] or ${a.b[each.key]}."""
     text = bare_text(written) if written.startswith("${") else written
-    levels: list[Words] = [[]]
-    keys: Values = [None]
+    levels: list[list[str]] = [[]]
+    keys: list[Value] = [None]
     position = 0
     with suppress(SyntaxProblem):
         while step := ADDRESS_STEP.search(text, position):
@@ -1277,7 +1208,7 @@ class WrittenBody(dict[str, Any]):
     __slots__ = ("spots",)
 
     def __init__(self) -> None:
-        self.spots: ByName[Spot] = {}
+        self.spots: dict[str, Spot] = {}
 
     def add(self, name: str, value: Value, spot: Spot) -> "WrittenBody":
         """Set an argument, and return the body."""
@@ -1348,7 +1279,7 @@ def read_native(text: str, file: str) -> WrittenBody:
     return blocks
 
 
-def labels_in(text: str) -> Words:
+def labels_in(text: str) -> list[str]:
     """Return the labels of a block, which may be written with or without quotes."""
     return [match[1] or match[2] or "" for match in LABEL.finditer(text)
             if not match[0].startswith("/*")]
@@ -1426,7 +1357,7 @@ def native_body(text: str, position: int, file: str, stops: str) -> tuple[Writte
         body.spots[name] = spot
 
 
-def argument_name(text: str, position: int, file: str, opening: int, stops: str) -> TextAt:
+def argument_name(text: str, position: int, file: str, opening: int, stops: str) -> tuple[str, int]:
     """Return the name of an argument or the key of an object, and where the value begins."""
     key = (ARGUMENT if stops == "\n" else OBJECT_KEY).match(text, position)
     if key:
@@ -1501,7 +1432,7 @@ def json_object(pairs: list[tuple[str, Value]]) -> Document:
     body = dict(pairs)
     if len(body) == len(pairs):
         return body
-    groups: ByName[Repeated] = {}
+    groups: dict[str, Repeated] = {}
     for key, value in pairs:
         groups.setdefault(key, Repeated()).append(value)
     return {key: values if len(values) > 1 else values[0] for key, values in groups.items()}
@@ -1518,7 +1449,7 @@ def exact_json(text: str, make: Callable[[Any], Value] | None = None) -> Value:
                       parse_int=read_number, parse_constant=refuse_constant)
 
 
-def with_texts(value: Value, change: TextChange) -> Value:
+def with_texts(value: Value, change: Callable[[str], str]) -> Value:
     """Return a copy of a value with ``change`` applied to every string, including object keys."""
     if isinstance(value, dict):
         return {change(key): with_texts(item, change) for key, item in value.items()}
@@ -1604,7 +1535,7 @@ def places_inside(text: str, position: int) -> tuple[Places, int]:
 
 
 @cached_for_one_command
-def line_starts(text: str) -> Numbers:
+def line_starts(text: str) -> list[int]:
     """Return where the lines of a text begin."""
     return [0, *(match.end() for match in re.finditer("\n", text))]
 
@@ -1634,7 +1565,7 @@ def place_of(spot: Spot, text: str) -> Place:
     return Place(spot.file, number, offset - start + 1, source, byte)
 
 
-def placed(diagnostics: Iterable[Diagnostic], sources: FileTexts) -> Diagnostics:
+def placed(diagnostics: Iterable[Diagnostic], sources: dict[str, str]) -> list[Diagnostic]:
     """Add a line and column to each diagnostic, drop duplicates, and sort by file and line."""
     found: dict[Diagnostic, None] = {}
     for diagnostic in diagnostics:
@@ -1650,16 +1581,10 @@ def placed(diagnostics: Iterable[Diagnostic], sources: FileTexts) -> Diagnostics
 #   ->  config.blocks {"aws_vpc.main": Block(...)}, config.uses {"aws_vpc.main": [var.cidr]}
 
 # How the labels of a block form its address.
-ADDRESSES = pairs_in("""
-    resource  | {}.{}
-    data      | data.{}.{}
-    ephemeral | ephemeral.{}.{}
-    variable  | var.{}
-    output    | output.{}
-    module    | module.{}
-    provider  | provider.{}
-    check     | check.{}
-    action    | action.{}.{}""")
+ADDRESSES = {
+    "resource": "{}.{}", "data": "data.{}.{}", "ephemeral": "ephemeral.{}.{}",
+    "variable": "var.{}", "output": "output.{}", "module": "module.{}", "provider": "provider.{}",
+    "check": "check.{}", "action": "action.{}.{}"}
 RESOURCES = ("resource", "data", "ephemeral")  # the kinds of blocks that declare resources
 
 
@@ -1707,9 +1632,6 @@ class Use(NamedTuple):
         return spot_inside(self.block, self.path)._replace(near=self.reference.text)
 
 
-Uses = list[Use]
-
-
 def path_text(path: Path, value: Value) -> str:
     """Format a path, as in ingress[0].from_port. The index is omitted for an unrepeated block."""
     text = ""
@@ -1750,17 +1672,17 @@ def wrong(block: Block, path: Path, summary: str, detail: str) -> Diagnostic:
 class Config:
     """The configuration of one directory: its blocks, their references, and any errors."""
 
-    def __init__(self, sources: FileTexts) -> None:
+    def __init__(self, sources: dict[str, str]) -> None:
         self.sources = sources  # maps each file name to the file's text; shared by all modules
-        self.blocks: ByName[Block] = {}
-        self.uses: ByName[Uses] = {}  # the references of each block
-        self.triggered: ByName[Uses] = {}  # extra references, caused by action_trigger
-        self.modules: ByName[Config | None] = {}  # a module with missing files maps to None
+        self.blocks: dict[str, Block] = {}
+        self.uses: dict[str, list[Use]] = {}  # the references of each block
+        self.triggered: dict[str, list[Use]] = {}  # extra references, caused by action_trigger
+        self.modules: dict[str, Config | None] = {}  # a module with missing files maps to None
         self.others: list[Block] = []  # unnamed blocks: terraform, import, moved, removed
         self.expressions: list[tuple[Block, Path]] = []  # templates that minigraph cannot evaluate
-        self.problems: Diagnostics = []
+        self.problems: list[Diagnostic] = []
         self.incomplete = False  # whether blocks may be missing because a file is unreadable
-        self.handed: WordSet = set()  # provider configurations that callers pass to this module
+        self.handed: set[str] = set()  # provider configurations that callers pass to this module
         self.unfetched: set[Spot | None] = set()  # the sources that lie in an empty submodule
         self.directory = ""  # where the files are, seen from the root module
         self.inputs: "Inputs"  # what a root module gets from outside; ``load_config`` sets it
@@ -1787,15 +1709,15 @@ class Disk:
 
     def real(self, path: str) -> str:
         """Return a full path without links."""
-        return realpath(path)
+        return os.path.realpath(path)
 
     def is_file(self, path: str) -> bool:
         """Return whether a path leads to a regular file."""
-        return isfile(path)
+        return os.path.isfile(path)
 
     def is_directory(self, path: str) -> bool:
         """Return whether a path leads to a directory."""
-        return isdir(path)
+        return os.path.isdir(path)
 
     def exists(self, path: str) -> bool:
         """Return whether a path leads to a file or a directory."""
@@ -1808,10 +1730,10 @@ class Disk:
     def close(self) -> None:
         """Give back what was needed for reading."""
 
-    def listing(self, directory: str) -> ByName[bool]:
+    def listing(self, directory: str) -> dict[str, bool]:
         """Map each name in a directory to whether it leads to a directory."""
         with suppress(FileNotFoundError, NotADirectoryError), os.scandir(directory) as entries:
-            return {each.name: isdir(each) if each.is_symlink() else each.is_dir()
+            return {each.name: os.path.isdir(each) if each.is_symlink() else each.is_dir()
                     for each in entries}
         return {}
 
@@ -1819,7 +1741,7 @@ class Disk:
         """Return whether the last part of a path is a symbolic link."""
         return os.path.islink(path)
 
-    def walk(self, top: str) -> Iterator[tuple[str, FileNames, FileNames]]:
+    def walk(self, top: str) -> Iterator[tuple[str, list[str], list[str]]]:
         """Yield what os.walk() would, in the order of the names."""
         pending = [top]
         while pending:
@@ -1829,13 +1751,13 @@ class Disk:
                 below = sorted(filter(names.get, names))
                 yield place, below, sorted(names.keys() - below)
                 pending += filterfalse(
-                    self.is_link, (join(place, name) for name in reversed(below)))
+                    self.is_link, (os.path.join(place, name) for name in reversed(below)))
 
 
 DISK = Disk()
 
 
-def configuration_files(directory: str, disk: Disk = DISK) -> FileNames:
+def configuration_files(directory: str, disk: Disk = DISK) -> list[str]:
     """Return the names of the configuration files in reading order: override files come last."""
     try:
         found = {name for name, is_directory in disk.listing(directory).items() if not is_directory}
@@ -1863,7 +1785,7 @@ def read_bytes(path: str) -> bytes:
 
 def is_waiting(path: str) -> bool:
     """Return whether a file is a fifo, a socket or a device, so that reading it may never end."""
-    return exists(path) and not (isfile(path) or isdir(path))
+    return os.path.exists(path) and not (os.path.isfile(path) or os.path.isdir(path))
 
 
 def reason_of(error: Exception) -> str:
@@ -1884,13 +1806,13 @@ def decoded_text(data: bytes) -> str:
     return data.decode(encoding_of(data), "replace").removeprefix("\ufeff")
 
 
-def read_directory(disk: Disk, directory: str, config: Config, shown: str = "") -> FileTexts:
+def read_directory(disk: Disk, directory: str, config: Config, shown: str = "") -> dict[str, str]:
     """Map each configuration file's name to its text, and report unreadable files."""
     texts = {}
     for name in configuration_files(directory, disk):
-        file = join(shown, name)
+        file = os.path.join(shown, name)
         try:
-            data = disk.read(join(directory, name))
+            data = disk.read(os.path.join(directory, name))
             texts[name] = data.decode(encoding_of(data), "replace")
             problem = encoding_problem(data)
             if problem and (encoding_of(data) != "utf-8" or not name.endswith(".json")):
@@ -1950,10 +1872,10 @@ def parsed_file(text: str, file: str) -> Value:
     return read_native(text, file)
 
 
-def declare_files(config: Config, texts: FileTexts, shown: str) -> None:
+def declare_files(config: Config, texts: dict[str, str], shown: str) -> None:
     """Parse the files and add their blocks. ``shown`` is the directory's name in messages."""
     for name, text in texts.items():
-        file = join(shown, name)
+        file = os.path.join(shown, name)
         native = not name.endswith(".json")
         source = config.sources[file] = text.removeprefix("\ufeff") if native else text
         if any(item.spot and item.spot.file == file for item in config.problems):
@@ -1969,7 +1891,7 @@ def declare_files(config: Config, texts: FileTexts, shown: str) -> None:
             config.incomplete = True
 
 
-def read_files(config: Config, texts: FileTexts, shown: str) -> None:
+def read_files(config: Config, texts: dict[str, str], shown: str) -> None:
     """Add the blocks that the files of a directory declare, and the references in them."""
     declare_files(config, texts, shown)
     for block in [*config.blocks.values(), *config.of_kind("import")]:
@@ -2025,7 +1947,7 @@ def declare_all(config: Config, file: Block, override: bool) -> None:
                               "Write {" + ": {".join(keys) + ": {...}" + "}" * len(keys) + ".")
 
 
-def declare(config: Config, labels: Names, block: Block, override: bool) -> None:
+def declare(config: Config, labels: tuple[str, ...], block: Block, override: bool) -> None:
     """Add one block, under the address that its labels form."""
     _, kind, body, spot = block
     if kind == "locals":
@@ -2048,7 +1970,7 @@ def declare(config: Config, labels: Names, block: Block, override: bool) -> None
                 declare(config, inner.labels, data, override)
 
 
-def add_block(config: Config, block: Block, names: Names, override: bool) -> None:
+def add_block(config: Config, block: Block, names: tuple[str, ...], override: bool) -> None:
     """Add a named block. With ``override``, it changes the existing block of the same address."""
     for name in names:
         if not is_name(name):
@@ -2103,7 +2025,7 @@ def overridden(base: Block, new: Block) -> Block:
 class Nested(NamedTuple):
     """A block inside another one, with its labels, arguments and path in the outer block."""
 
-    labels: Names
+    labels: tuple[str, ...]
     body: Value
     path: Path
 
@@ -2181,7 +2103,7 @@ def provider_keys(name: str, value: Value) -> Iterator[tuple[Path, Value]]:
         yield (name,), value
 
 
-def uses_in(block: Block, config: Config) -> Uses:
+def uses_in(block: Block, config: Config) -> list[Use]:
     """Return a block's references."""
     uses = []
     for path, value in referring_arguments(block):
@@ -2196,7 +2118,7 @@ def uses_in(block: Block, config: Config) -> Uses:
     return uses
 
 
-def argument_uses(block: Block, path: Path, value: Value, config: Config) -> Uses:
+def argument_uses(block: Block, path: Path, value: Value, config: Config) -> list[Use]:
     """Return the references in one argument. Invalid templates are reported and skipped."""
     uses = []
     for place, text, hidden in templates_of(path, value):
@@ -2224,7 +2146,7 @@ def templates_of(path: Path, value: Value) -> list[Text]:
     return found
 
 
-def templates_in(value: Value, path: Path, hidden: FixedNames, found: list[Text]) -> None:
+def templates_in(value: Value, path: Path, hidden: frozenset[str], found: list[Text]) -> None:
     """Add every string and object key that may hold ${ } or %{ } to ``found``."""
     if isinstance(value, str):
         if "{" in value:
@@ -2246,7 +2168,7 @@ def templates_in(value: Value, path: Path, hidden: FixedNames, found: list[Text]
                 templates_in(item, (*path, key), hidden, found)
 
 
-def bare_references(block: Block, path: Path, value: Value, config: Config) -> Uses:
+def bare_references(block: Block, path: Path, value: Value, config: Config) -> list[Use]:
     """Return the references of a list of addresses, such as depends_on."""
     explicit = path == ("depends_on",)
     found = []
@@ -2296,7 +2218,7 @@ def reference_target(reference: Reference, config: Config) -> str:
     return reference.target
 
 
-def handed_over(call: Block) -> TextMap:
+def handed_over(call: Block) -> dict[str, str]:
     """Return the provider configurations that a module call passes: {"aws": "aws.west"}."""
     passed = call.body.get("providers")
     return {provider_name(name): provider_name(value)
@@ -2308,11 +2230,11 @@ def provider_name(written: Value) -> str:
     return read_address(str(written)).block
 
 
-def installed_modules(directory: str) -> TextMap:
+def installed_modules(directory: str) -> dict[str, str]:
     """Map each installed module to its directory: {"eks.kms": ".terraform/modules/eks.kms"}."""
-    data = join(directory, os.environ.get("TF_DATA_DIR") or ".terraform")
+    data = os.path.join(directory, os.environ.get("TF_DATA_DIR") or ".terraform")
     try:
-        found = json.loads(read_bytes(join(data, "modules", "modules.json")))
+        found = json.loads(read_bytes(os.path.join(data, "modules", "modules.json")))
         return {entry["Key"]: entry["Dir"] for entry in found["Modules"] if entry["Key"]}
     except (OSError, ValueError, LookupError, TypeError):
         return {}
@@ -2459,7 +2381,7 @@ def sample_of(value: Value) -> Value:
     return value.sample if isinstance(value, (Unknown, Null)) else value
 
 
-def leaves_of(value: Value) -> Values:
+def leaves_of(value: Value) -> list[Value]:
     """Return all that a value holds except for collections. A mark comes before what it wraps."""
     found = []
     pending = [value]
@@ -2649,7 +2571,7 @@ def without_credentials(text: str) -> str:
                   without_logins(text))
 
 
-def secret_entries(value: Value) -> Values:
+def secret_entries(value: Value) -> list[Value]:
     """Return each x in a value that stands as in { name = "DB_PASSWORD", value = x }."""
     found = []
     pending = [value]
@@ -2842,7 +2764,7 @@ def type_outline(kind: Value) -> Value:
     return None if kind is ANY else type(kind)
 
 
-def set_of(items: Values, kind: Value) -> Value:
+def set_of(items: list[Value], kind: Value) -> Value:
     """Return a set. An unknown element may equal another one, so it makes the set unknown."""
     if holds_secret(items):
         return Sensitive(set_of(wholly_unmarked(items), kind))
@@ -2933,7 +2855,7 @@ class MissingElement(InvalidValue):
         self.trail = []
 
     @cached_property
-    def diagnostics(self) -> Diagnostics:  # type: ignore[override]
+    def diagnostics(self) -> list[Diagnostic]:  # type: ignore[override]
         """The error, with a similar key if there is one."""
         hint = did_you_mean(str(self.key), as_map(self.collection))
         return [Diagnostic("Unsupported attribute", f"{self.text} does not exist: there is no"
@@ -3086,7 +3008,7 @@ def single_letters(text: str) -> str:
 
 def formatted(pattern: str, *values: Value) -> Value:
     """Return the result of format()."""
-    pieces: Values = []
+    pieces: list[Value] = []
     position = used = 0
     for match in re.finditer(r"(?s)[^%]+|%%|%([-+0]*)(\d*)(\.\d+)?(?:\[(\d+)\])?(.?)", pattern):
         flags, width, precision, index, verb = match.groups()
@@ -3155,15 +3077,9 @@ def formatted_list(pattern: str, *values: Value) -> Value:
     return found
 
 
-POSIX_CLASSES = pairs_in(r"""
-    alpha  | a-zA-Z
-    digit  | 0-9
-    alnum  | a-zA-Z0-9
-    lower  | a-z
-    upper  | A-Z
-    space  | \s
-    word   | \w
-    xdigit | 0-9a-fA-F""")
+POSIX_CLASSES = {
+    "alpha": "a-zA-Z", "digit": "0-9", "alnum": "a-zA-Z0-9", "lower": "a-z", "upper": "A-Z",
+    "space": r"\s", "word": r"\w", "xdigit": "0-9a-fA-F"}
 PATTERN_PIECE = r"(?s)\\.|\[\^?\]?(?:\[:\w+:\]|\\.|[^\]\\])*\]|\(\?(?:P?<\w+>|[ims]*[:)])?|."
 
 
@@ -3349,7 +3265,7 @@ class YamlReader:
         if scalar := self.take(rf"(!!\w+ +)?({YAML_QUOTED}|{YAML_START}{plain})"):
             return yaml_text(scalar[2], scalar[1])
         opening = self.take(r"[\[{]")
-        items: Values = []
+        items: list[Value] = []
         members: Document = {}
         while opening and self.take(YAML_BLANKS):
             if self.take(re.escape(CLOSING[opening[0]])):
@@ -3464,7 +3380,7 @@ class Function(NamedTuple):
 
     takes: str  # a key of PARAMETERS for each argument; "?" marks an optional one, "*" any number
     gives: Value  # the type of the result, or ANY if it varies or may be null
-    run: ValueFunction
+    run: Callable[..., Value]
     needs: str = "all"  # how much has to be known: "all", the "outline" of collections or "nothing"
 
 
@@ -3476,7 +3392,7 @@ PARAMETERS = {"string": STRING, "number": NUMERIC, "whole": NUMERIC, "strings": 
               "names": SetValue(), "groups": collection_type(Map, STRINGS)}
 
 
-def functions_from(rows: Mapping[str, ValueFunction]) -> ByName[Function]:
+def functions_from(rows: Mapping[str, Callable[..., Value]]) -> dict[str, Function]:
     """Return functions by name. Each key of ``rows`` reads "NAME(TAKES) -> GIVES, NEEDS"."""
     found = {}
     for signature, run in rows.items():
@@ -3505,7 +3421,7 @@ def checked_arguments(function: Function, values: Sequence[Value]) -> Iterator[V
         yield value
 
 
-def without_nulls(items: Iterable[Value]) -> Values:
+def without_nulls(items: Iterable[Value]) -> list[Value]:
     """Return the elements of a list, or raise InvalidValue if one is null."""
     found = list(items)
     require(all(unmarked(item) is not None for item in found), "a list without null")
@@ -3704,7 +3620,7 @@ def set_product(*factors: Value) -> Value:
                    collection_type(form, [each.element for each in lists]))
 
 
-def set_operation(combine: ValueFunction, *sets: Value) -> Value:
+def set_operation(combine: Callable[..., Value], *sets: Value) -> Value:
     """Return the union, intersection or difference of sets."""
     kind = common_type(sets)
     tables = [{identity_of(item): item for item in convert(each, kind)} for each in sets]
@@ -3757,7 +3673,7 @@ def substring(text: str, offset: int, length: int) -> str:
     return single_letters(text)[offset:][:length if length >= 0 else None]
 
 
-def in_case(change: TextChange, text: str) -> str:
+def in_case(change: Callable[[str], str], text: str) -> str:
     """Change the case of a text letter by letter, as Go does."""
     found = change(text) if text.isascii() else "".join(map(change, text))
     if len(found) != len(text):
@@ -3876,7 +3792,7 @@ FUNCTIONS = functions_from({
     "base64decode(string) -> string": decoded_base64,
     "base64encode(string) -> string": partial(encoded_bytes, "base64"),
     "basename(string) -> string":
-        lambda path: basename(path.rstrip("/")) or path[:1] or ".",
+        lambda path: os.path.basename(path.rstrip("/")) or path[:1] or ".",
     "ceil(number) -> number": math.ceil,
     "chomp(string) -> string": lambda text: text.rstrip("\r\n"),
     "chunklist(list whole) -> list, outline": in_chunks,
@@ -3893,7 +3809,7 @@ FUNCTIONS = functions_from({
     "contains(value nullable) -> bool, outline": has_element,
     "csvdecode(string) -> list": decode_csv,
     "dirname(string) -> string":
-        lambda path: normpath(dirname(path)).replace("//", "/"),
+        lambda path: os.path.normpath(os.path.dirname(path)).replace("//", "/"),
     "distinct(list) -> list":
         lambda items: collection_like(items, {identity_of(item): item for item in items}.values()),
     "element(sequence whole) -> value, outline": element_at,
@@ -3968,11 +3884,11 @@ SEEING_MORE = {"alltrue", "anytrue", "contains", "keys", "matchkeys", "reverse",
 
 def found_above(directory: str, name: str) -> str:
     """Find ``name`` in a directory or its parents. Return its path, or "" if it is not found."""
-    while not exists(join(directory, name)):
-        if directory == dirname(directory):
+    while not os.path.exists(os.path.join(directory, name)):
+        if directory == os.path.dirname(directory):
             return ""
-        directory = dirname(directory)
-    return join(directory, name)
+        directory = os.path.dirname(directory)
+    return os.path.join(directory, name)
 
 
 class Files:
@@ -3980,24 +3896,24 @@ class Files:
 
     def __init__(self, directory: str, top: str = "", disk: Disk = DISK) -> None:
         self.disk = disk
-        self.directory = abspath(directory)  # where relative paths begin
-        self.top = dirname(found_above(self.directory, ".git")) or top or self.directory
+        self.directory = os.path.abspath(directory)  # where relative paths begin
+        self.top = os.path.dirname(found_above(self.directory, ".git")) or top or self.directory
         self.roots = {self.top}
         self.overlay = ""  # the directory of a unit, whose files Terragrunt copies over these
-        self.made: FileNames = []  # the files that Terragrunt generates here
-        self.asked: FileSet = set()  # the files and directories that expressions have named
+        self.made: list[str] = []  # the files that Terragrunt generates here
+        self.asked: set[str] = set()  # the files and directories that expressions have named
 
     def path(self, name: str) -> str:
         """Return where a file really is, if it may be read."""
-        written = join(self.directory, name)
-        inside = relpath(written, self.directory)
-        above = join(self.overlay, inside) if self.overlay and inside[:2] != ".." else ""
+        written = os.path.join(self.directory, name)
+        inside = os.path.relpath(written, self.directory)
+        above = os.path.join(self.overlay, inside) if self.overlay and inside[:2] != ".." else ""
         if above and self.disk.is_directory(above) and self.disk.is_directory(written) or any(
-                inside == "." or is_inside(normpath(each), inside) for each in self.made):
+                inside == "." or is_inside(os.path.normpath(each), inside) for each in self.made):
             raise NotComputed
         written = above if above and self.disk.exists(above) else written
         path = self.disk.real(written)
-        self.asked.update((normpath(written), path))
+        self.asked.update((os.path.normpath(written), path))
         if name.startswith("~") or ".git" in path.split(os.sep) or is_waiting(path) or not any(
                 is_inside(path, self.disk.real(root)) for root in self.roots):
             raise NotComputed
@@ -4011,7 +3927,7 @@ class Files:
         """Return a file's content."""
         path = self.path(name)
         require(self.disk.is_file(path), "a file that exists")
-        check_size(os.path.getsize(path) if exists(path) else 0)
+        check_size(os.path.getsize(path) if os.path.exists(path) else 0)
         return self.disk.read(path)
 
     def encoded(self, form: str, name: str) -> str:
@@ -4025,7 +3941,7 @@ class Files:
 
     def matching(self, directory: str, pattern: str) -> Value:
         """Return the result of fileset()."""
-        fixed = dirname(re.split(r"[*?\[{]", pattern)[0])
+        fixed = os.path.dirname(re.split(r"[*?\[{]", pattern)[0])
         rest = pattern[len(fixed):].lstrip("/")
         found = []
         start = self.path(f"{directory or '.'}/{fixed}")
@@ -4039,15 +3955,15 @@ class Files:
             inside = place[len(start):].replace(os.sep, "/")
             if "**" not in rest and inside.count("/") >= rest.count("/"):
                 below.clear()
-            if any(self.disk.is_link(join(place, name)) for name in below):
+            if any(self.disk.is_link(os.path.join(place, name)) for name in below):
                 raise NotComputed
-            base = join(self.directory, directory)
-            found += [relpath(f"{base}/{fixed}{inside}/{name}", base) for name in names
+            base = os.path.join(self.directory, directory)
+            found += [os.path.relpath(f"{base}/{fixed}{inside}/{name}", base) for name in names
                       if re.fullmatch(form, f"{inside}/{name}"[1:])
-                      and self.disk.is_file(join(place, name))]
+                      and self.disk.is_file(os.path.join(place, name))]
         return SetValue(sorted(found))
 
-    def functions(self) -> ByName[Function]:
+    def functions(self) -> dict[str, Function]:
         """Return the functions that look at files."""
         return functions_from({
             **{f"file{form}(string) -> string": partial(self.encoded, form)
@@ -4060,7 +3976,7 @@ class Files:
 
 def is_inside(path: str, directory: str) -> bool:
     """Return whether a path is a directory itself or lies below it."""
-    return join(path, "").startswith(join(directory, ""))
+    return os.path.join(path, "").startswith(os.path.join(directory, ""))
 
 
 # --- evaluator ------------------------------------------------------------------------
@@ -4102,7 +4018,7 @@ class Work:
         self.doubts = 0  # counts operations that might fail if we had what is not in the files
         self.short_circuits = True  # before Terraform 1.12, false && unknown was unknown
         self.has_short_circuited = False
-        self.files: TextMap = {}  # the name of each file that was read, by its text
+        self.files: dict[str, str] = {}  # the name of each file that was read, by its text
         self.has_missed_file = False  # whether a function could not tell which file to read
 
     def spend(self, steps: int) -> None:
@@ -4194,13 +4110,13 @@ class Evaluator:
 
     def __init__(self, cwd: str = "", work: Work | None = None) -> None:
         self.values: Document = {}  # values by address; a missing address counts as unknown
-        self.marks: ByName[Paths] = {}  # address -> the sensitive parts of its value
+        self.marks: dict[str, tuple[Path, ...]] = {}  # address -> the sensitive parts of its value
         self.known_before: Document = {
             "module": ".", "root": ".", "cwd": cwd, "workspace": "default"}
         self.work = work or Work()
-        self.functions: ByName[Function] = {}  # functions besides those in FUNCTIONS
+        self.functions: dict[str, Function] = {}  # functions besides those in FUNCTIONS
 
-    def learn(self, address: str, value: Value, sensitive: Paths) -> None:
+    def learn(self, address: str, value: Value, sensitive: tuple[Path, ...]) -> None:
         """Store the value of an address, for the expressions that refer to it."""
         self.values[address] = value
         if sensitive:
@@ -4241,7 +4157,7 @@ class Evaluator:
         return object_of([self.evaluate(key, (*path, key), bound) for key in value],
                          [self.evaluate(value[key], (*path, key), bound) for key in value])
 
-    def sensitive_paths(self, name: str, raw: Value) -> PathSet:
+    def sensitive_paths(self, name: str, raw: Value) -> set[Path]:
         """Return the paths to the parts of an argument that refer to sensitive values."""
         found = set()
         for path, text, _ in templates_of((name,), raw) if self.marks else ():
@@ -4283,7 +4199,7 @@ class Evaluator:
         work.saw_secret = outside
         return Sensitive(inner) if is_secret else value
 
-    def ingredients(self, tree: Expression, bound: Bound) -> Values:
+    def ingredients(self, tree: Expression, bound: Bound) -> list[Value]:
         """Return all that decides a value which we cannot compute: its form, inputs and files."""
         def checksum(path: Expression) -> Value:
             return self.apply("filesha1", [self.operand(path, bound)])
@@ -4563,7 +4479,7 @@ class Evaluator:
         require(node.value == "can", "an argument that succeeds")
         return False
 
-    def apply(self, name: str, values: Values) -> Value:
+    def apply(self, name: str, values: list[Value]) -> Value:
         """Call a function. The result is unknown if too little is known of its arguments."""
         function = self.functions.get(name) or FUNCTIONS.get(name)
         if name in ("templatefile", "templatestring"):
@@ -4598,7 +4514,7 @@ class Evaluator:
             error.origin = Origin(where, f"is broken, so {name}() fails")
             raise
         if name in ("file", "templatefile") and isinstance(found, str) and not work.saw_secret:
-            work.files[composed(found)] = normpath(values[0])
+            work.files[composed(found)] = os.path.normpath(values[0])
         if isinstance(found, str):
             check_size(len(found))
             work.go_through(found)
@@ -4614,7 +4530,7 @@ class Evaluator:
         return self.compute(tree, variables)
 
 
-def object_of(keys: Values, values: Values) -> Value:
+def object_of(keys: list[Value], values: list[Value]) -> Value:
     """Return an object. It is unknown or sensitive if one of its keys is."""
     if all(isinstance(key, str) for key in keys):
         return dict(sorted(dict(zip(keys, values)).items()))
@@ -4716,17 +4632,17 @@ class Inputs:
         self.directory = directory or "."
         self.disk = disk
         self.files = Files(directory, top, disk)
-        self.variables: ByName[Given] = {}
+        self.variables: dict[str, Given] = {}
         self.others: Origin | None = None  # set if any other variable may have a value too
         self.workspace = selected_workspace(directory)
-        self.sources: FileTexts = {}  # the text of each file of variables
-        self.unchosen: FileNames = []  # the files that only a -var-file would bring in
+        self.sources: dict[str, str] = {}  # the text of each file of variables
+        self.unchosen: list[str] = []  # the files that only a -var-file would bring in
         self.releases: Document = {}  # the source and version of each remote module, by its key
         self.installed: Document = {}  # those that init has fetched, if it ran on another revision
         self.chosen = {"-var"}  # the sources that the command line names
-        self.problems: Diagnostics = []
+        self.problems: list[Diagnostic] = []
         self.objects: Mapping[str, Document] = {}  # the attributes of objects, if a plan has them
-        self.generated: FileTexts = {}  # the files that Terragrunt adds to the root module
+        self.generated: dict[str, str] = {}  # the files that Terragrunt adds to the root module
 
     def give_up(self, reason: str) -> None:
         """Note that something which we cannot read may set any variable."""
@@ -4744,12 +4660,12 @@ class Inputs:
         if self.files.overlay:
             for name in self.disk.listing(self.files.directory):
                 if READ_ALWAYS.fullmatch(name):  # it is in the module of a unit
-                    path = join(self.files.directory, name)
-                    paths.setdefault(name, relpath(path, self.directory))
+                    path = os.path.join(self.files.directory, name)
+                    paths.setdefault(name, os.path.relpath(path, self.directory))
         for name in sorted(paths, key=lambda name: (".auto." in name, name)):
             self.add_file(paths[name])
-        above = dirname(abspath(self.directory))
-        shared = [join("..", name) for name in self.disk.listing(above)
+        above = os.path.dirname(os.path.abspath(self.directory))
+        shared = [os.path.join("..", name) for name in self.disk.listing(above)
                   if ".tfvars" in name] if is_inside(above, self.files.top) else []
         if shared and not configuration_files(above, self.disk):
             names += sorted(shared)
@@ -4771,7 +4687,7 @@ class Inputs:
     def leave_open(self, name: str) -> None:
         """Treat a file's variables as unknown, because the user may or may not choose it."""
         self.unchosen.append(name)
-        settings = read_settings(self.disk, join(self.directory, name))
+        settings = read_settings(self.disk, os.path.join(self.directory, name))
         reason = NOT_CHOSEN + self.unchosen[0]
         if settings.problem:
             self.give_up(reason)
@@ -4780,8 +4696,8 @@ class Inputs:
 
     def add_file(self, name: str) -> None:
         """Add a file of variables. An error never quotes it, because it may hold secrets."""
-        path = join(self.directory, name)
-        self.files.asked.add(abspath(path))
+        path = os.path.join(self.directory, name)
+        self.files.asked.add(os.path.abspath(path))
         is_only_here = name in self.chosen and not self.disk.exists(path)
         body, text, problem = read_settings(DISK if is_only_here else self.disk, path)
         self.sources[name] = text
@@ -4812,15 +4728,15 @@ class Inputs:
 
 def selected_workspace(directory: str) -> str:
     """Return the name of the workspace that is selected, or "" if none is."""
-    file = join(directory, os.environ.get("TF_DATA_DIR") or ".terraform", "environment")
+    file = os.path.join(directory, os.environ.get("TF_DATA_DIR") or ".terraform", "environment")
     name = os.environ.get("TF_WORKSPACE", "")
-    if name or not isfile(file):
+    if name or not os.path.isfile(file):
         return name
     return read_bytes(file).decode("utf-8", "replace").strip()
 
 
 def variable_files(disk: Disk, directory: str,
-                   endings: Names = (".tfvars", ".tfvars.json")) -> FileNames:
+                   endings: tuple[str, ...] = (".tfvars", ".tfvars.json")) -> list[str]:
     """Return the .tfvars files of a stack, also in folders like env/ that are not stacks."""
     found = []
     for place, below, names in disk.walk(directory):
@@ -4830,7 +4746,7 @@ def variable_files(disk: Disk, directory: str,
             continue
         below[:] = [name for name in below if not name.startswith(".") and inside.count(os.sep) < 2
                     and name not in ("node_modules", "example", "examples", "tests")]
-        found += [join(inside, name) for name in names if name.endswith(endings)]
+        found += [os.path.join(inside, name) for name in names if name.endswith(endings)]
     return sorted(found)
 
 
@@ -4869,7 +4785,8 @@ def type_in(node: Expression) -> Value:
         kind[key.value] = type_in(part)
         if part.value == "optional":
             kind.defaults[key.value] = (
-                Evaluator(work=Work(MAX_STEPS)).compute(part.parts[1]) if part.parts[1:] else None)
+                Evaluator(work=Work(MAX_STEPS)).compute(part.parts[1]) if len(part.parts) > 1
+                else None)
     return kind
 
 
@@ -4915,12 +4832,12 @@ SURELY_COMPUTED = (
 KNOWN_EARLY = ("time_static.", "time_offset.", "time_rotating.")  # their id can be in the plan
 
 
-def argument_names(body: Body) -> AttributeNames:
+def argument_names(body: Body) -> set[str]:
     """Return the names of a block's arguments and inner blocks, dynamic ones too."""
     return {*body, *(found.labels[0] for found in nested_blocks(body, "dynamic", 1))}
 
 
-def ignored_paths(body: Body) -> PathSet:
+def ignored_paths(body: Body) -> set[Path]:
     """Return the paths in ignore_changes. The empty path stands for "all"."""
     listed = settings_of(body, "lifecycle").get("ignore_changes", [])
     if not isinstance(listed, list):
@@ -4933,7 +4850,7 @@ def is_under(path: Path, others: Collection[Path]) -> bool:
     return any(path[:size] in others for size in range(len(path) + 1))
 
 
-def ignored_arguments(body: Body) -> AttributeNames:
+def ignored_arguments(body: Body) -> set[str]:
     """Return the arguments of which ignore_changes names the whole or a part."""
     return {name for path in ignored_paths(body) for name in path[:1] or body}
 
@@ -4973,7 +4890,7 @@ class ModuleInstance(Evaluator):
         """Return the full address of an instance of a block in this module."""
         return self.prefix + block.address + ("" if key is SOME_KEY else key_text(key))
 
-    def remembered(self, name: str, compute: ValueFunction, *arguments: Value) -> Value:
+    def remembered(self, name: str, compute: Callable[..., Value], *arguments: Value) -> Value:
         """Return a value of this module, which is computed only once."""
         return self.work.remembered(self, self.prefix + name, partial(compute, *arguments))
 
@@ -5112,7 +5029,7 @@ class ModuleInstance(Evaluator):
                 unknown_from("each.value", [source], blamed=blamed))
         return {"each": {"key": key, "value": value}, "count": {"index": key}}
 
-    def keys_of(self, block: Block) -> Values:
+    def keys_of(self, block: Block) -> list[Value]:
         """Return the keys of a block's instances, or [SOME_KEY] if they are not known."""
         instances = self.instances(block)
         return [SOME_KEY] if isinstance(instances, Unknown) else list(instances)
@@ -5218,7 +5135,7 @@ class ModuleInstance(Evaluator):
             without_keys(self.address_of(block)) not in root.imported)
 
     @cached_property
-    def imported(self) -> NodeSet:
+    def imported(self) -> set[str]:
         """The resources that the import blocks of this module name."""
         return {block.address for block in self.config.others if block.kind == "import"}
 
@@ -5263,7 +5180,7 @@ def root_instance(config: Config) -> ModuleInstance:
     return ModuleInstance(config, config.inputs)
 
 
-def input_problems(root: ModuleInstance) -> Diagnostics:
+def input_problems(root: ModuleInstance) -> list[Diagnostic]:
     """Return an error for each value from outside that the real tools would refuse."""
     found = list(root.inputs.problems)
     for name, given in root.inputs.variables.items():
@@ -5283,7 +5200,7 @@ def input_problems(root: ModuleInstance) -> Diagnostics:
 
 
 # Maps each block to the addresses of its instances, or to the unknown value that hides them.
-Instances = dict[str, Union[Nodes, Unknown]]
+Instances = dict[str, Union[list[str], Unknown]]
 
 
 def instances_of(root: ModuleInstance) -> Instances:
@@ -5370,7 +5287,7 @@ class Term(NamedTuple):
         return self.module.config.line_of(self.spot)
 
     @property
-    def identity(self) -> AnyTuple:
+    def identity(self) -> tuple[Any, ...]:
         """Something hashable that is equal for equal terms."""
         rounds = tuple((loop.steps, comparable_text(self.bound.get(name)))  # a set has no positions
                        for name, loop in self.loops.items())
@@ -5391,7 +5308,6 @@ class Term(NamedTuple):
                              steps=steps)
 
 
-Terms = list[Term]
 Member = tuple[Value, Term]  # an element of a collection, with its key
 
 
@@ -5402,7 +5318,7 @@ def term_at(module: ModuleInstance, block: Block, path: Path, key: Value = None)
                 module.bound_in(block, key))
 
 
-def definitions_of(term: Term) -> Terms:
+def definitions_of(term: Term) -> list[Term]:
     """Return the terms that define what a reference names. A computed attribute has none."""
     module = term.module
     reference = term.node.value
@@ -5482,9 +5398,9 @@ def outermost_gone(root: ModuleInstance, address: Address) -> Address | None:
 class Sources(NamedTuple):
     """What the value of a term comes from."""
 
-    inputs: Terms
+    inputs: list[Term]
     is_copy: bool = False  # whether the value is that of the only input, unchanged
-    choosers: Terms = []  # the conditions and keys that chose the inputs
+    choosers: list[Term] = []  # the conditions and keys that chose the inputs
 
 
 def sources_of(term: Term) -> Sources:
@@ -5499,14 +5415,14 @@ def sources_of(term: Term) -> Sources:
         holds = TRUTHS.get(key_from(parts[0]))
         taken = node.parts[1:] if holds is None else [node.parts[1 if holds else 2]]
         return Sources([term.part(each, *steps) for each in taken], holds is not None, parts[:1])
-    if node.kind == "index" or term.calls("lookup", "element") and parts[1:]:
+    if node.kind == "index" or term.calls("lookup", "element") and len(parts) > 1:
         key = key_from(parts[1])
         table = unmarked(parts[0].value)
         if isinstance(table, list) and table and isinstance(key, int):
             key %= len(table)
         elif isinstance(table, dict) and key is not SOME_KEY:
             key = convert(key, STRING)
-            if key not in table and parts[2:]:
+            if key not in table and len(parts) > 2:
                 return Sources([term.part(node.parts[2], *steps)], True, parts[:2])
         return Sources([term.part(node.parts[0], key, *steps)], key is not SOME_KEY, [parts[1]])
     if node.kind == "splat":
@@ -5525,13 +5441,13 @@ def key_from(term: Term) -> Value:
     return unmarked(value) if type(value) in TYPES or type(unmarked(value)) is bool else SOME_KEY
 
 
-def call_sources(term: Term, arguments: Terms) -> Sources:
+def call_sources(term: Term, arguments: list[Term]) -> Sources:
     """Return the argument of a call that gave the part that matters, or else all arguments."""
     steps = term.steps
     if term.calls(*PASSING_ON):
         return Sources([arguments[0]._replace(steps=steps)], True)
     if term.calls("merge") and steps:
-        unsure: Terms = []
+        unsure: list[Term] = []
         for argument in reversed(arguments):
             table = unmarked(argument.value)
             if argument.node.kind == "spread" and isinstance(table, list):
@@ -5577,11 +5493,11 @@ def collection_sources(term: Term) -> Sources:
                    choosers)
 
 
-def collection_members(term: Term) -> tuple[list[Member], Terms]:
+def collection_members(term: Term) -> tuple[list[Member], list[Term]]:
     """Return the (key, term) of each element of a collection, and what chose the keys."""
     node = term.node
     members: list[Member] = []
-    choosers: Terms = []
+    choosers: list[Term] = []
     if node.kind == "for":
         members, choosers = loop_members(term)
     elif node.kind == "written" and isinstance(node.value, list):
@@ -5603,7 +5519,7 @@ def collection_members(term: Term) -> tuple[list[Member], Terms]:
     return members, choosers
 
 
-def loop_members(term: Term) -> tuple[list[Member], Terms]:
+def loop_members(term: Term) -> tuple[list[Member], list[Term]]:
     """Return the (key, term) of each element that a "for" makes, and what chose the elements."""
     source, test, label, body = term.node.parts
     loop = term.node.value
@@ -5625,7 +5541,7 @@ def loop_members(term: Term) -> tuple[list[Member], Terms]:
     return members, choosers[:MOST_ROUNDS]
 
 
-def deciding_terms(start: Term) -> Terms:
+def deciding_terms(start: Term) -> list[Term]:
     """Return the written values that make a count 0, a condition false or a for_each empty."""
     found = []
     pending = [start]
@@ -5642,7 +5558,7 @@ def deciding_terms(start: Term) -> Terms:
             inputs = [each for each in inputs if unmarked(each.value) is deciding][:1] or inputs
         if kind not in ("reference", "written"):
             inputs = [each for each in inputs if references_in(each.node)]
-            if kind == "for" and choosers[1:]:
+            if kind == "for" and len(choosers) > 1:
                 choosers = choosers[1:]  # there are elements, so the condition drops them
             inputs = inputs or [each for each in choosers if references_in(each.node)]
         if kind == "written" or not inputs:
@@ -5652,7 +5568,7 @@ def deciding_terms(start: Term) -> Terms:
     return found
 
 
-def way_to_origin(start: Term, origin: Origin) -> Terms:
+def way_to_origin(start: Term, origin: Origin) -> list[Term]:
     """Return the references through which an unknown value reaches a term, nearest first."""
     way = []
     seen = {start.identity}
@@ -5667,7 +5583,7 @@ def way_to_origin(start: Term, origin: Origin) -> Terms:
     return way
 
 
-def awaited_objects(value: Unknown) -> Nodes:
+def awaited_objects(value: Unknown) -> list[str]:
     """Return all blocks that have to be applied before a value is known."""
     found = [value]
     seen = {value}
@@ -5685,14 +5601,14 @@ def awaited_objects(value: Unknown) -> Nodes:
 # module "net" { source = "./net" }  ->  config.modules {"module.net": the configuration in ./net}
 
 # Maps each module path to its files: {"eks.kms": {"main.tf": "..."}}. The root has an empty path.
-ModuleTexts = dict[str, FileTexts]
+ModuleTexts = dict[str, dict[str, str]]
 
 
 def empty_directory_around(disk: Disk, directory: str, place: str) -> str:
     """Return the empty directory that a missing module would be in, as a git submodule leaves."""
-    while place and not disk.is_directory(join(directory, place)):
-        place = dirname(place)
-    return place if place and not disk.listing(join(directory, place)) else ""
+    while place and not disk.is_directory(os.path.join(directory, place)):
+        place = os.path.dirname(place)
+    return place if place and not disk.listing(os.path.join(directory, place)) else ""
 
 
 def installed_key(inputs: Inputs, key: str, release: Value) -> str:
@@ -5726,7 +5642,7 @@ def load_config(directory: str, texts: ModuleTexts | None = None,
             relative = local_source(module, call)
             place = relative or installed.get(installed_key(inputs, key, value_symbol(
                 [module.known_argument(call, (name,)) for name in ("source", "version")])), "")
-            real = disk.real(join(directory, place))
+            real = disk.real(os.path.join(directory, place))
             is_there = key in texts if texts else bool(disk.listing(real))
             is_new = place and is_there and (real not in known or (
                 varies_by_call(known[real]) and len(pending) < MAX_VARYING_MODULES
@@ -5745,7 +5661,7 @@ def load_config(directory: str, texts: ModuleTexts | None = None,
                 config.report(spot_inside(call, ("source",)), "Module not found", (
                     f'The directory {empty} is empty. If it is a git submodule, run "git submodule'
                     ' update --init".' if empty else f"There is no directory {place}."))
-                if empty and disk.is_file(join(inputs.files.top, ".gitmodules")):
+                if empty and disk.is_file(os.path.join(inputs.files.top, ".gitmodules")):
                     root.unfetched.add(config.problems[-1].spot)
             child_config = config.modules[call.address] = known.get(real) if place else None
             if child_config:
@@ -5794,8 +5710,6 @@ def check_module_size(root: Config) -> None:
 # A node without dependencies, such as "d", does not have to be a key of the graph.
 
 Edge = tuple[str, str]  # (a, b) means that a needs b
-Edges = list[Edge]
-EdgeSet = set[Edge]
 LOOPS_A_TANGLE = 20  # the maximum number of loops to list per strongly connected component
 
 
@@ -5808,7 +5722,7 @@ def invert(deps: Deps) -> Deps:
     return needed_by
 
 
-def waves(deps: Deps) -> NodeLists:
+def waves(deps: Deps) -> list[list[str]]:
     """Group the nodes into waves (sorted lists). A node depends only on nodes in earlier waves.
 
     Kahn's algorithm, O(V log V + E). Raises CycleError with a loop, such as ["a", "b", "a"].
@@ -5831,23 +5745,23 @@ def waves(deps: Deps) -> NodeLists:
     return result
 
 
-def topological_order(deps: Deps) -> Nodes:
+def topological_order(deps: Deps) -> list[str]:
     """Return all nodes, ordered so that each node comes after its dependencies."""
     return [node for wave in waves(deps) for node in wave]
 
 
-def critical_path(deps: Deps) -> Nodes:
+def critical_path(deps: Deps) -> list[str]:
     """Return the longest dependency chain, in execution order. Ties are broken alphabetically."""
-    path: Nodes = []
+    path: list[str] = []
     for wave in reversed(waves(deps)):
         found = deps[path[-1]].intersection(wave) if path else wave
         path.append(min(found))
     return path[::-1]
 
 
-def reachable(deps: Deps, *nodes: str, through: NodeTest | None = None) -> NodeSet:
+def reachable(deps: Deps, *nodes: str, through: Callable[[str], bool] | None = None) -> set[str]:
     """Return everything that the nodes need, directly or ``through`` others: by default, any."""
-    found: NodeSet = set()
+    found: set[str] = set()
     pending = list(nodes)
     while pending:
         new = deps.get(pending.pop(), set()) - found
@@ -5856,7 +5770,7 @@ def reachable(deps: Deps, *nodes: str, through: NodeTest | None = None) -> NodeS
     return found
 
 
-def nearest_node(deps: Deps, start: str, is_wanted: NodeTest) -> str:
+def nearest_node(deps: Deps, start: str, is_wanted: Callable[[str], bool]) -> str:
     """Return the wanted node that the fewest edges lead to, or "". This searches breadth first."""
     found = [start]
     seen = {start}
@@ -5868,10 +5782,10 @@ def nearest_node(deps: Deps, start: str, is_wanted: NodeTest) -> str:
     return ""
 
 
-def closure(deps: Deps, limit: int) -> RecordedNeeds | None:
+def closure(deps: Deps, limit: int) -> dict[str, tuple[str, ...]] | None:
     """Return the transitive closure of a graph, or None if it has more than ``limit`` edges."""
-    result: RecordedNeeds = {}
-    interned: dict[Names, Names] = {}  # to store equal tuples only once
+    result: dict[str, tuple[str, ...]] = {}
+    interned: dict[tuple[str, ...], tuple[str, ...]] = {}  # to store equal tuples only once
     total = 0
     for node in topological_order(deps):
         direct = deps.get(node, set())
@@ -5884,8 +5798,8 @@ def closure(deps: Deps, limit: int) -> RecordedNeeds | None:
     return result
 
 
-def shortest_paths(deps: Deps, starts: NodeSet, goals: NodeSet, most: int,
-                   needed_by: Deps | None = None) -> NodeLists:
+def shortest_paths(deps: Deps, starts: set[str], goals: set[str], most: int,
+                   needed_by: Deps | None = None) -> list[list[str]]:
     """Return up to ``most`` paths from one of the starts to one of the goals, shortest first."""
     needed_by = needed_by or invert(deps)  # callers can pass this in to avoid recomputing it
     tangled = {node for members in (tangles(deps) if most > 1 else ()) for node in members}
@@ -5896,7 +5810,7 @@ def shortest_paths(deps: Deps, starts: NodeSet, goals: NodeSet, most: int,
             if user not in distance:
                 distance[user] = distance[node] + 1
                 found.append(user)
-    paths: NodeLists = []
+    paths: list[list[str]] = []
     steps = [("", 0)]  # the search tree, as (node, index of its parent in this list)
     ahead = [(distance[start], distance[start], start, 0)
              for start in starts - goals if start in distance]
@@ -5919,19 +5833,19 @@ def shortest_paths(deps: Deps, starts: NodeSet, goals: NodeSet, most: int,
     return paths
 
 
-def shortest_path(deps: Deps, start: str, goal: str, needed_by: Deps | None = None) -> Nodes:
+def shortest_path(deps: Deps, start: str, goal: str, needed_by: Deps | None = None) -> list[str]:
     """Return the shortest dependency path from ``start`` to ``goal``, or [] if there is none."""
     found = shortest_paths(deps, {start}, {goal}, 1, needed_by)
     return found[0] if found else [start] if start == goal else []
 
 
-def find_cycle(deps: Deps) -> Nodes | None:
+def find_cycle(deps: Deps) -> list[str] | None:
     """Return any loop, such as ["a", "b", "a"], or None. ``find_cycles`` finds shorter ones.
 
     This is a depth-first search. Reaching a node that is still on the current path closes a loop.
     """
-    status: TextMap = {}
-    path: Nodes = []
+    status: dict[str, str] = {}
+    path: list[str] = []
     pending: list[str | None] = list(sorted(deps, reverse=True))
     while pending:
         node = pending.pop()
@@ -5946,7 +5860,7 @@ def find_cycle(deps: Deps) -> Nodes | None:
     return None
 
 
-def left_behind(graph: Mapping[str, TextCollection]) -> Nodes:
+def left_behind(graph: Mapping[str, Collection[str]]) -> list[str]:
     """Return the nodes of a graph in depth-first postorder."""
     left = []
     seen = set()
@@ -5962,7 +5876,7 @@ def left_behind(graph: Mapping[str, TextCollection]) -> Nodes:
     return left
 
 
-def components(deps: Deps) -> NodeLists:
+def components(deps: Deps) -> list[list[str]]:
     """Return the strongly connected components, with dependencies before their dependents.
 
     This is Kosaraju's algorithm, which takes O(V + E).
@@ -5985,12 +5899,12 @@ def components(deps: Deps) -> NodeLists:
 class Order:
     """Tells in one step whether a node needs one of some ``names``, as it has a bit for each."""
 
-    def __init__(self, deps: Deps, names: TextSource, around: Deps | None = None) -> None:
+    def __init__(self, deps: Deps, names: Iterable[str], around: Deps | None = None) -> None:
         self.bits = {name: 1 << number for number, name in enumerate(names)}
         marks = dict(self.bits)
         for node, outer in as_map(around).items():  # to need a node is to need those around it too
             marks[node] = marks.get(node, 0) | sum(map(self.bits.__getitem__, outer))
-        self.behind: Counts = {}
+        self.behind: dict[str, int] = {}
         for members in components(deps):
             found = 0
             for need in set().union(*(deps[member] for member in members)):
@@ -6002,7 +5916,7 @@ class Order:
         return self.behind[name] & self.bits[other] > 0
 
 
-def tangles(deps: Deps) -> NodeLists:
+def tangles(deps: Deps) -> list[list[str]]:
     """Return the strongly connected components that contain a loop, as sorted lists."""
     if find_cycle(deps) is None:  # twice as fast as looking for components
         return []
@@ -6010,7 +5924,7 @@ def tangles(deps: Deps) -> NodeLists:
                   if len(members) > 1 or members[0] in deps.get(members[0], ()))
 
 
-def condensed(deps: Deps) -> tuple[Deps, ByName[Nodes]]:
+def condensed(deps: Deps) -> tuple[Deps, dict[str, list[str]]]:
     """Merge each loop into a node like "a <-> b". Return (new graph, {merged node: members})."""
     knots = {" <-> ".join(members): members for members in tangles(deps)}
     if not knots:
@@ -6024,19 +5938,19 @@ def condensed(deps: Deps) -> tuple[Deps, ByName[Nodes]]:
     return result, knots
 
 
-def within(deps: Deps, members: TextSource) -> Deps:
+def within(deps: Deps, members: Iterable[str]) -> Deps:
     """Return the subgraph that has only ``members`` and the edges between them."""
     together = frozenset(members)
     return {node: deps[node] & together for node in members}
 
 
-def loop_edges(deps: Deps) -> EdgeSet:
+def loop_edges(deps: Deps) -> set[Edge]:
     """Return every edge that is part of a loop."""
     return {(node, dep) for members in tangles(deps)
             for node, found in within(deps, members).items() for dep in found}
 
 
-def find_cycles(deps: Deps) -> NodeLists:
+def find_cycles(deps: Deps) -> list[list[str]]:
     """Return the loops, shortest first, at most 20 per strongly connected component."""
     loops = []
     for members in tangles(deps):
@@ -6053,7 +5967,7 @@ def find_cycles(deps: Deps) -> NodeLists:
     return sorted(loops, key=lambda loop: (len(loop), loop))
 
 
-def contract(deps: Deps, keep: TextSource) -> Deps:
+def contract(deps: Deps, keep: Iterable[str]) -> Deps:
     """Return the graph of the names in ``keep``. A path through other names becomes one edge."""
     kept = frozenset(keep)
     others = {node: found - kept for node, found in deps.items() if node not in kept}
@@ -6075,7 +5989,7 @@ def deciding_edges(deps: Deps, keep: AbstractSet[str]) -> Deps:
     keeps only its latest dependency, and the members of a loop form a ring.
     """
     found = {}
-    latest: ByName[tuple[int, str]] = {}  # (minus its wave, its name) for what a node stands for
+    latest: dict[str, tuple[int, str]] = {}  # (minus its wave, its name) for what a node stands for
     for members in components(deps):
         wave, name = min((latest[need] for node in members for need in deps.get(node, ())
                           if need in latest), default=(0, ""))
@@ -6086,7 +6000,7 @@ def deciding_edges(deps: Deps, keep: AbstractSet[str]) -> Deps:
     return found
 
 
-def contracted_around(deps: Deps, keep: AbstractSet[str], named: Sequence[NodeSet]) -> Deps:
+def contracted_around(deps: Deps, keep: AbstractSet[str], named: Sequence[set[str]]) -> Deps:
     """Return those edges of the contracted graph that touch one group, or lie between two."""
     found: Deps = {node: set() for node in keep}
     ends = set().union(*named)
@@ -6116,7 +6030,7 @@ class Scope(NamedTuple):
     parent: Scope | None = None
     # Every block in this module waits for these nodes, which represent the count, for_each and
     # depends_on arguments of the enclosing module calls.
-    gates: FixedNames = frozenset()
+    gates: frozenset[str] = frozenset()
 
 
 @cached_for_one_command
@@ -6156,30 +6070,30 @@ class OpenEnd(NamedTuple):
     node: str
     reason: str  # the heading under which such places are listed
     text: str  # the argument, with its file and line
-    possible: FixedNames = frozenset()  # the nodes that it might wait for
-    likely: Names = ()  # those of them for which the graph has an edge
+    possible: frozenset[str] = frozenset()  # the nodes that it might wait for
+    likely: tuple[str, ...] = ()  # those of them for which the graph has an edge
 
 
 class Causes:
     """Why each edge of a configuration graph exists. A ``Cause`` is made only when asked for."""
 
     def __init__(self) -> None:
-        self.scopes: ByName[Scope] = {}
+        self.scopes: dict[str, Scope] = {}
         self.uses: dict[Edge, Use] = {}
         self.between_stacks: dict[Edge, Cause] = {}
-        self.explicit: EdgeSet = set()  # the edges that exist only because of depends_on
+        self.explicit: set[Edge] = set()  # the edges that exist only because of depends_on
         # Maps each missing module to its definite dependencies (from count, depends_on, etc.).
         # Input variables are left out, because an input may affect only part of the module.
         self.missing: Deps = {}
         self.open: list[OpenEnd] = []
-        self.likely: EdgeSet = set()  # the edges that the files suggest but do not prove
+        self.likely: set[Edge] = set()  # the edges that the files suggest but do not prove
 
     @property
     def config(self) -> Config:
         """The root module."""
         return self.scopes[""].config
 
-    def edges(self, node: str, needed: Iterable[Needed]) -> NodeSet:
+    def edges(self, node: str, needed: Iterable[Needed]) -> set[str]:
         """Return a node's dependencies, and record the first reference to each as the edge's cause.
         A depends_on entry counts as the cause only if no other reference creates the same edge.
         """
@@ -6349,7 +6263,7 @@ def provider_of(block: Block) -> str:
     return provider_name(named) if isinstance(named, str) else kind.partition("_")[0]
 
 
-def providers_at_hand(scope: Scope, call: Block) -> NodeSet:
+def providers_at_hand(scope: Scope, call: Block) -> set[str]:
     """Return the provider configurations that a module may use, passed by its call or inherited."""
     names = set(handed_over(call).values())
     # Assume a source like "acme/vpc/aws" uses only aws. A source with "addon" may use any provider.
@@ -6389,7 +6303,7 @@ def provider_block(scope: Scope, name: str) -> tuple[Scope, str]:
 
 
 @cached_for_one_command  # cached because it is called for each resource
-def provider_sources(config: Config) -> TextMap:
+def provider_sources(config: Config) -> dict[str, str]:
     """Return the source of each provider: {"github": "integrations/github"}."""
     found = {}
     for settings in config.of_kind("terraform"):
@@ -6411,12 +6325,12 @@ def is_data(address: str) -> bool:
     return module_of(address)[1].startswith("data.")
 
 
-def resource_graph(deps: Deps, others: TextSource = ()) -> Deps:
+def resource_graph(deps: Deps, others: Iterable[str] = ()) -> Deps:
     """Reduce a graph to its resources and ``others``, keeping the order between them."""
     return contract(deps, set(filter(is_resource, deps)).union(others))
 
 
-def explicit_edges(deps: Deps, causes: Causes, contracted: Deps) -> EdgeSet:
+def explicit_edges(deps: Deps, causes: Causes, contracted: Deps) -> set[Edge]:
     """Return those edges of a contracted graph that exist only because of depends_on."""
     if not causes.explicit:
         return set()
@@ -6444,7 +6358,7 @@ def cycle_error(config: Config, deps: Deps, causes: Causes) -> CycleError | None
     return CycleError(paths[0], [found[path] for path in paths]) if found else None
 
 
-def own_cuts(tangle: Deps, loop: Nodes, config: Config, causes: Causes) -> Nodes:
+def own_cuts(tangle: Deps, loop: list[str], config: Config, causes: Causes) -> list[str]:
     """Return the lines in the user's own files where removing one reference breaks all loops."""
     spots = {edge: causes[edge].spot for edge in zip(loop, loop[1:])}
     own = {edge: spot for edge, spot in spots.items()
@@ -6455,7 +6369,7 @@ def own_cuts(tangle: Deps, loop: Nodes, config: Config, causes: Causes) -> Nodes
             if not find_cycle({**tangle, node: tangle[node] - {need}})]
 
 
-def loop_shown(loop: Nodes, config: Config, causes: Causes, cuts: Nodes) -> Diagnostic:
+def loop_shown(loop: list[str], config: Config, causes: Causes, cuts: list[str]) -> Diagnostic:
     """Return the error for one loop. It explains each edge and suggests how to break the loop."""
     lines = []
     hint = ("To break the loop, let both sides read a common local value, or split a resource in"
@@ -6513,10 +6427,10 @@ def reduced_around(deps: Deps) -> Deps:
             for node, found in deps.items()}
 
 
-def implied_edges(needs: list[Numbers], start: int) -> Iterator[NumberPair]:
+def implied_edges(needs: list[list[int]], start: int) -> Iterator[tuple[int, int]]:
     """Yield the redundant edges whose target's number is in ``range(start, start + BITS)``."""
     bits = {start + place: 1 << place for place in range(min(BITS, len(needs) - start))}
-    reach: NumberMap = {}  # node number -> bit mask of the nodes that it can reach
+    reach: dict[int, int] = {}  # node number -> bit mask of the nodes that it can reach
     for position in range(start, len(needs)):
         direct = beyond = 0
         for target in needs[position]:
@@ -6529,19 +6443,19 @@ def implied_edges(needs: list[Numbers], start: int) -> Iterator[NumberPair]:
                     yield position, target
 
 
-def sort_key(address: str) -> AnyTuple:
+def sort_key(address: str) -> tuple[Any, ...]:
     """Return a key for Terraform's order: module, then data sources first, then type and name."""
     module, rest = module_of(address)
     kind, _, name = rest.removeprefix("data.").partition(".")
     return module.split("."), not rest.startswith("data."), kind, name
 
 
-def frames(order: TextSource) -> Iterator[tuple[str, TextStream]]:
+def frames(order: Iterable[str]) -> Iterator[tuple[str, Iterator[str]]]:
     """Group sorted nodes by the path of their module, which is "" for the root module."""
     return groupby(order, lambda node: module_of(node)[0])
 
 
-def drawing_order(deps: Deps) -> tuple[Counts, Edges]:
+def drawing_order(deps: Deps) -> tuple[dict[str, int], list[Edge]]:
     """Sort the graph for drawing. Return the index of each node, and the sorted edges."""
     order = sorted(set(deps).union(*deps.values()), key=sort_key)
     rank = {node: position for position, node in enumerate(order)}
@@ -6577,7 +6491,7 @@ def render_dot(deps: Deps, explicit: Collection[Edge] = (), red: Collection[Edge
 BRING_MODULES = '"terraform init" or "terraform get" downloads them.'
 
 
-def near_nodes(deps: Deps, nodes: TextSource, depth: int) -> NodeSet:
+def near_nodes(deps: Deps, nodes: Iterable[str], depth: int) -> set[str]:
     """Return these nodes and their neighbors in both directions, up to ``depth`` edges away."""
     found = set(nodes)
     for graph in (deps, invert(deps)):
@@ -6592,7 +6506,7 @@ def near_nodes(deps: Deps, nodes: TextSource, depth: int) -> NodeSet:
     return found
 
 
-def places(named: NodeSet, deps: Deps, found: NodeLists) -> Documents:
+def places(named: set[str], deps: Deps, found: list[list[str]]) -> list[Document]:
     """Return the wave number, all dependencies and all dependents of each node in ``named``."""
     result = []
     needed_by = invert(deps)
@@ -6605,7 +6519,7 @@ def places(named: NodeSet, deps: Deps, found: NodeLists) -> Documents:
     return result
 
 
-def matching(name: str, deps: Deps) -> NodeSet:
+def matching(name: str, deps: Deps) -> set[str]:
     """Return the nodes that match ``name``: an address, a module, or a suffix of an address."""
     typed, name = name, name.rstrip("/")  # shells complete the name of a directory with a slash
     if name in deps:
@@ -6669,41 +6583,41 @@ class Drawn(NamedTuple):
     """A graph to draw."""
 
     deps: Deps
-    explicit: EdgeSet = set()
-    red: EdgeSet = set()  # edges on loops
-    actions: TextMap = {}  # node -> its planned action, such as "create"
-    notes: Texts = ()
+    explicit: set[Edge] = set()
+    red: set[Edge] = set()  # edges on loops
+    actions: dict[str, str] = {}  # node -> its planned action, such as "create"
+    notes: Sequence[str] = ()
     noun: str = "resource"
-    sizes: Counts = {}  # the number of nodes inside each folded module
+    sizes: dict[str, int] = {}  # the number of nodes inside each folded module
     weights: dict[Edge, int] = {}  # the number of edges merged into each line between two boxes
-    marks: TextMap = {}  # what follows a name: " (x3)" for 3 instances, or " (?)"
+    marks: dict[str, str] = {}  # what follows a name: " (x3)" for 3 instances, or " (?)"
     whole: Deps = {}  # the graph with its joining nodes, if ``deps`` has only the deciding edges
-    critical: Texts = ()  # the nodes or boxes on the critical path, in its order
+    critical: Sequence[str] = ()  # the nodes or boxes on the critical path, in its order
     remark: str = ""  # explains ``marks`` and ``left_out``
     facts: Document = {}  # further keys of a JSON answer
     likely: AbstractSet[Edge] = frozenset()
     left_out: AbstractSet[str] = frozenset()  # the blocks that have no instances
-    rules: ByName[Deps] = {}  # the edges that each rule of a plan has made
+    rules: dict[str, Deps] = {}  # the edges that each rule of a plan has made
     written: tuple[Config, Deps, Causes] | None = None  # the files, with their graph
 
 
 MOST_BOXES = 80  # a picture with more boxes is too hard to read
 
 
-def modules_around(node: str) -> Nodes:
+def modules_around(node: str) -> list[str]:
     """Return the modules that contain a node, outermost first: ["module.a", "module.b[0]"]."""
     return re.findall(rf"module\.[^.\[]+(?:{KEY})?", module_of(node)[0])
 
 
-def module_paths(node: str) -> TextStream:
+def module_paths(node: str) -> Iterator[str]:
     """Yield the full address of each module that contains a node, outermost first."""
     return accumulate(modules_around(node), "{}.{}".format)
 
 
-def foldings(nodes: TextSource, opened: Sequence[Any] = ()) -> Iterator[NodeMap]:
+def foldings(nodes: Iterable[str], opened: Sequence[Any] = ()) -> Iterator[dict[str, str]]:
     """Yield {node: name of its box} dicts, each with one more level of modules folded."""
     modules = {node: modules_around(node) for node in nodes}
-    least = {node: max((len(commonprefix([found, path])) for path in opened), default=0)
+    least = {node: max((len(os.path.commonprefix([found, path])) for path in opened), default=0)
              for node, found in modules.items()}  # how many module levels -focus keeps expanded
     for depth in range(max([1, *map(len, modules.values())]), 0, -1):
         cut = {node: max(depth, least[node] + 1) for node in modules}
@@ -6711,14 +6625,14 @@ def foldings(nodes: TextSource, opened: Sequence[Any] = ()) -> Iterator[NodeMap]
                for node, found in modules.items()}
 
 
-def folded(drawn: Drawn, focus: Sequence[NodeSet] = ()) -> Drawn:
+def folded(drawn: Drawn, focus: Sequence[set[str]] = ()) -> Drawn:
     """Shrink a large graph by dropping data sources and folding modules into single boxes."""
     if len(drawn.deps) <= MOST_BOXES or drawn.red:
         return drawn
     kept = {node for node in drawn.deps if not is_data(node)}
     only_data = list(filter(kept.isdisjoint, focus))  # a focus must not vanish
     deps = contract(drawn.deps, kept.union(*only_data))
-    opened = [commonprefix(list(map(modules_around, nodes))) for nodes in focus]
+    opened = [os.path.commonprefix(list(map(modules_around, nodes))) for nodes in focus]
     for box in foldings(deps, opened):
         if len(set(box.values())) <= MOST_BOXES:
             break
@@ -6734,7 +6648,7 @@ def folded(drawn: Drawn, focus: Sequence[NodeSet] = ()) -> Drawn:
                           critical=[box.get(node, node) for node in drawn.critical])
 
 
-def critical_nodes(drawn: Drawn) -> Nodes:
+def critical_nodes(drawn: Drawn) -> list[str]:
     """Return the critical path that ``order`` shows, with the data sources that lie on it."""
     steps = {node for node in drawn.deps if drawn.actions or not is_data(node)}
     deps, knots = condensed(deciding_edges(drawn.deps, steps))
@@ -6744,7 +6658,7 @@ def critical_nodes(drawn: Drawn) -> Nodes:
     for need, node in zip(path, path[1:]):
         found += [node] if need in drawn.deps[node] else (
             shortest_path(drawn.deps, node, need, users)[-2::-1])
-    return found if path[1:] and not drawn.red else []
+    return found if len(path) > 1 and not drawn.red else []
 
 
 def legend_of(drawn: Drawn) -> str:
@@ -6757,7 +6671,7 @@ def legend_of(drawn: Drawn) -> str:
     return ", ".join(text for text, is_used in signs.items() if is_used)
 
 
-def packed_columns(deps: Deps) -> Counts:
+def packed_columns(deps: Deps) -> dict[str, int]:
     """Return ``columns_of``, but with the unconnected nodes of each module spread over columns."""
     column = columns_of(deps)
     users = invert(deps)
@@ -6771,7 +6685,7 @@ def packed_columns(deps: Deps) -> Counts:
     return column
 
 
-def columns_of(deps: Deps) -> Counts:
+def columns_of(deps: Deps) -> dict[str, int]:
     """Map each node to its column, which is its wave number. Ignore edges that close a loop."""
     order = {node: sorted(deps[node], reverse=True) for node in sorted(deps, reverse=True)}
     place = {node: number for number, node in enumerate(left_behind(order))}
@@ -6811,7 +6725,7 @@ class Picture:
         self.critical = set(drawn.critical)
         self.alone = self.column.keys() - {node for link in self.links for node in link}
         # bands[module][column] lists the nodes that have a box or lane in that column.
-        self.bands: ByName[dict[int, Nodes]] = {}
+        self.bands: dict[str, dict[int, list[str]]] = {}
         for node in sorted(self.column, key=sort_key):
             band = self.bands.setdefault(module_of(node)[0], {})
             for column in range(self.column[node], last[node] + 1):
@@ -6822,7 +6736,7 @@ class Picture:
         self.left = [20.0]
         for width in self.widths:
             self.left.append(self.left[-1] + width + GUTTER)
-        self.middle: dict[TextAt, float] = {}
+        self.middle: dict[tuple[str, int], float] = {}
         self.frames: list[tuple[str, float, float]] = []
         for _ in range(4):  # each pass improves the positions that the previous pass chose
             self.height = self.place_rows()
@@ -6884,8 +6798,8 @@ def render_svg(drawn: Drawn, is_in_page: bool = False) -> str:
              f' height="{height}" viewBox="0 0 {width} {height}">',
              "" if is_in_page else f"<style>{PICTURE_STYLE}{FIT.format(width, height)}</style>",
              ARROW_HEAD.format(12 if drawn.weights else 7), *frames_drawn(picture)]
-    loads: dict[TextAt, int] = Counter()  # lane -> total weight of the edges in it
-    passed: dict[TextAt, WordSet] = {}  # lane -> CSS classes of the edges in it
+    loads: dict[tuple[str, int], int] = Counter()  # lane -> total weight of the edges in it
+    passed: dict[tuple[str, int], set[str]] = {}  # lane -> CSS classes of the edges in it
     for left, right in picture.links:
         mark = link_mark(drawn, left, right)
         last = picture.column[right] - 1
@@ -6943,7 +6857,7 @@ def link_mark(drawn: Drawn, left: str, right: str) -> str:
     return "explicit" if edge in drawn.explicit else "plain"
 
 
-def frames_drawn(picture: Picture) -> TextStream:
+def frames_drawn(picture: Picture) -> Iterator[str]:
     """Yield an SVG frame around each module, including its nested modules."""
     from html import escape
     for module, top, _ in picture.frames:
@@ -7025,7 +6939,7 @@ RESERVED = {"source", "version", "count", "for_each", "depends_on", "providers",
             "locals", "provider", "_"}  # module blocks use these names, so variables cannot
 
 
-def unexpected(body: Body, names: Words, path: Path) -> Flaws:
+def unexpected(body: Body, names: list[str], path: Path) -> Flaws:
     """Yield a problem for each argument that is not one of the allowed ``names``."""
     for name in body:
         if name not in names:
@@ -7055,7 +6969,7 @@ def form_problems(kind: str, body: Body, path: Path = ()) -> Flaws:
                 yield from form_problems(name, found.body, path + found.path)
 
 
-def check_names(config: Config) -> Diagnostics:
+def check_names(config: Config) -> list[Diagnostic]:
     """Return the errors in the arguments and references of one directory."""
     found = []
     for block in [*config.blocks.values(), *config.others]:
@@ -7121,9 +7035,9 @@ def lacking_providers(config: Config) -> Iterator[Diagnostic]:
                         " it under configuration_aliases in required_providers instead.")
 
 
-def aliases_wanted(config: Config) -> WordSet:
+def aliases_wanted(config: Config) -> set[str]:
     """Return the provider configurations that a module expects from its caller."""
-    found: WordSet = set()
+    found: set[str] = set()
     for settings in config.of_kind("terraform"):
         for needs in settings_of(settings.body, "required_providers").values():
             wanted = needs.get("configuration_aliases") if isinstance(needs, dict) else None
@@ -7164,12 +7078,12 @@ def variable_problems(variable: Block) -> Flaws:
 
 def check_once(config: Config) -> Iterator[Diagnostic]:
     """Yield an error for each duplicate of a block such as backend, except in override files."""
-    seen: ByName[Spot] = {}
+    seen: dict[str, Spot] = {}
     for block in config.of_kind("terraform"):
         for name in ("backend", "cloud", "required_providers"):
             for found in nested_blocks(block.body, name, int(name == "backend")):
                 spot = spot_inside(block, found.path)
-                overrides = is_override(basename(spot.file))
+                overrides = is_override(os.path.basename(spot.file))
                 first = spot if overrides else seen.setdefault(name, spot)
                 if first is not spot:
                     yield Diagnostic(f"Duplicate {name} block",
@@ -7272,22 +7186,21 @@ def check_output(config: Config, use: Use) -> Diagnostic | None:
 #   ->  {"length": 3, "separator": "-", "prefix": None, "keepers": None}
 
 Attributes = dict[str, Value]  # the attributes of an object or a resource block, by name
-AttributesOrNone = Optional[Attributes]  # None means that the object does not exist
 
 
 class Schema(NamedTuple):
     """What a resource type accepts and returns, as the current provider releases declare it."""
 
     arguments: Attributes  # argument -> its default
-    required: AttributeNames
-    force_new: AttributeNames  # changing one of these arguments replaces the object
-    computed: AttributeNames  # set by the provider, so read-only in a configuration
-    stable: AttributeNames = set()  # computed attributes that an in-place update does not change
-    kinds: TextMap = {}  # every attribute -> "string", "number", "map" or "dynamic"
-    sensitive: AttributeNames = set()
+    required: set[str]
+    force_new: set[str]  # changing one of these arguments replaces the object
+    computed: set[str]  # set by the provider, so read-only in a configuration
+    stable: set[str] = set()  # computed attributes that an in-place update does not change
+    kinds: dict[str, str] = {}  # every attribute -> "string", "number", "map" or "dynamic"
+    sensitive: set[str] = set()
     source: str = ""  # "hashicorp/local", or "" for terraform_data, which is built in
-    forms: ByName[TextPair] = {}  # argument -> (regex to match, description for errors)
-    choice: Texts = ()  # at least one of these arguments must be set
+    forms: dict[str, tuple[str, str]] = {}  # argument -> (regex to match, description for errors)
+    choice: Sequence[str] = ()  # at least one of these arguments must be set
     most: int = 1  # the maximum number of ``choice`` arguments that may be set
 
 
@@ -7304,7 +7217,7 @@ class Problem(tuple[str, str, str]):
     severity: str
 
 
-CHECKS: ByName[Callable[[Attributes], list[Problem]]] = {}  # validators for user-defined types
+CHECKS: dict[str, Callable[[Attributes], list[Problem]]] = {}  # validators for user-defined types
 
 CONTENTS = ("content", "content_base64", "source", "sensitive_content")
 PERMISSIONS = ("file_permission", "directory_permission")
@@ -7314,7 +7227,7 @@ DURATIONS = ("create_duration", "destroy_duration")
 MODE = (r"0?[0-7]{3}|\+[0-7]{2,3}|-00+", 'three or four octal digits, such as "0644"')
 DURATION = (r"[0-9]+(\.[0-9]+)?(ms|s|m|h)", 'a number followed by ms, s, m or h, such as "30s"')
 
-SCHEMAS: ByName[Schema] = {
+SCHEMAS: dict[str, Schema] = {
     "local_file": Schema(
         arguments={"filename": None, **dict.fromkeys(CONTENTS),
                    **dict.fromkeys(PERMISSIONS, "0777")},
@@ -7375,7 +7288,7 @@ def to_map(value: Value) -> Value:
     return value if isinstance(value, Unknown) else result
 
 
-CONVERSIONS: ByName[Callable[[Value], Value]] = {
+CONVERSIONS: dict[str, Callable[[Value], Value]] = {
     "string": to_string, "number": to_number, "map": to_map, "dynamic": lambda value: value}
 
 
@@ -7434,9 +7347,9 @@ class Instance(NamedTuple):
     type: str
     attributes: Attributes  # already converted to the types in the schema
     tainted: bool = False
-    dependencies: Names = ()
+    dependencies: tuple[str, ...] = ()
     create_before_destroy: bool = False
-    sensitive: Paths = ()  # paths of the values that are not shown
+    sensitive: tuple[Path, ...] = ()  # paths of the values that are not shown
     provider: str = ""
     extra: Document | None = None  # keys that minigraph does not use, but writes back
 
@@ -7449,9 +7362,6 @@ class OutputValue(NamedTuple):
     extra: Document = {}
 
 
-Outputs = dict[str, OutputValue]
-
-
 class State:
     """A state file in memory. Parts that minigraph does not know are written back unchanged."""
 
@@ -7459,10 +7369,10 @@ class State:
         self.lineage = lineage
         self.serial = serial
         self.terraform_version = TERRAFORM_VERSION
-        self.objects: ByName[Instance] = {}
-        self.deposed: ByName[ByName[Instance]] = {}  # address -> deposed key -> object
-        self.outputs: Outputs = {}
-        self.foreign: Documents = []  # resources that minigraph cannot plan or apply
+        self.objects: dict[str, Instance] = {}
+        self.deposed: dict[str, dict[str, Instance]] = {}  # address -> deposed key -> object
+        self.outputs: dict[str, OutputValue] = {}
+        self.foreign: list[Document] = []  # resources that minigraph cannot plan or apply
         self.rest = {"check_results": None}  # other top-level keys, written back as read
         self.direct = False  # True if indirect dependencies are omitted (see RECORDED_LIMIT)
 
@@ -7474,7 +7384,7 @@ class State:
         twin.deposed = {address: dict(found) for address, found in self.deposed.items()}
         return twin
 
-    def objects_of(self, address: str) -> ByName[Instance]:
+    def objects_of(self, address: str) -> dict[str, Instance]:
         """Return the current and deposed objects at an address. The current one's key is empty."""
         current = {"": self.objects[address]} if address in self.objects else {}
         return {**current, **dict(sorted(self.deposed.get(address, {}).items()))}
@@ -7638,7 +7548,7 @@ def plain(value: Value) -> Value:
     return [plain(item) for item in value] if isinstance(value, list) else value
 
 
-def read_paths(raw: Value) -> Paths:
+def read_paths(raw: Value) -> tuple[Path, ...]:
     """Return the paths in "sensitive_attributes" as tuples such as ("input", "password", 0)."""
     return tuple(
         tuple(step["value"]["value"] if step["type"] == "index" else step["value"] for step in path)
@@ -7716,7 +7626,7 @@ compact_json = json.JSONEncoder(  # serializes a value as one line of JSON
     ensure_ascii=False, check_circular=False, separators=(",", ":"), default=plain_number).encode
 
 
-def state_pieces(state: State) -> TextStream:
+def state_pieces(state: State) -> Iterator[str]:
     """Yield the text of a state file in pieces, because the whole text may be 120 MB long."""
     outputs = {
         name: {"value": plain(value), "type": type_of(value), **present(sensitive=sensitive),
@@ -7726,7 +7636,7 @@ def state_pieces(state: State) -> TextStream:
         "version": 4, "terraform_version": TERRAFORM_VERSION, "serial": state.serial,
         "lineage": state.lineage, "outputs": outputs})
     tail = json_text({DIRECT: "direct", **state.rest} if state.direct else state.rest)
-    entries: list[tuple[Names, Value]] = [
+    entries: list[tuple[tuple[str, ...], Value]] = [
         (("", "managed", *type_and_name(address)), address)
         for address in state.objects.keys() | state.deposed.keys()]
     entries += [((entry.get("module", ""), entry["mode"], entry["type"], entry["name"]), entry)
@@ -7803,11 +7713,11 @@ class Resource(NamedTuple):
     block: Block
     create_before_destroy: bool = False
     prevent_destroy: bool = False
-    ignored: Paths = ()  # the paths to the arguments in ignore_changes
+    ignored: tuple[Path, ...] = ()  # the paths to the arguments in ignore_changes
     triggers: tuple[Use, ...] = ()
 
 
-def parse_resource(config: Config, block: Block) -> tuple[Resource, Diagnostics]:
+def parse_resource(config: Config, block: Block) -> tuple[Resource, list[Diagnostic]]:
     """Parse a resource block. Return the resource and the errors for any invalid arguments."""
     kind = block.type
     names = SCHEMAS[kind].kinds
@@ -7826,7 +7736,7 @@ def parse_resource(config: Config, block: Block) -> tuple[Resource, Diagnostics]
     return resource, problems
 
 
-def with_lifecycle(config: Config, resource: Resource) -> tuple[Resource, Diagnostics]:
+def with_lifecycle(config: Config, resource: Resource) -> tuple[Resource, list[Diagnostic]]:
     """Return the resource with its lifecycle settings added, and the errors in these settings."""
     block = resource.block
     if block.body.get("lifecycle") in (None, []):
@@ -7858,7 +7768,7 @@ def with_lifecycle(config: Config, resource: Resource) -> tuple[Resource, Diagno
 
 
 def read_ignored(block: Block, settings: Body,
-                 path: Path) -> tuple[Paths, Diagnostics]:
+                 path: Path) -> tuple[tuple[Path, ...], list[Diagnostic]]:
     """Parse ignore_changes. Return the ignored paths and the errors for any unknown names."""
     names = settings.get("ignore_changes", [])
     found = []
@@ -7908,9 +7818,9 @@ class Stack(NamedTuple):
     """A root module that can be planned: it uses only ``SCHEMAS`` types and plain references."""
 
     config: Config
-    resources: ByName[Resource]
-    locals: ByName[Block]
-    outputs: ByName[Block]
+    resources: dict[str, Resource]
+    locals: dict[str, Block]
+    outputs: dict[str, Block]
 
 
 def plannable(config: Config) -> Stack:
@@ -7927,7 +7837,7 @@ def plannable(config: Config) -> Stack:
                  {block.address: block for block in config.of_kind("output")})
 
 
-def refusals(found: Sequence[Outside]) -> Diagnostics:
+def refusals(found: Sequence[Outside]) -> list[Diagnostic]:
     """Return one error for each unsupported feature in ``found``, pointing at its first use."""
     groups = grouped(found, lambda item: item.what)
     problems = []
@@ -7982,20 +7892,20 @@ def outside_in(block: Block) -> list[Outside]:
 # resource "random_pet" "p" { length = [1] }  ->  Diagnostic("Incorrect attribute value type", ...)
 
 
-def errors_among(found: Iterable[Diagnostic]) -> Diagnostics:
+def errors_among(found: Iterable[Diagnostic]) -> list[Diagnostic]:
     """Return the diagnostics that are errors."""
     return [item for item in found if item.severity == "error"]
 
 
 def at_fault(error: MinigraphError, address: str, block: Block | None,
-             path: Path = ()) -> Diagnostics:
+             path: Path = ()) -> list[Diagnostic]:
     """Return the diagnostics of an error, pointing at the argument that caused it."""
     spot = spot_inside(block, tuple(error.trail) or path) if block else None
     return [item if item.spot else item._replace(spot=spot, address=address)
             for item in error.diagnostics]
 
 
-def evaluate_argument(evaluator: Evaluator, block: Block, name: str) -> tuple[Value, PathSet]:
+def evaluate_argument(evaluator: Evaluator, block: Block, name: str) -> tuple[Value, set[Path]]:
     """Return the value of one argument and the paths to its sensitive parts."""
     raw = block.body.get(name)
     try:
@@ -8006,7 +7916,7 @@ def evaluate_argument(evaluator: Evaluator, block: Block, name: str) -> tuple[Va
 
 
 def evaluate_arguments(evaluator: Evaluator,
-                       resource: Resource) -> tuple[Attributes, Paths]:
+                       resource: Resource) -> tuple[Attributes, tuple[Path, ...]]:
     """Return the values of a resource's arguments, and the paths to their sensitive parts."""
     body = {}
     paths = set()
@@ -8059,7 +7969,7 @@ class PlainEvaluator(Evaluator):
         return joined_text(pieces) if Unknown not in map(type, pieces) else Unknown(STRING)
 
 
-def check_values(config: Config) -> Diagnostics:
+def check_values(config: Config) -> list[Diagnostic]:
     """Return the errors in all values that minigraph can compute before anything runs."""
     evaluator = PlainEvaluator()
     found = []
@@ -8086,7 +7996,7 @@ def check_values(config: Config) -> Diagnostics:
     return found
 
 
-def check_config(config: Config, causes: Causes, values: bool = True) -> Diagnostics:
+def check_config(config: Config, causes: Causes, values: bool = True) -> list[Diagnostic]:
     """Return the errors and warnings in all modules. With ``values``, also check values."""
     found = []
     for module in {id(scope.config): scope.config for scope in causes.scopes.values()}.values():
@@ -8099,7 +8009,7 @@ def check_config(config: Config, causes: Causes, values: bool = True) -> Diagnos
     return placed(found, config.sources)
 
 
-def validated(config: Config, deps: Deps, causes: Causes, values: bool) -> Diagnostics:
+def validated(config: Config, deps: Deps, causes: Causes, values: bool) -> list[Diagnostic]:
     """Return the warnings about a configuration. If it has errors, raise them instead."""
     cycle = cycle_error(config, deps, causes)
     if cycle:
@@ -8121,14 +8031,14 @@ class Change(NamedTuple):
     type: str
     verb: str  # create, update, replace, delete or noop
     reason: str  # why the object is replaced, such as "the object is tainted"
-    before: AttributesOrNone  # None if there was no object
-    after: AttributesOrNone  # None after a delete; may hold unknown values
+    before: Attributes | None  # None if there was no object
+    after: Attributes | None  # None after a delete; may hold unknown values
     create_before_destroy: bool = False
-    forced: Texts = ()  # the arguments that force a replacement
+    forced: Sequence[str] = ()  # the arguments that force a replacement
     deposed: str = ""  # the object's key if it is deposed
     action_reason: str = ""  # as in the JSON of a plan, such as "replace_because_tainted"
-    before_sensitive: Paths = ()
-    after_sensitive: Paths = ()
+    before_sensitive: tuple[Path, ...] = ()
+    after_sensitive: tuple[Path, ...] = ()
 
 
 class OutputChange(NamedTuple):
@@ -8143,7 +8053,7 @@ class OutputChange(NamedTuple):
 
 
 def with_unknown_computed(type_name: str, args: Attributes,
-                          before: AttributesOrNone = None) -> Attributes:
+                          before: Attributes | None = None) -> Attributes:
     """Return ``args`` plus the computed attributes. Attributes that may change are unknown."""
     schema = SCHEMAS[type_name]
     attributes = dict(args)
@@ -8159,7 +8069,7 @@ def with_unknown_computed(type_name: str, args: Attributes,
     return dict(sorted(attributes.items()))
 
 
-def hidden_paths(type_name: str, paths: Iterable[Path]) -> Paths:
+def hidden_paths(type_name: str, paths: Iterable[Path]) -> tuple[Path, ...]:
     """Return ``paths`` plus the paths that the type's schema marks as sensitive, sorted."""
     own = [(name,) for name in SCHEMAS[type_name].sensitive]
     found = {repr(path): path for path in [*own, *paths]}
@@ -8255,9 +8165,9 @@ class PlanOptions(NamedTuple):
 
     mode: str = "normal"
     refresh: bool = True
-    targets: Texts = ()
-    excludes: Texts = ()
-    replaces: Texts = ()
+    targets: Sequence[str] = ()
+    excludes: Sequence[str] = ()
+    replaces: Sequence[str] = ()
 
 
 class Plan:
@@ -8272,16 +8182,16 @@ class Plan:
         self.changes: list[Change] = []
         self.drift: list[Change] = []
         self.outputs: list[OutputChange] = []
-        self.errors: Diagnostics = []
-        self.warnings: Diagnostics = []
-        self.notes: Lines = []  # messages about dependencies that were dropped to break loops
+        self.errors: list[Diagnostic] = []
+        self.warnings: list[Diagnostic] = []
+        self.notes: list[str] = []  # messages about dependencies that were dropped to break loops
         self.timestamp = ""
-        self.kept: NodeSet = set()  # the nodes that remain after -target or -exclude
+        self.kept: set[str] = set()  # the nodes that remain after -target or -exclude
         self.deps: Deps = {}  # what each resource, local and output needs
         self.configured: Deps = {}  # dependencies between resources, direct or through locals
-        self.uses_configured: NodeSet = set()  # objects ordered by their configured dependencies
-        self.uses_stored: NodeSet = set()  # objects ordered by their dependencies in the state
-        self.create_before_destroy: NodeSet = set()
+        self.uses_configured: set[str] = set()  # objects ordered by their configured dependencies
+        self.uses_stored: set[str] = set()  # objects ordered by their dependencies in the state
+        self.create_before_destroy: set[str] = set()
         self.evaluator = PlainEvaluator(cwd)
         self.steps: StepGraph | None = None
 
@@ -8296,7 +8206,7 @@ class Plan:
 
 
 # read(address, deposed key, instance) returns the object as it is now, or None if it is gone.
-Read = Callable[[str, str, Instance], AttributesOrNone]
+Read = Callable[[str, str, Instance], Optional[Attributes]]
 
 
 def make_plan(stack: Stack, state: State, options: PlanOptions, read: Read, cwd: str = "") -> Plan:
@@ -8334,7 +8244,7 @@ def make_plan(stack: Stack, state: State, options: PlanOptions, read: Read, cwd:
     return plan
 
 
-def plan_warnings(options: PlanOptions, stack: Stack, state: State) -> Diagnostics:
+def plan_warnings(options: PlanOptions, stack: Stack, state: State) -> list[Diagnostic]:
     """Return warnings about options, and about objects that minigraph does not plan.
 
     Two cases are dangerous enough to raise an error: an -exclude that matches nothing, and a
@@ -8374,7 +8284,7 @@ def plan_warnings(options: PlanOptions, stack: Stack, state: State) -> Diagnosti
     return [item._replace(severity="warning") for item in found]
 
 
-def effective_cbd(stack: Stack, deps: Deps, kept: NodeSet | None = None) -> NodeSet:
+def effective_cbd(stack: Stack, deps: Deps, kept: set[str] | None = None) -> set[str]:
     """Return the resources that are replaced with create_before_destroy.
 
     A resource's dependencies inherit the setting, even if they set it to false. Otherwise the
@@ -8386,7 +8296,7 @@ def effective_cbd(stack: Stack, deps: Deps, kept: NodeSet | None = None) -> Node
     return asking | reachable(deps, *asking)
 
 
-def kept_nodes(plan: Plan) -> NodeSet:
+def kept_nodes(plan: Plan) -> set[str]:
     """Return the nodes to plan: all, or those that remain after -target or -exclude.
 
     -target keeps the targets and their dependencies. -exclude drops the named resources and their
@@ -8409,14 +8319,14 @@ def kept_nodes(plan: Plan) -> NodeSet:
     return kept
 
 
-def selected(plan: Plan, everything: NodeSet, taken_along: Deps) -> NodeSet:
+def selected(plan: Plan, everything: set[str], taken_along: Deps) -> set[str]:
     """Apply -target or -exclude to the named nodes and all nodes they reach in ``taken_along``."""
     named = plan.options.excludes or plan.options.targets
     found = reachable(taken_along, *named).union(named)
     return everything - found if plan.options.excludes else everything & found
 
 
-def refresh(plan: Plan, read: Read) -> NodeSet:
+def refresh(plan: Plan, read: Read) -> set[str]:
     """Reread the objects to detect deleted ones. Return the addresses that could not be read."""
     failed = set()
     objects = [item for item in plan.prior.every_object() if item[0] in plan.kept]
@@ -8431,9 +8341,9 @@ def refresh(plan: Plan, read: Read) -> NodeSet:
     return failed
 
 
-def plan_nodes(plan: Plan, failed: NodeSet) -> None:
+def plan_nodes(plan: Plan, failed: set[str]) -> None:
     """Plan the kept nodes in dependency order. Skip a node if one of its dependencies failed."""
-    planned: ByName[Change] = {}
+    planned: dict[str, Change] = {}
     only_shown = plan.mode == "refresh-only"
     for address in topological_order(plan.deps):
         if address not in plan.kept:
@@ -8470,7 +8380,7 @@ def leave_object(plan: Plan, address: str) -> None:
         plan.changes.append(Change(address, instance.type, "noop", "", found, found))
 
 
-def plan_node(plan: Plan, address: str, planned: ByName[Change]) -> Change:
+def plan_node(plan: Plan, address: str, planned: dict[str, Change]) -> Change:
     """Return the change of one resource, and store its planned attributes in the evaluator.
 
     As in Terraform, a changed object keeps the dependencies recorded in the state. It also gets
@@ -8491,7 +8401,7 @@ def plan_node(plan: Plan, address: str, planned: ByName[Change]) -> Change:
     return change
 
 
-def is_triggered(resource: Resource, planned: ByName[Change], new: bool) -> bool:
+def is_triggered(resource: Resource, planned: dict[str, Change], new: bool) -> bool:
     """Return whether a resource or attribute in replace_triggered_by is going to change.
 
     As in OpenTofu 1.13, creating a listed resource counts, unless ``resource`` is also new. So does
@@ -8628,9 +8538,6 @@ class Step(NamedTuple):
     change: Any = None  # the planned change that the step carries out
 
 
-Steps = Sequence[Step]
-
-
 class Needs(NamedTuple):
     """The dependencies between objects, taken from either the configuration or the state."""
 
@@ -8647,11 +8554,11 @@ class StepGraph(NamedTuple):
     """What each step waits for."""
 
     deps: Deps  # contains the steps, plus helper nodes that each represent a group of steps
-    steps: ByName[Step]
-    rules: ByName[Deps]  # maps each rule to the edges that it adds
-    notes: Lines  # messages about dependencies that were dropped to break loops
+    steps: dict[str, Step]
+    rules: dict[str, Deps]  # maps each rule to the edges that it adds
+    notes: list[str]  # messages about dependencies that were dropped to break loops
 
-    def wait(self, step: Step, others: TextSource, rule: str) -> None:
+    def wait(self, step: Step, others: Iterable[str], rule: str) -> None:
         """Make ``step`` wait for ``others``, and record ``rule`` as the reason."""
         if others:
             waits = self.rules.setdefault(rule, {})
@@ -8663,7 +8570,7 @@ def destroy_node(address: str, deposed: str = "") -> str:
     return f"{address} (destroy deposed {deposed})" if deposed else f"{address} (destroy)"
 
 
-def apply_graph(steps: Steps, configured: Deps, sources: Sequence[Needs]) -> StepGraph:
+def apply_graph(steps: Sequence[Step], configured: Deps, sources: Sequence[Needs]) -> StepGraph:
     """Return what each step waits for, following Terraform's ordering rules.
 
     Creates and updates follow ``configured``, the graph of the configuration. Destroys follow
@@ -8725,7 +8632,7 @@ def joined(graph: StepGraph) -> StepGraph:
 # each object gets a no-op helper node that represents the rest of the chain.
 
 
-def wait_for_users(graph: StepGraph, waiting: Steps, steps: Steps, needs: Needs,
+def wait_for_users(graph: StepGraph, waiting: Sequence[Step], steps: Sequence[Step], needs: Needs,
                    rule: str) -> None:
     """Make each step in ``waiting`` wait for its dependents among ``steps``."""
     if not waiting:
@@ -8741,7 +8648,7 @@ def wait_for_users(graph: StepGraph, waiting: Steps, steps: Steps, needs: Needs,
             graph.wait(step, found.get(step.address, ()), rule)
 
 
-def wait_for_needs(graph: StepGraph, waiting: Steps, steps: Steps, needs: Needs,
+def wait_for_needs(graph: StepGraph, waiting: Sequence[Step], steps: Sequence[Step], needs: Needs,
                    rule: str) -> None:
     """Make each step in ``waiting`` wait for its dependencies among ``steps``."""
     if not waiting or not steps:
@@ -8770,7 +8677,7 @@ def pass_on(graph: StepGraph, found: Deps, onward: Deps, label: str) -> None:
             found[other].add(node)
 
 
-def between_providers(steps: Steps, configured: Deps,
+def between_providers(steps: Sequence[Step], configured: Deps,
                       sources: Sequence[Needs]) -> list[Needs]:
     """Apply rule 8: a provider's dependencies never wait for that provider to destroy objects.
 
@@ -8790,7 +8697,7 @@ def between_providers(steps: Steps, configured: Deps,
     return parted(sources, steps, before)
 
 
-def parted(sources: Sequence[Needs], steps: Steps, deaf: Deps) -> list[Needs]:
+def parted(sources: Sequence[Needs], steps: Sequence[Step], deaf: Deps) -> list[Needs]:
     """Split each source by provider. Steps in ``deaf[p]`` don't wait for provider p's destroys."""
     found = []
     for needs in sources:
@@ -8822,7 +8729,7 @@ def break_loops(graph: StepGraph) -> StepGraph:
     return graph._replace(deps=deps, notes=notes)
 
 
-def give_way(waits: Deps, loop: NodeSet, passing: Deps) -> EdgeSet:
+def give_way(waits: Deps, loop: set[str], passing: Deps) -> set[Edge]:
     """Remove from ``waits`` the edges between members of ``loop``, and return those edges."""
     given_up = set()
     for name in loop & waits.keys():
@@ -8848,7 +8755,7 @@ def steps_of(changes: Iterable[Change]) -> list[Step]:
     return steps
 
 
-def needs_in_state(state: State, objects: TextSource) -> Needs:
+def needs_in_state(state: State, objects: Iterable[str]) -> Needs:
     """Return the dependencies that the state records for ``objects``."""
     stored = state_deps(state)
     first = {address: stored[address] for address in objects if address in stored}
@@ -8891,11 +8798,11 @@ class Walk:
         self.waiting = {node: len(found) for node, found in deps.items()}
         self.ready = [(-self.chains[node], node) for node in deps if not deps[node]]
         heapify(self.ready)
-        self.running: NodeSet = set()
-        self.completed: Nodes = []
-        self.failed: ByName[BaseException] = {}
-        self.skipped: NodeMap = {}  # maps each skipped node to the failed node it needs
-        self.unstarted: Nodes = []  # nodes that never ran because the walk was stopped
+        self.running: set[str] = set()
+        self.completed: list[str] = []
+        self.failed: dict[str, BaseException] = {}
+        self.skipped: dict[str, str] = {}  # maps each skipped node to the failed node it needs
+        self.unstarted: list[str] = []  # nodes that never ran because the walk was stopped
 
     def start(self) -> str:
         """Start the ready node with the longest chain of dependents, and return it."""
@@ -8929,7 +8836,7 @@ class Walk:
         self.unstarted = sorted(self.waiting.keys() - ended)
 
 
-def dependent_chains(deps: Deps, weigh: Estimate) -> Durations:
+def dependent_chains(deps: Deps, weigh: Estimate) -> dict[str, float]:
     """Map each node to its own weight plus that of its heaviest chain of dependents."""
     weights = {node: weigh(node) for node in deps}
     chains = dict(weights)
@@ -8940,12 +8847,12 @@ def dependent_chains(deps: Deps, weigh: Estimate) -> Durations:
 
 
 def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = 10, *,
-         prepare: NodeTest = lambda node: True,
+         prepare: Callable[[str], bool] = lambda node: True,
          finish: Callable[[str, Any, BaseException | None], None] = lambda *_: None,
          tick: Callable[[], None] = lambda: None,
          stopped: Callable[[], bool] = lambda: False,
          weigh: Estimate = lambda node: 1,
-         instant: NodeTest = lambda node: False) -> Walk:
+         instant: Callable[[str], bool] = lambda node: False) -> Walk:
     """Visit every node after its dependencies, running at most ``parallelism`` nodes at once.
 
     For each node, the walk calls ``prepare``, ``visit`` and ``finish``. If ``prepare`` returns
@@ -9011,7 +8918,7 @@ class StepError(MinigraphError):
     """A provider call failed. If it still created an object, ``attributes`` describes it."""
 
     def __init__(self, summary: str, detail: str = "",
-                 attributes: AttributesOrNone = None) -> None:
+                 attributes: Attributes | None = None) -> None:
         super().__init__(summary, detail)
         self.attributes = attributes
 
@@ -9030,7 +8937,7 @@ class Provider:
 
     instant = False  # whether all calls are so quick that they need no worker thread
 
-    def read(self, attributes: Attributes, runtime: Runtime) -> AttributesOrNone:
+    def read(self, attributes: Attributes, runtime: Runtime) -> Attributes | None:
         """Return the object as it is now, or None if it is gone."""
         return attributes
 
@@ -9045,7 +8952,7 @@ class Provider:
     def delete(self, prior: Attributes, runtime: Runtime) -> None:
         """Remove the object. If this raises no error, the object is also removed from the state."""
 
-    def recover(self, planned: Attributes, runtime: Runtime) -> tuple[str, AttributesOrNone]:
+    def recover(self, planned: Attributes, runtime: Runtime) -> tuple[str, Attributes | None]:
         """Inspect an interrupted create. Return ("absent", "whole" or "partial", attributes)."""
         return "absent", None
 
@@ -9055,7 +8962,7 @@ class LocalFile(Provider):
 
     instant = True  # one thread makes all calls, so two objects never write the same file at once
 
-    def read(self, attributes: Attributes, runtime: Runtime) -> AttributesOrNone:
+    def read(self, attributes: Attributes, runtime: Runtime) -> Attributes | None:
         """Return the attributes, or None if the file is gone or has other content."""
         try:
             found = read_file(attributes["filename"], runtime)
@@ -9071,13 +8978,13 @@ class LocalFile(Provider):
         As in the real provider, links are followed, and an existing file normally keeps its mode.
         """
         content = content_of(planned, runtime)
-        path = join(runtime.directory, planned["filename"])
+        path = os.path.join(runtime.directory, planned["filename"])
         flags = os.O_WRONLY | os.O_CREAT | os.O_TRUNC
         try:
             if not planned["filename"]:
                 raise FileNotFoundError(errno.ENOENT, "No such file or directory")
-            make_directories(dirname(path), int(planned["directory_permission"], 8))
-            if runtime.shared and isfile(path):
+            make_directories(os.path.dirname(path), int(planned["directory_permission"], 8))
+            if runtime.shared and os.path.isfile(path):
                 os.unlink(path)  # recreate the file so that it gets this resource's permissions
             with open(os.open(path, flags, int(planned["file_permission"], 8)), "wb") as file:
                 file.write(content)
@@ -9090,11 +8997,11 @@ class LocalFile(Provider):
         if runtime.shared or self.read(prior, runtime) is None:
             return
         try:
-            os.unlink(join(runtime.directory, prior["filename"]))
+            os.unlink(os.path.join(runtime.directory, prior["filename"]))
         except OSError as error:
             raise file_failure("Delete", f"remove {prior['filename']}", error) from None
 
-    def recover(self, planned: Attributes, runtime: Runtime) -> tuple[str, AttributesOrNone]:
+    def recover(self, planned: Attributes, runtime: Runtime) -> tuple[str, Attributes | None]:
         """Check how much of the file an interrupted create wrote; see ``Provider.recover``."""
         try:
             wanted = content_of(planned, runtime)
@@ -9154,7 +9061,7 @@ class TimeSleep(Provider):
         pause(prior["destroy_duration"], runtime)
 
 
-PROVIDERS: ByName[Provider] = {
+PROVIDERS: dict[str, Provider] = {
     "local_file": LocalFile(), "random_pet": RandomPet(), "terraform_data": TerraformData(),
     "time_sleep": TimeSleep()}
 
@@ -9166,17 +9073,17 @@ def file_failure(verb: str, doing: str, error: Exception) -> StepError:
 
 def read_file(filename: str, runtime: Runtime) -> bytes:
     """Return the bytes of a file."""
-    with open(join(runtime.directory, filename or ""), "rb") as file:
+    with open(os.path.join(runtime.directory, filename or ""), "rb") as file:
         return file.read()
 
 
 def make_directories(path: str, mode: int) -> None:
     """Make a directory and its missing parents; only new directories get the mode."""
-    path = normpath(path)
+    path = os.path.normpath(path)
     missing = []
-    while path and not exists(path):
+    while path and not os.path.exists(path):
         missing.append(path)
-        path = dirname(path)
+        path = os.path.dirname(path)
     for path in reversed(missing):
         os.mkdir(path, mode)
 
@@ -9227,7 +9134,7 @@ def parse_duration(text: str) -> float:
     return seconds
 
 
-def pet_words(length: int) -> Words:
+def pet_words(length: int) -> list[str]:
     """Return ``length`` random words (two if ``length`` < 1). The last word is an animal name."""
     import random
     length = length if length > 0 else 2
@@ -9294,7 +9201,7 @@ wolf wombat woodcock wren yak zebra"""
 def beside(path: str, suffix: str) -> str:
     """Return the path of a hidden file beside a state file, such as .terraform.tfstate.journal."""
     directory, name = os.path.split(path)
-    return join(directory, f".{name.removeprefix('.')}.{suffix}")
+    return os.path.join(directory, f".{name.removeprefix('.')}.{suffix}")
 
 
 def open_private(path: str) -> BinaryIO:
@@ -9319,7 +9226,7 @@ class StateFile:
                  waiting: Callable[[], None] = lambda: None) -> None:
         self.path = path
         self.info_path = beside(path, "lock.info")
-        self.made = not exists(path)
+        self.made = not os.path.exists(path)
         self.locked = False
         try:
             self.acquire(timeout, lock, waiting)
@@ -9415,7 +9322,7 @@ class StateFile:
         if self.locked:
             remove_quietly(self.info_path)
         if self.made and not self.size():
-            remove_quietly(realpath(self.path))  # remove the file, not a link to it
+            remove_quietly(os.path.realpath(self.path))  # remove the file, not a link to it
         self.file.close()
         self.locked = False
 
@@ -9520,7 +9427,7 @@ FIRST_PLAN = b'{"minigraph_plan":1,'  # the first bytes of a saved plan in forma
 
 
 def entries_of_first_release(known: bytes, header: Document,
-                             documents: Documents) -> tuple[Documents, bool]:
+                             documents: list[Document]) -> tuple[list[Document], bool]:
     """Convert the entries of a journal from format 1 to format 2.
 
     Also return whether the state file (``known``) is still as the interrupted run left it.
@@ -9548,13 +9455,13 @@ def plan_of_first_release(data: bytes) -> Document:
 # If a run is killed, its state is rebuilt from the journal and from the files it was writing.
 
 
-def recover(path: str, known: bytes, runtime: Runtime) -> tuple[State, Lines] | None:
+def recover(path: str, known: bytes, runtime: Runtime) -> tuple[State, list[str]] | None:
     """Rebuild the state of a killed run. Return (state, messages), or None if there is no journal.
 
     ``path`` is the journal, and ``known`` is the content of the state file. If the state file is
     newer than the journal, return that state plus any new objects it lacks. No file is written.
     """
-    if not exists(path):
+    if not os.path.exists(path):
         return None
     try:
         head, newline, rest = read_bytes(path).partition(b"\n")
@@ -9596,7 +9503,7 @@ def read_entry(document: Document) -> Entry:
     return entry._replace(instance=read_instance(kind, document["instance"], provider))
 
 
-def replay(state: State, entries: list[Entry], runtime: Runtime) -> Lines:
+def replay(state: State, entries: list[Entry], runtime: Runtime) -> list[str]:
     """Apply the journal's entries to the state, and return summary lines for the user."""
     for entry in entries:
         record(state, entry)
@@ -9641,7 +9548,7 @@ def newer_state(known: bytes, base: State) -> State | None:
     return found if found.serial > base.serial else None
 
 
-def add_missing(newer: State, rebuilt: State, made: NodeSet) -> Lines:
+def add_missing(newer: State, rebuilt: State, made: set[str]) -> list[str]:
     """Add to ``newer`` any missing objects that the killed run created. Return a note for each."""
     remarks = []
     for address in sorted(made & rebuilt.objects.keys()):
@@ -9677,7 +9584,7 @@ class Stop:
 
 def reader(stack: Stack, runtime: Runtime, emit: Emit) -> Read:
     """Return a callback that refreshes one object during planning and reports its progress."""
-    def read(address: str, key: str, instance: Instance) -> AttributesOrNone:
+    def read(address: str, key: str, instance: Instance) -> Attributes | None:
         entry = Entry("start", "", address, "read", key)
         emit("refresh_start", entry=entry, attributes=instance.attributes)
         try:
@@ -9710,7 +9617,7 @@ def provider_host(state: State) -> str:
     return found[1] if found else "registry.terraform.io"
 
 
-def recorded_dependencies(plan: Plan, state: State) -> RecordedNeeds:
+def recorded_dependencies(plan: Plan, state: State) -> dict[str, tuple[str, ...]]:
     """Return each resource's dependencies. Omit indirect ones if RECORDED_LIMIT is exceeded."""
     needs = closure(plan.configured, RECORDED_LIMIT)
     state.direct = needs is None
@@ -9755,14 +9662,14 @@ class Apply:
         self.graph = plan_steps(plan)
         self.state = plan.prior.copy()
         self.host = provider_host(plan.before_refresh)
-        self.needs: RecordedNeeds = {}  # each resource's dependencies, for the state
+        self.needs: dict[str, tuple[str, ...]] = {}  # each resource's dependencies, for the state
         self.cbd = effective_cbd(plan.stack, plan.configured)  # includes untargeted resources
-        self.owners: Counts = {}  # the number of objects that manage each file path
-        self.new_keys: TextMap = {}  # the deposed keys assigned in this run, by address
-        self.settled: NodeSet = set()  # the locals that are already evaluated
-        self.tasks: ByName[Task] = {}
+        self.owners: dict[str, int] = {}  # the number of objects that manage each file path
+        self.new_keys: dict[str, str] = {}  # the deposed keys assigned in this run, by address
+        self.settled: set[str] = set()  # the locals that are already evaluated
+        self.tasks: dict[str, Task] = {}
         self.counts = {"create": 0, "update": 0, "delete": 0}
-        self.errors: Diagnostics = []
+        self.errors: list[Diagnostic] = []
         self.journal: Journal | None = None
         self.broken: OSError | None = None  # why the journal or the state could not be written
 
@@ -9795,7 +9702,7 @@ class Apply:
         self.errors = placed(list(self.explained()), self.plan.stack.config.sources)
         return self
 
-    def keep(self, address: str, needs: Texts) -> None:
+    def keep(self, address: str, needs: Sequence[str]) -> None:
         """Record an object's dependencies and create_before_destroy, and change nothing else."""
         old = self.state.objects[address]
         new = old._replace(dependencies=tuple(needs), create_before_destroy=address in self.cbd)
@@ -9833,7 +9740,7 @@ class Apply:
 
     def own(self, instance: Instance, number: int) -> int:
         """Adjust the owner count of the object's file. Return the number of other owners."""
-        path = normpath(instance.attributes.get("filename") or "")
+        path = os.path.normpath(instance.attributes.get("filename") or "")
         before = self.owners.get(path, 0)
         self.owners[path] = before + number
         return min(before, before + number)
@@ -9901,7 +9808,7 @@ class Apply:
                 evaluate_value(plan.evaluator, plan.stack.locals[node])
                 self.settled.add(node)
 
-    def work(self, node: str) -> AttributesOrNone:
+    def work(self, node: str) -> Attributes | None:
         """Call the provider. This runs in a worker thread, unless the provider is ``instant``."""
         entry, instance, shared, *_ = self.tasks[node]
         provider = PROVIDERS[instance.type]
@@ -9913,7 +9820,7 @@ class Apply:
         provider.delete(instance.attributes, runtime)
         return None
 
-    def finish(self, node: str, outcome: AttributesOrNone,
+    def finish(self, node: str, outcome: Attributes | None,
                error: BaseException | None) -> None:
         """Record in the state and in the journal how a step ended, and tell the user.
 
@@ -10037,7 +9944,7 @@ class Tool(NamedTuple):
         return self.version >= (1, 16)
 
     @property
-    def moves_by_itself(self) -> Names:
+    def moves_by_itself(self) -> tuple[str, ...]:
         """The kinds of block that keep their object when they get or lose a count."""
         return ("resource", "module") if self.name == "OpenTofu" else ("resource",)
 
@@ -10106,9 +10013,9 @@ class Planned(NamedTuple):
     before: Attributes = {}  # empty if the object does not exist yet
     after: Attributes = {}  # values known only after apply appear as LATER
     reason: str = ""  # the "action_reason" field in the plan's JSON
-    forced: Names = ()  # the arguments that force a replacement
-    secret: FixedNames = frozenset()  # the attributes that contain something sensitive
-    marks: Paths = ()  # the paths of the sensitive values, if the plan has them
+    forced: tuple[str, ...] = ()  # the arguments that force a replacement
+    secret: frozenset[str] = frozenset()  # the attributes that contain something sensitive
+    marks: tuple[Path, ...] = ()  # the paths of the sensitive values, if the plan has them
     doubt: str = ""  # why a forecast is not sure of this change: MAY_HAPPEN or MAY_EXIST
     differences: Sequence["Difference"] = ()  # what a forecast has found, the weightiest first
 
@@ -10123,18 +10030,15 @@ class Planned(NamedTuple):
         return read_address(self.address).kind
 
     @property
-    def secret_paths(self) -> Paths:
+    def secret_paths(self) -> tuple[Path, ...]:
         """The paths of the values that must not be shown."""
         return self.marks or tuple((name,) for name in sorted(self.secret))
-
-
-PlannedChanges = list[Planned]
 
 
 class Recorded(NamedTuple):
     """What the state records about an object."""
 
-    dependencies: Names = ()
+    dependencies: tuple[str, ...] = ()
     create_before_destroy: bool = False
     attributes: Attributes = {}
 
@@ -10142,11 +10046,11 @@ class Recorded(NamedTuple):
 class RealPlan(NamedTuple):
     """A plan made by Terraform or OpenTofu, with everything needed to order its steps."""
 
-    changes: PlannedChanges
-    objects: ByName[Recorded]  # each object's metadata from the state, by address
+    changes: list[Planned]
+    objects: dict[str, Recorded]  # each object's metadata from the state, by address
     files: ModuleTexts  # the configuration
-    targets: Words  # the addresses passed to -target
-    notes: Lines  # warnings about information missing from the plan
+    targets: list[str]  # the addresses passed to -target
+    notes: list[str]  # warnings about information missing from the plan
     is_shown: bool = False  # whether the plan was read from the output of show -json
     drift: Sequence[Planned] = ()  # changes made outside Terraform, and changed data sources
     variables: Attributes = {}  # the values given for the root module's variables
@@ -10373,7 +10277,7 @@ def shown_value(value: Value) -> Value:
     return {name: shown_value(item) for name, item in value.items()}
 
 
-def whole_references(texts: Texts) -> Words:
+def whole_references(texts: Sequence[str]) -> list[str]:
     """Drop redundant references: a JSON plan lists both a.b.id and a.b, so keep only a.b.id."""
     return [text for before, text in zip(["", *texts], texts)
             if not before.startswith((f"{text}.", f"{text}["))
@@ -10416,7 +10320,7 @@ def with_later(value: Value, unknown: Value) -> Value:
     return value
 
 
-def shown_objects(plan: Document) -> ByName[Recorded]:
+def shown_objects(plan: Document) -> dict[str, Recorded]:
     """Return each object's recorded dependencies, from the prior state in a JSON plan."""
     objects = {}
     pending = [((plan.get("prior_state") or {}).get("values") or {}).get("root_module") or {}]
@@ -10452,7 +10356,7 @@ def read_plan_members(members: Mapping[str, bytes]) -> RealPlan:
                if number == RESOURCE_CHANGES]
     targets = [content.decode() for number, content in plan if number == TARGETS]
     files: ModuleTexts = {}
-    for member in sorted(members, key=lambda path: (is_override(basename(path)), path)):
+    for member in sorted(members, key=lambda path: (is_override(os.path.basename(path)), path)):
         folder, file = os.path.split(member)
         if folder.startswith("tfconfig/m-"):
             text = members[member].decode("utf-8", "replace")
@@ -10551,7 +10455,7 @@ def fields(content: bytes) -> Iterator[tuple[int, Any]]:
         at += size
 
 
-def packed_number(content: bytes, at: int) -> NumberPair:
+def packed_number(content: bytes, at: int) -> tuple[int, int]:
     """Decode the protobuf varint at offset ``at``. Return its value and the next offset."""
     number = shift = 0
     while content[at] > 127:
@@ -10565,20 +10469,11 @@ def packed_number(content: bytes, at: int) -> NumberPair:
 # of the length field). The type "unknown" marks a value that is known only after apply.
 CONSTANT_BYTES = {0xc0: None, 0xc2: False, 0xc3: True}
 NUMBER_FORMS = "fdBHIQbhiq"  # the ``struct`` format for each type byte from 0xca to 0xd3
-SIZED_KINDS = pairs_in("""
-    c4 | text 1
-    c5 | text 2
-    c6 | text 4
-    c7 | unknown 1
-    c8 | unknown 2
-    c9 | unknown 4
-    d9 | text 1
-    da | text 2
-    db | text 4
-    dc | list 2
-    dd | list 4
-    de | object 2
-    df | object 4""")
+SIZED_KINDS = {
+    0xc4: ("text", 1), 0xc5: ("text", 2), 0xc6: ("text", 4), 0xc7: ("unknown", 1),
+    0xc8: ("unknown", 2), 0xc9: ("unknown", 4), 0xd9: ("text", 1), 0xda: ("text", 2),
+    0xdb: ("text", 4), 0xdc: ("list", 2), 0xdd: ("list", 4), 0xde: ("object", 2),
+    0xdf: ("object", 4)}
 
 
 def unpack_value(content: bytes, at: int) -> tuple[Any, int]:
@@ -10612,9 +10507,9 @@ def unpack_value(content: bytes, at: int) -> tuple[Any, int]:
 
 def packed_size(content: bytes, code: int, at: int) -> tuple[str, int, int]:
     """Return the kind of a MessagePack value, its size, and where its content begins."""
-    if sized := SIZED_KINDS.get(f"{code:x}"):
-        kind, width = sized.split()
-        return kind, int.from_bytes(content[at:at + int(width)], "big"), at + int(width)
+    if code in SIZED_KINDS:
+        kind, width = SIZED_KINDS[code]
+        return kind, int.from_bytes(content[at:at + width], "big"), at + width
     if code < 0x90:
         return "object", code & 15, at
     if code < 0xa0:
@@ -10624,7 +10519,7 @@ def packed_size(content: bytes, code: int, at: int) -> tuple[str, int, int]:
     return "unknown", 1 << code - 0xd4, at
 
 
-def recorded_objects(state: Document) -> ByName[Recorded]:
+def recorded_objects(state: Document) -> dict[str, Recorded]:
     """Map the address of each non-deposed object in a state to its recorded metadata."""
     return {address: Recorded(tuple(item.get("dependencies") or ()),
                               bool(item.get("create_before_destroy")), stored_attributes(item))
@@ -10652,7 +10547,7 @@ def check_unpacked(size: int, name: str) -> None:
                            ' as the output of "show -json".')
 
 
-def members_of(data: bytes, name: str) -> ByName[bytes]:
+def members_of(data: bytes, name: str) -> dict[str, bytes]:
     """Unpack zip or gzip data into {file name: contents}. Plain data gives {name: data}."""
     import gzip
     import io
@@ -10685,29 +10580,30 @@ PLAN_HEADING = lazy_pattern(
     rf"# {PLANNED_NAME}(?: \(deposed object (\w+)\))? ((?:will|must|has|is tainted,) .*)")
 # What the words of a heading and of the remarks below it mean (jsonformat/plan.go of both tools).
 # A later row wins.
-HEADING_WORDS = """
-    action | be created                 | create
-    action | be updated                 | update
-    action | has changed                | update
-    action | has been changed           | update
-    action | will be destroyed          | delete
-    action | has been deleted           | delete
-    action | be read                    | read
-    action | be replaced                | delete, create
-    action | +/- resource               | create, delete
-    action | no longer be managed       | forget
-    action | be removed from the        | forget
-    action | older instance will not    | forget, create
-    action | has moved to               | no-op
-    reason | is tainted                 | replace_because_tainted
-    reason | as requested               | replace_by_request
-    reason | in replace_triggered_by    | replace_by_triggers
-    reason | with changes pending       | read_because_dependency_pending
-    reason | is not in configuration    | delete_because_no_resource_config
-    reason | (because resource          | delete_because_wrong_repetition
-    reason | (because index             | delete_because_count_index
-    reason | (because key               | delete_because_each_key
-    reason | (because enabled           | delete_because_enabled_false"""
+HEADING_ACTIONS = {
+    "be created": "create",
+    "be updated": "update",
+    "has changed": "update",
+    "has been changed": "update",
+    "will be destroyed": "delete",
+    "has been deleted": "delete",
+    "be read": "read",
+    "be replaced": "delete, create",
+    "+/- resource": "create, delete",
+    "no longer be managed": "forget",
+    "be removed from the": "forget",
+    "older instance will not": "forget, create",
+    "has moved to": "no-op"}
+HEADING_REASONS = {
+    "is tainted": "replace_because_tainted",
+    "as requested": "replace_by_request",
+    "in replace_triggered_by": "replace_by_triggers",
+    "with changes pending": "read_because_dependency_pending",
+    "is not in configuration": "delete_because_no_resource_config",
+    "(because resource": "delete_because_wrong_repetition",
+    "(because index": "delete_because_count_index",
+    "(because key": "delete_because_each_key",
+    "(because enabled": "delete_because_enabled_false"}
 PLAN_STRING = r'"(?:[^"\\]|\\.)*"'
 PLAN_LINE = lazy_pattern(  # the sign, the name of an argument or of a block, and the value
     rf"\s*(?:([-+~!]|-/\+|\+/-|<=)\s+)?(?:({PLAN_STRING}|[^\s\"=]+) += |({NAME}) (?=\{{))?(.*)")
@@ -10759,7 +10655,7 @@ def unescaped(text: str) -> str:
                   lambda sign: chr(int(sign[1], 16)) if sign[1] else sign[2], text)
 
 
-def plan_lines(text: str) -> Lines:
+def plan_lines(text: str) -> list[str]:
     """Return the lines of a plan without colors, and without what a CI system puts before them."""
     text = re.sub(TERMINAL, "", unit_lines(text)).replace("\u00a0", " ")
     if "\n" not in text.strip() and "@level" not in text:  # as in the output of a step of CI
@@ -10780,15 +10676,15 @@ def printed_value(text: str) -> Value:
     return LATER if text == "(known after apply)" else text
 
 
-def printed_sides(lines: TextStream, is_list: bool, marks: Deps,
-                  argument: str = "") -> Values:
+def printed_sides(lines: Iterator[str], is_list: bool, marks: Deps,
+                  argument: str = "") -> list[Value]:
     """Read lines up to a closing bracket. Return the old and the new value, and that last line.
 
     ``marks`` collects the arguments that force a replacement or hold a secret.
     """
-    sides: Values = [[], []] if is_list else [{}, {}]
-    blocks: WordSet = set()
-    values: Values
+    sides: list[Value] = [[], []] if is_list else [{}, {}]
+    blocks: set[str] = set()
+    values: list[Value]
     for line in lines:
         parts = PLAN_LINE.match(line)
         assert parts
@@ -10835,7 +10731,7 @@ def printed_sides(lines: TextStream, is_list: bool, marks: Deps,
     return [*sides, ""]
 
 
-def printed_heredoc(lines: TextStream, column: int) -> Values:
+def printed_heredoc(lines: Iterator[str], column: int) -> list[Value]:
     """Read the lines after <<-EOT. Return the old and the new text, and the last line."""
     found = []
     line = ""
@@ -10847,7 +10743,7 @@ def printed_heredoc(lines: TextStream, column: int) -> Values:
             line]
 
 
-def printed_change(heading: "re.Match[str]", lines: TextStream) -> Planned:
+def printed_change(heading: "re.Match[str]", lines: Iterator[str]) -> Planned:
     """Return the change that a heading begins."""
     address, deposed, said = heading.groups("")
     for line in lines:
@@ -10857,9 +10753,10 @@ def printed_change(heading: "re.Match[str]", lines: TextStream) -> Planned:
     marks: Deps = {"forced": set(), "secret": set()}
     before, after, _ = printed_sides(lines if said[-1] == "{" else iter(()), False, marks)
     told = {"action": "no-op"}
-    for field, words, meaning in table_rows(HEADING_WORDS):
-        if words in re.sub(PLAN_STRING, "", said):
-            told[field] = meaning
+    for field, meanings in (("action", HEADING_ACTIONS), ("reason", HEADING_REASONS)):
+        for words, meaning in meanings.items():
+            if words in re.sub(PLAN_STRING, "", said):
+                told[field] = meaning
     previous = "".join(re.findall(r"\(moved from (.*)\)", said))
     if said.startswith("has moved to "):
         address, previous = heading[3][len("has moved to "):], address
@@ -10883,7 +10780,7 @@ def streamed_change(event: Document) -> Planned:
 def read_plan_text(text: str, name: str) -> RealPlan | None:
     """Return the plan that "plan" has printed, with -json or without, or None if there is none."""
     plan = RealPlan([], {}, {}, [], [TEXT_LACKS], tool=tool_of(text), is_stateless=True)
-    drift: PlannedChanges = []
+    drift: list[Planned] = []
     lines = iter(plan_lines(text))
     around = []
     changes = plan.changes
@@ -10906,7 +10803,7 @@ def read_plan_text(text: str, name: str) -> RealPlan | None:
     if not (changes or drift or sums or is_quiet):
         return None
     is_repeated = len({(each.address, each.deposed) for each in changes}) < len(changes)
-    if len(sums) > 1 or starts[1:] and (changes or len({*starts}) > 1) or is_repeated and (
+    if len(sums) > 1 or len(starts) > 1 and (changes or len({*starts}) > 1) or is_repeated and (
             STREAM_LACKS not in plan.notes):  # a stream does not say which object is deposed
         raise MinigraphError(f"{name} holds several plans", "Cut the text so that it has only one,"
                              " and ask in the directory of that stack.")
@@ -10947,8 +10844,8 @@ class PlannedConfig(NamedTuple):
     """The dependency graph of a plan's configuration, and the provider each resource uses."""
 
     deps: Deps
-    settings: NodeMap  # maps each resource block to its provider's graph node
-    providers: NodeMap  # maps a name like provider["hashicorp/aws"] to its graph node
+    settings: dict[str, str]  # maps each resource block to its provider's graph node
+    providers: dict[str, str]  # maps a name like provider["hashicorp/aws"] to its graph node
     causes: Causes
 
 
@@ -11075,12 +10972,14 @@ def action_steps(plan: RealPlan, config: PlannedConfig, configured: Deps) -> lis
     return steps
 
 
-def step_loops(graph: StepGraph, config: PlannedConfig) -> Diagnostics:
+def step_loops(graph: StepGraph, config: PlannedConfig) -> list[Diagnostic]:
     """Return an error for each loop among the steps of a plan, with the reason for each edge."""
     found = []
     for members in tangles(graph.deps):
         steps = contract(within(graph.deps, members), graph.steps)
-        for loop in find_cycles({name: needs - {name} for name, needs in steps.items()})[:1]:
+        loops = find_cycles({name: needs - {name} for name, needs in steps.items()})
+        if loops:
+            loop = loops[0]
             lines = [f"  {name} waits for {other}: {step_reason(graph, config, name, other)}"
                      for name, other in zip(loop, loop[1:])]
             found.append(Diagnostic("Cycle: " + " -> ".join(loop), "\n".join([
@@ -11133,7 +11032,7 @@ def real_steps(plan: RealPlan, config: PlannedConfig) -> list[Step]:
     return steps
 
 
-def with_instances(steps: Steps, configured: Deps, tool: Tool = ANY_TOOL) -> Deps:
+def with_instances(steps: Sequence[Step], configured: Deps, tool: Tool = ANY_TOOL) -> Deps:
     """Return the graph of the configuration, with a node added for each create, update and read.
 
     A block that refers to aws_x.y waits for all its instances. One that refers to aws_x.y[0] waits
@@ -11159,7 +11058,7 @@ def with_instances(steps: Steps, configured: Deps, tool: Tool = ANY_TOOL) -> Dep
     return graph
 
 
-def part_module_instances(graph: Deps, names: Texts, configured: Deps) -> None:
+def part_module_instances(graph: Deps, names: Sequence[str], configured: Deps) -> None:
     """Let each step wait only for those resources of its module that are in its own instance.
 
     It still waits for all that such a resource needs, in every instance of the module.
@@ -11183,7 +11082,7 @@ def part_module_instances(graph: Deps, names: Texts, configured: Deps) -> None:
                 graph[name] |= configured.get(other.block, set())
 
 
-def needs_of_objects(plan: RealPlan, steps: Steps, configured: Deps) -> Needs:
+def needs_of_objects(plan: RealPlan, steps: Sequence[Step], configured: Deps) -> Needs:
     """Return the direct and indirect dependencies of each step's object.
 
     They come from the state for existing objects, and from the configuration for new ones. Within
@@ -11214,7 +11113,7 @@ def needs_of_objects(plan: RealPlan, steps: Steps, configured: Deps) -> Needs:
     return Needs("recorded", first, {**onward, **first} if plan.is_stateless else onward)
 
 
-def targeted(graph: StepGraph, targets: Texts, configured: Deps) -> StepGraph:
+def targeted(graph: StepGraph, targets: Sequence[str], configured: Deps) -> StepGraph:
     """Restrict the graph to the steps selected by -target and their dependencies."""
     named = list(map(without_keys, targets))
     blocks = [node for node in configured if is_part(node, named)]
@@ -11226,7 +11125,7 @@ def targeted(graph: StepGraph, targets: Texts, configured: Deps) -> StepGraph:
         steps={name: step for name, step in graph.steps.items() if name in kept})
 
 
-def is_part(address: str, targets: Texts) -> bool:
+def is_part(address: str, targets: Sequence[str]) -> bool:
     """Return whether an address is a target, an instance of a target, or inside a target module."""
     return any(address == target or address.startswith((f"{target}.", f"{target}["))
                for target in targets)
@@ -13253,10 +13152,6 @@ class Finding(NamedTuple):
     line: int = 0
 
 
-Findings = list[Finding]
-FindingStream = Iterator[Finding]
-
-
 class PlanReview(NamedTuple):
     """The input shared by the rules that check a plan for dangers, such as ``name_taken``."""
 
@@ -13264,10 +13159,10 @@ class PlanReview(NamedTuple):
     graph: StepGraph
     config: PlannedConfig
     direct: Deps  # the resources each block refers to, directly or through locals and outputs
-    holders: ByName[PlannedChanges]  # maps each destroyed name or id to the objects that use it
+    holders: dict[str, list[Planned]]  # maps each destroyed name or id to the objects that use it
     renamed: Collection[Address]  # ``Losses`` reports these
 
-    def users(self, change: Planned, *actions: str) -> PlannedChanges:
+    def users(self, change: Planned, *actions: str) -> list[Planned]:
         """Return the users of the changed object whose planned action is one of ``actions``."""
         found = {user.address: user for text in identities(change.before)
                  for user in self.holders[text] if user.action in actions}
@@ -13275,10 +13170,10 @@ class PlanReview(NamedTuple):
 
 
 def plan_findings(plan: RealPlan, graph: StepGraph, config: PlannedConfig,
-                  renamed: Collection[Address] = ()) -> Findings:
+                  renamed: Collection[Address] = ()) -> list[Finding]:
     """Return the dangers in a plan, rule by rule."""
     gone = real_changes(plan, *DESTROYING)
-    holders: ByName[PlannedChanges] = {}
+    holders: dict[str, list[Planned]] = {}
     for change in gone:
         holders.update((text, []) for text in identities(change.before))
     for change in real_changes(plan, "update", "no-op"):
@@ -13291,7 +13186,7 @@ def plan_findings(plan: RealPlan, graph: StepGraph, config: PlannedConfig,
     return one_a_block(finding for rule in rules for finding in rule(review))
 
 
-def one_a_block(findings: Iterable[Finding]) -> Findings:
+def one_a_block(findings: Iterable[Finding]) -> list[Finding]:
     """Merge findings that report the same problem for several instances of a block."""
     groups = grouped(findings, lambda each: (
         each.rule, read_address(each.address).block, read_address(each.needs).block))
@@ -13304,7 +13199,7 @@ def one_a_block(findings: Iterable[Finding]) -> Findings:
     return found
 
 
-def real_changes(plan: RealPlan, *actions: str) -> PlannedChanges:
+def real_changes(plan: RealPlan, *actions: str) -> list[Planned]:
     """Filter changes by action, omitting data sources, deposed objects and ONLY_VALUES types."""
     return [change for change in plan.changes
             if change.action in actions and not change.deposed and not is_data(change.address)
@@ -13312,7 +13207,7 @@ def real_changes(plan: RealPlan, *actions: str) -> PlannedChanges:
             and not read_address(change.address).resource.startswith(ONLY_VALUES)]
 
 
-def lost_with_provider(review: PlanReview) -> FindingStream:
+def lost_with_provider(review: PlanReview) -> Iterator[Finding]:
     """Report resources that are destroyed while a provider's configuration still needs them."""
     settings = review.config.settings
     made = grouped(sorted(filterfalse(is_data, review.plan.objects)),
@@ -13340,7 +13235,7 @@ def shared_alone(old: Planned, new: Planned) -> str:
     return name if old.before.get(name) and old.before[name] == new.after.get(name) else ""
 
 
-def removed_too_early(review: PlanReview) -> FindingStream:
+def removed_too_early(review: PlanReview) -> Iterator[Finding]:
     """Yield a finding for each object that is destroyed before its users stop using it."""
     for change in real_changes(review.plan, "delete"):
         users = [user.address for user in review.users(change, "update")
@@ -13356,7 +13251,7 @@ def removed_too_early(review: PlanReview) -> FindingStream:
                 f' create_before_destroy = true }}" to it, then remove {change.address}.')
 
 
-def gone_while_used(review: PlanReview) -> FindingStream:
+def gone_while_used(review: PlanReview) -> Iterator[Finding]:
     """Yield a finding for each object that is destroyed and recreated while others use it."""
     found = []
     graph = review.graph
@@ -13402,7 +13297,7 @@ def who_asks(config: PlannedConfig, block: str) -> str:
         config.causes.block_of(node), "create_before_destroy"))
 
 
-def name_taken(review: PlanReview) -> FindingStream:
+def name_taken(review: PlanReview) -> Iterator[Finding]:
     """Report replacements that are created while the old object still has the same name."""
     for change in real_changes(review.plan, "create, delete"):
         name = clashing_name(change)
@@ -13427,7 +13322,7 @@ def name_taken(review: PlanReview) -> FindingStream:
                 f" from {asking or change.block}.")
 
 
-def order_lost(review: PlanReview) -> FindingStream:
+def order_lost(review: PlanReview) -> Iterator[Finding]:
     """Report objects that may be destroyed before their dependents because of a ``moved`` block."""
     for change in real_changes(review.plan, *DESTROYING):
         old = without_keys(change.previous)
@@ -13444,7 +13339,7 @@ def order_lost(review: PlanReview) -> FindingStream:
                 "Apply twice: first only the moved block, then the other changes.")
 
 
-def prevented_changes(plan: RealPlan, config: PlannedConfig) -> FindingStream:
+def prevented_changes(plan: RealPlan, config: PlannedConfig) -> Iterator[Finding]:
     """Report each change that prevent_destroy will stop."""
     for change in plan.changes:
         if change.action in DESTROYING and not (change.doubt or change.deposed) and (
@@ -13455,19 +13350,19 @@ def prevented_changes(plan: RealPlan, config: PlannedConfig) -> FindingStream:
                           "Undo the edit, or take prevent_destroy out of the block if you mean it.")
 
 
-def identities(attributes: Attributes) -> WordSet:
+def identities(attributes: Attributes) -> set[str]:
     """Return the strings that identify an object, such as its id, ARN and name."""
     found = list(map(attributes.get, IDENTITIES))
     return {text for text in found if text and isinstance(text, str)}
 
 
-def strings_in(attributes: Attributes) -> WordSet:
+def strings_in(attributes: Attributes) -> set[str]:
     """Return all strings in an object's attributes, except its own names, ids and tags."""
     others = {name: value for name, value in attributes.items() if name not in OWN_WORDS}
     return {text for _, text in texts_in(others)}
 
 
-def texts_in(value: Value) -> Iterator[TextPair]:
+def texts_in(value: Value) -> Iterator[tuple[str, str]]:
     """Yield (key, string) for each nested string. For {"a": False}, yield ("a", "a = false")."""
     pending = [("", value)]
     while pending:
@@ -13489,7 +13384,7 @@ def with_metadata(attributes: Attributes) -> Attributes:
     return {name: value for name, value in found.items() if value is not LATER}
 
 
-def named_after(kind: str, arguments: TextSource) -> Words:
+def named_after(kind: str, arguments: Iterable[str]) -> list[str]:
     """Return the arguments named after the type, such as node_group_name for aws_eks_node_group."""
     return [name for name in arguments if re.search("_(name|id|identifier)$", name)
             and f"_{kind}".endswith(f"_{name.rpartition('_')[0]}")]
@@ -13524,7 +13419,7 @@ def clashing_name(change: Planned) -> str:
 class Move(NamedTuple):
     """A moved block. ``home`` names the modules around it, and its addresses begin there."""
 
-    home: Names
+    home: tuple[str, ...]
     old: Address
     new: Address
 
@@ -13552,14 +13447,14 @@ def moves_in(config: Config, kind: str = "moved") -> dict[Move, Block]:
     return found
 
 
-def removed_blocks(config: Config) -> ByName[Body]:
+def removed_blocks(config: Config) -> dict[str, Body]:
     """Map what each removed block names to the settings in its lifecycle."""
     return {".".join(move.home + move.old.names): settings_of(block.body, "lifecycle")
             for move, block in moves_in(config, "removed").items()}
 
 
 # Moves by the names in their old address, and by its last key. SOME_KEY stands for all keys.
-MoveIndex = dict[tuple[Names, Value], list[Move]]
+MoveIndex = dict[tuple[tuple[str, ...], Value], list[Move]]
 
 
 def indexed_moves(config: Config) -> MoveIndex:
@@ -13591,7 +13486,7 @@ def moved_block(node: str, moves: MoveIndex) -> str:
 
 
 def kept_as(root: ModuleInstance, address: Address,
-            implied: Texts = ()) -> Address | None:
+            implied: Sequence[str] = ()) -> Address | None:
     """Return the address at which a configuration may still have an object, or None.
 
     Blocks of the ``implied`` kinds move between index 0 and no index without a moved block.
@@ -13624,7 +13519,6 @@ def kept_as(root: ModuleInstance, address: Address,
 # aws_s3_bucket.a is now called aws_s3_bucket.b  ->  Move(old=aws_s3_bucket.a, new=aws_s3_bucket.b)
 
 Located = tuple[Spot, Finding]
-LocatedFindings = Iterator[Located]
 HAPPENED = {"replace_because_tainted": "is tainted",
             "replace_by_request": "was named with -replace"}
 
@@ -13680,7 +13574,7 @@ def renamed_objects(gone: Objects, came: Objects) -> dict[Address, Address]:
     pairs = {}
     left = dict(came)
     for test in tests:
-        groups: dict[Value, Addresses] = {}
+        groups: dict[Value, list[Address]] = {}
         for address, each in reversed(left.items()):
             groups.setdefault((each.kind, test(address, each)), []).append(address)
         for address, each in gone.items():
@@ -13718,10 +13612,10 @@ def likeness(old: Address, one: Described, new: Address, other: Described) -> fl
 
 
 def fewest_moves(root: ModuleInstance, pairs: dict[Address, Address],
-                 before: Objects) -> dict[Move, Addresses]:
+                 before: Objects) -> dict[Move, list[Address]]:
     """Return the moved blocks that keep the objects, each as general as it can be."""
-    found: dict[Move, Addresses] = {}
-    under: dict[tuple[str, Value], Addresses] = {}
+    found: dict[Move, list[Address]] = {}
+    under: dict[tuple[str, Value], list[Address]] = {}
     if pairs:
         for address in before:
             for level in {*zip(*address), *((name, None) for name in address.names)}:
@@ -13758,7 +13652,7 @@ def possible_moves(root: ModuleInstance, old: Address, new: Address) -> Iterator
 
 
 def shifted_objects(before: Objects, after: Objects
-                    ) -> Iterator[tuple[Addresses, list[tuple[Address, Address]]]]:
+                    ) -> Iterator[tuple[list[Address], list[tuple[Address, Address]]]]:
     """Yield the objects under a count whose elements shift, and the (old, new) place of each."""
     rows: dict[tuple[Address, Address], dict[int, Address]] = {}
     for address in {**before, **after}:
@@ -13814,9 +13708,8 @@ class Losses:
         pairs = renamed_objects(self.gone, {address: each for address, each in self.after.items()
                                             if address not in self.before})
         # No moved block keeps an object that would be replaced because one that it names is lost.
-        lost = {text for address in {*self.replaced, *self.gone} - pairs.keys()
-                for each in [self.changes[address]]
-                for text in identities(each.before) - identities(each.after)}
+        ended = [self.changes[address] for address in {*self.replaced, *self.gone} - pairs.keys()]
+        lost = {text for each in ended for text in identities(each.before) - identities(each.after)}
         self.renamed = {old: new for old, new in pairs.items() if lost.isdisjoint(leaves_of(list(
             map(self.gone[old].arguments.get, type_row(old.kind).get("always", ())))))}
 
@@ -13833,7 +13726,7 @@ class Losses:
         return nearest_spot(self.root, place, self.old), Finding(
             rule, "error" if holders else "warning", next(names), next(names), told, fix)
 
-    def renames(self) -> LocatedFindings:
+    def renames(self) -> Iterator[Located]:
         """Yield a finding for each moved block that would keep objects."""
         looks = Counter((each.module, self.before[each].look) for each in self.renamed)
         for move, lost in fewest_moves(self.root, self.renamed, self.before).items():
@@ -13852,7 +13745,7 @@ class Losses:
                 f" If that is a rename, a moved block in this file keeps {what}.",
                 f"moved {{\n  from = {old}\n  to   = {new}\n}}", target.part(0, len(move.home) + 1))
 
-    def findings(self, imports: Sequence[Block] = ()) -> LocatedFindings:
+    def findings(self, imports: Sequence[Block] = ()) -> Iterator[Located]:
         """Yield all findings. ``imports`` has the import blocks of other stacks."""
         yield from self.renames()
         told = set(self.renamed)
@@ -13871,7 +13764,7 @@ class Losses:
                 "index-shift", lost or [shifts[0][0]], shifts[0][1], f"{what}. {some(steps, 3)}.",
                 "First change count to for_each, with a moved block for each index. Then edit the"
                 " list.", row[0])
-        groups: dict[TextPair, Addresses] = {}
+        groups: dict[tuple[str, str], list[Address]] = {}
         for each in [*self.gone, *self.replaced]:
             change = self.changes[each]
             how = "is destroyed" if each in self.gone else (
@@ -13882,7 +13775,7 @@ class Losses:
             yield self.finding("data-loss", lost, Address(), f"{lost[0]} {how}.",
                                self.advice(lost, imports), lost[0])
 
-    def advice(self, lost: Addresses, imports: Sequence[Block]) -> str:
+    def advice(self, lost: list[Address], imports: Sequence[Block]) -> str:
         """Return how to accept the loss of a block's objects, and how to keep them."""
         address = lost[0]
         former = self.changes[lost[0]].previous
@@ -14000,7 +13893,7 @@ class Edit(NamedTuple):
     what: str = ""
     lead: Lead | None = None
     rank: int = RECORDED
-    rivals: AnyTuple = ()  # other edits that would explain the same changes
+    rivals: tuple[Any, ...] = ()  # other edits that would explain the same changes
 
 
 class Delay(NamedTuple):
@@ -14011,7 +13904,6 @@ class Delay(NamedTuple):
 
 
 Behind = Union[Lead, Edit, Delay, str]  # the direct cause of a change; a str is an object's address
-DirectCauses = list[Behind]
 UNEXPLAINED = Edit("Neither the plan nor the configuration", "shows why")
 
 
@@ -14071,7 +13963,7 @@ class PlanFacts:
         return root
 
     @cached_property
-    def secrets(self) -> WordSet:
+    def secrets(self) -> set[str]:
         """The sensitive texts. Providers copy some of them into attributes without a mark."""
         values = [written_part(side, path) for change in self.objects.values()
                   for path in change.secret_paths for side in (change.before, change.after)]
@@ -14085,7 +13977,7 @@ class PlanFacts:
                 if isinstance(text, str) and len(text) > 4}.union(map(str, leaves_of(entries)))
 
     @cached_property
-    def unchanged(self) -> PathSet:
+    def unchanged(self) -> set[Path]:
         """The named values that cannot have changed, because an unchanged argument uses them."""
         pending = []
         for changes in self.blocks.values():
@@ -14100,7 +13992,7 @@ class PlanFacts:
                     pending.append(body.member(name))
             if "count" in body.block.body and all(each.before and each.after for each in changes):
                 pending.append(body.member("count"))
-        found: PathSet = set()
+        found: set[Path] = set()
         for term in pending:  # the list grows in the loop
             kind = term.node.kind
             if kind == "reference" and term.node.value.root in ("var", "local", "module"):
@@ -14113,7 +14005,7 @@ class PlanFacts:
         return found
 
     @cached_for_one_command
-    def sorted_keys(self, level: Address) -> list[Values]:
+    def sorted_keys(self, level: Address) -> list[list[Value]]:
         """Return the keys of a block's instances before and after the plan."""
         return [sorted(side, key=key_text) for side in self.keys[level]]
 
@@ -14154,7 +14046,7 @@ def differences(was: Value, becomes: Value, path: Path = (),
         yield path, old, new
 
 
-def what_changed(facts: PlanFacts, change: Planned) -> list[DirectCauses]:
+def what_changed(facts: PlanFacts, change: Planned) -> list[list[Behind]]:
     """Return the possible causes of each thing that changes in an object."""
     address = change.address
     drift = facts.drift.get(change.address)
@@ -14165,7 +14057,7 @@ def what_changed(facts: PlanFacts, change: Planned) -> list[DirectCauses]:
         return [[Edit(address, "was removed outside of Terraform")]]
     if not body or change.action in ("create", "delete", "forget"):
         return [changed_instances(facts, change)]
-    found: list[DirectCauses] = []
+    found: list[list[Behind]] = []
     if change.reason == "replace_by_triggers":
         found.append([
             Lead(term_at(body.module, body.block, use.path, body.key).part(
@@ -14186,21 +14078,21 @@ def edit_in(body: Term, name: str, what: str, rank: int = RECORDED) -> Edit:
     return Edit(name, what, Lead(body, UNSEEN, UNSEEN), rank)
 
 
-def changed_arguments(facts: PlanFacts, change: Planned, body: Term) -> DirectCauses:
+def changed_arguments(facts: PlanFacts, change: Planned, body: Term) -> list[Behind]:
     """Return a lead for each changed part of an argument, or else what the provider changes."""
     written = body.block.body
     marks = change.secret_paths
     names = argument_names(written)
     skipped = ignored_paths(written).union(zip(META_ARGUMENTS))
     drift = None if is_data(change.address) else facts.drift.get(change.address)
-    found: DirectCauses = []
-    unwritten: DirectCauses = []
+    found: list[Behind] = []
+    unwritten: list[Behind] = []
     for path, was, becomes in differences(change.before, change.after, (), set(marks) - {()}):
         name = path[0]
         lead = Lead(body._replace(steps=path), was, becomes if change.before else LATER,
                     is_secret=any(path[:len(mark)] == mark[:len(path)] for mark in marks))
         own, default = ADDED_TAGS.get(name, ("", ()))
-        is_own_tag = own and (not path[1:] or any(
+        is_own_tag = own and (len(path) <= 1 or any(
             path[1] in as_map(side.get(own)) for side in (change.before, change.after)))
         if is_under(path, skipped) or is_own_tag or not change.before and is_known(becomes):
             continue
@@ -14238,7 +14130,7 @@ def provider_term(body: Term) -> Term | None:
     return None
 
 
-def changed_instances(facts: PlanFacts, change: Planned) -> DirectCauses:
+def changed_instances(facts: PlanFacts, change: Planned) -> list[Behind]:
     """Return the reasons why an object is added or removed, such as a changed count."""
     address = read_address(change.address)
     if gone := outermost_gone(facts.root, address):
@@ -14250,7 +14142,7 @@ def changed_instances(facts: PlanFacts, change: Planned) -> DirectCauses:
     side = 0 if change.action == "create" else 1
     # Blame the outermost module of which a whole instance comes or goes. What is inside it may
     # have been switched on or off too.
-    found: DirectCauses = []
+    found: list[Behind] = []
     for level in address.inwards():
         whole = level.with_key(None)
         if level.key not in facts.keys[whole][side] and (body := term_of(facts.root, whole)):
@@ -14262,7 +14154,7 @@ def changed_instances(facts: PlanFacts, change: Planned) -> DirectCauses:
     return found
 
 
-def changed_keys(facts: PlanFacts, level: Address, body: Term) -> DirectCauses:
+def changed_keys(facts: PlanFacts, level: Address, body: Term) -> list[Behind]:
     """Return why a block or a module call has other instances than before."""
     before, after = facts.sorted_keys(level)
     forms = {int: "count", str: "for_each", Unknown: "for_each"}
@@ -14278,7 +14170,7 @@ def changed_keys(facts: PlanFacts, level: Address, body: Term) -> DirectCauses:
     if facts.old and not before and not term_of(facts.old, level):
         return [edit_in(body, body.name, "is new", SETTLED)]
     path = repetition_of(body.block)
-    found: DirectCauses = []
+    found: list[Behind] = []
     if not before and not facts.old:
         found.append(edit_in(body, body.name, "is new", SUSPECTED))
     if path:
@@ -14305,7 +14197,7 @@ OWN_KEYS = ("count.index", "each.key")  # these cannot change within an object
 IMPURE = ("timestamp", "plantimestamp", "uuid", "bcrypt")
 
 
-def behind_lead(facts: PlanFacts, lead: Lead) -> DirectCauses:
+def behind_lead(facts: PlanFacts, lead: Lead) -> list[Behind]:
     """Take one step back from a changed value: to its inputs, to an object, or to an edit."""
     term = lead.term
     node = lead.term.node
@@ -14348,7 +14240,7 @@ def is_argument(term: Term) -> bool:
         term.node == tree_of(written_part(term.block.body, term.path)[0]))
 
 
-def edit_at(lead: Lead, by_default: bool = False) -> DirectCauses:
+def edit_at(lead: Lead, by_default: bool = False) -> list[Behind]:
     """Return the edit of a lead's own place. A mere suspect is not blamed ``by_default``."""
     term = lead.term
     is_providers = term.block.kind in RESOURCES and term.node.kind == "written" and (
@@ -14359,10 +14251,10 @@ def edit_at(lead: Lead, by_default: bool = False) -> DirectCauses:
     return [Edit(lead_name(lead), "", lead, lead.rank)]
 
 
-def changed_objects(facts: PlanFacts, lead: Lead, block: Block) -> DirectCauses:
+def changed_objects(facts: PlanFacts, lead: Lead, block: Block) -> list[Behind]:
     """Return the changed objects, or arguments of objects, that a reference names."""
     module = lead.term.module
-    found: DirectCauses = []
+    found: list[Behind] = []
     for key, steps in instances_named(lead.term, block):
         address = module.address_of(block, key)
         body = term_at(module, block, (), key)
@@ -14402,7 +14294,7 @@ def argument_of(cause: Behind) -> str:
     return cause.name.rpartition(".")[2] if isinstance(cause, Edit) else ""
 
 
-def copied_from(lead: Lead, sources: Sources) -> DirectCauses:
+def copied_from(lead: Lead, sources: Sources) -> list[Behind]:
     """Follow a value that was passed on. If the old one is still there, the choice has changed."""
     term = lead.term
     (source,) = sources.inputs
@@ -14410,7 +14302,7 @@ def copied_from(lead: Lead, sources: Sources) -> DirectCauses:
     if choosers and choosers[0].node.text in OWN_KEYS:
         choosers = []
     onward = lead.to(source)
-    suspects: DirectCauses = [lead.suspect(each)
+    suspects: list[Behind] = [lead.suspect(each)
                               for each in choosers if each.node.kind != "literal"]
     if lead.was is UNSEEN:
         return [onward, *suspects]
@@ -14432,7 +14324,7 @@ def copied_from(lead: Lead, sources: Sources) -> DirectCauses:
     return [each._replace(rank=SUSPECTED) for each in [onward, *suspects] if isinstance(each, Lead)]
 
 
-def elements_beside(table: Term, steps: Path) -> Terms:
+def elements_beside(table: Term, steps: Path) -> list[Term]:
     """Return the elements of a table that could have been chosen instead."""
     value = unmarked(table.value)
     keys = value if isinstance(value, dict) else range(len(value) if isinstance(value, list) else 0)
@@ -14445,7 +14337,7 @@ def compared_part(lead: Lead, term: Term) -> Value:
     return list(value) if lead.is_keys and isinstance(value, dict) else value
 
 
-def computed_from(lead: Lead, sources: Sources) -> DirectCauses:
+def computed_from(lead: Lead, sources: Sources) -> list[Behind]:
     """Return the inputs whose change shows in a result, or else all of them as suspects."""
     term = lead.term
     (inputs, _, choosers) = sources
@@ -14462,7 +14354,7 @@ def computed_from(lead: Lead, sources: Sources) -> DirectCauses:
         now = lead.becomes != (term.node.value == "!")
         flipped = [lead.to(each, not now, now) for each in inputs
                    if unmarked(each.value) is not (not now)]
-        return [each._replace(rank=SUSPECTED) if flipped[1:] else each for each in flipped]
+        return [each._replace(rank=SUSPECTED) if len(flipped) > 1 else each for each in flipped]
     if term.calls(UNSHOWN) and len(inputs) == 1 and not term.steps and (
             not isinstance(unmarked(inputs[0].value), str) or inputs[0].value == lead.becomes):
         return [lead.to(inputs[0])]
@@ -14478,18 +14370,18 @@ def computed_from(lead: Lead, sources: Sources) -> DirectCauses:
             *(edit_at(lead._replace(rank=SUSPECTED)) if inputs else ())]
 
 
-def read_files_of(lead: Lead, rank: int) -> DirectCauses:
+def read_files_of(lead: Lead, rank: int) -> list[Behind]:
     """Return the file that a call such as templatefile() reads, as a cause."""
     term = lead.term
     if not term.calls(term.node.value) or not re.search("file(?!set)", term.node.value):
         return []
     name = term.part(term.node.parts[0]).value
-    name = normpath(name) if isinstance(name, str) else f"that {term.name} reads"
+    name = os.path.normpath(name) if isinstance(name, str) else f"that {term.name} reads"
     return [Edit(f"the file {name}", "was edited" if rank == SETTLED else "may have been edited",
                  None, rank)]
 
 
-def changed_lists(lead: Lead, inputs: Terms) -> DirectCauses:
+def changed_lists(lead: Lead, inputs: list[Term]) -> list[Behind]:
     """Return the inputs that hold what is new in a list."""
     was = lead.was
     becomes = lead.becomes
@@ -14504,7 +14396,7 @@ def changed_lists(lead: Lead, inputs: Terms) -> DirectCauses:
                 or value and essence_of(value) == essence_of(becomes))]
 
 
-def changed_holes(lead: Lead, parts: Terms) -> DirectCauses | None:
+def changed_holes(lead: Lead, parts: list[Term]) -> list[Behind] | None:
     """Lay a template over its old result. Return the one input that is enough to explain it.
 
     The list is empty if no inputs could make the template give that result. None means doubt.
@@ -14525,7 +14417,7 @@ def changed_holes(lead: Lead, parts: Terms) -> DirectCauses | None:
     return [lead.to(hole, old, hole.value)]
 
 
-def made_blocks(body: Term) -> tuple[Terms, Terms]:
+def made_blocks(body: Term) -> tuple[list[Term], list[Term]]:
     """Return the inner blocks that ``body.steps`` begin with, and the for_each of dynamic ones."""
     def inner(*path: Any) -> Term:
         return term_at(body.module, body.block, body.path + path, body.key)._replace(
@@ -14550,8 +14442,8 @@ def made_blocks(body: Term) -> tuple[Terms, Terms]:
     return blocks, choosers
 
 
-def changed_elements(lead: Lead, members: Terms, choosers: Terms,
-                     steps: Path = ()) -> DirectCauses:
+def changed_elements(lead: Lead, members: list[Term], choosers: list[Term],
+                     steps: Path = ()) -> list[Behind]:
     """Follow the elements of a list that differ. A plan may list them in another order."""
     if lead.rank == SETTLED or lead.becomes is LATER or steps and len(members) == 1:
         return [lead.to(each) for each in [*(each._replace(steps=steps[1:]) for each in members),
@@ -14561,14 +14453,14 @@ def changed_elements(lead: Lead, members: Terms, choosers: Terms,
     gone = [old[key] for key in old if key not in new]
     came = [new[key] for key in new if key not in old]
     if not members or not came or len(came) != len(gone) or len(came) > MOST_ROUNDS:
-        late: DirectCauses = [lead.to(each, UNSEEN, LATER)
+        late: list[Behind] = [lead.to(each, UNSEEN, LATER)
                               for each in members if not is_known(came)]
         is_resized = len(was) != len(becomes) and not choosers
         if choosers and not was:
             late.append(edit_in(lead.term, lead_name(lead), "may be new", SUSPECTED))
         return [*map(lead.suspect, choosers), *(edit_at(lead) if is_resized else late)]
     values = [each.value for each in members]
-    found: DirectCauses = []
+    found: list[Behind] = []
     for item in came:
         member = members[most_alike(item, values)]
         for path, before, after in differences(gone.pop(most_alike(item, gone)), item):
@@ -14577,7 +14469,7 @@ def changed_elements(lead: Lead, members: Terms, choosers: Terms,
     return found
 
 
-def most_alike(value: Value, others: Values) -> int:
+def most_alike(value: Value, others: list[Value]) -> int:
     """Return the position of the value among ``others`` that has most in common with this one."""
     def parts(item: Value) -> frozenset[Value]:
         essence = essence_of(item)
@@ -14586,7 +14478,7 @@ def most_alike(value: Value, others: Values) -> int:
     return max(range(len(others)), key=lambda at: len(own & parts(others[at])))
 
 
-def compared_with_old(facts: PlanFacts, lead: Lead) -> DirectCauses | None:
+def compared_with_old(facts: PlanFacts, lead: Lead) -> list[Behind] | None:
     """Return the edits that git shows at a lead's place, or None if we have to look further."""
     term = lead.term
     module = facts.old
@@ -14612,7 +14504,7 @@ def compared_with_old(facts: PlanFacts, lead: Lead) -> DirectCauses | None:
     return edits_between(lead, old)
 
 
-def edits_between(lead: Lead, old: Term) -> DirectCauses | None:
+def edits_between(lead: Lead, old: Term) -> list[Behind] | None:
     """Compare what is written for a value in two revisions. None means that it reads the same."""
     term = lead.term
     node = lead.term.node
@@ -14645,7 +14537,7 @@ def edits_between(lead: Lead, old: Term) -> DirectCauses | None:
     return [Edit(lead_name(each), "", each, SETTLED) for each in found]
 
 
-def tree_outline(tree: Expression) -> Values:
+def tree_outline(tree: Expression) -> list[Value]:
     """Return a tree in a form that does not change with spacing or comments."""
     return [(node.kind, node.value, len(node.parts)) for node in nodes_in(tree)]
 
@@ -14663,11 +14555,11 @@ class WayBack:
         self.config = config
         self.objects = self.facts.objects
         self.deps = {}
-        self.nodes: ByName[Behind] = {}
+        self.nodes: dict[str, Behind] = {}
         self.names: dict[Any, str] = {}  # the node of each cause, by what identifies the cause
-        self.edits: ByName[list[Edit]] = {}  # the ways on which each edit was reached
-        self.heads: NodeMap = {}  # maps the node of each change to its object's address
-        self.pending: Nodes = []
+        self.edits: dict[str, list[Edit]] = {}  # the ways on which each edit was reached
+        self.heads: dict[str, str] = {}  # maps the node of each change to its object's address
+        self.pending: list[str] = []
         if not whole_cause(self):
             for address, change in self.objects.items():
                 if change.action != "no-op":
@@ -14676,7 +14568,7 @@ class WayBack:
             cause = self.nodes[node]
             # The steps behind a reference grow without end if a value names a part of itself.
             if isinstance(cause, Lead) and not (
-                    cause.term.steps[10:] and cause.term.node.kind == "reference"):
+                    len(cause.term.steps) > 10 and cause.term.node.kind == "reference"):
                 self.deps[node] = set(map(self.node_of, behind_lead(self.facts, cause)))
             elif isinstance(cause, Delay):
                 target = without_keys(cause.module.prefix) + cause.use.reference.target
@@ -14764,7 +14656,7 @@ def is_edit_of_key(edit: Edit, change: Planned) -> bool:
         for key in read_address(change.address).keys)
 
 
-def explain(way: WayBack) -> list[tuple[Edit, PlannedChanges]]:
+def explain(way: WayBack) -> list[tuple[Edit, list[Planned]]]:
     """Return a few edits that explain the whole plan, each with the changes that it explains.
 
     Every edit that a change leads to is named. For changes that have only suspects, this is a
@@ -14821,7 +14713,7 @@ def explain(way: WayBack) -> list[tuple[Edit, PlannedChanges]]:
             for edit, addresses in sorted(found, key=lambda cause: -len(cause[1])) if addresses]
 
 
-def shown_values(was: Value, becomes: Value) -> Words:
+def shown_values(was: Value, becomes: Value) -> list[str]:
     """Format an old and a new value. Long values are shortened to the part that differs."""
     texts = [shown_text(side, most=MAX_VALUE_SIZE) for side in (was, becomes)]
     if max(map(len, texts)) <= MOST_SHOWN:
@@ -14834,9 +14726,9 @@ def shown_values(was: Value, becomes: Value) -> Words:
             return shown_values(sides[0][0], sides[1][0])
         if shared and any(sides):
             return [f"[..., {shown_text(side)[1:]}" if side else "[...]" for side in sides]
-    start = max(0, len(commonprefix(texts)) - 20)
+    start = max(0, len(os.path.commonprefix(texts)) - 20)
     return [("..." if start else "") + text[start:start + MOST_SHOWN]
-            + ("..." if text[start + MOST_SHOWN:] else "") for text in texts]
+            + ("..." if len(text) > start + MOST_SHOWN else "") for text in texts]
 
 
 def has_secret_values(way: WayBack, lead: Lead) -> bool:
@@ -14890,7 +14782,7 @@ def edit_sentence(way: WayBack, edit: Edit, changed: str = ":") -> str:
     if edit.what or edit.rank == SUSPECTED or not edit.lead:
         texts = [placed_text(each, f"{each.name} {each.what or 'may have been edited'}")
                  for each in (edit, *edit.rivals)]
-        more = f", or one of {len(texts) - 4} more" if texts[4:] else ""
+        more = f", or one of {len(texts) - 4} more" if len(texts) > 4 else ""
         told = ", or ".join(texts[:4]) + more
         lead = edit.lead
         if lead and lead.start and not edit.what and type(lead.start.was) is str and (
@@ -14914,7 +14806,7 @@ def edit_sentence(way: WayBack, edit: Edit, changed: str = ":") -> str:
                        f" from {edit.name}")
 
 
-def explanation(way: WayBack) -> Documents:
+def explanation(way: WayBack) -> list[Document]:
     """Return the causes of a plan. Those that replace or update many objects come first."""
     found = []
     for edit, objects in explain(way):
@@ -14926,7 +14818,7 @@ def explanation(way: WayBack) -> Documents:
     return sorted(found, key=lambda cause: {"replaces", "updates"}.isdisjoint(cause))
 
 
-def chain_of(way: WayBack, address: str, config: Config) -> tuple[Lines, str]:
+def chain_of(way: WayBack, address: str, config: Config) -> tuple[list[str], str]:
     """Trace a change back to the edit that caused it. Return the steps and a summary sentence."""
     change = way.objects[address]
     state = fate_text(change)
@@ -14970,7 +14862,7 @@ def chain_of(way: WayBack, address: str, config: Config) -> tuple[Lines, str]:
     return lines, f"{address} {state} because {because}{late}."
 
 
-def order_asked(change: Planned, planned: PlannedConfig, config: Config) -> Lines:
+def order_asked(change: Planned, planned: PlannedConfig, config: Config) -> list[str]:
     """If an object inherits create_before_destroy, explain from where and suggest a fix."""
     asking = who_asks(planned, change.block) if change.action == "create, delete" else ""
     block = planned.causes.block_of(asking)
@@ -14985,7 +14877,7 @@ def order_asked(change: Planned, planned: PlannedConfig, config: Config) -> Line
             f" it and asks for create_before_destroy ({config.line_of(block.spot)}).", advice]
 
 
-def late_reads(way: WayBack) -> FindingStream:
+def late_reads(way: WayBack) -> Iterator[Finding]:
     """Report objects that are replaced only because depends_on delays reading a data source."""
     waits = {node: each for node, each in way.nodes.items()
              if isinstance(each, Delay) and each.use.explicit}
@@ -15028,7 +14920,7 @@ def is_late(value: Value) -> bool:
     return any(each.origin.resource for each in unknowns_in(value))
 
 
-def without_common(was: Values, becomes: Values) -> list[list[tuple[int, Value]]]:
+def without_common(was: list[Value], becomes: list[Value]) -> list[list[tuple[int, Value]]]:
     """Return the elements that only one of two lists has, each with its position."""
     common = set(map(value_symbol, was)).intersection(map(value_symbol, becomes))
     return [[(at, item) for at, item in enumerate(side) if value_symbol(item) not in common]
@@ -15076,7 +14968,7 @@ def how_texts_differ(was: str, becomes: str) -> int:
         return MAY_DIFFER  # both may name the same object
     sides = [re.findall(rf"{SYMBOL}|\S", text.lower().rstrip("./")) for text in (was, becomes)]
     for _ in ("start", "end"):
-        shared = len(commonprefix(sides))
+        shared = len(os.path.commonprefix(sides))
         sides = [side[shared:][::-1] for side in sides]
     patterns = (re.sub(SYMBOL, WILDCARD, "".join(side)) for side in sides)
     return MAY_DIFFER if may_be_same(*patterns) else DIFFERS
@@ -15099,10 +14991,10 @@ class ArgumentRules(NamedTuple):
     """Judges the edited arguments of one object by the row of its type."""
 
     kind: str
-    ignored: PathSet
+    ignored: set[Path]
     arguments: Document  # the new values
 
-    def field(self, name: str, path: Path) -> Words:
+    def field(self, name: str, path: Path) -> list[str]:
         """Return what follows "=" in each word of a field that covers a path."""
         dotted = dotted_names(path)
         words = (word.partition("=") for word in type_row(self.kind).get(name, ()))
@@ -15119,7 +15011,8 @@ class ArgumentRules(NamedTuple):
         if is_exact:  # it has no schema, so even 1 and "1" differ
             level = DIFFERS if is_known(sides) else how_different(was, becomes)
         elif all(isinstance(side, dict) for side in sides):
-            level = MAY_DIFFER if path[1:] and not (type_row(self.kind) or any(sides)) else SAME
+            level = MAY_DIFFER if len(path) > 1 and not (type_row(self.kind)
+                                                         or any(sides)) else SAME
             was = was or {}
             becomes = becomes or {}
             for name in {**becomes, **was}:
@@ -15146,9 +15039,9 @@ class ArgumentRules(NamedTuple):
                 return how_different(default, value)
             is_empty = value in ("", 0, "false", [], {})
             is_open = not type_row(self.kind) or bool(self.field("kept", path))
-            if path[1:] and isinstance(path[-2], int):  # in a block, only these have known defaults
+            if len(path) > 1 and isinstance(path[-2], int):
                 is_open |= not self.field("always", path)
-            elif path[1:]:  # a provider may drop an empty entry of a map
+            elif len(path) > 1:  # a provider may drop an empty entry of a map
                 is_open = is_empty
             if is_open and not is_late(value):
                 return MAY_DIFFER
@@ -15236,7 +15129,7 @@ class ForecastInstance(ModuleInstance):
         parent = cast(ForecastInstance, self.parent)
         return parent.address(self.call, self.key).joined(own) if self.call else own
 
-    def keys_of(self, block: Block) -> Values:
+    def keys_of(self, block: Block) -> list[Value]:
         """Return the keys of a block. Under an unknown count, return those that it may have."""
         found = self.instances(block)
         if not isinstance(found, Unknown) or "for_each" in block.body:
@@ -15276,7 +15169,7 @@ class ForecastInstance(ModuleInstance):
             value = super().variable(block)
             # Defaults and sets change the value that is given, so its symbol has to show them.
             defaults = [node.parts[-1].text for node in nodes_in(type_tree(block))
-                        if node.parts[1:] and node.value == "optional"
+                        if len(node.parts) > 1 and node.value == "optional"
                         or node.parts and node.value == "set"] if (
                 isinstance(value, Unknown) and not self.parent) else []
             return value.but(recipe=("defaults", value, defaults)) if defaults else value
@@ -15285,7 +15178,7 @@ class ForecastInstance(ModuleInstance):
 
     def block_value(self, block: Block) -> Value:
         """Return a block's value. The symbol of a whole object changes with what it holds."""
-        def signs(keys: Values) -> Values:
+        def signs(keys: list[Value]) -> list[Value]:
             if block.kind != "module":
                 return [[self.attribute(block, key, "id"),
                          not is_open and self.arguments(block, key)]
@@ -15312,7 +15205,7 @@ class ForecastInstance(ModuleInstance):
             iterator = bare_text(settings.get("iterator", name))
             is_listed = isinstance(items, COLLECTIONS)
             pairs = pairs_of(items) if is_listed else [(UNKNOWN, unknown_from("each", [items]))]
-            blocks: Values = [self.body_values(settings_of(settings, "content"), {
+            blocks: list[Value] = [self.body_values(settings_of(settings, "content"), {
                 **bound, iterator: as_sensitive(each) if marked is not items else each})
                 for each in ({"key": key, "value": item} for key, item in pairs)]
             if not is_listed:
@@ -15436,9 +15329,9 @@ def open_switches(body: Term) -> list[Unknown]:
     return [each for each in found if isinstance(each, Unknown)]
 
 
-def written_forms(causes: Causes, root: ModuleInstance) -> TextMap:
+def written_forms(causes: Causes, root: ModuleInstance) -> dict[str, str]:
     """Map each node to a text that changes with all that is written for it."""
-    found: TextMap = {}
+    found: dict[str, str] = {}
     providers = [each.body for each in root.config.of_kind("provider")]
     for prefix, scope in causes.scopes.items():
         call = scope.call.body if scope.call else {}
@@ -15479,7 +15372,7 @@ class Forecast:
         # Only what is edited, or needs something that is, can change. The rest is not evaluated.
         edited = {node for node in {**then, **now} if then.get(node) != now.get(node)
                   or has_new_data and "file" in now[node]}
-        self.asked: dict[Address, AttributeNames] = {}  # the attributes that something refers to
+        self.asked: dict[Address, set[str]] = {}  # the attributes that something refers to
         self.objects = {address: body for block in old_blocks if edited or self.moves
                         for address, body in bodies_of(self.old, block).items()
                         if body.block.kind in ("resource", "module")}
@@ -15516,7 +15409,7 @@ class Forecast:
             f"the change of {address}", self.decided, address)
         return found if isinstance(found, Planned) else Planned(str(address), "no-op")
 
-    def certainty(self, nodes: TextSource, *actions: str) -> int:
+    def certainty(self, nodes: Iterable[str], *actions: str) -> int:
         """Return how sure it is that an object of these blocks gets one of the actions."""
         def of_block(block: str) -> int:
             return max((MAY_DIFFER if each.doubt else DIFFERS
@@ -15685,7 +15578,7 @@ def without_first_index(address: Address) -> Address:
     return Address(address.names, tuple(key or None for key in address.keys))
 
 
-def created_first(deps: Deps, causes: Causes) -> NodeSet:
+def created_first(deps: Deps, causes: Causes) -> set[str]:
     """Return the blocks that have create_before_destroy or inherit it, as in ``effective_cbd``."""
     asking = {prefix + block.address for prefix, scope in causes.scopes.items()
               for block in scope.config.of_kind("resource")
@@ -15947,42 +15840,30 @@ NO_AGENT_YET = Hidden("Google creates this service account only after its API is
 UNKNOWN_KIND = Hidden("Kubernetes does not know the manifest's kind until the chart is installed.")
 
 # Maps the prefix of a Google resource type or service agent to its API ("" if it needs none).
-APIS = pairs_in("""
-    bigtable            | bigtableadmin
-    cloudrun            | run
-    gcfadminrobot       | cloudfunctions
-    containeranalysis   | containeranalysis
-    containerregistry   | containerregistry
-    containerattached   | gkemulticloud
-    containeraws        | gkemulticloud
-    containerazure      | gkemulticloud
-    storagetransfer     | storagetransfer
-    iampolicy           |
-    identityplatform    | identitytoolkit
-    kms                 | cloudkms
-    projectiamcustom    | iam
-    scc                 | securitycenter
-    serverlessrobotprod | run
-    serviceaccount      | iam
-    sql                 | sqladmin
-    vertexai            | aiplatform
-    workbench           | notebooks""")
+APIS = {
+    "bigtable": "bigtableadmin", "cloudrun": "run", "gcfadminrobot": "cloudfunctions",
+    "containeranalysis": "containeranalysis", "containerregistry": "containerregistry",
+    "containerattached": "gkemulticloud", "containeraws": "gkemulticloud",
+    "containerazure": "gkemulticloud", "storagetransfer": "storagetransfer", "iampolicy": "",
+    "identityplatform": "identitytoolkit", "kms": "cloudkms", "projectiamcustom": "iam",
+    "scc": "securitycenter", "serverlessrobotprod": "run", "serviceaccount": "iam",
+    "sql": "sqladmin", "vertexai": "aiplatform", "workbench": "notebooks"}
 # These APIs are on by default, or are prerequisites for enabling other APIs.
 ALWAYS_ON = {"bigquery", "cloudresourcemanager", "logging", "monitoring", "serviceusage", "storage"}
 # Maps a Helm chart to the Kubernetes API group it installs, where their names differ.
-CHARTS = pairs_in("""
-    argo-cd                      | argoproj.io
-    argo-events                  | argoproj.io
-    argo-rollouts                | argoproj.io
-    argo-workflows               | argoproj.io
-    aws-load-balancer-controller | elbv2.k8s.aws
-    base                         | istio.io
-    flux2                        | toolkit.fluxcd.io
-    istio-base                   | istio.io
-    kube-prometheus-stack        | monitoring.coreos.com
-    rook-ceph                    | ceph.rook.io
-    prometheus-operator-crds     | monitoring.coreos.com
-    sealed-secrets               | bitnami.com""")
+CHARTS = {
+    "argo-cd": "argoproj.io",
+    "argo-events": "argoproj.io",
+    "argo-rollouts": "argoproj.io",
+    "argo-workflows": "argoproj.io",
+    "aws-load-balancer-controller": "elbv2.k8s.aws",
+    "base": "istio.io",
+    "flux2": "toolkit.fluxcd.io",
+    "istio-base": "istio.io",
+    "kube-prometheus-stack": "monitoring.coreos.com",
+    "rook-ceph": "ceph.rook.io",
+    "prometheus-operator-crds": "monitoring.coreos.com",
+    "sealed-secrets": "bitnami.com"}
 LOG_GROUPS = {  # maps a resource type to the log group that AWS creates for it automatically
     "aws_codebuild_project": "/aws/codebuild/{}", "aws_eks_cluster": "/aws/eks/{}/cluster",
     "aws_lambda_function": "/aws/lambda/{}"}
@@ -16008,9 +15889,6 @@ class Missing(NamedTuple):
     reference: str = ""
 
 
-Proposals = Iterator[Missing]  # what a rule finds, before the pairs that have an order are dropped
-
-
 class Found(NamedTuple):
     """A resource or a module call. ``kind`` is the resource type, without a suffix such as _v1."""
 
@@ -16032,7 +15910,7 @@ class Found(NamedTuple):
         return value_symbol(typical_instance(self.scope).known_argument(self.block, path))
 
     @property
-    def arguments(self) -> AttributeNames:
+    def arguments(self) -> set[str]:
         """The names of the block's arguments and inner blocks."""
         return argument_names(self.block.body)
 
@@ -16046,7 +15924,7 @@ class Found(NamedTuple):
         """Return an argument as a string, with locals and variables replaced by their values."""
         return comparable_text(self.value(self.block.body.get(argument)))
 
-    def texts_in_instances(self, argument: str) -> Words:
+    def texts_in_instances(self, argument: str) -> list[str]:
         """Return the ``text`` of an argument in each instance, if the instances are known."""
         module = typical_instance(self.scope)
         return [comparable_text(module.known_argument(self.block, (argument,), key))
@@ -16085,17 +15963,17 @@ def typical_instance(scope: Scope, is_open: bool = False) -> ModuleInstance:
 
 
 # What well-known modules make.
-MODULE_TYPES = pairs_in("""
-    eks/aws                  | aws_eks_cluster
-    ecs/aws                  | aws_ecs_cluster
-    s3-bucket/aws            | aws_s3_bucket
-    lambda/aws               | aws_lambda_function
-    dynamodb-table/aws       | aws_dynamodb_table
-    sqs/aws                  | aws_sqs_queue
-    sns/aws                  | aws_sns_topic
-    ecr/aws                  | aws_ecr_repository
-    network/google           | google_compute_network
-    kubernetes-engine/google | google_container_cluster""")
+MODULE_TYPES = {
+    "eks/aws": "aws_eks_cluster",
+    "ecs/aws": "aws_ecs_cluster",
+    "s3-bucket/aws": "aws_s3_bucket",
+    "lambda/aws": "aws_lambda_function",
+    "dynamodb-table/aws": "aws_dynamodb_table",
+    "sqs/aws": "aws_sqs_queue",
+    "sns/aws": "aws_sns_topic",
+    "ecr/aws": "aws_ecr_repository",
+    "network/google": "google_compute_network",
+    "kubernetes-engine/google": "google_container_cluster"}
 
 
 def made_by(source: str) -> str:
@@ -16145,12 +16023,12 @@ class Survey:
         """Return False for a resource that is switched off, whatever the root variables are."""
         return bool(self.possible.get(node))
 
-    def of_type(self, pattern: str) -> Nodes:
+    def of_type(self, pattern: str) -> list[str]:
         """Return the resources whose type matches a pattern."""
         matches = re.compile(pattern).fullmatch
         return [node for kind, nodes in self.types.items() if matches(kind) for node in nodes]
 
-    def users(self, shared: str, passed: NodeSet) -> NodeSet:
+    def users(self, shared: str, passed: set[str]) -> set[str]:
         """Return the resources that use ``shared``, directly or through those in ``passed``."""
         return reachable(self.used_by, shared, through=passed.__contains__)
 
@@ -16185,7 +16063,7 @@ def row_of_840435a(row: Hidden) -> Hidden:
     return row._replace(needed_says=row.about) if row.about else row
 
 
-def by_type(survey: Survey) -> Proposals:
+def by_type(survey: Survey) -> Iterator[Missing]:
     """Yield the dependencies that the rules in HIDDEN require."""
     for row in HIDDEN:
         row = row_of_840435a(row)
@@ -16233,9 +16111,9 @@ def everything_said(found: Found, *names: str) -> str:
                                  for name in names or block.body if name in block.body]))
 
 
-def lines_said(pending: list[tuple[str, Term]]) -> ByName[None]:
+def lines_said(pending: list[tuple[str, Term]]) -> dict[str, None]:
     """Return the lines of ``everything_said``. Those of a local or variable are made only once."""
-    lines: ByName[None] = {}
+    lines: dict[str, None] = {}
     while pending:
         name, term = pending.pop()
         node = term.node
@@ -16263,7 +16141,7 @@ def lines_said(pending: list[tuple[str, Term]]) -> ByName[None]:
     return lines
 
 
-def own_name(found: Found) -> TextPair:
+def own_name(found: Found) -> tuple[str, str]:
     """Return a resource's cloud name and the argument that sets it, such as ("logs", "bucket")."""
     metadata = settings_of(found.block.body, "metadata")
     if metadata:
@@ -16273,13 +16151,13 @@ def own_name(found: Found) -> TextPair:
     return (found.text(names[0]), names[0]) if names else ("", "")
 
 
-def by_name(survey: Survey) -> Proposals:
+def by_name(survey: Survey) -> Iterator[Missing]:
     """Yield the resources that hard-code the name of another one instead of referring to it.
 
     For example, role = "web" names the aws_iam_role that is called "web". The argument must be
     named after the type, like role or role_name. Names that two blocks share are skipped.
     """
-    named: dict[TextPair, dict[Spot, TextPairs]] = {}
+    named: dict[tuple[str, str], dict[Spot, list[tuple[str, str]]]] = {}
     for node, found in survey.found.items():
         kind = found.kind
         in_cluster = kind.startswith(("kubernetes_", "k8s_"))
@@ -16314,7 +16192,7 @@ def can_mean(waiter: Found, end: str, other: Found) -> bool:
             and not f"_{waiter.kind}".endswith(f"_{end}"))
 
 
-def names_used(found: Found, ends: WordSet) -> Iterator[tuple[str, str, TextTriple]]:
+def names_used(found: Found, ends: set[str]) -> Iterator[tuple[str, str, tuple[str, str, str]]]:
     """Yield (argument, its text, what ``named_in`` finds) for each name that a block spells out.
 
     The argument is "" if the name is only a part of it, so that no reference can replace it.
@@ -16347,7 +16225,7 @@ def project_of(found: Found) -> str:
 
 
 @cached_for_one_command
-def named_in(argument: str, text: str) -> TextTriple:
+def named_in(argument: str, text: str) -> tuple[str, str, str]:
     """Parse a hard-coded name or ARN into (type, name, attribute), like ("role", "app", "arn")."""
     for pattern, attribute in WITH_NAMES.items():
         match = re.fullmatch(pattern, f"{argument} = {text}")
@@ -16356,7 +16234,7 @@ def named_in(argument: str, text: str) -> TextTriple:
     return re.sub(r"_(name|id|arn|identifier)\Z", "", argument), text, ""
 
 
-def by_look_up(survey: Survey) -> Proposals:
+def by_look_up(survey: Survey) -> Iterator[Missing]:
     """Yield the data sources that look up an object which the same stack creates."""
     for waiter, found in survey.found.items():
         made = survey.types.get(found.kind[len("data."):], ()) if found.block.kind == "data" else ()
@@ -16374,7 +16252,7 @@ def by_look_up(survey: Survey) -> Proposals:
                     yield Missing(LOOKED_UP, waiter, needed)
 
 
-def by_own_log(survey: Survey) -> Proposals:
+def by_own_log(survey: Survey) -> Iterator[Missing]:
     """Yield resources that must wait for their log group, because AWS would auto-create it."""
     groups = {survey.found[node].text("name"): node
               for node in survey.of_type("aws_cloudwatch_log_group")}
@@ -16387,7 +16265,7 @@ def by_own_log(survey: Survey) -> Proposals:
                     yield Missing(OWN_LOG, waiter, needed)
 
 
-def by_file(survey: Survey) -> Proposals:
+def by_file(survey: Survey) -> Iterator[Missing]:
     """Yield the resources whose provisioner or source uses a file written by the same stack."""
     files = {node: survey.found[node].text("filename")
              for node in survey.of_type("local_(sensitive_)?file")}
@@ -16395,11 +16273,11 @@ def by_file(survey: Survey) -> Proposals:
         found = survey.found[waiter]
         commands = [comparable_text(found.value(text)) for argument, text in texts_in(
             found.block.body.get("provisioner")) if argument in ("command", "interpreter")]
-        paths = {normpath(comparable_text(found.value(text)))
+        paths = {os.path.normpath(comparable_text(found.value(text)))
                  for argument, text in texts_in(
             found.block.body) if argument in ("source", "source_file", "filename")}
         for needed, file in files.items():
-            if len(file) > 4 and (normpath(file) in paths
+            if len(file) > 4 and (os.path.normpath(file) in paths
                                   or any(file in command for command in commands)):
                 yield Missing(BY_FILE, waiter, needed)
 
@@ -16412,9 +16290,9 @@ def needs_api(name: str, api: str) -> bool:
     return api in (named or accumulate(re.findall("[a-z]+", name)))
 
 
-def apis_switched_on(survey: Survey) -> ByName[NodeSet]:
+def apis_switched_on(survey: Survey) -> dict[str, set[str]]:
     """Return which resources enable each Google API: {"run": {"google_project_service.run"}}."""
-    found: ByName[NodeSet] = {}
+    found: dict[str, set[str]] = {}
     for node in survey.of_type("google_project_services?"):
         said = everything_said(survey.found[node], "service", "services", "for_each")
         ending = r"\.googleapis\.com"
@@ -16431,7 +16309,7 @@ def apis_switched_on(survey: Survey) -> ByName[NodeSet]:
     return found
 
 
-def by_api(survey: Survey) -> Proposals:
+def by_api(survey: Survey) -> Iterator[Missing]:
     """Yield resources that must wait until a Google API is enabled, including any time_sleep."""
     services = apis_switched_on(survey)
     pauses = {need: sleep for sleep in survey.of_type("time_sleep")
@@ -16452,7 +16330,7 @@ def by_api(survey: Survey) -> Proposals:
                         yield Missing(row, waiter, pauses.get(needed, needed))
 
 
-def by_kind(survey: Survey) -> Proposals:
+def by_kind(survey: Survey) -> Iterator[Missing]:
     """Yield the Kubernetes manifests whose kind is installed by a Helm chart of the same stack."""
     charts = {node: survey.found[node].text("chart").rpartition("/")[2]
               for node in survey.of_type("helm_release")}
@@ -16509,7 +16387,7 @@ def conditions_behind(value: Unknown, holds: bool) -> frozenset[Condition]:
 
 def contradictory(found: Collection[Condition]) -> bool:
     """Return whether conditions contradict each other, such as var.a == 1 and var.a == 2."""
-    values: TextMap = {}
+    values: dict[str, str] = {}
     for subject, value, is_equal in found:
         if (subject, value, not is_equal) in found:
             return True
@@ -16577,10 +16455,7 @@ class Gap(NamedTuple):
     level: str = "warning"
 
 
-Gaps = list[Gap]
-
-
-def gaps(survey: Survey, waiters: TextCollection | None = None) -> Gaps:
+def gaps(survey: Survey, waiters: Collection[str] | None = None) -> list[Gap]:
     """Return the dependencies that the configuration needs but does not declare.
 
     The RULES propose pairs, mostly from the table HIDDEN. We drop those that are already ordered,
@@ -16603,9 +16478,10 @@ def gaps(survey: Survey, waiters: TextCollection | None = None) -> Gaps:
     # Of the calls of one module, only the one that is nearest to the waiter counts.
     rivals = grouped(possible, lambda gap: (gap.pair.waiter,
                                             survey.found[gap.pair.needed].block.spot))
-    nearest = {gap.pair for group in rivals.values()
-               for most in [max(len(each.waiter.scope.prefix) for each in group)]
-               for gap in group if len(gap.waiter.scope.prefix) == most}
+    nearest: set[Missing] = set()
+    for group in rivals.values():
+        deepest = max(len(gap.waiter.scope.prefix) for gap in group)
+        nearest.update(gap.pair for gap in group if len(gap.waiter.scope.prefix) == deepest)
     found = {}  # keyed by source position to avoid duplicates
     for gap in possible:
         pair = gap.pair
@@ -16629,7 +16505,7 @@ SLOW_TYPES = (r"aws_(eks_(cluster|node_group)|db_instance|rds_cluster_instance|m
               r"|api_management|\w+_flexible_server|(application|virtual_network)_gateway)")
 
 
-def with_head_starts(survey: Survey, found: Gaps) -> Gaps:
+def with_head_starts(survey: Survey, found: list[Gap]) -> list[Gap]:
     """Lower a warning to a note if something slow holds the waiter back for minutes anyway."""
     if not found:
         return found
@@ -16649,10 +16525,10 @@ def with_head_starts(survey: Survey, found: Gaps) -> Gaps:
     return [gap._replace(level="note") if is_safe(gap.pair) else gap for gap in found]
 
 
-def without_implied(found: Gaps, order: Order) -> Gaps:
+def without_implied(found: list[Gap], order: Order) -> list[Gap]:
     """Mark each gap that closes by itself once another one is mended."""
-    waiters: Counts = {}  # who is told to wait for a node, as a bitmask
-    covered: Counts = {}  # what a node will wait for through its new dependencies
+    waiters: dict[str, int] = {}  # who is told to wait for a node, as a bitmask
+    covered: dict[str, int] = {}  # what a node will wait for through its new dependencies
     for pair in (gap.pair for gap in found if gap.level == "warning"):
         if not (order.waits(pair.waiter, pair.waiter) or order.waits(pair.needed, pair.needed)):
             waiters[pair.needed] = waiters.get(pair.needed, 0) | order.bits[pair.waiter]
@@ -16699,7 +16575,7 @@ def can_wait(survey: Survey, call: str) -> bool:
         not data or data.isdisjoint(counts | reachable(survey.deps, *counts)))
 
 
-def without_loops(deps: Deps, found: Collection[Gap]) -> Gaps:
+def without_loops(deps: Deps, found: Collection[Gap]) -> list[Gap]:
     """Return the missing dependencies that can be added without creating a loop."""
     advised = dict(deps)
     for gap in found:
@@ -16721,7 +16597,7 @@ def seen_from(survey: Survey, node: str, other: str) -> Found:
     return found
 
 
-def depends_on(block: Block, needs: TextSource) -> str:
+def depends_on(block: Block, needs: Iterable[str]) -> str:
     """Return the whole depends_on line of a block, with ``needs`` added."""
     now = list(map(bare_text, block.body.get("depends_on") or ()))
     names = dict.fromkeys([*now, *needs])
@@ -16730,7 +16606,7 @@ def depends_on(block: Block, needs: TextSource) -> str:
     return f"depends_on = [{', '.join(names)}]"
 
 
-def hidden_dependencies(survey: Survey) -> LocatedFindings:
+def hidden_dependencies(survey: Survey) -> Iterator[Located]:
     """Yield a finding for each missing dependency, using module-relative addresses."""
     found = gaps(survey)
     by_block = grouped(found, lambda gap: (gap.waiter.block.spot, gap.level))
@@ -16760,7 +16636,7 @@ def reference_to(gap: Gap) -> str:
     return gap.pair.reference.format(address)
 
 
-def loops(survey: Survey) -> LocatedFindings:
+def loops(survey: Survey) -> Iterator[Located]:
     """Yield a finding for each loop."""
     for loop in find_cycles(certain(survey.deps, survey.causes)):
         cause = survey.causes[loop[0], loop[1]]
@@ -16770,7 +16646,7 @@ def loops(survey: Survey) -> LocatedFindings:
             'Remove one of these references. Run "minigraph validate" to see where they are.')
 
 
-def refused_moves(survey: Survey) -> LocatedFindings:
+def refused_moves(survey: Survey) -> Iterator[Located]:
     """Yield a finding for the moved blocks that the real tools refuse to plan."""
     deps: Deps = {}
     spots = {}
@@ -16805,7 +16681,7 @@ def refused_moves(survey: Survey) -> LocatedFindings:
             "Remove the moved block that no longer applies.")
 
 
-def written_twice(survey: Survey) -> LocatedFindings:
+def written_twice(survey: Survey) -> Iterator[Located]:
     """Yield a finding for each depends_on entry that other dependencies already imply."""
     deps = certain(survey.deps, survey.causes)
     if find_cycle(deps):
@@ -16830,7 +16706,7 @@ def written_twice(survey: Survey) -> LocatedFindings:
             f"Remove {target[len(scope.prefix):]} from depends_on.")
 
 
-def delayed_reads(survey: Survey) -> LocatedFindings:
+def delayed_reads(survey: Survey) -> Iterator[Located]:
     """Report each depends_on that can delay reading a data source. Skip unused data sources."""
     needed_by = cache(lambda: invert(contract(survey.deps, survey.uses)))
     for prefix, scope in survey.causes.scopes.items():
@@ -16850,9 +16726,9 @@ def delayed_reads(survey: Survey) -> LocatedFindings:
                     f"If possible, remove depends_on and use {needs[0]} in an argument instead.")
 
 
-def blocked_terms(root: ModuleInstance) -> ByName[tuple[Term, Unknown]]:
+def blocked_terms(root: ModuleInstance) -> dict[str, tuple[Term, Unknown]]:
     """Return each count, for_each or enabled that is unknown until apply, by its block."""
-    found: ByName[tuple[Term, Unknown]] = {}
+    found: dict[str, tuple[Term, Unknown]] = {}
     for module in root.inwards():
         for block in () if module.doubt() else module.config.of_kind("module", *RESOURCES):
             value = module.instances(block)
@@ -16862,7 +16738,7 @@ def blocked_terms(root: ModuleInstance) -> ByName[tuple[Term, Unknown]]:
     return found
 
 
-def unknown_instances(survey: Survey) -> LocatedFindings:
+def unknown_instances(survey: Survey) -> Iterator[Located]:
     """Report each block whose instances a plan from an empty state cannot know."""
     blocked = blocked_terms(survey.root)
     for node, (switch, value) in blocked.items():
@@ -16921,7 +16797,7 @@ def blocked_finding(node: str, switch: Term, value: Unknown) -> Located:
 CLUSTER_TYPES = r"(aws_eks|google_container|kind|\w+_(kubernetes|lke|k8s|containerengine))_cluster"
 
 
-def early_manifests(survey: Survey) -> LocatedFindings:
+def early_manifests(survey: Survey) -> Iterator[Located]:
     """Report each kubernetes_manifest whose cluster is new: planning it needs the cluster's API."""
     manifests = survey.of_type("kubernetes_manifest")
     existing = instances_of(survey.root) if manifests else {}
@@ -16930,7 +16806,8 @@ def early_manifests(survey: Survey) -> LocatedFindings:
     for node in sorted(made.intersection(manifests)):
         scope, block, _ = survey.found[node]
         spots = [call.spot for call in typical_instance(scope).calls_around()]
-        for cluster in sorted(reachable(survey.deps, provider_node(scope, block)) & clusters)[:1]:
+        cluster = min(reachable(survey.deps, provider_node(scope, block)) & clusters, default="")
+        if cluster:
             yield own_spot([block.spot, *spots]), Finding(
                 "unknown-until-apply", "warning", node, cluster,
                 f"{node} cannot be planned until {cluster} exists. Its provider asks the cluster"
@@ -16951,19 +16828,19 @@ IGNORE = r"(#|//)\s*minigraph:ignore\b"
 class Reviewed(NamedTuple):
     """The result of a review: findings, how many resources were checked, and errors in files."""
 
-    findings: Findings
+    findings: list[Finding]
     checked: int
-    problems: Diagnostics
+    problems: list[Diagnostic]
     missing: int = 0  # how many modules were not checked, as their files are missing
     data_sources: int = 0  # how many of the checked blocks are data sources
 
 
-def file_and_line(spot: Spot, config: Config) -> TextAt:
+def file_and_line(spot: Spot, config: Config) -> tuple[str, int]:
     """Return the file and the line of a spot. It is 0 in a plan's JSON, or if a block is gone."""
     if spot.at < 0:
         return spot.file, 0
     if spot.file not in config.sources:
-        return basename(spot.file), 0
+        return os.path.basename(spot.file), 0
     return spot.file, place_of(spot, config.sources[spot.file]).line
 
 
@@ -16973,10 +16850,10 @@ class IgnoreComment(NamedTuple):
     file: str
     line: int
     text: str
-    block: TextPair = ("", "")
+    block: tuple[str, str] = ("", "")
 
 
-def ignored_lines(config: Config) -> dict[TextAt, IgnoreComment]:
+def ignored_lines(config: Config) -> dict[tuple[str, int], IgnoreComment]:
     """Map each silenced (file, line) to its comment."""
     found = {}
     files = [file for file, text in config.sources.items() if "minigraph:ignore" in text]
@@ -17005,7 +16882,7 @@ def earlier_comments(old: Config, new: Config) -> set[IgnoreComment]:
             if known & {(each.text, each.block), (each.text, None)}}
 
 
-def reading_errors(config: Config) -> Diagnostics:
+def reading_errors(config: Config) -> list[Diagnostic]:
     """Return the errors that were found while reading a configuration and its modules."""
     problems = [item for scope in scopes_in(config) for item in scope.config.problems]
     return placed(errors_among(problems), config.sources)
@@ -17043,7 +16920,7 @@ def review_config(config: Config, losses: Sequence[Located] = (),
             found.append(finding._replace(file=file, line=line))
     for file, line in sorted({(each.file, each.line) for each in ignored.values()}
                              - {(each.file, each.line) for each in used if each}):
-        if not dirname(file):  # modules get this check when they are reviewed themselves
+        if not os.path.dirname(file):  # modules get this check when they are reviewed themselves
             found.append(Finding(
                 "unused-ignore", "warning", "", "", "minigraph:ignore has no finding to silence.",
                 "Remove this comment.", file, line))
@@ -17088,14 +16965,14 @@ def from_outside(item: Diagnostic, directory: str) -> Diagnostic:
     return item._replace(place=item.place._replace(file=file))
 
 
-def alike(findings: Iterable[Finding]) -> list[Findings]:
+def alike(findings: Iterable[Finding]) -> list[list[Finding]]:
     """Group findings that have the same fix or the same cause, so they can be shown together."""
     blocks = grouped(findings, operator.attrgetter("file", "line", "level", "address", "fix"))
-    groups: dict[Names, Findings] = {}
+    groups: dict[tuple[str, ...], list[Finding]] = {}
     for (file, _, level, address, _), found in blocks.items():
         lacks = [f"{item.needs} {item.message.partition('. ')[2]}" for item in found]
         own = "" if found[0].rule == "hidden-dependency" else address
-        module = dirname(file)
+        module = os.path.dirname(file)
         groups.setdefault((module, level, found[0].rule, own, *sorted(lacks)), []).extend(found)
     return list(groups.values())
 
@@ -17188,13 +17065,13 @@ class UnitFile(Evaluator):
         return LazyObject(self.path, lambda name: self.work.remembered(
             self, name, partial(section, name)))
 
-    def apply(self, name: str, values: Values) -> Value:
+    def apply(self, name: str, values: list[Value]) -> Value:
         """Call a function. Few files need all of Terragrunt's, so the rows are made on demand."""
         if name in UNIT_FUNCTIONS:
             row = UNIT_FUNCTIONS[name]
             self.functions[name] = row._replace(run=partial(row.run, self))
         elif name not in FUNCTIONS and "file" not in self.functions:
-            files = Files(dirname(self.path), self.unit.top, self.unit.disk)
+            files = Files(os.path.dirname(self.path), self.unit.top, self.unit.disk)
             files.asked = self.unit.asked
             self.functions.update(files.functions())
         return super().apply(name, values)
@@ -17203,17 +17080,17 @@ class UnitFile(Evaluator):
         """Return the directory of the included file that path_relative_to_include() means."""
         included = self.unit.included
         if self in included.values():
-            return dirname(self.path)
+            return os.path.dirname(self.path)
         if self is not self.unit.own or not included:
             return self.directory
         file, = [included[label[0]]] if label else included.values()
-        return dirname(file.path)
+        return os.path.dirname(file.path)
 
     def in_parent_folders(self, name: str = UNIT, *fallback: str) -> str:
         """Return the result of find_in_parent_folders()."""
         place = self.directory
-        while place != dirname(place):
-            place = dirname(place)
+        while place != os.path.dirname(place):
+            place = os.path.dirname(place)
             path = path_in(place, name)
             if self.unit.disk.exists(path):
                 return path
@@ -17225,11 +17102,11 @@ class UnitFile(Evaluator):
         """Return the result of read_terragrunt_config()."""
         path = path_in(self.directory, name)
         unit = self.unit
-        path = join(path, UNIT) if unit.disk.is_directory(path) else path
+        path = os.path.join(path, UNIT) if unit.disk.is_directory(path) else path
         if not unit.disk.exists(unit.readable.path(path)):
             return default[0]
         if path not in unit.read:
-            unit.read[path] = UnitFile(path, unit, dirname(path))
+            unit.read[path] = UnitFile(path, unit, os.path.dirname(path))
         return unit.read[path].exposed()
 
     def environment(self, name: str, *default: str) -> Value:
@@ -17247,17 +17124,17 @@ UNIT_FUNCTIONS = functions_from({
     "get_original_terragrunt_dir() -> string": lambda file: file.unit.directory,
     "get_parent_terragrunt_dir(string?) -> string": UnitFile.parent_directory,
     "get_path_from_repo_root() -> string":
-        lambda file: relpath(file.directory, file.unit.top),
+        lambda file: os.path.relpath(file.directory, file.unit.top),
     "get_path_to_repo_root() -> string":
-        lambda file: relpath(file.unit.top, file.directory),
+        lambda file: os.path.relpath(file.unit.top, file.directory),
     "get_repo_root() -> string": lambda file: file.unit.top,
     "get_terraform_commands_that_need_vars() -> strings": lambda file: TAKING_VARIABLES,
     "get_terragrunt_dir() -> string": lambda file: file.directory,
     "mark_as_read(string) -> string": lambda file, name: file.unit.readable.path(name) and name,
     "path_relative_from_include(string?) -> string":
-        lambda file, *label: relpath(file.parent_directory(*label), file.directory),
+        lambda file, *label: os.path.relpath(file.parent_directory(*label), file.directory),
     "path_relative_to_include(string?) -> string":
-        lambda file, *label: relpath(file.directory, file.parent_directory(*label)),
+        lambda file, *label: os.path.relpath(file.directory, file.parent_directory(*label)),
     "read_terragrunt_config(string nullable?) -> value": UnitFile.other_file,
     "read_tfvars_file(string) -> string": lambda file, name: encode_json(constant_value(
         read_settings(file.unit.disk, file.unit.readable.path(name)).body or UNKNOWN))})
@@ -17282,15 +17159,15 @@ class Unit:
         self.readable = Files(directory, top or outermost_settings(directory), disk)
         self.top = self.readable.top
         self.asked = self.readable.asked
-        beside = join(directory, "terragrunt.values.hcl")
+        beside = os.path.join(directory, "terragrunt.values.hcl")
         if values is None and self.disk.is_file(beside):
             values = constant_value(read_settings(self.disk, beside).body)
             self.asked.add(beside)
         self.names = {} if values is None else {"values": values}
         self.included = {}  # by label
         self.deep = set()  # the includes with merge_strategy = "deep"
-        self.read: ByName[UnitFile] = {}  # by path
-        self.unset: WordSet = set()  # the variables of the environment that it asks for in vain
+        self.read: dict[str, UnitFile] = {}  # by path
+        self.unset: set[str] = set()  # the variables of the environment that it asks for in vain
         self.unread = []  # the places that name a file which we cannot read
         self.own = UnitFile(path, self, directory)
         self.files = [self.own]
@@ -17321,9 +17198,9 @@ class Unit:
                 return file.value(settings[name])
         return None
 
-    def labelled(self, kind: str) -> ByName[list[tuple[UnitFile, Nested]]]:
+    def labelled(self, kind: str) -> dict[str, list[tuple[UnitFile, Nested]]]:
         """Return the blocks of a type by their label, with more than one only in a deep merge."""
-        found: ByName[list[tuple[UnitFile, Nested]]] = {}
+        found: dict[str, list[tuple[UnitFile, Nested]]] = {}
         for file in self.files:
             for block in nested_blocks(file.body, kind, 1):
                 if block.labels[0] not in found or file in self.deep:
@@ -17354,15 +17231,15 @@ class Unit:
             return Need(unmarked(path) or UNKNOWN, cause, is_sure)
         target = path_in(self.directory, unmarked(path))
         if isinstance(path, str):
-            cause = cause._replace(text=relpath(target, self.directory))
-        return Need(dirname(target) if target.endswith(".hcl") else target, cause, is_sure)
+            cause = cause._replace(text=os.path.relpath(target, self.directory))
+        return Need(os.path.dirname(target) if target.endswith(".hcl") else target, cause, is_sure)
 
     @cached_property
     def module(self) -> str:
         """The directory of the module that the unit runs, or "" if that module is not here."""
         source = unmarked(self.setting("terraform", "source"))
         if source is None:
-            return dirname(self.own.path)
+            return os.path.dirname(self.own.path)
         # A condition may choose between a remote source and a local one.
         for each in source.recipe[2:] if operation_of(source) == "?" else [source]:
             if isinstance(each, str):
@@ -17380,21 +17257,21 @@ class Unit:
         return unmarked(self.own.value(self.own.body.get("skip")))
 
     @cached_property
-    def generated(self) -> ByName[str | None]:
+    def generated(self) -> dict[str, str | None]:
         """The files that ``generate`` blocks write, with None for those that we cannot compute."""
         found = {}
         for label, ((file, block), *_) in self.labelled("generate").items():
             settings = as_map(file.value(block.body))
             name = settings["path"] if isinstance(settings.get("path"), str) else f"{label}.tf"
             is_kept = settings.get("if_exists") == "skip" and (
-                self.disk.exists(join(self.module, name)))
+                self.disk.exists(os.path.join(self.module, name)))
             if re.search(rf"({CONFIG_FILE}|\.tfvars(\.json)?)\Z", name) and not is_kept and (
                     settings.get("disable") is not True and "/" not in name.removeprefix("./")):
                 found[name.removeprefix("./")] = generated_text(name, settings.get("contents"))
         return found
 
     @property
-    def uncomputed(self) -> FileNames:
+    def uncomputed(self) -> list[str]:
         """The generated configuration files whose content we cannot compute."""
         return [name for name, text in self.generated.items()
                 if text is None and ".tfvars" not in name]
@@ -17428,7 +17305,7 @@ class Unit:
 
     def add_inputs(self, inputs: Inputs, file: UnitFile) -> None:
         """Add the ``inputs`` of one file."""
-        name = relpath(file.path, self.directory)
+        name = os.path.relpath(file.path, self.directory)
         written = file.body.get("inputs", {})
         inputs.sources[name] = file.settings.text
         spot = spot_inside(Block("", "", file.body, Spot(name)), ("inputs",))
@@ -17442,7 +17319,7 @@ class Unit:
                 block = Block(name, "file", as_map(written), spot)
                 inputs.variables[key] = Given(item, name, True, block)
 
-    def variable_options(self) -> TextPairs | None:
+    def variable_options(self) -> list[tuple[str, str]] | None:
         """Return the files of variables in ``extra_arguments``, or None if it sets more."""
         found = []
         blocks = {block.labels: as_map(file.value(block.body)) for file in reversed(self.files)
@@ -17465,7 +17342,7 @@ class Unit:
                 self.asked.update(paths)
                 path = max(paths, key=self.disk.is_file)
                 if not read_settings(self.disk, path).problem:
-                    found.append(("var-file", relpath(path, self.directory)))
+                    found.append(("var-file", os.path.relpath(path, self.directory)))
                 elif name in leaves_of(settings.get("required_var_files")):
                     return None
         return found
@@ -17474,10 +17351,10 @@ class Unit:
 def outermost_settings(directory: str) -> str:
     """Return the highest directory above a unit that has .hcl files. Without git, it is the top."""
     top = directory
-    while directory != dirname(directory):
+    while directory != os.path.dirname(directory):
         with suppress(OSError):
             top = directory if any(name.endswith(".hcl") for name in os.listdir(directory)) else top
-        directory = dirname(directory)
+        directory = os.path.dirname(directory)
     return top
 
 
@@ -17501,7 +17378,7 @@ def has_valid_syntax(text: str, name: str) -> bool:
     return False
 
 
-def units_made(stack: Unit, above: Names = ()) -> Iterator[Unit]:
+def units_made(stack: Unit, above: tuple[str, ...] = ()) -> Iterator[Unit]:
     """Yield the units that a terragrunt.stack.hcl generates. ``stack`` evaluates that file."""
     file = stack.own
     made = []
@@ -17515,8 +17392,8 @@ def units_made(stack: Unit, above: Names = ()) -> Iterator[Unit]:
     for kind, label, body, path, place in made:
         name = UNIT if kind == "unit" else UNITS
         source = file.value(body.get("source"))
-        own = path_in(dirname(file.path), str(source), name)
-        own = own if stack.disk.is_file(own) else join(place, name)  # it may be generated
+        own = path_in(os.path.dirname(file.path), str(source), name)
+        own = own if stack.disk.is_file(own) else os.path.join(place, name)  # it may be generated
         unit = Unit(stack.disk, place, stack.top, own, file.value(body.get("values")))
         unit.asked |= stack.asked
         unit.read.update(stack.read, **{file.path: file})
@@ -17603,7 +17480,7 @@ def commit_of(directory: str, revision: str) -> str:
                          + (wanted and f" To fetch a branch, run:\n  git fetch origin{wanted}"))
 
 
-def git_names(directory: str, index: str, command: str, *words: str) -> Words:
+def git_names(directory: str, index: str, command: str, *words: str) -> list[str]:
     """Return the entries that a git command lists with the option -z."""
     return git(directory, command, "-z", *words, index=index).split("\0")[:-1]
 
@@ -17625,10 +17502,10 @@ class GitDisk(Disk):
 
     def __init__(self, top: str, version: str) -> None:
         self.top = top
-        self.entries: ByName[GitEntry] = {}  # what differs from the work tree, by its path
+        self.entries: dict[str, GitEntry] = {}  # what differs from the work tree, by its path
         self.folders: Deps = {}  # the names that these entries put into each directory
-        self.readers: ByName[Any] = {}  # one running "git cat-file" for each repository
-        self.places: TextMap = {}  # what ``real`` has found
+        self.readers: dict[str, Any] = {}  # one running "git cat-file" for each repository
+        self.places: dict[str, str] = {}  # what ``real`` has found
         self.add_entries(top, version)
         for path, entry in self.entries.items():
             while entry.mode != ABSENT and path != top:
@@ -17647,7 +17524,7 @@ class GitDisk(Disk):
                 mode, checksum, _, name = re.split("[ \t]", name, maxsplit=3)
             if not version or tag == "?" and version != WORK_TREE:
                 found[name] = GitEntry()
-            elif tag == "S" and not os.path.lexists(join(top, name)):  # a sparse checkout
+            elif tag == "S" and not os.path.lexists(os.path.join(top, name)):  # a sparse checkout
                 found[name] = GitEntry(mode, checksum, top)
         words = [] if version in ("", WORK_TREE) else git_names(
             top, index, "diff", "--raw", "--no-abbrev", "--no-renames", "--ignore-submodules=none",
@@ -17657,7 +17534,7 @@ class GitDisk(Disk):
             found[name] = GitEntry() if mode == ABSENT else GitEntry(mode, checksum, top)
         for name, entry in found.items():
             path = path_in(top, name)
-            if entry.mode == SUBMODULE and exists(join(path, ".git")):
+            if entry.mode == SUBMODULE and os.path.exists(os.path.join(path, ".git")):
                 with suppress(MinigraphError):  # a shallow submodule lacks the commit
                     self.add_entries(path, entry.checksum)
                     continue
@@ -17678,7 +17555,7 @@ class GitDisk(Disk):
         # Git tells the size before the filters. So a request for nothing has to mark the end.
         reader = self.readers[repository]
         end = os.urandom(20).hex()
-        name = "-" if mode == LINK else relpath(path, repository).replace("\n", "?")
+        name = "-" if mode == LINK else os.path.relpath(path, repository).replace("\n", "?")
         reader.stdin.write(os.fsencode(f"{checksum} {name}\n{end} -\n"))
         reader.stdin.flush()
         lines = []
@@ -17688,7 +17565,7 @@ class GitDisk(Disk):
             lines.append(line)
         else:  # a filter has failed
             self.readers.pop(repository).communicate()
-        if not lines[1:]:
+        if len(lines) <= 1:
             raise OSError(errno.EIO, "git cannot give its content", path)
         return b"".join(lines[1:])[:-1]
 
@@ -17696,7 +17573,7 @@ class GitDisk(Disk):
         """Return git's mode of a path whose directory is real, or "" if the work tree decides."""
         around = place
         while around not in self.entries and len(around) > len(self.top):
-            around = dirname(around)
+            around = os.path.dirname(around)
         return self.entries.get(place, GitEntry()).mode if around in self.entries else ""
 
     def is_link(self, path: str) -> bool:
@@ -17708,25 +17585,25 @@ class GitDisk(Disk):
         """Follow the links of this version. A loop of links ends where it began."""
         parent, name = os.path.split(path)
         if parent == path:
-            return realpath(path)
+            return os.path.realpath(path)
         if path not in self.places:
             place = self.places[path] = path_in(self.real(parent), name)
             if self.is_link(place):
                 target = self.content(place) if self.mode(place) else os.readlink(place)
                 self.places[path] = self.real(
-                    join(dirname(place), os.fsdecode(target)))
+                    os.path.join(os.path.dirname(place), os.fsdecode(target)))
         return self.places[path]
 
     def is_file(self, path: str) -> bool:
         """Return whether this version has a regular file at a path."""
         mode = self.mode(self.real(path))
-        return mode.startswith("100") if mode else isfile(self.real(path))
+        return mode.startswith("100") if mode else os.path.isfile(self.real(path))
 
     def is_directory(self, path: str) -> bool:
         """Return whether there is a directory. One that holds only newer files is empty."""
         place = self.real(path)
         return place in self.folders or (
-            self.mode(place) == SUBMODULE if self.mode(place) else isdir(place))
+            self.mode(place) == SUBMODULE if self.mode(place) else os.path.isdir(place))
 
     def read(self, path: str) -> bytes:
         """Return a file's content in this version, or raise OSError."""
@@ -17735,13 +17612,13 @@ class GitDisk(Disk):
             raise FileNotFoundError(errno.ENOENT, "no such file", path)
         return self.content(place) if self.mode(place) else read_bytes(place)
 
-    def listing(self, directory: str) -> ByName[bool]:
+    def listing(self, directory: str) -> dict[str, bool]:
         """Map each name in this version of a directory to whether it leads to a directory."""
         place = self.real(directory)
         found = {} if self.mode(place) else super().listing(place)
         return {**{name: found[name] for name in found
                    if place + os.sep + name not in self.entries},
-                **{name: self.is_directory(join(place, name))
+                **{name: self.is_directory(os.path.join(place, name))
                    for name in self.folders.get(place, ())}}
 
 
@@ -17750,20 +17627,20 @@ class GitDisk(Disk):
 
 # A state is identified by its backend type and location: ("s3", "my-bucket", "vpc.tfstate").
 # An unknown piece of a name is written as WILDCARD.
-StateName = Names
+StateName = tuple[str, ...]
 # For each backend type, the arguments that identify a state.
-STATE_NAMES = pairs_in("""
-    azurerm    | storage_account_name container_name key
-    consul     | path
-    cos        | bucket prefix key
-    gcs        | bucket prefix
-    http       | address
-    kubernetes | namespace secret_suffix
-    local      | path
-    oss        | bucket prefix key
-    pg         | conn_str schema_name
-    remote     | organization workspaces
-    s3         | bucket key""")
+STATE_NAMES = {
+    "azurerm": ("storage_account_name", "container_name", "key"),
+    "consul": ("path",),
+    "cos": ("bucket", "prefix", "key"),
+    "gcs": ("bucket", "prefix"),
+    "http": ("address",),
+    "kubernetes": ("namespace", "secret_suffix"),
+    "local": ("path",),
+    "oss": ("bucket", "prefix", "key"),
+    "pg": ("conn_str", "schema_name"),
+    "remote": ("organization", "workspaces"),
+    "s3": ("bucket", "key")}
 READERS = ("data.terraform_remote_state.", "data.tfe_outputs.")
 SAMPLES = lazy_pattern(r"(^|/)(examples?|tests|\.[^/]+)(/|$)")  # only a unit is a stack in there
 # A module in a matching directory counts as a test or shared code, unless it has a backend. Outside
@@ -17783,7 +17660,7 @@ class StackOrder(NamedTuple):
     deps: Deps
     causes: Causes
     files: Config  # source texts and errors, used to show the file and line of each cause
-    notes: ByName[Lines]  # notes for the user, as lines grouped by heading
+    notes: dict[str, list[str]]  # notes for the user, as lines grouped by heading
     snapshot: "Snapshot"
 
 
@@ -17799,7 +17676,7 @@ def state_name(kind: Value, settings: Value, directory: str) -> StateName:
         found["path"] = path if path.startswith(WILDCARD) else path_in(directory, path)
     kind = "remote" if kind == "cloud" else kind
     return (kind, *(name_pattern(found.get(name)).rstrip("/")
-                    for name in STATE_NAMES.get(kind, "").split(" ")))
+                    for name in STATE_NAMES.get(kind, ("",))))
 
 
 class Backend(NamedTuple):
@@ -17854,7 +17731,7 @@ def states_read(module: ModuleInstance, block: Block, directory: str) -> Iterato
             state = state_name("remote", settings, directory)
         else:
             state = state_name(body.get("backend"), body.get("config", {}), directory)
-            path = ("config", STATE_NAMES.get(state[0], "").split(" ")[-1])
+            path = ("config", STATE_NAMES.get(state[0], ("",))[-1])
         value = written_part(body, path)[0]
         text = as_map(value).get("name", value)
         if not isinstance(text, str):
@@ -17875,15 +17752,15 @@ class Snapshot:
         self.directory = directory
         self.options = options
         self.disk = disk
-        self.top = realpath(directory)
+        self.top = os.path.realpath(directory)
         self.files = Config({})
-        self.configs: ByName[Config] = {}  # the blocks of each directory, without references
-        self.settings: ByName[FileNames] = {}  # .tfvars files of a directory and its subfolders
-        self.samples: FileNames = []  # what looks like a stack, but has the name of something else
-        self.reading: FileSet = set()  # directories whose expressions may name other files
-        self.directories: FileNames = []  # all that have configuration files
-        self.called: FileSet = set()  # those of them that serve as a module
-        self.units: ByName[Unit] = {}
+        self.configs: dict[str, Config] = {}  # the blocks of each directory, without references
+        self.settings: dict[str, list[str]] = {}  # .tfvars files of a directory and its subfolders
+        self.samples: list[str] = []  # what looks like a stack, but has the name of something else
+        self.reading: set[str] = set()  # directories whose expressions may name other files
+        self.directories: list[str] = []  # all that have configuration files
+        self.called: set[str] = set()  # those of them that serve as a module
+        self.units: dict[str, Unit] = {}
 
     def __enter__(self) -> "Snapshot":
         return self
@@ -17898,7 +17775,7 @@ class Snapshot:
 
     def unit_in(self, place: str) -> Unit | None:
         """Return the unit whose directory this is, or None."""
-        for path in (join(place, name) for name in (f"{UNIT}.json", UNIT)):
+        for path in (os.path.join(place, name) for name in (f"{UNIT}.json", UNIT)):
             if place not in self.units and ".terragrunt-cache" not in place and (
                     self.disk.is_file(path)):
                 self.units[place] = Unit(self.disk, place, self.repository, path)
@@ -17934,7 +17811,7 @@ class Snapshot:
         return not self.is_stack and bool(self.stacks.keys() - {self.top})
 
     @cached_property
-    def stacks(self) -> TextMap:
+    def stacks(self) -> dict[str, str]:
         """Maps the directory of each stack to that of its module, or to "" if that is not here."""
         makers = []
         plain = []
@@ -17948,30 +17825,30 @@ class Snapshot:
                 plain.append(place)
             elif is_module and not unit and 'backend "' in self.text_in(place):
                 self.samples.append(self.name(place))
-            around = place if is_module or unit else dirname(place)
+            around = place if is_module or unit else os.path.dirname(place)
             self.settings.setdefault(around, []).extend(
-                join(place, name) for name in names if VARIABLE_FILE.fullmatch(name))
+                os.path.join(place, name) for name in names if VARIABLE_FILE.fullmatch(name))
             if UNITS in names:
-                makers.append(Unit(self.disk, place, self.repository, join(place, UNITS)))
+                makers.append(Unit(self.disk, place, self.repository, os.path.join(place, UNITS)))
         found = self.applied(plain, self.add_made(makers))
         if self.is_stack or not found and self.has_files(self.top):
             found.setdefault(self.top, self.top)
         for option, text in self.options:
             if option == "var-file" and found and not any(
-                    self.has_variables(join(place, text)) for place in (self.top, *found)):
+                    self.has_variables(os.path.join(place, text)) for place in (self.top, *found)):
                 raise ConfigError("Invalid file of variables",
                                   f"{text} is not here or in any stack.")
         return found
 
     def has_variables(self, path: str) -> bool:
         """Return whether a -var-file is there. One that git does not have may still be chosen."""
-        return self.disk.exists(path) or exists(path)
+        return self.disk.exists(path) or os.path.exists(path)
 
     def shown(self, path: str) -> str:
         """Return a path as it is reached from where the command runs."""
-        return path_in(self.directory, relpath(path, self.top))
+        return path_in(self.directory, os.path.relpath(path, self.top))
 
-    def add_made(self, makers: list[Unit]) -> FileSet:
+    def add_made(self, makers: list[Unit]) -> set[str]:
         """Add the units of stack files. Return the directories that only serve as templates."""
         made = {maker: list(islice(units_made(maker), MAX_MADE_UNITS + 1))
                 for maker in makers}
@@ -17985,13 +17862,13 @@ class Snapshot:
                 units = [maker]
             if maker.own.path not in used:
                 self.units.update((unit.directory, unit) for unit in units)
-        return {dirname(unit.own.path) for units in made.values() for unit in units
-                if dirname(unit.own.path) != unit.directory}
+        return {os.path.dirname(unit.own.path) for units in made.values() for unit in units
+                if os.path.dirname(unit.own.path) != unit.directory}
 
     def name(self, path: str) -> str:
         """Return a path as users see it: relative to ``top``, and without .terragrunt-stack."""
         inside = path[len(self.top) + 1:] if path.startswith(self.top + os.sep) else (
-            relpath(path, self.top))
+            os.path.relpath(path, self.top))
         return inside.replace(os.sep, "/").replace(f"{GENERATED}/", "")
 
     def config_in(self, directory: str) -> Config:
@@ -18024,7 +17901,7 @@ class Snapshot:
         """The inputs with which the source of a module is computed: defaults only."""
         return Inputs(self.top, "", self.disk)
 
-    def applied(self, plain: FileNames, patterns: FileSet) -> TextMap:
+    def applied(self, plain: list[str], patterns: set[str]) -> dict[str, str]:
         """Find the stacks: Terragrunt units, modules with a backend, and modules nobody calls."""
         parents = set()  # the directories whose terragrunt.hcl is only there to be included
         for place, unit in self.units.items():
@@ -18067,12 +17944,12 @@ class Snapshot:
                 declare_files(whole, {name: text}, self.name(stack) if is_cited else GENERATED)
         return whole
 
-    def options_for(self, stack: str) -> TextPairs:
+    def options_for(self, stack: str) -> list[tuple[str, str]]:
         """Return -var and -var-file for a stack. A file may be in each stack, or above them."""
         options = []
         for option, text in self.options:
-            if option == "var-file" and not self.has_variables(join(stack, text)):
-                text = join(self.top, text)
+            if option == "var-file" and not self.has_variables(os.path.join(stack, text)):
+                text = os.path.join(self.top, text)
             if option == "var" or self.has_variables(text) or not os.path.isabs(text):
                 options.append((option, text))
         return options
@@ -18108,7 +17985,7 @@ class Snapshot:
                 elif block and any(value != block.body.get("default") for value in values):
                     inputs.variables[name] = Given(unknown_because(block.address, NOT_GIVEN), "")
                 taken.add(name)
-            directory = dirname(directory)
+            directory = os.path.dirname(directory)
         return inputs
 
     @cached_for_one_command
@@ -18143,7 +18020,7 @@ class Snapshot:
         own = backend_from(block.labels[0], settings, home)
         endings = ".tfbackend", ".hcl", ".conf", ".config", ".tfvars"
         names = variable_files(self.disk, stack, endings) if WILDCARD in own.state else []
-        files = [read_settings(self.disk, join(stack, name)).body for name in names
+        files = [read_settings(self.disk, os.path.join(stack, name)).body for name in names
                  if "backend" in name or not name.endswith(".tfvars")]
         found = [backend_from(block.labels[0], {**settings, **body}, home) for body in files]
         return [each for each in found if each != own] or [own]
@@ -18174,7 +18051,7 @@ class Snapshot:
                     if block.address.startswith(READERS):
                         yield from states_read(module, block, stack)
 
-    def keepers(self, node: str, state: StateName) -> tuple[str, Nodes, Nodes]:
+    def keepers(self, node: str, state: StateName) -> tuple[str, list[str], list[str]]:
         """Return (why it is not sure, the stacks that keep a state, those that might keep it)."""
         found = {name: backend.state for name, backend in self.backends if backend.keeps(state)}
         if len(found) == 1 or len(set(found.values())) == 1 and (
@@ -18186,12 +18063,12 @@ class Snapshot:
         fitting = [name for name, kept in found.items() if wanted and telling_words(kept[-1]) and (
             WILDCARD not in kept[-1] or telling_words(kept[-1]) <= wanted)]
         fitting = fitting or [name for name in found
-                              if wanted and telling_words(basename(name)) == wanted]
+                              if wanted and telling_words(os.path.basename(name)) == wanted]
         if len(fitting) == 1:
             return LIKELY, fitting, list(found)
         return UNDETERMINED if found else ELSEWHERE, [], list(found)
 
-    def targets(self, node: str, need: Need) -> tuple[str, Nodes, Nodes]:
+    def targets(self, node: str, need: Need) -> tuple[str, list[str], list[str]]:
         """Return (why it is not sure, the stacks that a dependency names, those that it might)."""
         target = need.target
         if isinstance(target, tuple):
@@ -18201,25 +18078,25 @@ class Snapshot:
             return UNDETERMINED, [], [self.name(stack) for stack in self.stacks
                                       if stack.endswith(end) or end.endswith(".hcl")]
         found = [target] if target in self.stacks else [
-            stack for stack in self.stacks if is_inside(stack, join(target, GENERATED))
-            or stack == realpath(target)]
+            stack for stack in self.stacks if is_inside(stack, os.path.join(target, GENERATED))
+            or stack == os.path.realpath(target)]
         if not found and need.is_sure and need.cause.spot and not any(
-                self.disk.exists(join(target, name)) for name in (UNIT, UNITS)):
+                self.disk.exists(os.path.join(target, name)) for name in (UNIT, UNITS)):
             self.files.problems.append(Diagnostic(
                 "Dependency not found", f"{node} depends on {need.cause.text}, but there is no"
                 f" {UNIT} there. Correct the path.", need.cause.spot, severity="warning"))
         return "" if found else DANGLING, list(map(self.name, found)), []
 
-    def repeated(self) -> Nodes:
+    def repeated(self) -> list[str]:
         """Return the stacks that use terraform.workspace or have more than one .tfvars file."""
-        by_workspace = {dirname(file) for file, text in self.files.sources.items()
+        by_workspace = {os.path.dirname(file) for file, text in self.files.sources.items()
                         if "terraform.workspace" in text}
         return sorted(self.name(stack) for stack, module in self.stacks.items()
                       if self.name(module or stack) in by_workspace
                       or len(self.settings.get(stack, ())) > 1)
 
 
-def telling_words(name: str) -> WordSet:
+def telling_words(name: str) -> set[str]:
     """Return the words in the name of a state that can tell one stack from another."""
     return set(re.findall(r"[^\W_]+", name)) - {"terraform", "tfstate", "state", "env"}
 
@@ -18263,7 +18140,7 @@ def stack_order(below: Snapshot) -> StackOrder:
         below)
 
 
-def problems_between(order: StackOrder, known: AbstractSet[Edge] = frozenset()) -> Diagnostics:
+def problems_between(order: StackOrder, known: AbstractSet[Edge] = frozenset()) -> list[Diagnostic]:
     """Return the errors in Terragrunt's files, and each loop with an edge that is not ``known``."""
     members = [name for tangle in tangles(order.deps)
                if loop_edges(within(order.deps, tangle)) - known for name in tangle]
@@ -18290,7 +18167,7 @@ def module_of_unit(directory: str, unit: Unit | None) -> str:
     """Return the directory of a Terragrunt unit's local source module, or "" if there is none."""
     if not unit or unit.module in ("", unit.directory):
         return ""
-    return path_in(directory, relpath(unit.module, unit.directory))
+    return path_in(directory, os.path.relpath(unit.module, unit.directory))
 
 
 # --- two revisions --------------------------------------------------------------------
@@ -18313,8 +18190,8 @@ class OrderChange(NamedTuple):
     gone: list[Told]
     now_waits: Deps  # maps each resource to the resources it waits for now but did not before
     no_longer: Deps  # what each resource no longer waits for
-    added: Nodes  # new resources that are not part of any edge in ``came``
-    removed: Nodes
+    added: list[str]  # new resources that are not part of any edge in ``came``
+    removed: list[str]
 
 
 def order_change(old: Config, new: Config) -> OrderChange:
@@ -18351,7 +18228,7 @@ def order_change(old: Config, new: Config) -> OrderChange:
         waits[0], waits[1], added, removed)
 
 
-def references_lost(old: Config, new: Config) -> LocatedFindings:
+def references_lost(old: Config, new: Config) -> Iterator[Located]:
     """Report a reference to a missing module that has given way to a name which the module gets.
 
     ``by_name`` cannot know what such a module makes, but here the old reference tells.
@@ -18370,16 +18247,16 @@ def references_lost(old: Config, new: Config) -> LocatedFindings:
                     depends_on(block, [call.address]))
 
 
-def new_findings(now: Findings, then: Findings, config: Config) -> Findings:
+def new_findings(now: list[Finding], then: list[Finding], config: Config) -> list[Finding]:
     """Return a stack's findings that it did not have before, even under other addresses."""
     def short(address: str) -> str:
         return module_of(without_keys(address))[1]
     moved = {move.old.resource: move.new.resource for move in moves_in(config)}
-    exact = {(dirname(each.file), each.rule, each.address, each.needs) for each in then}
+    exact = {(os.path.dirname(each.file), each.rule, each.address, each.needs) for each in then}
     known = Counter((each.rule, *(moved.get(short(name), short(name))
                                   for name in (each.address, each.needs))) for each in then)
     found = []
-    for is_new, each in sorted(((dirname(each.file), each.rule, each.address, each.needs)
+    for is_new, each in sorted(((os.path.dirname(each.file), each.rule, each.address, each.needs)
                                 not in exact, each) for each in now):
         key = each.rule, short(each.address), short(each.needs)
         known[key] -= 1
@@ -18388,7 +18265,7 @@ def new_findings(now: Findings, then: Findings, config: Config) -> Findings:
     return found
 
 
-def new_errors(now: Diagnostics, then: Diagnostics) -> Diagnostics:
+def new_errors(now: list[Diagnostic], then: list[Diagnostic]) -> list[Diagnostic]:
     """Return the errors that an earlier revision did not have, even at another place."""
     def kind(item: Diagnostic) -> str:
         first_sentence = item.detail.partition(". ")[0].rstrip(".")  # hints depend on other blocks
@@ -18403,7 +18280,7 @@ def new_errors(now: Diagnostics, then: Diagnostics) -> Diagnostics:
     return found
 
 
-def validation_errors(config: Config) -> Diagnostics:
+def validation_errors(config: Config) -> list[Diagnostic]:
     """Return the errors in a stack and its inputs, except for loops and empty submodules."""
     found = check_config(config, shared_graph(config)[1]) + input_problems(root_instance(config))
     return [item for item in errors_among(found) if item.spot not in config.unfetched]
@@ -18438,7 +18315,7 @@ def is_data_file(path: str) -> bool:
                          path)
 
 
-def touched_stacks(tree: Snapshot, changed: Texts) -> ByName[list[Touch]]:
+def touched_stacks(tree: Snapshot, changed: Sequence[str]) -> dict[str, list[Touch]]:
     """Return the stacks that changed files touch, or may touch. The surest file comes first."""
     homes = {}
     for stack, module in tree.stacks.items():
@@ -18449,11 +18326,11 @@ def touched_stacks(tree: Snapshot, changed: Texts) -> ByName[list[Touch]]:
                             for scope in scopes_in(tree.load(stack))]
         homes[stack] = [stack, *(each.directory for each in modules)]
     owners = {*tree.configs, *tree.units}
-    owned: ByName[FileNames] = {}  # the changed files of each module or unit, and its folders
+    owned: dict[str, list[str]] = {}  # the changed files of each module or unit, and its folders
     for path in changed:
         place = path  # a submodule of git is listed as a directory
-        while place not in owners and place != dirname(place):
-            place = dirname(place)
+        while place not in owners and place != os.path.dirname(place):
+            place = os.path.dirname(place)
         if not DOCUMENTS.search(path):
             owned.setdefault(place, []).append(path)
     shared = [(path, stacks_around(tree, path)) for place in sorted(owned) for path in owned[place]
@@ -18472,7 +18349,7 @@ def touched_stacks(tree: Snapshot, changed: Texts) -> ByName[list[Touch]]:
                     for path, around in shared if is_inside(stack, around)]
         touches += [Touch(path, "-var-file names it") for option, text in tree.options_for(stack)
                     if option == "var-file"
-                    and (path := tree.disk.real(join(stack, text))) in every]
+                    and (path := tree.disk.real(os.path.join(stack, text))) in every]
         if touches:
             found[stack] = sorted(touches, key=lambda each: not each.is_sure)
     return found
@@ -18481,35 +18358,35 @@ def touched_stacks(tree: Snapshot, changed: Texts) -> ByName[list[Touch]]:
 def stacks_around(tree: Snapshot, path: str) -> str:
     """Return the nearest directory above a file that has stacks in it."""
     while tree.stacks and not any(is_inside(stack, path) for stack in tree.stacks):
-        path = dirname(path)
+        path = os.path.dirname(path)
     return path
 
 
-def module_touches(disk: Disk, place: str, owned: ByName[FileNames], changed: FileSet,
+def module_touches(disk: Disk, place: str, owned: dict[str, list[str]], changed: set[str],
                    reason: str) -> Iterator[Touch]:
     """Yield the changed files in the directory of a module or unit, also through links."""
     for path in owned.get(place, ()):
-        is_beside = dirname(path) == place
+        is_beside = os.path.dirname(path) == place
         if SETTINGS_FILES.search(path) and (is_beside or ".tfvars" in path):
             yield Touch(path, reason)
         elif not re.search(rf"{CONFIG_FILE}\Z|/{UNIT}\Z", path):
             yield Touch(path, "it is among the stack's files, so it may be used", False)
-    for path in (join(place, name) for name in sorted(disk.listing(place))):
+    for path in (os.path.join(place, name) for name in sorted(disk.listing(place))):
         if disk.real(path) != path and disk.real(path) in changed:
             yield Touch(disk.real(path), f"{reason}, through a link")
     for around in (place, disk.real(place)):
-        while around != dirname(around):
+        while around != os.path.dirname(around):
             if around in changed:
                 yield Touch(around, "a link or a submodule of git that it uses")
-            around = dirname(around)
+            around = os.path.dirname(around)
 
 
-def read_touches(tree: Snapshot, stack: str, changed: FileSet,
-                 others: FileNames) -> Iterator[Touch]:
+def read_touches(tree: Snapshot, stack: str, changed: set[str],
+                 others: list[str]) -> Iterator[Touch]:
     """Yield the changed files that a stack includes or reads. ``others`` are not configuration."""
     unit = tree.units.get(stack)
     home = tree.stacks[stack] or stack
-    patterns: FileSet = set()
+    patterns: set[str] = set()
     if unit:
         unit.variable_options()
         for file in {*unit.files, *unit.included.values()}:
@@ -18517,7 +18394,7 @@ def read_touches(tree: Snapshot, stack: str, changed: FileSet,
         for file in {*unit.files, *unit.included.values(), *unit.read.values()}:
             hooks = {**settings_of(file.body, "terraform"), "source": None}
             body = [file.locals, hooks, *map(file.body.get, ("inputs", "generate"))]
-            for place in {dirname(file.path), stack} if others else ():
+            for place in {os.path.dirname(file.path), stack} if others else ():
                 patterns.update(paths_named(file, body, UNBOUND, place))
         for path in sorted(unit.asked & changed):
             yield Touch(path, "it includes or reads this file")
@@ -18525,7 +18402,7 @@ def read_touches(tree: Snapshot, stack: str, changed: FileSet,
         if unit.unread or not unit.module and source.startswith((WILDCARD, ".", "/")):
             yield from (Touch(path, "not all of its files are known, so it may use this one", False)
                         for path in sorted(changed) if SETTINGS_FILES.search(path)
-                        and dirname(path) not in tree.stacks)
+                        and os.path.dirname(path) not in tree.stacks)
     config = tree.config_of(stack)
     modules = tree.modules_in(config) if any(map(is_data_file, others)) else []
     if modules and (tree.settings.get(stack)
@@ -18533,7 +18410,7 @@ def read_touches(tree: Snapshot, stack: str, changed: FileSet,
         root = ModuleInstance(config, tree.given_inputs(stack))
         for name in root.inputs.unchosen + list(root.inputs.sources):
             patterns.update(paths_named(
-                root, read_settings(tree.disk, join(stack, name)).body
+                root, read_settings(tree.disk, os.path.join(stack, name)).body
                 if ".tfvars" in name else {}, UNBOUND, home))
         for module in root.inwards():
             for block, texts in blocks_with_paths(module.config):
@@ -18556,7 +18433,7 @@ def path_nodes(written: str) -> list[tuple[Expression, bool]]:
     may_hold = False
     for node in nodes_in(tree_of(written)):
         name = node.value if node.kind == "call" else ""
-        if name == "fileset" and node.parts[1:]:
+        if name == "fileset" and len(node.parts) > 1:
             pieces = node.parts[0], tree_of("/"), node.parts[1]
             found.append((Expression("template", None, pieces), True))
         elif node.parts and re.search("file|^read_|_read$", name):
@@ -18567,14 +18444,14 @@ def path_nodes(written: str) -> list[tuple[Expression, bool]]:
 
 
 @cached_for_one_command
-def blocks_with_paths(config: Config) -> list[tuple[Block, Words]]:
+def blocks_with_paths(config: Config) -> list[tuple[Block, list[str]]]:
     """Return the blocks of a module that may name a file, each with the arguments that may."""
     return [(block, found) for block in config.blocks.values() if (found := [
         text for name, text in texts_in(block.body) if re.search(r"/|file|path\.", text)
         and (block.kind, name) != ("module", "source") and path_nodes(text)])]
 
 
-def paths_named(evaluator: Evaluator, body: Value, bound: Bound, directory: str) -> TextStream:
+def paths_named(evaluator: Evaluator, body: Value, bound: Bound, directory: str) -> Iterator[str]:
     """Yield the paths that functions in some arguments read, or that their values mention."""
     for _, written in texts_in(body):
         for node, is_path in path_nodes(written):
@@ -18592,7 +18469,7 @@ def path_pattern(directory: str, name: str) -> str:
     if name.startswith(WILDCARD):
         return WILDCARD + name.rpartition("..")[2].lstrip(WILDCARD)
     path = path_in(directory, name)
-    return path if WILDCARD in path else realpath(path)
+    return path if WILDCARD in path else os.path.realpath(path)
 
 
 # --- comparing two snapshots ----------------------------------------------------------
@@ -18616,19 +18493,16 @@ class ToldChange(NamedTuple):
     address: str
     action: str  # "create", "update", "replace" or "delete"
     sure: bool
-    forced_by: Names
+    forced_by: tuple[str, ...]
     cause: str
     stack: str
     var_file: str
 
 
-ToldChanges = list[ToldChange]
-
-
-def told_changes(way: WayBack, stack: str = ".", var_file: str = "") -> ToldChanges:
+def told_changes(way: WayBack, stack: str = ".", var_file: str = "") -> list[ToldChange]:
     """Return the changes of the managed objects in a plan or a forecast, each with its cause."""
     words = {"adds": "create", "updates": "update", "replaces": "replace", "removes": "delete"}
-    causes: ByName[list[Edit]] = {}
+    causes: dict[str, list[Edit]] = {}
     for edit, changes in explain(way):
         for change in changes:
             causes.setdefault(change.address, []).append(edit)
@@ -18659,7 +18533,7 @@ def cause_of_change(way: WayBack, change: Planned, edits: list[Edit]) -> str:
         if each.origin.resource or each is becomes and operation_of(each) in ("new", "id"):
             return f"{name} comes from {each.origin.name}"
     lead = Lead(body._replace(steps=path), as_planned(was), as_planned(becomes))
-    if edits[1:]:  # take the edit that is behind this very argument
+    if len(edits) > 1:  # take the edit that is behind this very argument
         starts = [node for node in way.deps[change.address]
                   if argument_of(way.nodes.get(node, "")) == path[0]]
         edits = sorted((way.edits[node][0] for node in sorted(reachable(way.deps, *starts))
@@ -18693,10 +18567,10 @@ class StackPair:
         self.name = change.new.name(stack)
         self.files = {touch.file for touch in change.touches.get(stack, ())}
         self.not_compared: list[NotCompared] = []
-        self.read: FileSet = set()  # the files that the forecasts have seen
-        self.outputs: NodeSet = set()  # the names of the outputs that get another value
-        self.forecasts: ByName[AskedChange] = {}  # one for each file of variables, or for ""
-        self.errors: Diagnostics = []  # those that the change brings in its inputs
+        self.read: set[str] = set()  # the files that the forecasts have seen
+        self.outputs: set[str] = set()  # the names of the outputs that get another value
+        self.forecasts: dict[str, AskedChange] = {}  # one for each file of variables, or for ""
+        self.errors: list[Diagnostic] = []  # those that the change brings in its inputs
         self.old = self.new = self.nothing = load_config(stack, {"": {}})
         try:
             self.old, self.new = self.loaded()
@@ -18760,8 +18634,8 @@ class StackPair:
             self.leave_out("", "Its backend has changed, so it may get another state.",
                            'Take the state along with "terraform init -migrate-state".')
         for name in sorted(self.old.inputs.chosen - {"-var", os.devnull}):
-            if not change.old.disk.exists(join(self.former, name)):
-                self.leave_out(basename(name), "The old revision lacks this file, so its"
+            if not change.old.disk.exists(os.path.join(self.former, name)):
+                self.leave_out(os.path.basename(name), "The old revision lacks this file, so its"
                                " present values count for both.")
         return True
 
@@ -18807,10 +18681,10 @@ class StackPair:
         deletion of a block is sure.
         """
         inputs = new.inputs
-        own = {abspath(join(inputs.files.directory, name))
+        own = {os.path.abspath(os.path.join(inputs.files.directory, name))
                for name in (*new.sources, *old.sources)}
         data = self.files - own
-        lock = read_settings(inputs.disk, join(inputs.directory, ".terraform.lock.hcl"))
+        lock = read_settings(inputs.disk, os.path.join(inputs.directory, ".terraform.lock.hcl"))
         tool = tool_of(lock.text)
         forecast = Forecast(old, new, (old.inputs, inputs), tool, bool(data))
         plan = forecast.plan()
@@ -18838,7 +18712,7 @@ class StackPair:
                 each if is_used else each._replace(doubt=MAY_HAPPEN) for each in plan.changes
                 if shown.isdisjoint([(each.block, each.action), (each.address, each.action)])]
         elif not (has_values or backend_block(old) or any(old.of_kind("provider"))
-                  or exists(join(self.stack, "terraform.tfstate"))) and any(
+                  or os.path.exists(os.path.join(self.stack, "terraform.tfstate"))) and any(
                 repetition_of(block) for scope in scopes_in(old)
                 for block in scope.config.blocks.values()):
             # A module's callers choose its values, so the blocks that are off by default count too.
@@ -18854,7 +18728,7 @@ class StackPair:
         for address, reason, fix in blind_spots(forecast, plan, lock.body):
             self.leave_out(address, reason, fix)
 
-    def note_unseen_inputs(self, forecast: Forecast, data: FileSet) -> None:
+    def note_unseen_inputs(self, forecast: Forecast, data: set[str]) -> None:
         """Name the changed data files and the environment that a forecast could not see."""
         unread = sorted(filter(is_data_file, data - self.read))
         unit = self.change.old.units.get(self.former)
@@ -18875,12 +18749,12 @@ class StackPair:
                            "Set the environment as your pipeline does.")
 
     @cached_property
-    def ways(self) -> ByName[WayBack]:
+    def ways(self) -> dict[str, WayBack]:
         """The forecasts with their causes."""
         return {name: WayBack(*each) for name, each in self.forecasts.items()}
 
     @cached_property
-    def changes(self) -> ToldChanges:
+    def changes(self) -> list[ToldChange]:
         """What happens to the objects, with each file of variables."""
         return [each for name, way in self.ways.items()
                 for each in told_changes(way, self.name, name)]
@@ -18895,7 +18769,7 @@ class StackPair:
             where = f" This is in {self.name}." if self.directory != change.new.shown(
                 self.stack) else ""
             where += name and f" This is with -var-file={name}."
-            places = {*change.new.configs, *map(dirname, change.changed)}
+            places = {*change.new.configs, *map(os.path.dirname, change.changed)}
             imports = [block for place in sorted(places - {new.inputs.files.directory})
                        if way.facts.losses.gone for block in change.new.config_in(place).others
                        if block.kind == "import"]
@@ -18922,7 +18796,7 @@ class StackPair:
             finding_from(each, "invalid") for each in errors])
 
 
-def blind_spots(forecast: Forecast, plan: RealPlan, lock: Body) -> Iterator[TextTriple]:
+def blind_spots(forecast: Forecast, plan: RealPlan, lock: Body) -> Iterator[tuple[str, str, str]]:
     """Yield (address, reason, what would help) for all that a forecast leaves open."""
     (old, then), (new, now) = forecast.graphs
     other_version = "Its source or version has changed, and the files of both are not here."
@@ -18980,7 +18854,7 @@ class Comparison:
         self.touches = touched_stacks(new, self.changed) if self.changed else {}
         self.removed = []
         settings = list(filter(SETTINGS_FILES.search, self.changed))
-        places = set(map(dirname, settings))
+        places = set(map(os.path.dirname, settings))
         self.models = self.moved_directories(places)
         # Finding all the old stacks takes time, and they can differ only in these cases.
         if any(path.endswith(UNITS) for path in settings) or any(
@@ -18990,7 +18864,7 @@ class Comparison:
             for former in old.stacks:
                 stack = new.top + former[len(old.top):]
                 own = [Touch(path, "its own file") for path in settings
-                       if stack not in new.stacks and dirname(path) == stack]
+                       if stack not in new.stacks and os.path.dirname(path) == stack]
                 if own and new.has_files(stack) and stack not in new.called:
                     new.stacks[stack], self.touches[stack] = stack, own  # it has been emptied
                 elif own or stack not in new.stacks and not configuration_files(stack, new.disk):
@@ -18998,9 +18872,9 @@ class Comparison:
 
     def in_old(self, path: str) -> str:
         """Return what a path of the new snapshot is in the old one."""
-        return path_in(self.old.top, relpath(path, self.new.top))
+        return path_in(self.old.top, os.path.relpath(path, self.new.top))
 
-    def differing_files(self) -> FileNames:
+    def differing_files(self) -> list[str]:
         """Return the paths of the files that differ, new and deleted ones too."""
         old = self.old
         new = self.new
@@ -19011,13 +18885,13 @@ class Comparison:
         for top in (old.top, new.top):
             for place, below, files in DISK.walk(top):
                 below[:] = [name for name in below if name not in TOOL_FOLDERS]
-                names |= {relpath(join(place, name), top) for name in files}
+                names |= {os.path.relpath(os.path.join(place, name), top) for name in files}
         same = filecmp.cmpfiles(old.top, new.top, names, shallow=False)[0]
-        return [join(new.top, name) for name in sorted(names.difference(same))]
+        return [os.path.join(new.top, name) for name in sorted(names.difference(same))]
 
-    def moved_directories(self, places: FileSet) -> TextMap:
+    def moved_directories(self, places: set[str]) -> dict[str, str]:
         """Map each new directory to one that is gone and had most of the same words."""
-        def words(side: Snapshot, place: str) -> WordSet:
+        def words(side: Snapshot, place: str) -> set[str]:
             unit = side.unit_in(place)
             return set(f"{side.text_in(place)} {unit.own.settings.text if unit else ''}".split())
         old = self.old
@@ -19049,12 +18923,12 @@ class Comparison:
             not self.old.is_stack)
 
     @cached_property
-    def pairs(self) -> ByName[StackPair]:
+    def pairs(self) -> dict[str, StackPair]:
         """The touched and the removed stacks, by their directory."""
         # A stack does not read a file of variables from afar, unless the command line says so.
         formers = {stack: self.former(stack) for stack, touches in sorted(self.touches.items())
                    if any(each.is_sure or ".tfvars" not in each.file
-                          or is_inside(stack, dirname(each.file)) for each in touches)}
+                          or is_inside(stack, os.path.dirname(each.file)) for each in touches)}
         formers.update({stack: self.in_old(stack) for stack in self.removed
                         if self.in_old(stack) not in formers.values()})
         return {stack: StackPair(self, stack, former, stack in self.removed)
@@ -19067,7 +18941,7 @@ class Comparison:
             self.pairs[top] = StackPair(self, top, self.former(top), False)
         return self.pairs[top]
 
-    def unused_files(self) -> FileNames:
+    def unused_files(self) -> list[str]:
         """Return the changed configuration and variable files that no stack here has read."""
         used = set()
         homes = set(self.removed)
@@ -19075,13 +18949,13 @@ class Comparison:
             used |= pair.read | {path for path in pair.files if not CHOSEN_FILES.search(path)}
             homes.update(path_in(side.inputs.files.directory, place)
                          for side in (pair.old, pair.new)
-                         for place in map(dirname, side.sources))
+                         for place in map(os.path.dirname, side.sources))
         return [path for path in self.changed if path not in used and not (
             is_data_file(path) or path.endswith(".lock.hcl")
             or not CHOSEN_FILES.search(path)
-            and homes & {*map(dirname, (path, self.in_old(path)))})]
+            and homes & {*map(os.path.dirname, (path, self.in_old(path)))})]
 
-    def not_compared(self, skipped: TextCollection = ()) -> list[NotCompared]:
+    def not_compared(self, skipped: Collection[str] = ()) -> list[NotCompared]:
         """Return all that was not compared. The caller takes care of the ``skipped`` files."""
         new = self.new
         found = [each for pair in self.pairs.values() for each in pair.not_compared]
@@ -19093,7 +18967,7 @@ class Comparison:
         for path in sorted(set(self.unused_files()).difference(skipped)):
             fix = "Choose it with -var-file. If it sets up a backend, check that by hand."
             if not CHOSEN_FILES.search(path):
-                path = dirname(path)
+                path = os.path.dirname(path)
                 fix = "Ask there, or above the stacks that use it."
             found.append(NotCompared(".", new.name(path),
                                      "It has changed, but no stack here is known to use it.", fix))
@@ -19102,9 +18976,9 @@ class Comparison:
                 found.append(NotCompared(
                     pair.name, "", f"Its output {some(sorted(pair.outputs))} gets another value,"
                     f" which may change {some(sorted(readers))}.", "Plan there after this apply."))
-        names = {basename(path) for path in self.changed
+        names = {os.path.basename(path) for path in self.changed
                  if is_data_file(path) and not DOCUMENTS.search(path)}
-        for place in sorted({*map(dirname, self.changed)} & new.called - new.stacks.keys()):
+        for place in sorted({*map(os.path.dirname, self.changed)} & new.called - new.stacks.keys()):
             if not (new.units or LIBRARY.search(place)) and any(
                     self.old.config_in(self.in_old(place)).of_kind("provider")):
                 found.append(NotCompared(".", new.name(place), "It was compared as a module, but"
@@ -19115,7 +18989,7 @@ class Comparison:
                                          " but it is not a stack from here.", "Ask there."))
         return list(dict.fromkeys(found))
 
-    def problems(self) -> Diagnostics:
+    def problems(self) -> list[Diagnostic]:
         """Return the problems between the stacks that the old revision did not have."""
         if not ((self.touches or self.removed) and problems_between(stack_order(self.new))):
             return []
@@ -19132,15 +19006,12 @@ class Comparison:
 # all marks of one apply  ->  LoggedApply([Timed("aws_vpc.a", "create", start=0, end=12), ...])
 
 # The action behind each word of a log. "Refreshing state..." is logged by the plan, not the apply.
-LOGGED = {word: action for action, words in table_rows("""
-    create | creating creation
-    update | modifying modifications
-    delete | destroying destruction
-    read   | refresh reading read refreshing
-    open   | opening open
-    close  | closing close
-    renew  | renewing renewal renew
-    invoke | invoke""") for word in words.split()}
+LOGGED = {
+    "creating": "create", "creation": "create", "modifying": "update", "modifications": "update",
+    "destroying": "delete", "destruction": "delete", "refresh": "read", "reading": "read",
+    "read": "read", "refreshing": "read", "opening": "open", "open": "open", "closing": "close",
+    "close": "close", "renewing": "renew", "renewal": "renew", "renew": "renew",
+    "invoke": "invoke"}
 READING = ("read", "open", "renew", "close")  # actions that can also happen during planning
 FRESH = r"(?:(?<![\w.*\\])|(?<=\\[nrt]))"  # matches at the start of a word or after a literal \n
 MASK = r"\*|\[MASKED\]|\[REDACTED\]"  # what CI systems print instead of a secret
@@ -19176,16 +19047,13 @@ class Mark(NamedTuple):
 
     kind: str  # the type of event: "still", "error" or a value of SIGNS, such as "start"
     number: int  # its index among all marks of the log
-    stamp: TimeOrNone  # the time of day in the line, in seconds
+    stamp: float | None  # the time of day in the line, in seconds
     around: str  # the text before and after the event on its log line
     text: str = ""  # the rest of the line after a phrase such as "Error: " or "Apply complete!"
     address: str = ""
     action: str = ""
-    seconds: TimeOrNone = None  # how long the step had run by then, if the log says so
+    seconds: float | None = None  # how long the step had run by then, if the log says so
     deposed: str = ""
-
-
-LogMarks = Sequence[Mark]
 
 
 class Timed(NamedTuple):
@@ -19194,7 +19062,7 @@ class Timed(NamedTuple):
     address: str
     action: str  # create, update, delete, read, open, renew or close
     start: float
-    end: TimeOrNone  # None if the log does not show it
+    end: float | None  # None if the log does not show it
     seen: float  # the time at which the log last mentioned the step
     began: float  # the index of the step's first log event; used to order steps with equal times
     ended: float = float("inf")  # the index of its last log event, or infinity if it never ended
@@ -19225,8 +19093,8 @@ class LoggedApply(NamedTuple):
 
     steps: list[Timed]
     unit: str  # the name of this apply, if several ran side by side
-    clock: TimeOrNone  # the time of day when it began, if known
-    errors: TextPairs  # (first line of the message, resource address) for each error
+    clock: float | None  # the time of day when it began, if known
+    errors: list[tuple[str, str]]  # (first line of the message, resource address) for each error
     done: str  # the summary after "Apply complete!", such as "3 added, 0 changed, ..."
     masked: bool  # whether the log hides how long steps took
 
@@ -19236,7 +19104,7 @@ def logged_applies(text: str) -> list[LoggedApply]:
     text = unit_lines(text)
     marks = log_marks(with_action_steps(event_lines(text) or text))
     runs = []
-    latest: ByName[list[Mark]] = {}
+    latest: dict[str, list[Mark]] = {}
     for mark, unit in zip(marks, units_of(marks)):
         run = latest.get(unit, [])
         while mark.kind == "plan" and run and run[-1].action in READING:
@@ -19279,7 +19147,7 @@ def event_lines(text: str) -> str:
     return "\n".join(lines)
 
 
-def lines_within(line: str) -> Lines:
+def lines_within(line: str) -> list[str]:
     """Return the log lines that were joined into one ``line``, for example in a JSON string."""
     # Real line breaks have the fewest backslashes. Those with more are inside a quoted value.
     least = min(map(len, re.findall(r"(\\+)[nr]", line)), default=1)
@@ -19293,7 +19161,7 @@ def lines_within(line: str) -> Lines:
 def log_marks(text: str) -> list[Mark]:
     """Extract the apply events from a text log, ignoring any unrelated output."""
     found: list[tuple[str, int, Mark]] = []
-    least: Counts = {}
+    least: dict[str, int] = {}
     place = ""  # the current directory, from GNU Make's latest "Entering directory" message
     for line in re.finditer(r"[^\r\n]+", re.sub(TERMINAL, "", text)):
         signs = SIGN.findall(line[0])
@@ -19309,7 +19177,7 @@ def log_marks(text: str) -> list[Mark]:
             if margin <= least.get(word, margin) + 1 or mark.kind in ("error", "blamed")]
 
 
-def margin_of(before: str) -> TextAt:
+def margin_of(before: str) -> tuple[str, int]:
     """Return the last word in the prefix of a log line, and the width of the indent after it."""
     edge = before.rstrip(" \t\"'\\+~=->")
     word = re.findall(r"[^\W\d]+", edge[-50:])[-1:]
@@ -19347,7 +19215,7 @@ def marks_in(line: str, number: int, place: str) -> Iterator[tuple[str, Mark]]:
         number += 1
 
 
-def step_at_end(text: str) -> TextTriple:
+def step_at_end(text: str) -> tuple[str, str, str]:
     """Split "text aws_vpc.a (deposed object 1f2e)" into "text ", "aws_vpc.a" and "1f2e"."""
     for _ in range(MAX_ESCAPING):  # each pass removes one level of escaping from ["key"]
         found = STEP_END.search(text)
@@ -19360,12 +19228,12 @@ def step_at_end(text: str) -> TextTriple:
 
 
 @lru_cache(maxsize=10_000)
-def seconds_told(length: str) -> TimeOrNone:
+def seconds_told(length: str) -> float | None:
     """Return the seconds in a duration such as 1m20s, or None if it is missing or masked by ***."""
     return parse_duration(length) if length and "*" not in length else None
 
 
-def time_in(text: str) -> TimeOrNone:
+def time_in(text: str) -> float | None:
     """Return the first clock time in a text, such as 10:15:30, in seconds since midnight."""
     found = re.search(TIME, text)
     if not found:
@@ -19373,7 +19241,7 @@ def time_in(text: str) -> TimeOrNone:
     return int(found[1]) * 3600 + int(found[2]) * 60 + float(found[3].replace(",", "."))
 
 
-def units_of(marks: LogMarks) -> Words:
+def units_of(marks: Sequence[Mark]) -> list[str]:
     """Name the apply that logged each event. Names are empty unless applies ran in parallel.
 
     Tools such as Terragrunt print the name at a fixed position in each line. So look for a word
@@ -19405,7 +19273,7 @@ def words_around(around: str) -> dict[int, str]:
     return words
 
 
-def beginnings_lost(steps: LogMarks, names: Texts) -> int:
+def beginnings_lost(steps: Sequence[Mark], names: Sequence[str]) -> int:
     """Count events with no matching start event, assuming event i is from apply ``names[i]``."""
     begun = set()
     lost = 0
@@ -19418,7 +19286,7 @@ def beginnings_lost(steps: LogMarks, names: Texts) -> int:
     return lost
 
 
-def stamped_times(marks: LogMarks) -> list[float]:
+def stamped_times(marks: Sequence[Mark]) -> list[float]:
     """Return the elapsed seconds at each log event, or [] if there are no usable time stamps."""
     times = []
     now = 0.0
@@ -19441,7 +19309,7 @@ def stamped_times(marks: LogMarks) -> list[float]:
     return times if now >= longest - ROUNDING else []
 
 
-def timed_apply(unit: str, marks: LogMarks) -> LoggedApply:
+def timed_apply(unit: str, marks: Sequence[Mark]) -> LoggedApply:
     """Build one apply's steps, errors and times from its log events."""
     times = stamped_times(marks)
     steps = timed_steps(marks, times)
@@ -19464,21 +19332,21 @@ def timed_apply(unit: str, marks: LogMarks) -> LoggedApply:
         not times and any(mark.kind == "end" and mark.seconds is None for mark in marks))
 
 
-def owner_of_error(text: str, ids: TextMap) -> str:
+def owner_of_error(text: str, ids: dict[str, str]) -> str:
     """Return the only object whose id is in an error. The error of a destroy has no address."""
     owners = [address for address, found in ids.items()
               if found in text and re.search(rf"(?<![\w./-]){re.escape(found)}(?!\.?[\w/-])", text)]
     return owners[0] if len(owners) == 1 else ""
 
 
-def timed_steps(marks: LogMarks, times: Sequence[float]) -> list[Timed]:
+def timed_steps(marks: Sequence[Mark], times: Sequence[float]) -> list[Timed]:
     """Return the steps of one apply, in the order in which they began.
 
     Without time stamps, times are estimated from lines like "Still creating... [10s elapsed]".
     """
     steps: list[Timed] = []
-    running: dict[TextPair, Numbers] = {}
-    unended: NumberMap = {}  # maps each unfinished step to its latest event (both by index)
+    running: dict[tuple[str, str], list[int]] = {}
+    unended: dict[int, int] = {}  # maps each unfinished step to its latest event (both by index)
     now = 0.0
     for line, mark in enumerate(marks):
         now = times[line] if times else now
@@ -19512,7 +19380,7 @@ def timed_steps(marks: LogMarks, times: Sequence[float]) -> list[Timed]:
     return steps
 
 
-def end_lost_steps(steps: list[Timed], unended: NumberMap, now: float, failed: bool) -> None:
+def end_lost_steps(steps: list[Timed], unended: dict[int, int], now: float, failed: bool) -> None:
     """Mark every unfinished step as completed, or as failed if ``failed`` is set."""
     # Errors are printed last, so a step may have failed long before ``now``. But if it is the
     # only unfinished step, assume that the apply was waiting for it and that it ran until ``now``.
@@ -19555,11 +19423,11 @@ class Timings(NamedTuple):
     steps: Timeline  # by name, such as aws_vpc.a or aws_vpc.a (destroy)
     total: float
     work: float
-    rows: Counts  # maps each step to its row in the timeline (one row per worker)
+    rows: dict[str, int]  # maps each step to its row in the timeline (one row per worker)
     needs: Deps = {}
-    waited: Durations = {}  # how long a step waited for a worker
-    slack: Durations = {}  # how much later a step could end without delaying the apply
-    chain: Nodes = []  # the critical path: each step in it waited for the previous one
+    waited: dict[str, float] = {}  # how long a step waited for a worker
+    slack: dict[str, float] = {}  # how much later a step could end without delaying the apply
+    chain: list[str] = []  # the critical path: each step in it waited for the previous one
     workers: dict[int, float] = {}  # maps a worker count to the predicted duration of the apply
 
 
@@ -19567,7 +19435,7 @@ def timings_of(logged: Sequence[Timed], graph: Deps | None = None,
                tool: Tool = ANY_TOOL) -> Timings:
     """Return where an apply spent its time. ``graph`` says what each resource or local needs."""
     steps = {}
-    seen: Counts = {}
+    seen: dict[str, int] = {}
     for step in logged:
         name = step_name(step)
         seen[name] = seen.get(name, 0) + 1
@@ -19606,10 +19474,10 @@ def step_name(step: Timed) -> str:
     return step.address
 
 
-def worker_rows(steps: Timeline) -> Counts:
+def worker_rows(steps: Timeline) -> dict[str, int]:
     """Assign each step a timeline row (1, 2, ...) so that steps in the same row never overlap."""
     busy: list[tuple[float, int]] = []  # a heap of (when the row becomes free, row number)
-    free: Numbers = []
+    free: list[int] = []
     rows = {}
     for name in sorted(steps, key=lambda name: steps[name].began):
         while busy and busy[0][0] <= steps[name].began:
@@ -19619,7 +19487,7 @@ def worker_rows(steps: Timeline) -> Counts:
     return rows
 
 
-def rebuilt_from_ends(steps: Timeline, decided: NodeMap) -> Timeline:
+def rebuilt_from_ends(steps: Timeline, decided: dict[str, str]) -> Timeline:
     """Estimate step times when the log has only completion lines, respecting dependency order."""
     result = dict(steps)
     now = 0.0
@@ -19635,7 +19503,7 @@ def rebuilt_from_ends(steps: Timeline, decided: NodeMap) -> Timeline:
 def believed_needs(needs: Deps, steps: Timeline) -> Deps:
     """Return a graph in topological order, without the waits that the log contradicts."""
     believed: Deps = {}
-    ends: ByName[tuple[float, float]] = {}  # the line and the time by which a node was done
+    ends: dict[str, tuple[float, float]] = {}  # the line and the time by which a node was done
     for name in topological_order(needs):
         step = steps.get(name)
         found = set(needs.get(name, ()))
@@ -19682,11 +19550,11 @@ def logged_needs(steps: Timeline, graph: Deps, tool: Tool = ANY_TOOL) -> Deps:
     return {**needs, **runs}
 
 
-def last_needs(needs: Deps, steps: Timeline) -> NodeMap:
+def last_needs(needs: Deps, steps: Timeline) -> dict[str, str]:
     """Map each node to the last step it waited for, or to an empty string if there was none."""
     ends = {name: (step.ended if step.end is None else step.seen, step.ended, name)
             for name, step in steps.items()}
-    last: ByName[tuple[float, float, str]] = {}
+    last: dict[str, tuple[float, float, str]] = {}
     decided = {}
     for name in needs:
         began = float("inf")
@@ -19700,7 +19568,7 @@ def last_needs(needs: Deps, steps: Timeline) -> NodeMap:
     return decided
 
 
-def slack_of(steps: Timeline, needs: Deps, total: float) -> Durations:
+def slack_of(steps: Timeline, needs: Deps, total: float) -> dict[str, float]:
     """Return how much time each step had to spare. ``needs`` is in topological order."""
     latest = dict.fromkeys(needs, total)
     for name in reversed(list(needs)):
@@ -19710,7 +19578,7 @@ def slack_of(steps: Timeline, needs: Deps, total: float) -> Durations:
     return {name: max(0.0, latest[name] - step.seen) for name, step in steps.items()}
 
 
-def predicted_times(needs: Deps, seconds: Durations,
+def predicted_times(needs: Deps, seconds: dict[str, float],
                     workers: Iterable[int]) -> dict[int, float]:
     """Return how long tofu or terraform would take with each number of workers.
 
@@ -19719,7 +19587,7 @@ def predicted_times(needs: Deps, seconds: Durations,
     """
     names = [name for name in needs if name not in seconds] + list(seconds)
     rank = {name: number for number, name in enumerate(names)}
-    users: list[Numbers] = [[] for _ in names]
+    users: list[list[int]] = [[] for _ in names]
     for number, name in enumerate(names):
         for need in needs[name]:
             users[rank[need]].append(number)
@@ -19728,7 +19596,7 @@ def predicted_times(needs: Deps, seconds: Durations,
     return {count: served(users, counts, lengths, count) for count in workers}
 
 
-def served(users: list[Numbers], counts: Numbers, lengths: list[float], workers: int) -> float:
+def served(users: list[list[int]], counts: list[int], lengths: list[float], workers: int) -> float:
     """Simulate an apply and return its duration. Step i has ``counts[i]`` dependencies."""
     waiting = list(counts)
     queue = [number for number, count in enumerate(waiting) if not count]
@@ -19761,7 +19629,7 @@ def length_text(seconds: float) -> str:
     return f"{round(seconds, 3):.2g}s" if seconds < 9.95 else elapsed_text(round(seconds))
 
 
-def seconds_number(time: TimeOrNone) -> Decimal | None:
+def seconds_number(time: float | None) -> Decimal | None:
     """Return seconds for JSON, rounded to thousandths."""
     return None if time is None else Decimal(str(round(time, 3)))
 
@@ -19788,9 +19656,9 @@ class Failure(NamedTuple):
     """A failed step of an apply."""
 
     name: str
-    seconds: TimeOrNone  # None if the log does not say
+    seconds: float | None  # None if the log does not say
     error: str  # the first line of the error message
-    not_begun: Nodes  # the steps that could not begin because this one failed
+    not_begun: list[str]  # the steps that could not begin because this one failed
     is_sure: bool  # False if the log just stops, without an error for this step
     races: list[Race] = []
 
@@ -19798,14 +19666,14 @@ class Failure(NamedTuple):
 class Ending(NamedTuple):
     """How a failed apply ended."""
 
-    done: Nodes
+    done: list[str]
     failures: list[Failure]
-    others: Nodes  # planned steps that never began but do not depend on a failed step
+    others: list[str]  # planned steps that never began but do not depend on a failed step
     sure: bool  # True if the log includes the plan, so the planned steps are known
-    errors: Words  # error messages that are not tied to any step
+    errors: list[str]  # error messages that are not tied to any step
 
 
-def listed_in(text: str) -> TextMap:
+def listed_in(text: str) -> dict[str, str]:
     """Map each address in the log's last plan to its action: {"aws_vpc.main": "create"}."""
     plans = re.split(r"(?m)^\W*Plan: \d+ to ", re.sub(TERMINAL, "", text))
     last = next(filter(None, map(LISTED.findall, reversed(plans))), [])
@@ -19813,7 +19681,7 @@ def listed_in(text: str) -> TextMap:
     return {address: {"destroyed": "delete"}.get(word, word.rstrip("d")) for address, word in pairs}
 
 
-def not_begun(steps: Timeline, listed: TextMap) -> Timeline:
+def not_begun(steps: Timeline, listed: dict[str, str]) -> Timeline:
     """Return the planned steps that never began, by name."""
     begun = {(step.address, "delete" if step.action == "delete" else "create")
              for step in steps.values()}
@@ -19864,7 +19732,7 @@ def ending_of(apply: LoggedApply, timings: Timings, text: str, graph: Deps,
     return Ending(done, failures, others, sure, unnamed)
 
 
-def races_lost(step: Timed, steps: Timeline, skipped: TextCollection,
+def races_lost(step: Timed, steps: Timeline, skipped: Collection[str],
                survey: Survey) -> list[Race]:
     """Find resources that a failed step needed but did not wait for, and that were not ready."""
     found = []
@@ -19925,7 +19793,7 @@ def unknown_part(value: Value, inside: bool = False) -> Value:
     return isinstance(value, Unknown)
 
 
-def hidden_names(type_name: str, paths: Iterable[Path]) -> AttributeNames:
+def hidden_names(type_name: str, paths: Iterable[Path]) -> set[str]:
     """Return the names of the attributes to hide. If "input" is hidden, so is its copy "output"."""
     names = {str(path[0]) for path in paths}
     if type_name in SCHEMAS:
@@ -19933,7 +19801,7 @@ def hidden_names(type_name: str, paths: Iterable[Path]) -> AttributeNames:
     return names | {"output"} if "input" in names else names
 
 
-def sensitive_part(type_name: str, attributes: AttributesOrNone,
+def sensitive_part(type_name: str, attributes: Attributes | None,
                    paths: Iterable[Path]) -> Value:
     """Return a sensitivity mask such as {"content": True}, or False if ``attributes`` is None."""
     if attributes is None:
@@ -19950,7 +19818,7 @@ def object_head(address: str, provider: str) -> Document:
         "provider_name": provider_source(provider)}
 
 
-def output_forms(outputs: Outputs) -> Document:
+def output_forms(outputs: dict[str, OutputValue]) -> Document:
     """Return outputs with their values and types."""
     return {name: {"sensitive": output.sensitive, "type": type_of(output.value),
                    "value": plain(output.value)} for name, output in sorted(outputs.items())}
@@ -19966,7 +19834,7 @@ def state_document(state: State) -> Document:
                    "root_module": present(resources=state_objects(state))}}
 
 
-def state_objects(state: State) -> Documents:
+def state_objects(state: State) -> list[Document]:
     """Return all objects in a state, sorted by address, with deposed objects after current ones."""
     owned = [resource_document(state, address) for address in {**state.objects, **state.deposed}]
     entries = [{"provider": "", **entry} for entry in [*owned, *state.foreign]]
@@ -20080,7 +19948,7 @@ def configured_part(stack: Stack, host: str) -> Document:
             "root_module": present(outputs=outputs, resources=resources)}
 
 
-def relevant_attributes(plan: Plan) -> Documents:
+def relevant_attributes(plan: Plan) -> list[Document]:
     """Return the attributes used, directly or indirectly, by any changed resource or output."""
     changed = [change.address for change in plan.changed()]
     changed += [f"output.{output.name}" for output in plan.outputs if output.verb != "noop"]
@@ -20096,17 +19964,17 @@ def relevant_attributes(plan: Plan) -> Documents:
 # change_lines({"a": 1}, {"a": 2})  ->  ["{", "  - a = 1", "  + a = 2", "}"]
 
 
-def text_of(lines: TextSource) -> str:
+def text_of(lines: Iterable[str]) -> str:
     """Join lines into one string, ending each with a newline."""
     return "".join(f"{line}\n" for line in lines)
 
 
-def indented(lines: TextSource) -> Lines:
+def indented(lines: Iterable[str]) -> list[str]:
     """Return lines indented by four spaces."""
     return [f"    {line}" for line in lines]
 
 
-def value_lines(value: Value) -> Lines:
+def value_lines(value: Value) -> list[str]:
     """Format a value as lines of Terraform code. A multi-line string becomes a heredoc."""
     if isinstance(value, Unknown):
         return ["(known after apply)"]
@@ -20126,7 +19994,7 @@ def value_lines(value: Value) -> Lines:
     return [json_text(value)]
 
 
-def change_lines(before: Value, after: Value) -> Lines:
+def change_lines(before: Value, after: Value) -> list[str]:
     """Format a change as "old -> new", or as a diff for multi-line values of the same type."""
     old = value_lines(before)
     new = value_lines(after)
@@ -20138,7 +20006,7 @@ def change_lines(before: Value, after: Value) -> Lines:
     return [*old[:-1], f"{old[-1]} -> {new[0]}", *new[1:]]
 
 
-def line_changes(old: Lines, new: Lines) -> Lines:
+def line_changes(old: list[str], new: list[str]) -> list[str]:
     """Return indented lines, with "-" before removed ones and "+" before new ones."""
     import difflib
     lines = []
@@ -20173,7 +20041,7 @@ class Row(NamedTuple):
     remark: str = ""
 
 
-def row_lines(rows: Sequence[Row]) -> Lines:
+def row_lines(rows: Sequence[Row]) -> list[str]:
     """Return the lines of attributes or outputs, with + for new, - for removed, ~ for changed."""
     width = max((len(row.name) for row in rows), default=0)
     lines = []
@@ -20214,14 +20082,14 @@ def painted(text: str) -> str:
 
 WIDTH = 77  # the longest line of a paragraph
 # How a plan describes a resource, keyed by the action or by the reason for it.
-PLANNED = pairs_in("""
-    create                  | will be created
-    update                  | will be updated in-place
-    delete                  | will be destroyed
-    replace                 | must be replaced
-    replace_because_tainted | is tainted, so it must be replaced
-    replace_by_request      | will be replaced, as requested
-    replace_by_triggers     | will be replaced due to changes in replace_triggered_by""")
+PLANNED = {
+    "create": "will be created",
+    "update": "will be updated in-place",
+    "delete": "will be destroyed",
+    "replace": "must be replaced",
+    "replace_because_tainted": "is tainted, so it must be replaced",
+    "replace_by_request": "will be replaced, as requested",
+    "replace_by_triggers": "will be replaced due to changes in replace_triggered_by"}
 SYMBOLS = {  # for each action, its symbol in a plan and its description in the legend
     "create": ("  +", "create"),
     "update": ("  ~", "update in-place"),
@@ -20244,7 +20112,7 @@ def wrapped(text: str) -> str:
     return textwrap.fill(text, WIDTH, break_long_words=False, break_on_hyphens=False)
 
 
-def symbol_of(change: Change) -> TextPair:
+def symbol_of(change: Change) -> tuple[str, str]:
     """Return the symbol for what is done to an object, such as "-/+", and what it means."""
     early = change.verb == "replace" and change.create_before_destroy
     return SYMBOLS["create_before_destroy" if early else change.verb]
@@ -20265,7 +20133,7 @@ def change_text(change: Change) -> str:
     return text_of([*lines, *indented(attribute_lines(change)), "    }"])
 
 
-def attribute_lines(change: Change) -> Lines:
+def attribute_lines(change: Change) -> list[str]:
     """Return the lines that show the attributes of a change. Unchanged ones are only counted."""
     before = change.before or {}
     after = change.after or {}
@@ -20315,7 +20183,7 @@ def plan_text(plan: Plan) -> str:
     return "".join(f"\n{part}" for part in parts)
 
 
-def action_texts(plan: Plan, changes: list[Change]) -> Lines:
+def action_texts(plan: Plan, changes: list[Change]) -> list[str]:
     """Return a legend of symbols, a block of text for each change, the counts and the notes."""
     used = set(map(symbol_of, changes))
     legend = [" ".join(symbol) for symbol in SYMBOLS.values() if symbol in used]
@@ -20329,14 +20197,14 @@ def action_texts(plan: Plan, changes: list[Change]) -> Lines:
         *(wrapped(f"Note: {note}") + "\n" for note in plan.notes)]
 
 
-def output_changes(outputs: Sequence[OutputChange]) -> Lines:
+def output_changes(outputs: Sequence[OutputChange]) -> list[str]:
     """Return the lines below "Changes to Outputs:"."""
     return row_lines([
         Row(output.name, plain(output.before), plain(output.after), is_hidden(output))
         for output in outputs if output.verb != "noop"])
 
 
-def outputs_text(outputs: Outputs) -> str:
+def outputs_text(outputs: dict[str, OutputValue]) -> str:
     """Return "name = value" for each output."""
     lines = []
     for name, output in sorted(outputs.items()):
@@ -20430,7 +20298,7 @@ WAVE_LINES = 6  # target number of lines per wave, when output is shortened
 LONG_TEXT = 60  # shorten the output if the waves take more lines than this
 
 
-def order_lines(found: NodeLists, path: Nodes, noun: str, whole: bool) -> Lines:
+def order_lines(found: list[list[str]], path: list[str], noun: str, whole: bool) -> list[str]:
     """Return the waves and the critical path as lines. With ``whole``, show every name."""
     total = sum(map(len, found))
     steps = counted(len(path), "step")
@@ -20450,13 +20318,13 @@ def order_lines(found: NodeLists, path: Nodes, noun: str, whole: bool) -> Lines:
     return lines if shown == full else [*lines, "", "Use -all to show every name."]
 
 
-def wave_lines(wave: Nodes, whole: bool) -> Lines:
+def wave_lines(wave: list[str], whole: bool) -> list[str]:
     """Return lines with the names in a sorted wave, grouped by module."""
     return [line for module, nodes in frames(wave)
             for line in module_lines(module, list(nodes), whole)]
 
 
-def short_wave(wave: Nodes) -> Lines:
+def short_wave(wave: list[str]) -> list[str]:
     """Shorten a wave by folding modules to a name and a node count, such as "module.a (7)"."""
     lines = wave_lines(wave, False)
     boxes = foldings(wave)
@@ -20467,7 +20335,7 @@ def short_wave(wave: Nodes) -> Lines:
     return lines
 
 
-def module_lines(module: str, nodes: Nodes, whole: bool) -> Lines:
+def module_lines(module: str, nodes: list[str], whole: bool) -> list[str]:
     """List one module's nodes as wrapped lines. Truncate a long list unless ``whole`` is true."""
     import textwrap
     names = []
@@ -20492,7 +20360,7 @@ def module_lines(module: str, nodes: Nodes, whole: bool) -> Lines:
     return ([f"  {module}:"] if module else []) + [line.replace("\0", " ") for line in lines]
 
 
-def place_lines(name: str, found: Documents, total: int) -> Lines:
+def place_lines(name: str, found: list[Document], total: int) -> list[str]:
     """Format the result of ``places`` as lines of text. ``total`` is the number of waves."""
     names, numbers = ([place[key] for place in found] for key in ("address", "wave"))
     lines = [f"{names[0]} is in wave {numbers[0]} of {total}."]
@@ -20511,9 +20379,9 @@ class OrderAnswer(NamedTuple):
     """The waves and the critical path of a graph. Each loop is one node, listed in ``knots``."""
 
     drawn: Drawn
-    waves: NodeLists
-    path: Nodes
-    knots: ByName[Nodes]
+    waves: list[list[str]]
+    path: list[str]
+    knots: dict[str, list[str]]
 
     def document(self) -> Document:
         """Return the answer as JSON."""
@@ -20580,16 +20448,16 @@ class ReviewAnswer(NamedTuple):
     result: Reviewed
     scope: str = ""  # what follows the number of resources, such as " of 3 stacks"
     facts: Document = {}  # further keys of the JSON
-    changes: ToldChanges | None = None  # None if the review is not about a change
+    changes: list[ToldChange] | None = None  # None if the review is not about a change
     not_compared: Sequence[NotCompared] = ()
     ways: Mapping[str, Sequence[WayBack]] = {}  # the plans of each stack, in the order of stacks
 
-    def shown(self, whole: bool) -> Findings:
+    def shown(self, whole: bool) -> list[Finding]:
         """Return the findings, with the notes only if ``whole`` is set."""
         return [item for item in self.result.findings if whole or item.level != "note"]
 
     @property
-    def destroyed(self) -> ToldChanges:
+    def destroyed(self) -> list[ToldChange]:
         """What is deleted or replaced, or may be. Data in doubt has a line in ``not_compared``."""
         return [each for each in self.changes or () if each.action == "delete" or (
             each.action == "replace"
@@ -20633,7 +20501,7 @@ class ReviewAnswer(NamedTuple):
         return {**found, **forecast_document(self.changes, self.not_compared)}
 
 
-def forecast_document(changes: ToldChanges, not_compared: Iterable[NotCompared]) -> Document:
+def forecast_document(changes: list[ToldChange], not_compared: Iterable[NotCompared]) -> Document:
     """Return the keys of a JSON answer that describe a change."""
     deleted = {(each.stack, each.address): each.address
                for each in changes if each.action == "delete" and each.sure}
@@ -20653,7 +20521,7 @@ def danger_of(change: ToldChange) -> tuple[int, bool]:
     return list(ACTION_SIGNS).index(change.action), not change.sure
 
 
-def signed_lines(changes: Iterable[ToldChange]) -> Lines:
+def signed_lines(changes: Iterable[ToldChange]) -> list[str]:
     """Return a line for each change, the most dangerous first."""
     return [f"{ACTION_SIGNS[each.action]} {each.address}{'' if each.sure else ' (may)'}"
             + (each.cause and f": {each.cause}") for each in sorted(changes, key=danger_of)]
@@ -20664,7 +20532,7 @@ def left_out_text(item: NotCompared) -> str:
     return ": ".join(part for part in (item.stack, item.address, item.reason) if part.strip("."))
 
 
-def left_out_lines(items: Sequence[NotCompared]) -> Lines:
+def left_out_lines(items: Sequence[NotCompared]) -> list[str]:
     """Return the lines that list what was not compared. Those with the same remedy share it."""
     lines = []
     for fix in dict.fromkeys(item.fix for item in items):
@@ -20672,7 +20540,7 @@ def left_out_lines(items: Sequence[NotCompared]) -> Lines:
     return titled("Not compared:", lines)
 
 
-def forecast_lines(pair: StackPair, since: str, not_compared: Sequence[NotCompared]) -> Lines:
+def forecast_lines(pair: StackPair, since: str, not_compared: Sequence[NotCompared]) -> list[str]:
     """Return the changes of a stack under a heading for each file of variables."""
     lines = []
     for name, changes in grouped(pair.changes, lambda each: each.var_file).items():
@@ -20705,12 +20573,12 @@ def findings_text(findings: Iterable[Finding]) -> str:
         if len(places) > 1:
             for item in places.values():
                 own = f" -> {item.fix}" if len(fixes) > 1 else ""
-                lines.append(f"      {basename(item.file)}:{item.line} {item.address}{own}")
+                lines.append(f"      {os.path.basename(item.file)}:{item.line} {item.address}{own}")
         lines += ["    -> " + first.fix.replace("\n", "\n       "), ""] if len(fixes) == 1 else [""]
     return "\n".join(lines)
 
 
-def said_of(group: Findings) -> Lines:
+def said_of(group: list[Finding]) -> list[str]:
     """Merge the messages of similar findings, such as "3 routes can run before ..."."""
     pairs, _, wrongs = zip(*(finding.message.partition(". ") for finding in group))
     waiters = {finding.address for finding in group}
@@ -20724,34 +20592,34 @@ def said_of(group: Findings) -> Lines:
             for line in sentence.rstrip(".").splitlines()]
 
 
-RULES_TOLD = pairs_in("""
-    hidden-dependency | A resource needs another, but no reference or depends_on makes it wait.
-    unknown-until-apply | A plan from an empty state fails, because it needs an unknown value.
-    data-loss | An object that holds data is destroyed or replaced.
-    index-shift | The elements of a list under count shift, so the wrong objects change.
-    between-stacks | Stacks form a loop, a dependency is not there, or a unit cannot be read.
-    failed-plan | The plan is incomplete, because planning failed or its text is cut off.
-    invalid | The change brings an error that validate finds.
-    prevent-destroy | prevent_destroy will stop the plan.
-    loop | Resources or moved blocks form a circle, so no order exists.
-    still-declared | The source of a moved block is still declared, which stops the plan.
-    redundant-depends-on | An entry of depends_on adds nothing to the order.
-    delayed-read | depends_on delays the reading of a data source until the apply.
-    unused-ignore | A minigraph:ignore comment silences nothing.
-    late-read | An object is replaced only because depends_on delays reading a data source.
-    lost-with-provider | A provider's settings come from an object that is destroyed too early.
-    renamed | An object is destroyed and recreated under another address.
-    removed-too-early | An object is destroyed before its users stop using it.
-    gone-while-used | An object is destroyed while others use it, and recreated later.
-    name-taken | An object is recreated under a name that the old one still has.
-    order-lost | A moved object can be destroyed before what uses it.""")
+RULES_TOLD = {
+    "hidden-dependency": "A resource needs another, but no reference or depends_on makes it wait.",
+    "unknown-until-apply": "A plan from an empty state fails, because it needs an unknown value.",
+    "data-loss": "An object that holds data is destroyed or replaced.",
+    "index-shift": "The elements of a list under count shift, so the wrong objects change.",
+    "between-stacks": "Stacks form a loop, a dependency is not there, or a unit cannot be read.",
+    "failed-plan": "The plan is incomplete, because planning failed or its text is cut off.",
+    "invalid": "The change brings an error that validate finds.",
+    "prevent-destroy": "prevent_destroy will stop the plan.",
+    "loop": "Resources or moved blocks form a circle, so no order exists.",
+    "still-declared": "The source of a moved block is still declared, which stops the plan.",
+    "redundant-depends-on": "An entry of depends_on adds nothing to the order.",
+    "delayed-read": "depends_on delays the reading of a data source until the apply.",
+    "unused-ignore": "A minigraph:ignore comment silences nothing.",
+    "late-read": "An object is replaced only because depends_on delays reading a data source.",
+    "lost-with-provider": "A provider's settings come from an object that is destroyed too early.",
+    "renamed": "An object is destroyed and recreated under another address.",
+    "removed-too-early": "An object is destroyed before its users stop using it.",
+    "gone-while-used": "An object is destroyed while others use it, and recreated later.",
+    "name-taken": "An object is recreated under a name that the old one still has.",
+    "order-lost": "A moved object can be destroyed before what uses it."}
 
 
 def from_top(file: str) -> str:
     """Return a file's path relative to the repository root, as GitHub code scanning expects."""
-    path = abspath(file)
-    git_directory = found_above(dirname(path), ".git")
-    return relpath(path, dirname(git_directory)) if git_directory else file
+    path = os.path.abspath(file)
+    git_directory = found_above(os.path.dirname(path), ".git")
+    return os.path.relpath(path, os.path.dirname(git_directory)) if git_directory else file
 
 
 def region_of(file: str, line: int) -> Document:
@@ -20787,13 +20655,13 @@ def sarif_document(findings: Sequence[Finding]) -> Document:
             "runs": [{"tool": {"driver": driver}, "results": results}]}
 
 
-def titled(title: str, items: TextSource) -> Lines:
+def titled(title: str, items: Iterable[str]) -> list[str]:
     """Return lines under a title and above an empty line, or nothing if there are none."""
     lines = [f"  {item}" for item in items]
     return lines and [title, *lines, ""]
 
 
-def edge_changes(change: OrderChange) -> Lines:
+def edge_changes(change: OrderChange) -> list[str]:
     """Return the lines that list the edges that come and go."""
     came, gone = ([f"{edge.address} needs {edge.needs}: {edge.cause}" for edge in edges]
                   for edges in (change.came, change.gone))
@@ -20824,7 +20692,7 @@ def change_document(change: OrderChange) -> Document:
             "added": change.added, "removed": change.removed}
 
 
-def touched_lines(document: Document) -> Lines:
+def touched_lines(document: Document) -> list[str]:
     """Return the text for a ``touched_document``."""
     lines = [] if document["touched"] else ["The change touches no stack."]
     for number, wave in groupby(document["touched"], lambda each: each["wave"]):
@@ -20872,7 +20740,7 @@ def markdown_text(text: str) -> str:
         word, gap=" " if "`" in word else "")) + end for word, end in words)
 
 
-def steps_pictured(stack: str, way: WayBack) -> TextStream:
+def steps_pictured(stack: str, way: WayBack) -> Iterator[str]:
     """Yield a small picture of the first steps of a plan, if it surely replaces something."""
     if way.facts.losses.replaced:
         graph = real_graph(way.facts.plan, way.config)
@@ -20890,7 +20758,7 @@ def render_markdown(answer: ReviewAnswer, whole: bool) -> str:
     findings = sorted(answer.shown(whole),
                       key=lambda each: (each.rule != "data-loss", LEVELS.index(each.level)))
     sums = Counter((each.stack, each.action if each.sure else "") for each in changes)
-    sections: list[tuple[str, TextSource, str]] = [
+    sections: list[tuple[str, Iterable[str], str]] = [
         ("", (f"\n**{each.rule}** ({each.level}) "
               + markdown_text(f"{each.file}:{each.line or ''} {each.message}".lstrip(":"))
               + "\n\n" + in_backticks(each.fix, 3, "\n") + "\n" for each in findings), ""),
@@ -21191,7 +21059,7 @@ show();
 """
 
 
-def module_pictures(drawn: Drawn, whole: bool) -> TextMap:
+def module_pictures(drawn: Drawn, whole: bool) -> dict[str, str]:
     """Return the picture of a graph under "", and that of each module which a picture folds."""
     found = {}
     pending = [("", set(drawn.deps))]
@@ -21205,7 +21073,7 @@ def module_pictures(drawn: Drawn, whole: bool) -> TextMap:
     return found
 
 
-def render_page(drawn: Drawn, order: Deps, changes: ToldChanges, whole: bool) -> str:
+def render_page(drawn: Drawn, order: Deps, changes: list[ToldChange], whole: bool) -> str:
     """Return a graph as a page. ``order`` is the graph before -focus, which decides the waves."""
     config, deps, causes = drawn.written or (Config({}), {}, Causes())
     told = {each.address: each for each in changes}
@@ -21326,7 +21194,7 @@ def plan_events(plan: Plan) -> Iterator[Document]:
         yield event("outputs", f"Outputs: {len(outputs)}", outputs=outputs)
 
 
-def outputs_event(outputs: Outputs) -> Document:
+def outputs_event(outputs: dict[str, OutputValue]) -> Document:
     """Return the log line with all outputs after an apply, but without sensitive values."""
     forms = output_forms(outputs)
     for form in forms.values():
@@ -21345,7 +21213,8 @@ def status_text(run: Apply) -> str:
     longest = min(started, key=started.__getitem__)
     parts.append(f"{len(started)} running, longest {longest} ({int(now - started[longest])}s)")
     waiting = [step for step, needs in run.graph.deps.items() if longest in needs]
-    parts += [f"{step} waits for it" for step in waiting[:1]]
+    if waiting:
+        parts.append(f"{waiting[0]} waits for it")
     end = max(begun + run.weigh(step) for step, begun in started.items())
     if end >= now + 1:
         parts.append(f"at least {round(end - now)}s to go")
@@ -21362,7 +21231,7 @@ class View:
     def __init__(self, log: bool = False) -> None:
         self.log = log
         self.color = not os.environ.get("NO_COLOR")
-        self.hidden: TextChange = str  # takes out what must not be printed
+        self.hidden: Callable[[str], str] = str  # takes out what must not be printed
         self.compact = False  # show only the first line of each warning
         self.steps: list[tuple[float, str]] = []  # time and text of each log line about a step
         self.broken = self.busy = False  # ``busy`` is True once doing() has scheduled a SIGALRM
@@ -21423,7 +21292,7 @@ class View:
             sys.stderr.write(painted(text) if self.color and sys.stderr.isatty() else text)
             sys.stderr.flush()
 
-    def remarks(self, notes: TextSource, gap: str = "") -> None:
+    def remarks(self, notes: Iterable[str], gap: str = "") -> None:
         """Write each note to stderr as a paragraph, with ``gap`` after it."""
         self.note(text_of(wrapped(f"Note: {note}") + gap for note in notes))
 
@@ -21517,13 +21386,13 @@ NO_GRAPH = (
     "how long the apply would take with more or fewer workers.")
 
 
-def whole_steps(names: Texts) -> Nodes:
+def whole_steps(names: Sequence[str]) -> list[str]:
     """Name each replacement only once: leave out "X (destroy)" if ``names`` also has X."""
     return [name for name in names if name.replace(" (destroy)", "") == name
             or name.replace(" (destroy)", "") not in names]
 
 
-def ending_lines(ending: Ending) -> Lines:
+def ending_lines(ending: Ending) -> list[str]:
     """Return the lines that say how a failed apply ended."""
     lines = ["", wrapped(f"Done: {some(ending.done)}.")] if ending.done else []
     for failure in ending.failures:
@@ -21613,7 +21482,7 @@ def units_failure(text: str, applies: Sequence[LoggedApply]) -> Document:
     return present(failed_units=failed, units_not_run=sorted(skipped))
 
 
-def failure_lines(failure: Document) -> Lines:
+def failure_lines(failure: Document) -> list[str]:
     """Return the lines with which the report on a failed Terragrunt run begins."""
     lines = [f"{unit} failed: {error}".rstrip(": ")
              for unit, error in failure.get("failed_units", {}).items()]
@@ -21622,7 +21491,7 @@ def failure_lines(failure: Document) -> Lines:
     return [*map(wrapped, lines), ""] if lines else []
 
 
-def units_needs(order: Deps, units: TextCollection) -> Deps:
+def units_needs(order: Deps, units: Collection[str]) -> Deps:
     """Convert the stack dependency graph ``order`` to use the stack names found in the log."""
     unit_of = {stack: unit for unit in units for stack in order
                if f"/{stack}".endswith(f"/{unit.strip('./')}") or unit.endswith(f"/{stack}")}
@@ -21667,7 +21536,7 @@ def units_report(logged: Sequence[LoggedApply], graph: Deps | None,
             {"displayTimeUnit": "ms", "traceEvents": events})
 
 
-def gaps_in(apply: LoggedApply) -> Lines:
+def gaps_in(apply: LoggedApply) -> list[str]:
     """Return notes on what a log lacks, such as masked durations or missing lines."""
     gaps = ["This log hides how long some steps took."] if apply.masked else []
     ended = [step.action for step in apply.steps if step.end is not None and not step.failed]
@@ -21681,7 +21550,7 @@ def gaps_in(apply: LoggedApply) -> Lines:
 
 def timings_document(timings: Timings) -> Document:
     """Return what ``timings -json`` prints. Times are in seconds, or null if they are unknown."""
-    def rounded(**times: TimeOrNone) -> Document:
+    def rounded(**times: float | None) -> Document:
         return {name: seconds_number(time) for name, time in times.items()}
     steps = {
         name: {"address": step.address, "action": step.action, **rounded(
@@ -21716,7 +21585,7 @@ def lacks_workers(timings: Timings, best: float) -> bool:
     return has_waited and saved >= max(ROUNDING, timings.total / 10)
 
 
-def render_timings(timings: Timings, remarks: Texts = (),
+def render_timings(timings: Timings, remarks: Sequence[str] = (),
                    ending: Ending | None = None) -> str:
     """Return the report on one apply, at most 80 columns wide. ``ending`` says how it failed."""
     steps = timings.steps
@@ -21752,7 +21621,7 @@ def render_timings(timings: Timings, remarks: Texts = (),
     return text_of(lines)
 
 
-def bar_lines(timings: Timings, names: Texts) -> Lines:
+def bar_lines(timings: Timings, names: Sequence[str]) -> list[str]:
     """Return a bar chart line for each step, in start order. Truncate long names on the left."""
     room = 80 - BAR - 9
     lines = []
@@ -21793,7 +21662,7 @@ class Setting(NamedTuple):
     """What a command works with: options, arguments, the -chdir directory, and where to print."""
 
     options: Document
-    arguments: Words
+    arguments: list[str]
     directory: str
     view: View
     opened: ExitStack  # what has to be closed when the command ends
@@ -21802,10 +21671,10 @@ class Setting(NamedTuple):
 
     def path(self, name: str) -> str:
         """Return the path of a file whose name is relative to ``directory``."""
-        return join(self.directory, name)
+        return os.path.join(self.directory, name)
 
     @property
-    def variables(self) -> TextPairs:
+    def variables(self) -> list[tuple[str, str]]:
         """The options -var and -var-file, in the order of the command line."""
         found = [(name, text) for name in ("var", "var-file")
                  for text in self.options.get(name, ())]
@@ -21821,7 +21690,7 @@ class Setting(NamedTuple):
         """Return the comparison of two revisions. ``options`` come before those of the user."""
         key = f"{self.directory} {old} {new} {options}"
         if key not in self.kept:
-            top = realpath(git(self.directory, "rev-parse", "--show-toplevel"))
+            top = os.path.realpath(git(self.directory, "rev-parse", "--show-toplevel"))
             for name in (old, new):
                 if top + name not in self.kept:  # several directories of a repository share it
                     self.kept[top + name] = GitDisk(
@@ -21882,7 +21751,7 @@ def piped_or_saved(context: Setting, name: str) -> bytes:
 
 def refuse_to_write(path: str) -> None:
     """Raise StateError if an output path is named like a configuration, lock or journal file."""
-    if re.search(PROTECTED, realpath(path)):
+    if re.search(PROTECTED, os.path.realpath(path)):
         raise StateError(
             f"Refusing to write {path}",
             "This name is reserved for configuration, lock or journal files. Choose another name.")
@@ -21911,7 +21780,7 @@ def warn_of_generated(view: View, units: Iterable[Unit | None]) -> None:
 
 def unit_here(context: Setting) -> Unit | None:
     """Return the Terragrunt unit in whose directory a command runs, or None."""
-    return Snapshot(context.directory).unit_in(abspath(context.directory))
+    return Snapshot(context.directory).unit_in(os.path.abspath(context.directory))
 
 
 def in_module(context: Setting) -> Setting:
@@ -21919,7 +21788,7 @@ def in_module(context: Setting) -> Setting:
     context = context._replace(unit=unit_here(context))
     warn_of_generated(context.view, [context.unit])
     if context.unit and context.options.get("destroy"):
-        above = shell_word(f"-chdir={relpath(context.unit.top)}")
+        above = shell_word(f"-chdir={os.path.relpath(context.unit.top)}")
         context.view.note("Other units that need this one have to go first. To see them, run:\n"
                           f"  minigraph {above} order -destroy\n\n")
     module = module_of_unit(context.directory, context.unit)
@@ -21946,13 +21815,13 @@ def what_is_here(directory: str) -> str:
     return "No file here ends with .tf, .tofu or .tf.json. Is this the right directory?"
 
 
-def directories_below(directory: str) -> FileNames:
+def directories_below(directory: str) -> list[str]:
     """Return the subdirectories that hold configuration, nearest first."""
     found = []
     for place, inner, _ in os.walk(directory):
         inner[:] = [name for name in inner if not name.startswith(".")]
         if configuration_files(place):
-            found.append(relpath(place, directory))
+            found.append(os.path.relpath(place, directory))
     return sorted(found, key=lambda place: (place.count(os.sep), place))
 
 
@@ -21977,7 +21846,7 @@ def is_locked(path: str) -> bool:
         import fcntl
     except ImportError:  # on Windows, minigraph cannot lock files
         return False
-    if not isfile(path):
+    if not os.path.isfile(path):
         return False
     with open(path, "rb") as file:
         try:
@@ -21996,12 +21865,12 @@ def present_state(context: Setting, path: str = "") -> State | None:
     path = path or context.state_path()
     for _ in range(5):
         busy = is_locked(path)
-        data = read_bytes(path) if exists(path) else b""
+        data = read_bytes(path) if os.path.exists(path) else b""
         if not busy or data.endswith(b"}\n"):
             break
         time.sleep(0.05)
     state, found = held_state(context, path, data, busy)
-    return state if found or exists(path) else None
+    return state if found or os.path.exists(path) else None
 
 
 def open_state(context: Setting, operation: str = "OperationTypeApply") -> StateFile:
@@ -22032,7 +21901,7 @@ def load_state(context: Setting, file: StateFile, settle: bool) -> State:
 
 def start_elsewhere(context: Setting, file: StateFile) -> None:
     """Copy the state to the -state-out file, unless an interrupted run has already done so."""
-    if not exists(beside(file.path, "journal")):
+    if not os.path.exists(beside(file.path, "journal")):
         state = present_state(context) or State()
         keep_backup(file, backup_path(context))
         file.write(state)
@@ -22046,15 +21915,15 @@ def backup_path(context: Setting, timed: bool = False) -> str:
     if given == "-":
         return ""
     seconds = int(time.time())
-    while timed and exists(f"{state}.{seconds}.backup"):
+    while timed and os.path.exists(f"{state}.{seconds}.backup"):
         seconds += 1
     path = f"{state}.{seconds}.backup" if timed else f"{state}.backup"
     if given:
         path = context.path(given)
         refuse_to_write(path)
-    is_state = realpath(path) == realpath(state)
-    has_place = isdir(dirname(path) or ".")
-    if is_state or not has_place or is_waiting(path) or isdir(path):
+    is_state = os.path.realpath(path) == os.path.realpath(state)
+    has_place = os.path.isdir(os.path.dirname(path) or ".")
+    if is_state or not has_place or is_waiting(path) or os.path.isdir(path):
         raise StateError("The backup cannot be written",
                          f"{path} must be a normal file in a directory that exists, and not the"
                          " state file itself. Nothing was changed.")
@@ -22115,7 +21984,7 @@ def write_plan_file(path: str, plan: Plan) -> None:
         "state": state_text(plan.before_refresh),
         "gone": [[change.address, change.deposed] for change in plan.drift],
         "timestamp": plan.timestamp, "shown": fingerprint(plan)}).encode("utf-8", "replace")
-    if isfile(path):
+    if os.path.isfile(path):
         os.chmod(path, 0o600)  # an existing file may have another mode
     with open_private(path) as file:
         file.write(sealed(content) + b"\n" + content)
@@ -22158,7 +22027,7 @@ def load_plan(context: Setting, name: str) -> Plan:
                          ' "minigraph plan -out=FILE".') from None
     gone = set(map(tuple, saved["gone"]))
 
-    def read(address: str, deposed: str, instance: Instance) -> AttributesOrNone:
+    def read(address: str, deposed: str, instance: Instance) -> Attributes | None:
         return None if (address, deposed) in gone else instance.attributes
     stack = plannable(load_config(context.directory or ".", {"": saved["sources"]}))
     state = read_state(saved["state"], name)
@@ -22184,7 +22053,7 @@ def refuse_output_path(context: Setting, name: str, starts: tuple[bytes, ...]) -
     """Refuse to overwrite the state, or a file that does not begin with one of ``starts``."""
     path = context.path(name)
     refuse_to_write(path)
-    if realpath(path) == realpath(context.state_path()):
+    if os.path.realpath(path) == os.path.realpath(context.state_path()):
         raise StateError(f"{name} is the state file", "Choose another name.")
     start = first_bytes(path)
     if start and not start.startswith(starts):
@@ -22194,7 +22063,7 @@ def refuse_output_path(context: Setting, name: str, starts: tuple[bytes, ...]) -
 
 def first_bytes(path: str) -> bytes:
     """Return the first bytes of a regular file, or b"" if there is no such file."""
-    if not isfile(path):
+    if not os.path.isfile(path):
         return b""
     with open(path, "rb") as file:
         return file.read(len(PLAN_START))
@@ -22347,7 +22216,7 @@ def forecast_here(context: Setting) -> AskedChange:
     return AskedChange(plan._replace(notes=notes), planned, old)
 
 
-def missing_note(missing: TextCollection) -> str:
+def missing_note(missing: Collection[str]) -> str:
     """Return a paragraph about the modules whose files are missing."""
     return wrapped(
         f"The files of {counted(len(missing), 'module')} are missing: {some(sorted(missing))}. Such"
@@ -22424,7 +22293,7 @@ def open_facts(causes: Causes) -> Document:
         for end in dict.fromkeys(causes.open)])
 
 
-def what_runs(context: Setting, root: ModuleInstance, nodes: NodeSet, drawn: Drawn) -> Drawn:
+def what_runs(context: Setting, root: ModuleInstance, nodes: set[str], drawn: Drawn) -> Drawn:
     """Add to a graph which of its blocks have no instances, several, or an unknown number."""
     every = instances_of(root)
     found = {node: every.get(node, []) for node in sorted(nodes)}
@@ -22477,9 +22346,9 @@ def turned_round(drawn: Drawn) -> Drawn:
                           marks={destroy_node(node): mark for node, mark in drawn.marks.items()})
 
 
-def note_on_stacks(context: Setting, ends: list[OpenEnd], more_notes: ByName[Lines]) -> None:
+def note_on_stacks(context: Setting, ends: list[OpenEnd], more_notes: dict[str, list[str]]) -> None:
     """Print what the files do not tell about some stacks, and other notes under their headings."""
-    notes: ByName[Lines] = {}
+    notes: dict[str, list[str]] = {}
     for end in dict.fromkeys(ends):
         needs = f" needs {some(end.likely)}" if end.likely else ""
         notes.setdefault(end.reason, []).append(f"{end.node}{needs}: {end.text}")
@@ -22508,7 +22377,7 @@ def asked_stacks(context: Setting, below: StackOrder) -> tuple[Drawn, int]:
     return drawn, 1 if errors_among(found) else 0
 
 
-def unchecked(causes: Causes) -> Lines:
+def unchecked(causes: Causes) -> list[str]:
     """Return notes on what validate did not check, and on modules whose files are missing."""
     others = {block.address.split(".")[-2] for scope in causes.scopes.values()
               for block in scope.config.of_kind(*RESOURCES)} - SCHEMAS.keys()
@@ -22519,7 +22388,7 @@ def unchecked(causes: Causes) -> Lines:
     return [*notes, missing_note(causes.missing)] if causes.missing else notes
 
 
-def named_nodes(name: str, deps: Deps) -> NodeSet:
+def named_nodes(name: str, deps: Deps) -> set[str]:
     """Return the nodes that match a name. A module's name matches every node inside it."""
     known = [each for each in (name, destroy_node(name)) if each in deps]
     found = matching(known[0] if known else without_keys(name), deps)
@@ -22527,7 +22396,7 @@ def named_nodes(name: str, deps: Deps) -> NodeSet:
     return found | {node for node in deps if node.startswith(modules)}
 
 
-def asked_nodes(context: Setting, name: str, deps: Deps) -> NodeSet:
+def asked_nodes(context: Setting, name: str, deps: Deps) -> set[str]:
     """Like ``named_nodes``, but with a clearer error for a resource that the plan omits."""
     try:
         return named_nodes(name, deps)
@@ -22540,7 +22409,7 @@ def asked_nodes(context: Setting, name: str, deps: Deps) -> NodeSet:
         raise
 
 
-def show_place(context: Setting, drawn: Drawn, found: NodeLists, name: str) -> None:
+def show_place(context: Setting, drawn: Drawn, found: list[list[str]], name: str) -> None:
     """Show what runs before and after a resource, or what a variable or a local reaches."""
     if is_data(name):
         raise ConfigError('"minigraph order" does not show data sources',
@@ -22611,7 +22480,7 @@ def cmd_order(context: Setting) -> int:
 
 
 MERMAID_EDGES, MERMAID_TEXT = 500, 50_000  # Mermaid's default limits on edges and characters
-FORMATS: ByName[Callable[[Drawn], str]] = {
+FORMATS: dict[str, Callable[[Drawn], str]] = {
     "dot": lambda drawn: render_dot(drawn.deps, drawn.explicit, drawn.red),
     "svg": render_svg, "mermaid": render_mermaid,
     "json": lambda drawn: json_text(graph_document(drawn)) + "\n"}
@@ -22629,7 +22498,7 @@ def cmd_graph(context: Setting) -> int:
     return status
 
 
-def drawn_part(context: Setting) -> tuple[Drawn, Deps, list[NodeSet], int]:
+def drawn_part(context: Setting) -> tuple[Drawn, Deps, list[set[str]], int]:
     """Return what to draw, the graph that it is part of, the nodes in focus and the exit status."""
     options = context.options
     is_picture = options["format"] in ("svg", "mermaid", "html")
@@ -22657,7 +22526,7 @@ def page_of(context: Setting, drawn: Drawn, order: Deps) -> str:
     return render_page(drawn, order, changes, context.options["full"])
 
 
-def picture_of(context: Setting, drawn: Drawn, focus: list[NodeSet]) -> str:
+def picture_of(context: Setting, drawn: Drawn, focus: list[set[str]]) -> str:
     """Return a graph in one of the FORMATS. Fold a large picture, and say so."""
     form = context.options["format"]
     note = context.view.note
@@ -22688,7 +22557,7 @@ def folding_note(whole: Deps, small: Drawn) -> str:
             " Use -focus=ADDRESS to draw one part, or -full to draw everything.\n")
 
 
-def objects_in_state(context: Setting) -> Nodes:
+def objects_in_state(context: Setting) -> list[str]:
     """Return the managed resources in the state. A graph shows them even if their block is gone."""
     try:
         state = present_state(context) or State()
@@ -22744,7 +22613,7 @@ def cmd_output(context: Setting) -> int:
     return 0
 
 
-def output_text(name: str, outputs: Outputs, options: Document) -> str:
+def output_text(name: str, outputs: dict[str, OutputValue], options: Document) -> str:
     """Return the value of one output, in the form that -json or -raw asks for."""
     if name not in outputs:
         hint = did_you_mean(name, outputs)
@@ -22757,13 +22626,13 @@ def output_text(name: str, outputs: Outputs, options: Document) -> str:
     return value if isinstance(value, str) else json_text(value)
 
 
-def no_such_object(address: str, known: TextCollection) -> StateError:
+def no_such_object(address: str, known: Collection[str]) -> StateError:
     """Return the error for an address that is not in the state."""
     return StateError("No such object in the state",
                       f"The state does not contain {address}.{did_you_mean(address, known)}")
 
 
-def objects_at(context: Setting) -> Documents:
+def objects_at(context: Setting) -> list[Document]:
     """Return the state objects named on the command line, or all of them if none is named."""
     state = present_state(context)
     if not state:
@@ -23010,7 +22879,7 @@ class Checked(NamedTuple):
                                   for end in open_facts(below.causes).get("not_known", ())])
 
     @property
-    def problems(self) -> Diagnostics:
+    def problems(self) -> list[Diagnostic]:
         """The loops between stacks, paths that lead nowhere, and errors in Terragrunt's files."""
         return [item for _, below in self.orders for item in problems_between(below)]
 
@@ -23029,7 +22898,7 @@ def asked_log(context: Setting) -> str:
     import stat
     is_piped = stat.S_IFMT(os.fstat(0).st_mode) in (stat.S_IFIFO, stat.S_IFREG)
     name = [*context.arguments, beside("terraform.tfstate", "timings")][0]
-    if not context.arguments and not exists(context.path(name)):
+    if not context.arguments and not os.path.exists(context.path(name)):
         name = "-"  # as in: terraform apply | minigraph timings
         if not is_piped:
             raise MinigraphError(
@@ -23069,10 +22938,10 @@ def asked_directories(context: Setting) -> Checked:
     units = []
     paths = [context.path(name) or "." for name in context.arguments or [""]]
     for path in paths:
-        if not exists(path):
+        if not os.path.exists(path):
             raise MinigraphError(f"{path} does not exist", "Name an existing directory or file.")
-    for directory in dict.fromkeys(normpath(
-            path if isdir(path) else dirname(path)) for path in paths):
+    for directory in dict.fromkeys(os.path.normpath(
+            path if os.path.isdir(path) else os.path.dirname(path)) for path in paths):
         below = stacks_below(directory, context.variables)
         if not below:
             units.append(unit_here(context._replace(directory=directory)))
@@ -23096,8 +22965,8 @@ def asked_directories(context: Setting) -> Checked:
     return found
 
 
-def plan_failures(plan: RealPlan, loops: Diagnostics,
-                  others: Findings) -> FindingStream:
+def plan_failures(plan: RealPlan, loops: list[Diagnostic],
+                  others: list[Finding]) -> Iterator[Finding]:
     """Report that the real tool could not finish a plan. The cause may be among the ``others``."""
     for loop in loops:
         edges, _, advice = loop.detail.partition("\n\n")
@@ -23151,7 +23020,7 @@ def review_files(context: Setting) -> ReviewAnswer:
     return ReviewAnswer(with_problems_between(result, asked.problems), scope, asked.facts)
 
 
-def with_problems_between(result: Reviewed, problems: Diagnostics) -> Reviewed:
+def with_problems_between(result: Reviewed, problems: list[Diagnostic]) -> Reviewed:
     """Return a review with the problems between its stacks."""
     return result._replace(problems=result.problems + errors_among(problems), findings=[
         *result.findings, *(finding_from(each, "between-stacks") for each in problems)])
@@ -23176,10 +23045,10 @@ def asked_comparisons(context: Setting) -> list[Comparison]:
         path = place = path_in(here.top, name)
         if is_hook and path not in unused:
             continue
-        while not (isdir(path) or here.has_files(place) or is_inside(here.top, place)):
-            place = dirname(place)  # as for env/prod.tfvars
+        while not (os.path.isdir(path) or here.has_files(place) or is_inside(here.top, place)):
+            place = os.path.dirname(place)  # as for env/prod.tfvars
         found.append(context._replace(directory=here.shown(place)).comparison(since, new))
-        if not (exists(path) or found[-1].old.disk.exists(path)):
+        if not (os.path.exists(path) or found[-1].old.disk.exists(path)):
             raise MinigraphError(f"{name} does not exist", "Name an existing directory or file.")
     return list({each.new.top: each for each in found}.values())
 
@@ -23202,7 +23071,7 @@ def review_changes(context: Setting) -> ReviewAnswer:
         for pair in sorted(change.pairs.values(), key=lambda each: rank.get(each.name, math.inf)):
             pairs[here.name(pair.stack)] = pair
         others = {each.new.top for each in comparisons} - {top}
-        skipped = {path for path in change.changed if dirname(path) in others
+        skipped = {path for path in change.changed if os.path.dirname(path) in others
                    or context.arguments and not is_inside(path, top)}
         left_out += [each._replace(stack=here.name(path_in(top, each.stack)))
                      for each in change.not_compared(skipped)]
@@ -23265,8 +23134,8 @@ class DiffAnswer(NamedTuple):
     """The difference between two revisions, as JSON and as text, with the errors in the new one."""
 
     document: Document
-    lines: Lines
-    errors: Diagnostics
+    lines: list[str]
+    errors: list[Diagnostic]
 
 
 def stack_diff(pair: StackPair, since: str, whole: bool,
@@ -23334,7 +23203,7 @@ def cmd_diff(context: Setting) -> int:
     end = re.fullmatch(r"[^.].*?\.\.\.?([^.].*)", old)
     if end and not new and end[1] != "HEAD":  # main...topic compares two commits
         new = [end[1]]
-    if len(names) == 2 and all(isdir(context.path(name)) for name in names):
+    if len(names) == 2 and all(os.path.isdir(context.path(name)) for name in names):
         change = Comparison(*(Snapshot(context.path(name), context.variables) for name in names))
     else:
         change = context.comparison(old, new[0] if new else WORK_TREE)
@@ -23384,13 +23253,13 @@ def asked_causes(context: Setting) -> Question:
     return question._replace(causes=causes, root=root_instance(config))
 
 
-def instance_lines(question: Question, nodes: NodeSet) -> Lines:
+def instance_lines(question: Question, nodes: set[str]) -> list[str]:
     """Say what switches a block or a module off, or why its instances are not known."""
     node = min(nodes, key=len)
     block = question.causes.block_of(node)
     if not question.root or not block or block.kind not in ("module", *RESOURCES):
         return []
-    lines: Lines = []
+    lines: list[str] = []
     for module in question.root.inwards():
         prefix = without_keys(module.prefix)
         for each in module.config.of_kind("module", *RESOURCES) if node.startswith(prefix) else ():
@@ -23406,7 +23275,7 @@ def instance_lines(question: Question, nodes: NodeSet) -> Lines:
     return lines
 
 
-def switch_lines(node: str, switch: Term) -> Lines:
+def switch_lines(node: str, switch: Term) -> list[str]:
     """Return the count, for_each or enabled that leaves no instance, and the values behind it."""
     is_own = without_keys(switch.module.address_of(switch.block)) == node
     whose = "its" if is_own else f"{switch.module.address_of(switch.block)}'s"
@@ -23426,7 +23295,7 @@ def switch_lines(node: str, switch: Term) -> Lines:
     return list(dict.fromkeys(lines))[:1 + MOST_NOTES]
 
 
-def doubt_lines(node: str, switch: Term, value: Unknown) -> Lines:
+def doubt_lines(node: str, switch: Term, value: Unknown) -> list[str]:
     """Return why the instances of a block are not known, with the way to the unknown value."""
     origin = value.origin
     delay = value.origin.delay
@@ -23442,8 +23311,8 @@ def doubt_lines(node: str, switch: Term, value: Unknown) -> Lines:
     return lines
 
 
-def open_between(context: Setting, question: Question, first: NodeSet,
-                 second: NodeSet) -> list[OpenEnd]:
+def open_between(context: Setting, question: Question, first: set[str],
+                 second: set[str]) -> list[OpenEnd]:
     """Return the unknown dependencies through which ``first`` might wait for ``second``."""
     deps = question.deps
     if context.options["destroy"]:
@@ -23457,7 +23326,7 @@ def open_between(context: Setting, question: Question, first: NodeSet,
             if end.node in before - second and (end.possible - deps[end.node]) & after]
 
 
-def edges_out(deps: Deps, nodes: NodeSet) -> Edges:
+def edges_out(deps: Deps, nodes: set[str]) -> list[Edge]:
     """Return the edges that start inside the set ``nodes`` and end outside it."""
     return [(node, need) for node in sorted(nodes) for need in sorted(deps[node] - nodes)]
 
@@ -23521,9 +23390,9 @@ class WhyAnswer(NamedTuple):
 
     verdict: str
     status: int
-    edges: list[Edges]  # the paths, or what one name needs and what needs it
-    paragraphs: list[str | Edges]
-    existence: Lines  # what switches one of the blocks off, or leaves its instances open
+    edges: list[list[Edge]]  # the paths, or what one name needs and what needs it
+    paragraphs: list[str | list[Edge]]
+    existence: list[str]  # what switches one of the blocks off, or leaves its instances open
 
     def document(self, cause: EdgeCause) -> Document:
         """Return the answer as JSON."""
@@ -23533,13 +23402,13 @@ class WhyAnswer(NamedTuple):
             zip(("needs", "needed_by"), groups))
         return {**found, **present(instances=self.existence)}
 
-    def text(self, lines: Callable[[Edges], str]) -> str:
+    def text(self, lines: Callable[[list[Edge]], str]) -> str:
         """Return the answer as text. ``lines`` formats a group of edges."""
         return "\n\n".join(each if isinstance(each, str) else lines(each)
                            for each in self.paragraphs if each) + "\n"
 
 
-def neighbors_answer(context: Setting, question: Question, first: NodeSet,
+def neighbors_answer(context: Setting, question: Question, first: set[str],
                      changed: Document) -> WhyAnswer:
     """Return what the nodes of one name need and what needs them. ``changed`` is from a plan."""
     deps = question.deps
@@ -23560,8 +23429,8 @@ def neighbors_answer(context: Setting, question: Question, first: NodeSet,
         existence)
 
 
-def paths_answer(context: Setting, question: Question, first: NodeSet,
-                 second: NodeSet) -> WhyAnswer:
+def paths_answer(context: Setting, question: Question, first: set[str],
+                 second: set[str]) -> WhyAnswer:
     """Return why ``first`` waits for ``second``. The status is 0 for yes, 1 for no, else 2."""
     deps, _, doubtful, guessed, apart, *_ = question
     beyond = {edge: module for edge, module in doubtful.items()
@@ -23613,10 +23482,10 @@ def paths_answer(context: Setting, question: Question, first: NodeSet,
 class Validated(NamedTuple):
     """The verdict on some stacks."""
 
-    diagnostics: Diagnostics
+    diagnostics: list[Diagnostic]
     total: int
     faulty: int
-    notes: Lines  # what was not checked
+    notes: list[str]  # what was not checked
 
     def document(self) -> Document:
         """Return the verdict in the format of "terraform validate -json"."""
@@ -23660,7 +23529,7 @@ def validation_of(asked: Checked, here: str) -> Validated:
 def cmd_validate(context: Setting) -> int:
     """Check syntax, names, blocks and loops, but not argument types or values."""
     asked = asked_directories(context)
-    verdict = validation_of(asked, "" if context.arguments else normpath(context.directory))
+    verdict = validation_of(asked, "" if context.arguments else os.path.normpath(context.directory))
     if not context.options["json"]:
         context.view.diagnostics(verdict.diagnostics)
     context.answer({**verdict.document(), **asked.facts}, verdict.text())
@@ -23699,52 +23568,51 @@ def waiting_time(text: str) -> float:
 
 
 class Option(NamedTuple):
-    """An option of a command."""
+    """An option of a command. Unless it says otherwise, it is a flag that is off by default."""
 
-    shown: str  # the text after the option's name in the help, such as "=FILE"
     about: str
-    default: Value  # a list, if the option can be repeated
-    read: Callable[[str], Value]  # parses the value given on the command line
+    shown: str = ""  # the text after the option's name in the help, such as "=FILE"
+    default: Value = False  # a list, if the option can be repeated
+    read: Callable[[str], Value] = yes_or_no  # parses the value given on the command line
 
 
-OPTION_KINDS: Document = {  # the default of each kind of option, and what parses its value
-    "off": (False, yes_or_no), "on": (True, yes_or_no), "number": (0, whole_number),
-    "time": (0.0, waiting_time), "text": ("", str), "list": ([], str)}
-OPTIONS = {name: Option(shown, about, *OPTION_KINDS[kind])
-           for name, shown, kind, about in table_rows("""
-all               |             | off    | Show everything: all names, all paths, minor findings
-auto-approve      | =true       | on     | Accepted for scripts; minigraph never asks
-backup            | =FILE       | text   | Where to keep the old state; - for no backup
-compact-warnings  |             | off    | Show only the first line of each warning
-depth             | =N          | number | With -focus: at most N arrows away; all by default
-destroy           |             | off    | Plan to destroy all objects
-detailed-exitcode |             | off    | Exit with 2 if there are changes
-draw-cycles       |             | off    | Draw a graph even if it has loops, with their edges red
-dry-run           |             | off    | Only show what would be removed from the state
-exclude           | =ADDRESS    | list   | All except this and what needs it; can be repeated
-focus             | =ADDRESS    | list   | Only what this needs and what needs it; can be repeated
-format            | =FORMAT     | text   | What to print: {}
-full              |             | off    | Show every block and edge, also blocks without instances
-input             | =false      | on     | Accepted for scripts; minigraph never asks
-json              |             | off    | Print JSON, for other programs to read
-lock              | =false      | on     | Do not lock the state
-lock-timeout      | =10s        | time   | Wait this long if another process holds the lock
-no-color          |             | off    | Print without colors
-out               | =FILE       | text   | Save the plan, for apply to carry out
-parallelism       | =N          | number | At most N steps at once; 10 by default
-plan              | =FILE       | text   | Answer for a plan: saved, JSON or text; - is stdin
-raw               |             | off    | Print the text itself, without quotes or line break
-refresh           | =false      | on     | Trust the state, without checking the real objects
-refresh-only      |             | off    | Only update the state to match the real objects
-replace           | =ADDRESS    | list   | Replace this even if nothing changed; can be repeated
-since             | =REVISION   | text   | Answer for what has changed since this git revision
-state             | =FILE       | text   | The state file; terraform.tfstate by default
-state-out         | =FILE       | text   | Write the new state there, and leave the old file alone
-target            | =ADDRESS    | list   | Only this and what it needs; can be repeated
-trace             | =FILE       | text   | Write the steps for the trace viewer of a browser
-type              | =TYPE       | text   | Which graph, as in terraform: plan, plan-destroy, apply
-var               | =NAME=VALUE | list   | Set a variable of the root module; can be repeated
-var-file          | =FILE       | list   | Set variables from a .tfvars file; can be repeated""")}
+OPTIONS = {
+    "all": Option("Show everything: all names, all paths, minor findings"),
+    "auto-approve": Option("Accepted for scripts; minigraph never asks", "=true", True, yes_or_no),
+    "backup": Option("Where to keep the old state; - for no backup", "=FILE", "", str),
+    "compact-warnings": Option("Show only the first line of each warning"),
+    "depth": Option("With -focus: at most N arrows away; all by default", "=N", 0, whole_number),
+    "destroy": Option("Plan to destroy all objects"),
+    "detailed-exitcode": Option("Exit with 2 if there are changes"),
+    "draw-cycles": Option("Draw a graph even if it has loops, with their edges red"),
+    "dry-run": Option("Only show what would be removed from the state"),
+    "exclude": Option("All except this and what needs it; can be repeated", "=ADDRESS", [], str),
+    "focus": Option("Only what this needs and what needs it; can be repeated", "=ADDRESS", [], str),
+    "format": Option("What to print: {}", "=FORMAT", "", str),
+    "full": Option("Show every block and edge, also blocks without instances"),
+    "input": Option("Accepted for scripts; minigraph never asks", "=false", True, yes_or_no),
+    "json": Option("Print JSON, for other programs to read"),
+    "lock": Option("Do not lock the state", "=false", True, yes_or_no),
+    "lock-timeout": Option("Wait this long if another process holds the lock",
+                           "=10s", 0.0, waiting_time),
+    "no-color": Option("Print without colors"),
+    "out": Option("Save the plan, for apply to carry out", "=FILE", "", str),
+    "parallelism": Option("At most N steps at once; 10 by default", "=N", 0, whole_number),
+    "plan": Option("Answer for a plan: saved, JSON or text; - is stdin", "=FILE", "", str),
+    "raw": Option("Print the text itself, without quotes or line break"),
+    "refresh": Option("Trust the state, without checking the real objects",
+                      "=false", True, yes_or_no),
+    "refresh-only": Option("Only update the state to match the real objects"),
+    "replace": Option("Replace this even if nothing changed; can be repeated", "=ADDRESS", [], str),
+    "since": Option("Answer for what has changed since this git revision", "=REVISION", "", str),
+    "state": Option("The state file; terraform.tfstate by default", "=FILE", "", str),
+    "state-out": Option("Write the new state there, and leave the old file alone",
+                        "=FILE", "", str),
+    "target": Option("Only this and what it needs; can be repeated", "=ADDRESS", [], str),
+    "trace": Option("Write the steps for the trace viewer of a browser", "=FILE", "", str),
+    "type": Option("Which graph, as in terraform: plan, plan-destroy, apply", "=TYPE", "", str),
+    "var": Option("Set a variable of the root module; can be repeated", "=NAME=VALUE", [], str),
+    "var-file": Option("Set variables from a .tfvars file; can be repeated", "=FILE", [], str)}
 LOCKING = "state lock lock-timeout"
 WRITING = "state-out backup"
 PLANNING = ("destroy refresh-only refresh target exclude replace parallelism input json"
@@ -23811,7 +23679,7 @@ Exit status: 0 fine, 1 an error, 2 findings; why A B: 0 yes, 1 no, 2 unknown.
 """
 
 
-def command_in(words: Words) -> str:
+def command_in(words: list[str]) -> str:
     """Return the command (one word or two) that ``words`` begin with, or "" if there is none."""
     if words[:1] in (["-version"], ["--version"], ["-v"]):
         return "version"
@@ -23821,7 +23689,7 @@ def command_in(words: Words) -> str:
     return ""
 
 
-def options_of(name: str) -> ByName[Option]:
+def options_of(name: str) -> dict[str, Option]:
     """Return a command's options by name. Every command with -json also accepts -format."""
     names = f"{COMMANDS[name].options} no-color".split()
     if "json" in names:
@@ -23855,7 +23723,7 @@ def help_text(name: str) -> str:
     return text_of([usage, "", *about, "", *lines])
 
 
-def unknown_command(words: Words) -> MinigraphError:
+def unknown_command(words: list[str]) -> MinigraphError:
     """Return the error for an unknown command. It suggests what the user probably meant."""
     first = words[0]
     if first.startswith("-"):
@@ -23869,12 +23737,12 @@ def unknown_command(words: Words) -> MinigraphError:
     return MinigraphError(f'minigraph has no command "{typed}".{hint}', advice)
 
 
-def read_options(name: str, words: Texts) -> tuple[Document, Words]:
+def read_options(name: str, words: Sequence[str]) -> tuple[Document, list[str]]:
     """Split the words after a command into its options, by name, and its arguments."""
     known = options_of(name)
     options = {option: each.default for option, each in known.items()}
     advice = f'See "minigraph {name} -help".'
-    arguments: Words = []
+    arguments: list[str] = []
     rest = iter(words)
     for word in rest:
         if word == "--":
@@ -23904,7 +23772,7 @@ def read_options(name: str, words: Texts) -> tuple[Document, Words]:
     return options, arguments
 
 
-def words_in_environment(name: str) -> Words:
+def words_in_environment(name: str) -> list[str]:
     """Read extra arguments from the TF_CLI_ARGS_<name> and TF_CLI_ARGS environment variables."""
     if not any(variable.startswith("TF_CLI_ARGS") for variable in os.environ):
         return []
@@ -23918,7 +23786,7 @@ def words_in_environment(name: str) -> Words:
     return found
 
 
-def count_arguments(name: str, arguments: Words) -> None:
+def count_arguments(name: str, arguments: list[str]) -> None:
     """Reject too few or too many arguments. The ``version`` command ignores extra ones."""
     shown = COMMANDS[name].arguments
     hint = f'Run "minigraph {name} -help" for usage.'
@@ -23929,15 +23797,15 @@ def count_arguments(name: str, arguments: Words) -> None:
         raise MinigraphError(f'Unexpected argument "{arguments[most]}"', hint)
 
 
-def run_command(argv: Texts) -> int:
+def run_command(argv: Sequence[str]) -> int:
     """Run the command in ``argv`` and return its exit status. Show errors that the user can fix."""
     words = list(argv)
     directory = ""
     if len(words) > 2 and words[0].lstrip("-") == "chdir" != words[0]:
         words[:2] = [f"-chdir={words[1]}"]
-    for word in [word for word in words if re.match("--?chdir=", word)][:1]:
-        words.remove(word)  # -chdir may appear anywhere on the command line
-        directory = word.partition("=")[2]
+    if chdir := next((word for word in words if re.match("--?chdir=", word)), ""):
+        words.remove(chdir)  # -chdir may appear anywhere on the command line
+        directory = chdir.partition("=")[2]
     if words[:1] == ["help"]:
         rest = words[1:]
         has_help = rest in ([], ["help"], ["state"]) or command_in(rest)
@@ -23964,8 +23832,8 @@ def run_command(argv: Texts) -> int:
         if "var" in options or name == "timings":  # a key in any address may be a URL
             view.hidden = without_logins
         view.compact = options.get("compact-warnings", False)
-        if directory and not isdir(directory):
-            advice = "This is a file. Name its directory." if exists(directory) else (
+        if directory and not os.path.isdir(directory):
+            advice = "This is a file. Name its directory." if os.path.exists(directory) else (
                 "There is no such directory.")
             raise MinigraphError(f"-chdir={directory} is not a directory", advice)
         view.doing(f"Reading {directory or os.getcwd()}")
@@ -24005,7 +23873,7 @@ def leave(status: int) -> None:
     os._exit(status)
 
 
-def exit_status(argv: Texts) -> int:
+def exit_status(argv: Sequence[str]) -> int:
     """Run one command. An interrupt and a closed pipe become an exit status too."""
     open_streams()
     try:
@@ -24017,7 +23885,7 @@ def exit_status(argv: Texts) -> int:
         return 130
 
 
-def main(argv: Texts | None = None) -> int:
+def main(argv: Sequence[str] | None = None) -> int:
     """Run one command and return its exit status. Nothing of it is remembered."""
     try:
         return exit_status(sys.argv[1:] if argv is None else argv)
