@@ -32,16 +32,16 @@ Contents (search for the name of a section; each uses only what stands above it)
   READ  limits · names, values, errors · expressions · the expression tree · the native syntax ·
         the JSON syntax · places · the configuration · modules
   VALUE known and unknown values · types and operators · formats and patterns · functions ·
-        evaluator · inputs · instances of modules and blocks · where a value comes from · loading a
-        stack
+        evaluator · inputs · facts about types · instances of modules and blocks · where a value
+        comes from · loading a stack
   ORDER cycles, waves, paths · the configuration graph · transitive reduction and pictures ·
         pictures for browsers · checking names
   PLAN  schemas · state · the four types in a configuration · what minigraph plans itself ·
         checking values · the change of one object · planning · the apply graph
   RUN   the walk · providers · the state file and its lock · the journal · what the first release
         wrote · recovery · applying
-  ASK   plans of real stacks · plan files · the text of a plan · the steps of a real plan · the
-        table of types · what is dangerous in a plan · moved blocks · what a change destroys · what
+  ASK   plans of real stacks · plan files · the text of a plan · the steps of a real plan ·
+        what is dangerous in a plan · moved blocks · what a change destroys · what
         a plan changes · where a changed value comes from · which edits explain a plan · how two
         values differ · the forecast · hidden dependencies · what exists together · findings ·
         reviewing directories · Terragrunt units · files in git · the order of many stacks · two
@@ -52,6 +52,7 @@ Contents (search for the name of a section; each uses only what stands above it)
         to click on · progress · showing timings
   CALL  what a command works with · making and saving plans · commands that show something ·
         commands that change something · commands that answer questions · the command line
+  DATA  the table of types
 """
 from __future__ import annotations
 
@@ -3780,6 +3781,13 @@ def encoded_url(text: str) -> str:
 
 
 CHECKSUMS = ("md5", "sha1", "sha256", "sha512", "base64sha256", "base64sha512")
+FILE_FUNCTIONS = {  # the first argument of each of these is a path
+    "file", "filebase64", "fileexists", "fileset", "templatefile",
+    *(f"file{form}" for form in CHECKSUMS),
+    "mark_as_read", "read_terragrunt_config", "read_tfvars_file", "sops_decrypt_file"}
+# This finds a call of one of them without parsing. It may also match inside a string or a comment,
+# so it only chooses what is worth a closer look.
+FILE_CALL = lazy_pattern(rf"(?:{'|'.join(sorted(FILE_FUNCTIONS))})\s*(?:\(|/\*)")
 CASTS = {"tostring": STRING, "tonumber": NUMERIC, "tobool": BOOL, "tolist": ANY_LIST,
          "toset": ANY_SET, "tomap": ANY_MAP}
 FUNCTIONS = functions_from({
@@ -4214,7 +4222,7 @@ class Evaluator:
                 name, *steps = node.value.whole
                 value = [variables.index(name), *steps] if name in variables else (
                     value_or_unknown(node.text, partial(self.compute_reference, node, bound)))
-            elif node.kind == "call" and "file" in node.value and node.parts:
+            elif node.kind == "call" and node.value in FILE_FUNCTIONS and node.parts:
                 found.append(value_or_unknown("a file", partial(checksum, node.parts[0])))
             found += [node.kind, len(node.parts), value]
         return found
@@ -4495,7 +4503,7 @@ class Evaluator:
         blamed = [value for value in values if isinstance(value, Unknown)
                   or function.needs == "all" and work.contents(value).unknown]
         if blamed and function.needs != "nothing":
-            work.has_missed_file |= "file" in name
+            work.has_missed_file |= name in FILE_FUNCTIONS
             result = unknown_from(name, values, function.gives, blamed)
             result.refined |= function.gives is ANY or name == "jsonencode"
             is_bare = all(isinstance(each, Unknown) and not each.recipe for each in values)
@@ -4818,18 +4826,101 @@ def given_value(given: Given, variable: Block) -> Value:
     return value
 
 
+# --- facts about types ----------------------------------------------------------------
+# type_row("aws_s3_bucket")  ->  {"data": [], "always": ["bucket", ..., "region"], ...}
+
+# A row of TYPE_TABLE has a name and fields, with "|" between them. It goes on over indented lines.
+# The row "aws" holds for the types of that provider whose rules we know, the row "aws_*" for all of
+# its types, and the row "*" for every type. A path such as disk.size covers all that is below it.
+#
+# The rules say what a provider does when an argument changes:
+#   version     the release of the provider that the rows describe
+#   unrated     the rules of this type are not known; the row has only other facts
+#   always      a change forces a replacement; an argument that no field names is updated in place
+#   sometimes   whether it does depends on the values, or is not known
+#   shrinks     it does only if the number gets smaller
+#   when        PATH=FLAG: it does only if that flag is true
+#   across      PATH=TEXT: it does only if that text enters the value or leaves it
+#   renews      an update makes these attributes unknown
+#
+# These fields say which values are the same to the provider:
+#   kept        the cloud chooses a value, so it changes nothing to leave the argument out
+#   defaults    PATH=VALUE, unless the default is "", 0 or false; if it is kept, the cloud's default
+#   sets        the order of the elements does not count
+#   json        arguments of these names hold a JSON document, whose layout does not count
+#   caseless    case and spaces do not count, as in "West Europe" and "westeurope"
+#   literal     no cloud tidies up the values, so any difference counts
+#   strict      "" is not the same as an argument that is left out
+#   renamed     the old and the new name of one argument
+#
+# These describe attributes:
+#   id          the argument that is also the id
+#   computed    these are sure to be unknown until a new object exists
+#   planned     the provider may know these of a new object during the plan; "*" stands for all
+#   distinct    no element stands twice in these lists
+#   secret      the provider's schema calls these arguments, or a part of them, sensitive
+#   tagged      the objects get the provider's default tags or labels
+#
+# And these describe the objects:
+#   data        they hold data
+#   value       they are only values, so destroying one does not break what uses it
+#   unique      two of them cannot have the same name
+#   unscoped    a name is taken even if these arguments differ
+#   exclusive   two of them cannot have the same value for this argument
+#   file        each is the file that this argument names
+#   slow        creating one takes minutes
+#   redeployed  they are made anew for each release, when all that is slow exists already
+#   cluster     each is a Kubernetes cluster
+#   logs        ARGUMENT=PATTERN: AWS creates a log group of this name if there is none
+TypeRow = dict[str, list[str]]
+
+
+@cache
+def rows_by_name() -> dict[str, str]:
+    """Return the text of each row in the table of types, by its name."""
+    lines = TYPE_TABLE.replace("\n    ", " ").strip().split("\n")
+    return {line.partition(" ")[0]: line for line in lines}
+
+
+def has_rules(kind: str) -> bool:
+    """Return whether we know which changes replace an object of this type."""
+    own = rows_by_name().get(kind, "")
+    return bool(own) and "| unrated" not in own
+
+
+@cached_for_one_command
+def type_row(kind: str) -> TypeRow:
+    """Return all fields that hold for a type, from its own row and from the rows that it shares."""
+    provider = kind.partition("_")[0]
+    names = [kind, provider] if has_rules(kind) else [kind]
+    row: TypeRow = {}
+    for name in [*names, f"{provider}_*", "*"]:
+        _, *fields = rows_by_name().get(name, "").split("|")
+        for field, *words in map(str.split, fields):
+            row.setdefault(field, []).extend(words)
+    return row
+
+
+def holds_data(kind: str) -> bool:
+    """Return whether data is lost with an object of this type."""
+    return "data" in type_row(kind)
+
+
+def may_be_planned(kind: str, name: str) -> bool:
+    """Return whether a provider may know an attribute of a new object during the plan."""
+    planned = type_row(kind)["planned"]
+    return name in planned or "*" in planned
+
+
+def is_surely_computed(kind: str, name: str) -> bool:
+    """Return whether an attribute is sure to be unknown until its object exists."""
+    return name in type_row(kind)["computed"] and not may_be_planned(kind, name)
+
+
 # --- instances of modules and blocks --------------------------------------------------
 # count = var.zones, with zones = 2  ->  {"aws_subnet.a": ["aws_subnet.a[0]", "aws_subnet.a[1]"]}
 
 SINGLE = {None: None}  # the instances of a block without count or for_each
-# Without schemas, only these attributes are sure to be unknown until their object exists.
-SURELY_COMPUTED = (
-    r".*\.(id|arn|self_link|unique_id|(invoke|qualified|execution)_arn|arn_suffix)"
-    r"|aws_\w+\.(dns_name|(private|public)_(ip|dns)|endpoint|default_\w+_id|main_route_table_id)"
-    r"|aws_route53_zone\.(zone_id|name_servers)|aws_kms_key\.key_id"
-    r"|random_\w+\.(result|hex|dec|b64_\w+)|tls_\w+\.(public|private)_key_(pem|openssh)"
-    r"|google_project\.number|azurerm_user_assigned_identity\.(principal|client)_id")
-KNOWN_EARLY = ("time_static.", "time_offset.", "time_rotating.")  # their id can be in the plan
 
 
 def argument_names(body: Body) -> set[str]:
@@ -5120,8 +5211,7 @@ class ModuleInstance(Evaluator):
             return Unknown(origin=delay.origin._replace(name=origin.name))
         is_copy = f"{kind}.{name}" == "terraform_data.output" and (
             type(sample_of(self.attribute(block, key, "input"))) in TYPES)
-        if (not self.is_created(block) or block.address.startswith(KNOWN_EARLY)
-                or not (is_copy or re.fullmatch(SURELY_COMPUTED, f"{kind}.{name}"))):
+        if not (self.is_created(block) and (is_copy or is_surely_computed(kind, name))):
             return Unknown(origin=origin)
         value = Unknown(ANY if name in ("result", "output", "name_servers") else STRING,
                         origin._replace(reason="is unknown until apply", resource=address))
@@ -5308,9 +5398,6 @@ class Term(NamedTuple):
                              steps=steps)
 
 
-Member = tuple[Value, Term]  # an element of a collection, with its key
-
-
 def term_at(module: ModuleInstance, block: Block, path: Path, key: Value = None) -> Term:
     """Return the term of an argument. ``path`` may go on into its value."""
     written, rest = written_part(block.body, path)
@@ -5472,6 +5559,30 @@ def call_sources(term: Term, arguments: list[Term]) -> Sources:
     return Sources(arguments)
 
 
+class Member(NamedTuple):
+    """An element of a list or an object."""
+
+    key: Value  # SOME_KEY if it is not known
+    term: Term
+    is_sure: bool = True  # whether the collection has just this value at that key
+    choosers: Sequence[Term] = ()  # the condition and the key in its own round of a "for"
+
+
+class Members:
+    """The elements of a collection by key, as each instance of a for_each asks for another one."""
+
+    def __init__(self, whole: Term) -> None:
+        self.every, self.choosers = collection_members(whole)
+        self.by_key = grouped(self.every, lambda member: member.key)
+        self.is_exact = SOME_KEY not in self.by_key and all(each.is_sure for each in self.every)
+
+    def at(self, key: Value) -> list[Member]:
+        """Return the elements that may stand at a key."""
+        if key is SOME_KEY:
+            return self.every
+        return self.by_key.get(key, []) + self.by_key.get(SOME_KEY, [])
+
+
 def collection_sources(term: Term) -> Sources:
     """Return the element of a collection that matters, or else everything that it is made of."""
     node = term.node
@@ -5480,47 +5591,49 @@ def collection_sources(term: Term) -> Sources:
         return Sources([term.member(*term.steps)], True)
     whole = term._replace(steps=())
     known = term.module.work.values
-    if whole.identity not in known:  # each instance of a for_each asks for another element
-        members, choosers = collection_members(whole)
-        known[whole.identity] = members, choosers, dict(members)
-    members, choosers, by_key = known[whole.identity]
-    if wanted in by_key and SOME_KEY not in by_key:
-        return Sources([by_key[wanted]._replace(steps=term.steps[1:])], True,
-                       choosers if node.kind == "object" else [])
-    found = (member._replace(steps=term.steps[1:]) for key, member in members
-             if key == wanted or SOME_KEY in (key, wanted))
-    return Sources(list(islice(found, MOST_ROUNDS if node.kind == "for" else None)), False,
-                   choosers)
+    if whole.identity not in known:
+        known[whole.identity] = Members(whole)
+    members = known[whole.identity]
+    fitting = members.at(wanted)
+    found = [member.term._replace(steps=term.steps[1:]) for member in fitting]
+    is_found = wanted is not SOME_KEY and wanted in members.by_key
+    if is_found and members.is_exact:  # of two elements with one key, the later one wins
+        return Sources([found[-1]], True, members.choosers if node.kind == "object" else [])
+    if is_found and node.kind == "for":  # the other rounds have no say in this key
+        own = [chooser for member in fitting for chooser in member.choosers]
+        return Sources(found, False, [term.part(node.parts[0]), *own])
+    return Sources(found, False, members.choosers)
 
 
 def collection_members(term: Term) -> tuple[list[Member], list[Term]]:
-    """Return the (key, term) of each element of a collection, and what chose the keys."""
+    """Return the elements of a collection, and what chose the keys."""
     node = term.node
     members: list[Member] = []
     choosers: list[Term] = []
     if node.kind == "for":
         members, choosers = loop_members(term)
     elif node.kind == "written" and isinstance(node.value, list):
-        members = [(number, term.member(number)) for number in range(len(node.value))]
+        members = [Member(number, term.member(number)) for number in range(len(node.value))]
     elif node.kind == "written":
         for name in node.value:
             key = term.member(name).part(tree_of(name))
-            members.append((key_from(key) if "{" in name else name, term.member(name)))
+            members.append(Member(key_from(key) if "{" in name else name, term.member(name)))
             if "{" in name:
                 choosers += [key]
     elif node.kind == "tuple":
-        members = [(number, term.part(part)._replace(within=(*term.within, number)))
+        members = [Member(number, term.part(part)._replace(within=(*term.within, number)))
                    for number, part in enumerate(node.parts)]
     else:
         for label, part in zip(node.parts[::2], node.parts[1::2]):
             within = (*term.within, label.value) if label.kind == "literal" else term.within
-            members.append((key_from(term.part(label)), term.part(part)._replace(within=within)))
+            members.append(Member(key_from(term.part(label)),
+                                  term.part(part)._replace(within=within)))
             choosers += [] if label.kind == "literal" else [term.part(label)]
     return members, choosers
 
 
 def loop_members(term: Term) -> tuple[list[Member], list[Term]]:
-    """Return the (key, term) of each element that a "for" makes, and what chose the elements."""
+    """Return the elements that a "for" makes, and what chose them."""
     source, test, label, body = term.node.parts
     loop = term.node.value
     collection = unmarked(term.part(source).value)
@@ -5533,12 +5646,19 @@ def loop_members(term: Term) -> tuple[list[Member], list[Term]]:
     for position, bound, is_kept in rounds:
         element = term.part(source, *([] if isinstance(collection, SetValue) else [position]))
         inner = term._replace(bound=bound, loops={**term.loops, loop.value: element})
-        choosers += [inner.part(each) for each in (test, label) if each.kind != "literal"]
-        key = len(members) if loop.makes == "tuple" else key_from(inner.part(label))
-        if is_kept is not False:
-            is_sure = is_kept is True and loop.makes in ("tuple", "object")
-            members.append((key if is_sure else SOME_KEY, inner.part(body)))
-    return members, choosers[:MOST_ROUNDS]
+        own = [inner.part(each) for each in (test, label) if each.kind != "literal"]
+        choosers += own
+        if is_kept is False:
+            continue
+        if loop.makes in ("object", "groups"):
+            key = key_from(inner.part(label))
+        elif loop.makes == "tuple" and is_kept is True:
+            key = len(members)
+        else:
+            key = SOME_KEY
+        members.append(Member(key, inner.part(body), is_kept is True and loop.makes != "groups",
+                              own))
+    return members, choosers
 
 
 def deciding_terms(start: Term) -> list[Term]:
@@ -10350,7 +10470,8 @@ def read_plan_members(members: Mapping[str, bytes]) -> RealPlan:
     """Parse a binary plan file, given the members of its zip archive."""
     plan = list(fields(members["tfplan"]))
     # The lock file shows whether OpenTofu made the plan. The version number does not.
-    tool = tool_of(members.get(".terraform.lock.hcl", b"")[:80].decode("utf-8", "replace"),
+    first_line = members.get(".terraform.lock.hcl", b"").partition(b"\n")[0]
+    tool = tool_of(first_line.decode("utf-8", "replace"),
                    dict(plan).get(TOOL_VERSION, b"").decode())
     changes = [read_change(content, tool) for number, content in plan
                if number == RESOURCE_CHANGES]
@@ -11143,1983 +11264,6 @@ def rule_between(graph: StepGraph, name: str, other: str) -> str:
     return ""
 
 
-# --- the table of types ---------------------------------------------------------------
-# type_row("aws_s3_bucket")  ->  {"data": [], "always": ["region", "bucket", ...], ...}
-
-# What providers do when an argument changes. A row goes on over indented lines, and the row of a
-# provider holds for all its types. A path such as disk.size covers all that is below it.
-#
-#   version    the release of the provider that the rows describe
-#   data       the objects hold data
-#   unique     two objects cannot have the same name
-#   tagged     the objects get the provider's default tags or labels
-#   always     a change forces a replacement; an argument that no field names is updated in place
-#   sometimes  whether it does depends on the values, or is not known
-#   shrinks    it does only if the number gets smaller
-#   when       PATH=FLAG: it does only if that flag is true
-#   across     PATH=TEXT: it does only if that text enters the value or leaves it
-#   kept       the cloud chooses a value, so it changes nothing to leave the argument out
-#   defaults   PATH=VALUE, unless the default is "", 0 or false; if it is kept, the cloud's default
-#   sets       the order of the elements does not count
-#   renews     an update makes these attributes unknown
-#   renamed    the old and the new name of one argument
-#   id         the argument that is also the id
-#   secret     the provider's schema calls these arguments, or a part of them, sensitive
-TYPE_TABLE = """
-aws | version 6.46.0 | always region | kept region
-aws_accessanalyzer_analyzer | tagged | always analyzer_name configuration type | defaults
-    type=ACCOUNT
-aws_acm_certificate | tagged | always certificate_authority_arn domain_name key_algorithm
-    subject_alternative_names validation_method validation_option | kept domain_name key_algorithm
-    options subject_alternative_names validation_method | sets subject_alternative_names
-    validation_option | secret private_key
-aws_acm_certificate_validation | always certificate_arn validation_record_fqdns | sets
-    validation_record_fqdns
-aws_acmpca_certificate_authority | tagged | always certificate_authority_configuration
-    key_storage_security_standard type | kept key_storage_security_standard usage_mode | defaults
-    enabled=true permanent_deletion_time_in_days=30 type=SUBORDINATE
-aws_alb | unique | tagged | always customer_owned_ipv4_pool internal load_balancer_type name
-    name_prefix | sometimes secondary_ips_auto_assigned_per_subnet security_groups subnet_mapping
-    subnets | kept enforce_security_group_inbound_rules_on_private_link_traffic internal
-    ip_address_type name name_prefix secondary_ips_auto_assigned_per_subnet security_groups
-    subnet_mapping subnets | defaults client_keep_alive=3600 desync_mitigation_mode=defensive
-    dns_record_client_routing_policy=any_availability_zone enable_http2=true idle_timeout=60
-    load_balancer_type=application xff_header_processing_mode=append | sets security_groups
-    subnet_mapping subnets
-aws_alb_listener | tagged | always load_balancer_arn | kept mutual_authentication protocol
-    routing_http_request_x_amzn_mtls_clientcert_header_name
-    routing_http_request_x_amzn_mtls_clientcert_issuer_header_name
-    routing_http_request_x_amzn_mtls_clientcert_leaf_header_name
-    routing_http_request_x_amzn_mtls_clientcert_serial_number_header_name
-    routing_http_request_x_amzn_mtls_clientcert_subject_header_name
-    routing_http_request_x_amzn_mtls_clientcert_validity_header_name
-    routing_http_request_x_amzn_tls_cipher_suite_header_name
-    routing_http_request_x_amzn_tls_version_header_name
-    routing_http_response_access_control_allow_credentials_header_value
-    routing_http_response_access_control_allow_headers_header_value
-    routing_http_response_access_control_allow_methods_header_value
-    routing_http_response_access_control_allow_origin_header_value
-    routing_http_response_access_control_expose_headers_header_value
-    routing_http_response_access_control_max_age_header_value
-    routing_http_response_content_security_policy_header_value routing_http_response_server_enabled
-    routing_http_response_strict_transport_security_header_value
-    routing_http_response_x_content_type_options_header_value
-    routing_http_response_x_frame_options_header_value ssl_policy tcp_idle_timeout_seconds | secret
-    default_action
-aws_alb_listener_rule | tagged | always listener_arn | kept priority | secret action
-aws_alb_target_group | unique | tagged | always ip_address_type name name_prefix port protocol
-    target_control_port target_type vpc_id | sometimes protocol_version | kept
-    connection_termination health_check ip_address_type load_balancing_algorithm_type
-    load_balancing_anomaly_mitigation load_balancing_cross_zone_enabled name name_prefix
-    preserve_client_ip protocol_version stickiness target_failover target_group_health
-    target_health_state | defaults deregistration_delay=300 target_type=instance
-aws_api_gateway_base_path_mapping | always domain_name
-aws_api_gateway_deployment | always rest_api_id triggers variables
-aws_api_gateway_domain_name | tagged | always certificate_body certificate_chain
-    certificate_private_key domain_name | kept endpoint_configuration
-    ownership_verification_certificate_arn routing_mode security_policy | secret
-    certificate_private_key
-aws_api_gateway_integration | always credentials http_method integration_http_method
-    passthrough_behavior resource_id rest_api_id type | kept cache_namespace passthrough_behavior
-    response_transfer_mode | defaults connection_type=INTERNET timeout_milliseconds=29000
-aws_api_gateway_method | always http_method resource_id rest_api_id
-aws_api_gateway_resource | always rest_api_id
-aws_api_gateway_rest_api | tagged | kept api_key_source binary_media_types description
-    disable_execute_api_endpoint endpoint_configuration minimum_compression_size policy | defaults
-    put_rest_api_mode=overwrite
-aws_api_gateway_stage | tagged | always rest_api_id stage_name
-aws_apigatewayv2_api | tagged | always credentials_arn protocol_type route_key target | kept
-    ip_address_type route_selection_expression | defaults
-    api_key_selection_expression=$request.header.x-api-key
-aws_apigatewayv2_api_mapping | always api_id domain_name
-aws_apigatewayv2_domain_name | tagged | always domain_name | kept routing_mode
-aws_apigatewayv2_integration | always api_id integration_subtype integration_type | kept
-    timeout_milliseconds | defaults connection_type=INTERNET passthrough_behavior=WHEN_NO_MATCH
-    payload_format_version=1.0
-aws_apigatewayv2_route | always api_id | defaults authorization_type=NONE
-aws_apigatewayv2_stage | tagged | always api_id name | kept deployment_id
-aws_appautoscaling_policy | always name resource_id scalable_dimension service_namespace | defaults
-    policy_type=StepScaling
-aws_appautoscaling_target | tagged | always resource_id scalable_dimension service_namespace | kept
-    role_arn suspended_state
-aws_athena_workgroup | unique | tagged | always name | defaults state=ENABLED | id name
-aws_autoscaling_group | unique | always initial_lifecycle_hook name name_prefix | kept
-    availability_zone_distribution availability_zones capacity_reservation_specification
-    default_cooldown desired_capacity health_check_type initial_lifecycle_hook.default_result
-    launch_template load_balancers mixed_instances_policy name name_prefix service_linked_role_arn
-    target_group_arns traffic_source vpc_zone_identifier | defaults health_check_grace_period=300
-    metrics_granularity=1Minute wait_for_capacity_timeout=10m | sets initial_lifecycle_hook | id
-    name
-aws_autoscaling_policy | always autoscaling_group_name name | kept metric_aggregation_type
-    | defaults enabled=true policy_type=SimpleScaling
-aws_backup_vault | data | unique | tagged | always kms_key_arn name | kept kms_key_arn | id name
-aws_budgets_budget | tagged | always account_id name name_prefix | kept account_id cost_filter
-    cost_types limit_amount limit_unit name name_prefix time_period_start | defaults
-    time_period_end=2087-06-15_00:00
-aws_cloudfront_cache_policy | unique | defaults default_ttl=86400 max_ttl=31536000
-aws_cloudfront_distribution | tagged | always staging | kept continuous_deployment_policy_id
-    | defaults http_version=http2 price_class=PriceClass_All wait_for_deployment=true
-aws_cloudfront_origin_access_control | unique | kept description
-aws_cloudfront_origin_access_identity
-aws_cloudfront_origin_request_policy | unique
-aws_cloudtrail | unique | tagged | always name | defaults enable_logging=true
-    include_global_service_events=true
-aws_cloudwatch_dashboard | always dashboard_name
-aws_cloudwatch_event_rule | unique | tagged | always event_bus_name name name_prefix | kept name
-    name_prefix | defaults event_bus_name=default
-aws_cloudwatch_event_target | always event_bus_name rule target_id | kept target_id | defaults
-    event_bus_name=default
-aws_cloudwatch_log_destination | tagged | always name
-aws_cloudwatch_log_destination_policy | always destination_name
-aws_cloudwatch_log_group | data | unique | tagged | always log_group_class name name_prefix | kept
-    deletion_protection_enabled log_group_class name name_prefix | id name
-aws_cloudwatch_log_metric_filter | always log_group_name name | kept apply_on_transformed_logs
-aws_cloudwatch_log_resource_policy | always policy_name resource_arn
-aws_cloudwatch_log_subscription_filter | always destination_arn log_group_name name | kept
-    apply_on_transformed_logs role_arn | defaults distribution=ByLogStream
-aws_cloudwatch_metric_alarm | unique | tagged | always alarm_name | kept
-    evaluate_low_sample_count_percentiles | defaults actions_enabled=true treat_missing_data=missing
-aws_cloudwatch_query_definition
-aws_codebuild_project | unique | tagged | always name | kept auto_retry_limit description
-    encryption_key | defaults build_timeout=60 project_visibility=PRIVATE queued_timeout=480
-aws_codecommit_repository | data | unique | tagged | kept kms_key_id
-aws_codepipeline | unique | tagged | always name | defaults execution_mode=SUPERSEDED
-    pipeline_type=V1
-aws_cognito_user_pool | data | tagged | always alias_attributes username_attributes
-    username_configuration | kept admin_create_user_config email_verification_message
-    email_verification_subject password_policy sign_in_policy sms_configuration
-    sms_verification_message user_pool_tier username_configuration
-    username_configuration.case_sensitive verification_message_template | defaults
-    deletion_protection=INACTIVE mfa_configuration=OFF | sets alias_attributes username_attributes
-aws_cognito_user_pool_client | always generate_secret user_pool_id | kept access_token_validity
-    allowed_oauth_flows allowed_oauth_flows_user_pool_client allowed_oauth_scopes
-    auth_session_validity callback_urls default_redirect_uri
-    enable_propagate_additional_user_context_data enable_token_revocation explicit_auth_flows
-    id_token_validity logout_urls prevent_user_existence_errors read_attributes
-    refresh_token_validity supported_identity_providers write_attributes
-aws_customer_gateway | tagged | always bgp_asn bgp_asn_extended certificate_arn device_name
-    ip_address type
-aws_db_instance | data | unique | tagged | always availability_zone backup_target character_set_name
-    custom_iam_instance_profile db_name engine kms_key_id nchar_character_set_name s3_import
-    snapshot_identifier storage_encrypted timezone username | sometimes restore_to_point_in_time
-    | kept allocated_storage availability_zone backup_retention_period backup_target backup_window
-    ca_cert_identifier character_set_name database_insights_mode db_name db_subnet_group_name
-    domain_fqdn engine engine_lifecycle_support engine_version identifier identifier_prefix iops
-    kms_key_id license_model maintenance_window master_user_secret_kms_key_id monitoring_role_arn
-    multi_az nchar_character_set_name network_type option_group_name parameter_group_name
-    performance_insights_kms_key_id performance_insights_retention_period port replica_mode
-    snapshot_identifier storage_throughput storage_type timezone username vpc_security_group_ids
-    | defaults auto_minor_version_upgrade=true delete_automated_backups=true snapshot_identifier=
-    | secret password password_wo
-aws_db_option_group | unique | tagged | always engine_name major_engine_version name name_prefix
-    option_group_description | kept name name_prefix option_group_description
-aws_db_parameter_group | unique | tagged | always description family name name_prefix | kept
-    description name name_prefix | id name
-aws_db_subnet_group | unique | tagged | always name name_prefix | kept description name name_prefix
-    | id name
-aws_default_network_acl | tagged | always default_network_acl_id
-aws_default_security_group | tagged | always vpc_id | kept egress ingress vpc_id
-aws_docdb_cluster | data | unique | tagged | always availability_zones cluster_identifier
-    cluster_identifier_prefix db_subnet_group_name engine kms_key_id master_username port
-    restore_to_point_in_time storage_encrypted | sometimes serverless_v2_scaling_configuration
-    snapshot_identifier | kept availability_zones cluster_identifier cluster_identifier_prefix
-    cluster_members db_cluster_parameter_group_name db_subnet_group_name engine_version kms_key_id
-    master_username network_type preferred_backup_window preferred_maintenance_window
-    vpc_security_group_ids | defaults backup_retention_period=1 engine=docdb port=27017 | sets
-    availability_zones | id cluster_identifier | secret master_password
-aws_dynamodb_table | data | unique | tagged | always hash_key local_secondary_index.name name
-    range_key restore_date_time restore_to_latest_time | sometimes
-    local_secondary_index.non_key_attributes local_secondary_index.projection_type
-    local_secondary_index.range_key restore_backup_arn restore_source_name restore_source_table_arn
-    | shrinks warm_throughput.read_units_per_second warm_throughput.write_units_per_second | kept
-    attribute global_secondary_index global_table_witness hash_key point_in_time_recovery
-    read_capacity server_side_encryption stream_view_type ttl warm_throughput
-    warm_throughput.read_units_per_second warm_throughput.write_units_per_second write_capacity
-    | defaults billing_mode=PROVISIONED table_class=STANDARD | sets local_secondary_index | id name
-aws_ebs_volume | data | tagged | always availability_zone encrypted kms_key_id multi_attach_enabled
-    outpost_arn snapshot_id | kept encrypted iops kms_key_id size snapshot_id throughput type
-    | defaults snapshot_id=
-aws_ec2_tag | always key resource_id
-aws_ec2_transit_gateway_peering_attachment_accepter | tagged | always transit_gateway_attachment_id
-aws_ec2_transit_gateway_route | always blackhole destination_cidr_block
-    transit_gateway_attachment_id transit_gateway_route_table_id
-aws_ec2_transit_gateway_route_table_association | always transit_gateway_attachment_id
-    transit_gateway_route_table_id
-aws_ecr_lifecycle_policy | always policy repository
-aws_ecr_pull_through_cache_rule | always ecr_repository_prefix upstream_registry_url
-    upstream_repository_prefix
-aws_ecr_repository | data | unique | tagged | always encryption_configuration name | kept
-    encryption_configuration encryption_configuration.kms_key | defaults
-    encryption_configuration.encryption_type=AES256 image_tag_mutability=MUTABLE | id name
-aws_ecr_repository_policy | always repository
-aws_ecrpublic_repository | data | unique | tagged | always repository_name
-aws_ecs_cluster | unique | tagged | always name | kept setting
-aws_ecs_service | unique | tagged | always cluster iam_role launch_type name scheduling_strategy
-    | kept availability_zone_rebalancing cluster deployment_configuration iam_role launch_type
-    platform_version triggers | defaults deployment_maximum_percent=200
-    deployment_minimum_healthy_percent=100 scheduling_strategy=REPLICA
-aws_ecs_task_definition | tagged | always container_definitions cpu enable_fault_injection
-    ephemeral_storage execution_role_arn family ipc_mode memory network_mode pid_mode
-    placement_constraints proxy_configuration requires_compatibilities runtime_platform
-    task_role_arn volume | kept enable_fault_injection network_mode volume.configure_at_launch
-    volume.docker_volume_configuration.driver volume.docker_volume_configuration.scope | defaults
-    proxy_configuration.type=APPMESH volume.efs_volume_configuration.root_directory=/
-    volume.s3files_volume_configuration.root_directory=/ | sets placement_constraints
-    requires_compatibilities volume
-aws_efs_access_point | tagged | always file_system_id posix_user root_directory | kept
-    root_directory root_directory.creation_info root_directory.path | sets posix_user.secondary_gids
-aws_efs_file_system | data | tagged | always availability_zone_name creation_token encrypted
-    kms_key_id performance_mode | kept availability_zone_name creation_token encrypted kms_key_id
-    performance_mode protection | defaults encrypted=false performance_mode=generalPurpose
-    throughput_mode=bursting
-aws_efs_mount_target | always file_system_id ip_address ip_address_type ipv6_address subnet_id
-    | kept ip_address ip_address_type ipv6_address security_groups
-aws_eip | tagged | always address domain ipam_pool_id network_border_group public_ipv4_pool | kept
-    domain instance ipam_pool_id network_border_group network_interface public_ipv4_pool
-aws_eip_association | always allocation_id allow_reassociation instance_id network_interface_id
-    private_ip_address public_ip | kept allocation_id instance_id network_interface_id
-    private_ip_address public_ip
-aws_eks_access_entry | tagged | always cluster_name principal_arn type | kept kubernetes_groups
-    user_name | defaults type=STANDARD
-aws_eks_access_policy_association | always access_scope cluster_name policy_arn principal_arn | sets
-    access_scope.namespaces
-aws_eks_addon | tagged | always addon_name cluster_name namespace_config | kept addon_version
-    configuration_values namespace_config namespace_config.namespace
-aws_eks_cluster | unique | tagged | always access_config.bootstrap_cluster_creator_admin_permissions
-    bootstrap_self_managed_addons kubernetes_network_config.ip_family
-    kubernetes_network_config.service_ipv4_cidr name outpost_config.control_plane_instance_type
-    outpost_config.control_plane_placement role_arn | sometimes compute_config.node_role_arn
-    encryption_config | kept access_config compute_config control_plane_scaling_config
-    deletion_protection kubernetes_network_config kubernetes_network_config.ip_family
-    kubernetes_network_config.service_ipv4_cidr storage_config upgrade_policy version | defaults
-    bootstrap_self_managed_addons=true | sets encryption_config.resources | id name
-aws_eks_node_group | unique | tagged | always ami_type capacity_type cluster_name disk_size
-    instance_types launch_template.id launch_template.name node_group_name node_group_name_prefix
-    node_role_arn remote_access subnet_ids | kept ami_type capacity_type disk_size instance_types
-    launch_template.id launch_template.name node_group_name node_group_name_prefix
-    node_repair_config release_version update_config version | sets
-    remote_access.source_security_group_ids subnet_ids
-aws_elasticache_cluster | data | unique | tagged | always availability_zone cluster_id engine
-    network_type outpost_mode preferred_outpost_arn replication_group_id snapshot_arns snapshot_name
-    subnet_group_name transit_encryption_enabled | sometimes engine_version node_type port | kept
-    apply_immediately availability_zone az_mode engine engine_version ip_discovery
-    maintenance_window network_type node_type num_cache_nodes parameter_group_name port
-    preferred_outpost_arn replication_group_id security_group_ids snapshot_window subnet_group_name
-    transit_encryption_enabled | defaults auto_minor_version_upgrade=true
-aws_elasticache_parameter_group | unique | tagged | always description family name | kept
-    description
-aws_elasticache_replication_group | data | unique | tagged | always at_rest_encryption_enabled
-    data_tiering_enabled global_replication_group_id kms_key_id network_type replication_group_id
-    security_group_names snapshot_arns snapshot_name subnet_group_name | sometimes engine
-    engine_version node_group_configuration port transit_encryption_enabled | kept apply_immediately
-    at_rest_encryption_enabled auto_minor_version_upgrade cluster_mode data_tiering_enabled engine
-    engine_version global_replication_group_id ip_discovery maintenance_window network_type
-    node_group_configuration node_group_configuration.primary_availability_zone
-    node_group_configuration.primary_outpost_arn node_group_configuration.replica_availability_zones
-    node_group_configuration.replica_outpost_arns node_type num_cache_clusters num_node_groups
-    parameter_group_name replicas_per_node_group security_group_ids security_group_names
-    snapshot_window subnet_group_name transit_encryption_enabled transit_encryption_mode | sets
-    node_group_configuration security_group_names snapshot_arns | secret auth_token
-aws_elasticache_serverless_cache | data | unique | tagged | always kms_key_id name
-    snapshot_arns_to_restore subnet_ids | sometimes engine major_engine_version | kept
-    daily_snapshot_time description major_engine_version security_group_ids snapshot_retention_limit
-    subnet_ids | sets subnet_ids
-aws_elasticache_subnet_group | unique | tagged | always name | kept description
-aws_elasticsearch_domain | data | unique | tagged | always advanced_security_options.enabled
-    domain_name | sometimes elasticsearch_version encrypt_at_rest node_to_node_encryption
-    vpc_options | kept access_policies advanced_options advanced_security_options auto_tune_options
-    cluster_config domain_endpoint_options ebs_options encrypt_at_rest encrypt_at_rest.kms_key_id
-    node_to_node_encryption | defaults elasticsearch_version=1.5 | sets
-    vpc_options.security_group_ids vpc_options.subnet_ids | secret advanced_security_options
-aws_elb | unique | tagged | always internal name name_prefix | sometimes subnets | kept
-    availability_zones health_check instances internal name name_prefix security_groups
-    source_security_group subnets | defaults connection_draining_timeout=300
-    cross_zone_load_balancing=true desync_mitigation_mode=defensive idle_timeout=60 | sets subnets
-aws_flow_log | tagged | always deliver_cross_account_role destination_options eni_id iam_role_arn
-    log_destination log_destination_type log_format max_aggregation_interval regional_nat_gateway_id
-    subnet_id traffic_type transit_gateway_attachment_id transit_gateway_id vpc_id | kept
-    log_destination log_format | defaults destination_options.file_format=plain-text
-    log_destination_type=cloud-watch-logs max_aggregation_interval=600
-aws_fsx_lustre_file_system | data | tagged | always backup_id copy_tags_to_backups deployment_type
-    drive_cache_type efa_enabled export_path import_path imported_file_chunk_size kms_key_id
-    security_group_ids storage_type subnet_ids | sometimes file_system_type_version
-    metadata_configuration.iops storage_capacity | kept auto_import_policy
-    automatic_backup_retention_days daily_automatic_backup_start_time efa_enabled export_path
-    file_system_type_version imported_file_chunk_size kms_key_id log_configuration
-    metadata_configuration metadata_configuration.iops weekly_maintenance_start_time | defaults
-    data_compression_type=NONE deployment_type=SCRATCH_1 skip_final_backup=true storage_type=SSD
-    | sets security_group_ids
-aws_fsx_ontap_file_system | data | tagged | always deployment_type endpoint_ip_address_range
-    kms_key_id preferred_subnet_id security_group_ids storage_type subnet_ids | sometimes ha_pairs
-    throughput_capacity_per_ha_pair | kept daily_automatic_backup_start_time disk_iops_configuration
-    endpoint_ip_address_range ha_pairs kms_key_id route_table_ids throughput_capacity
-    throughput_capacity_per_ha_pair weekly_maintenance_start_time | defaults storage_type=SSD | sets
-    security_group_ids | secret fsx_admin_password
-aws_fsx_openzfs_file_system | data | tagged | always backup_id deployment_type
-    endpoint_ip_address_range kms_key_id preferred_subnet_id
-    root_volume_configuration.copy_tags_to_snapshots security_group_ids storage_type subnet_ids
-    | kept daily_automatic_backup_start_time disk_iops_configuration endpoint_ip_address_range
-    kms_key_id root_volume_configuration route_table_ids weekly_maintenance_start_time | defaults
-    storage_type=SSD | sets security_group_ids
-aws_fsx_windows_file_system | data | tagged | always active_directory_id backup_id
-    copy_tags_to_backups deployment_type kms_key_id preferred_subnet_id security_group_ids
-    storage_type subnet_ids | kept audit_log_configuration daily_automatic_backup_start_time
-    disk_iops_configuration kms_key_id preferred_subnet_id storage_capacity
-    weekly_maintenance_start_time | defaults automatic_backup_retention_days=7
-    deployment_type=SINGLE_AZ_1 storage_type=SSD | sets security_group_ids | secret
-    self_managed_active_directory
-aws_glacier_vault | data | unique | tagged | always name
-aws_glue_catalog_database | unique | tagged | always catalog_id name | sometimes target_database
-    | kept catalog_id create_table_default_permission location_uri
-aws_glue_catalog_table | unique | always catalog_id database_name name
-    open_table_format_input.iceberg_input.metadata_operation
-    open_table_format_input.iceberg_input.version | sometimes partition_index target_table | kept
-    catalog_id parameters partition_index storage_descriptor table_type
-aws_glue_crawler | unique | tagged | always database_name name
-aws_iam_access_key | always pgp_key user | defaults status=Active
-aws_iam_group | unique | defaults path=/
-aws_iam_group_policy_attachment | always group policy_arn
-aws_iam_instance_profile | unique | tagged | always name name_prefix path | kept name name_prefix
-    | defaults path=/ | id name
-aws_iam_openid_connect_provider | tagged | sometimes url | kept thumbprint_list
-aws_iam_policy | unique | tagged | always description name name_prefix path | kept name name_prefix
-    | defaults path=/
-aws_iam_policy_attachment | always name policy_arn
-aws_iam_role | unique | tagged | always name name_prefix path | kept inline_policy
-    managed_policy_arns name name_prefix | defaults max_session_duration=3600 path=/ | id name
-aws_iam_role_policy | always name name_prefix role | kept name name_prefix
-aws_iam_role_policy_attachment | always policy_arn role
-aws_iam_service_linked_role | tagged | always aws_service_name | sometimes custom_suffix
-aws_iam_user | unique | tagged | defaults path=/
-aws_iam_user_group_membership | always user
-aws_iam_user_policy | always name name_prefix user | kept name name_prefix
-aws_iam_user_policy_attachment | always policy_arn user
-aws_identitystore_group | always identity_store_id
-aws_identitystore_group_membership | always group_id identity_store_id member_id
-aws_identitystore_user | always identity_store_id user_name
-aws_instance | tagged | always ami associate_public_ip_address availability_zone ebs_optimized
-    enclave_options hibernation host_id instance_market_options.market_type
-    instance_market_options.spot_options.instance_interruption_behavior
-    instance_market_options.spot_options.spot_instance_type
-    instance_market_options.spot_options.valid_until key_name launch_template.id
-    launch_template.name network_interface placement_group placement_group_id
-    placement_partition_number primary_network_interface private_ip root_block_device.encrypted
-    root_block_device.kms_key_id secondary_network_interface security_groups subnet_id tenancy
-    | sometimes cpu_options.amd_sev_snp ebs_block_device enable_primary_ipv6 ephemeral_block_device
-    instance_market_options.spot_options.max_price ipv6_addresses launch_template.version | when
-    user_data=user_data_replace_on_change user_data_base64=user_data_replace_on_change | kept ami
-    associate_public_ip_address availability_zone capacity_reservation_specification cpu_options
-    cpu_options.amd_sev_snp disable_api_stop disable_api_termination ebs_block_device
-    ebs_block_device.encrypted ebs_block_device.iops ebs_block_device.kms_key_id
-    ebs_block_device.snapshot_id ebs_block_device.tags_all ebs_block_device.throughput
-    ebs_block_device.volume_size ebs_block_device.volume_type ebs_optimized enable_primary_ipv6
-    enclave_options enclave_options.enabled ephemeral_block_device host_id host_resource_group_arn
-    iam_instance_profile instance_initiated_shutdown_behavior instance_market_options
-    instance_market_options.market_type instance_market_options.spot_options
-    instance_market_options.spot_options.instance_interruption_behavior
-    instance_market_options.spot_options.max_price
-    instance_market_options.spot_options.spot_instance_type
-    instance_market_options.spot_options.valid_until instance_type ipv6_address_count ipv6_addresses
-    key_name launch_template.id launch_template.name maintenance_options metadata_options monitoring
-    network_interface placement_group placement_group_id placement_partition_number
-    primary_network_interface private_dns_name_options private_ip root_block_device
-    root_block_device.encrypted root_block_device.kms_key_id secondary_network_interface
-    secondary_private_ips security_groups subnet_id tenancy user_data_base64 vpc_security_group_ids
-    | defaults ebs_block_device.delete_on_termination=true launch_template.version=$Default
-    secondary_network_interface.delete_on_termination=true
-    secondary_network_interface.interface_type=secondary
-    secondary_network_interface.private_ip_address_count=1 source_dest_check=true | sets
-    ebs_block_device ephemeral_block_device network_interface secondary_network_interface
-    security_groups
-aws_internet_gateway | tagged | kept vpc_id
-aws_key_pair | unique | tagged | always key_name key_name_prefix public_key | kept key_name
-    key_name_prefix | id key_name
-aws_kinesis_firehose_delivery_stream | unique | tagged | always destination
-    elasticsearch_configuration.s3_backup_mode elasticsearch_configuration.vpc_config
-    extended_s3_configuration.dynamic_partitioning_configuration.enabled
-    http_endpoint_configuration.secrets_manager_configuration.enabled
-    iceberg_configuration.append_only iceberg_configuration.catalog_arn kinesis_source_configuration
-    msk_source_configuration name opensearch_configuration.s3_backup_mode
-    opensearch_configuration.vpc_config opensearchserverless_configuration.s3_backup_mode
-    opensearchserverless_configuration.vpc_config
-    redshift_configuration.secrets_manager_configuration.enabled
-    snowflake_configuration.secrets_manager_configuration.enabled
-    splunk_configuration.secrets_manager_configuration.enabled | sometimes
-    extended_s3_configuration.dynamic_partitioning_configuration.retry_duration
-    iceberg_configuration.destination_table_configuration | kept arn destination_id
-    http_endpoint_configuration.secrets_manager_configuration
-    http_endpoint_configuration.secrets_manager_configuration.enabled
-    iceberg_configuration.append_only redshift_configuration.secrets_manager_configuration
-    redshift_configuration.secrets_manager_configuration.enabled
-    snowflake_configuration.secrets_manager_configuration
-    snowflake_configuration.secrets_manager_configuration.enabled
-    splunk_configuration.secrets_manager_configuration
-    splunk_configuration.secrets_manager_configuration.enabled version_id | defaults
-    elasticsearch_configuration.s3_backup_mode=FailedDocumentsOnly
-    extended_s3_configuration.dynamic_partitioning_configuration.retry_duration=300
-    opensearch_configuration.s3_backup_mode=FailedDocumentsOnly
-    opensearchserverless_configuration.s3_backup_mode=FailedDocumentsOnly | sets
-    elasticsearch_configuration.vpc_config.security_group_ids
-    elasticsearch_configuration.vpc_config.subnet_ids
-    opensearch_configuration.vpc_config.security_group_ids
-    opensearch_configuration.vpc_config.subnet_ids
-    opensearchserverless_configuration.vpc_config.security_group_ids
-    opensearchserverless_configuration.vpc_config.subnet_ids | secret http_endpoint_configuration
-    redshift_configuration snowflake_configuration
-aws_kinesis_stream | data | unique | tagged | always name | kept arn max_record_size_in_kib
-    stream_mode_details | defaults encryption_type=NONE retention_period=24
-aws_kms_alias | unique | always name name_prefix | kept name name_prefix | id name
-aws_kms_key | data | tagged | always custom_key_store_id customer_master_key_spec key_usage
-    multi_region xks_key_id | kept description multi_region policy rotation_period_in_days
-    | defaults customer_master_key_spec=SYMMETRIC_DEFAULT is_enabled=true key_usage=ENCRYPT_DECRYPT
-    multi_region=false
-aws_kms_key_policy
-aws_lambda_alias | unique | always name | sometimes function_name
-aws_lambda_event_source_mapping | tagged | always amazon_managed_kafka_event_source_config
-    event_source_arn queues self_managed_kafka_event_source_config starting_position
-    starting_position_timestamp topics | sometimes self_managed_event_source | kept
-    amazon_managed_kafka_event_source_config
-    amazon_managed_kafka_event_source_config.consumer_group_id maximum_record_age_in_seconds
-    maximum_retry_attempts parallelization_factor self_managed_kafka_event_source_config
-    self_managed_kafka_event_source_config.consumer_group_id | defaults enabled=true | sets
-    amazon_managed_kafka_event_source_config.schema_registry_config.access_config
-    self_managed_kafka_event_source_config.schema_registry_config.access_config topics
-aws_lambda_function | unique | tagged | always function_name package_type | sometimes durable_config
-    tenancy_config | kept architectures code_sha256 ephemeral_storage logging_config
-    source_code_hash tracing_config | defaults durable_config.retention_period=14 memory_size=128
-    package_type=Zip reserved_concurrent_executions=-1 timeout=3 | id function_name
-aws_lambda_layer_version | always compatible_architectures compatible_runtimes description filename
-    layer_name license_info s3_bucket s3_key s3_object_version skip_destroy source_code_hash | kept
-    source_code_hash | sets compatible_architectures compatible_runtimes
-aws_lambda_permission | always action event_source_token function_name function_url_auth_type
-    invoked_via_function_url principal principal_org_id qualifier source_account source_arn
-    statement_id statement_id_prefix | kept statement_id statement_id_prefix
-aws_lambda_provisioned_concurrency_config | always function_name qualifier
-aws_launch_configuration | unique | always associate_public_ip_address ebs_block_device
-    ebs_optimized enable_monitoring ephemeral_block_device iam_instance_profile image_id
-    instance_type key_name metadata_options name name_prefix placement_tenancy root_block_device
-    security_groups spot_price user_data user_data_base64 | kept associate_public_ip_address
-    ebs_block_device ebs_block_device.encrypted ebs_block_device.iops ebs_block_device.snapshot_id
-    ebs_block_device.throughput ebs_block_device.volume_size ebs_block_device.volume_type
-    ebs_optimized key_name metadata_options metadata_options.http_endpoint
-    metadata_options.http_put_response_hop_limit metadata_options.http_tokens name name_prefix
-    root_block_device root_block_device.encrypted root_block_device.iops
-    root_block_device.throughput root_block_device.volume_size root_block_device.volume_type
-    | defaults ebs_block_device.delete_on_termination=true enable_monitoring=true
-    root_block_device.delete_on_termination=true | sets ebs_block_device ephemeral_block_device
-    security_groups | id name
-aws_launch_template | unique | tagged | always name name_prefix | kept default_version
-    metadata_options name name_prefix | renews latest_version
-aws_lb | unique | tagged | always customer_owned_ipv4_pool internal load_balancer_type name
-    name_prefix | sometimes secondary_ips_auto_assigned_per_subnet security_groups subnet_mapping
-    subnets | kept enforce_security_group_inbound_rules_on_private_link_traffic internal
-    ip_address_type name name_prefix secondary_ips_auto_assigned_per_subnet security_groups
-    subnet_mapping subnets | defaults client_keep_alive=3600 desync_mitigation_mode=defensive
-    dns_record_client_routing_policy=any_availability_zone enable_http2=true idle_timeout=60
-    load_balancer_type=application xff_header_processing_mode=append | sets security_groups
-    subnet_mapping subnets
-aws_lb_listener | tagged | always load_balancer_arn | kept mutual_authentication protocol
-    routing_http_request_x_amzn_mtls_clientcert_header_name
-    routing_http_request_x_amzn_mtls_clientcert_issuer_header_name
-    routing_http_request_x_amzn_mtls_clientcert_leaf_header_name
-    routing_http_request_x_amzn_mtls_clientcert_serial_number_header_name
-    routing_http_request_x_amzn_mtls_clientcert_subject_header_name
-    routing_http_request_x_amzn_mtls_clientcert_validity_header_name
-    routing_http_request_x_amzn_tls_cipher_suite_header_name
-    routing_http_request_x_amzn_tls_version_header_name
-    routing_http_response_access_control_allow_credentials_header_value
-    routing_http_response_access_control_allow_headers_header_value
-    routing_http_response_access_control_allow_methods_header_value
-    routing_http_response_access_control_allow_origin_header_value
-    routing_http_response_access_control_expose_headers_header_value
-    routing_http_response_access_control_max_age_header_value
-    routing_http_response_content_security_policy_header_value routing_http_response_server_enabled
-    routing_http_response_strict_transport_security_header_value
-    routing_http_response_x_content_type_options_header_value
-    routing_http_response_x_frame_options_header_value ssl_policy tcp_idle_timeout_seconds | secret
-    default_action
-aws_lb_listener_certificate | always certificate_arn listener_arn
-aws_lb_listener_rule | tagged | always listener_arn | kept priority | secret action
-aws_lb_target_group | unique | tagged | always ip_address_type name name_prefix port protocol
-    target_control_port target_type vpc_id | sometimes protocol_version | kept
-    connection_termination health_check ip_address_type load_balancing_algorithm_type
-    load_balancing_anomaly_mitigation load_balancing_cross_zone_enabled name name_prefix
-    preserve_client_ip protocol_version stickiness target_failover target_group_health
-    target_health_state | defaults deregistration_delay=300 target_type=instance
-aws_lb_target_group_attachment | always availability_zone port quic_server_id target_group_arn
-    target_id
-aws_memorydb_cluster | data | unique | tagged | always auto_minor_version_upgrade data_tiering
-    kms_key_arn multi_region_cluster_name name name_prefix network_type port snapshot_arns
-    snapshot_name subnet_group_name tls_enabled | kept description engine engine_version
-    ip_discovery maintenance_window name name_prefix network_type parameter_group_name port
-    snapshot_retention_limit snapshot_window subnet_group_name | defaults
-    auto_minor_version_upgrade=true num_replicas_per_shard=1 num_shards=1 tls_enabled=true
-aws_mq_broker | data | unique | tagged | always broker_name data_replication_primary_broker_arn
-    deployment_mode encryption_options engine_type publicly_accessible subnet_ids | sometimes
-    ldap_server_metadata | kept authentication_strategy configuration data_replication_mode
-    encryption_options.kms_key_id maintenance_window_start_time storage_type subnet_ids | defaults
-    deployment_mode=SINGLE_INSTANCE encryption_options.use_aws_owned_key=true | sets subnet_ids
-    | secret ldap_server_metadata user
-aws_msk_cluster | data | unique | tagged | always broker_node_group_info.az_distribution
-    broker_node_group_info.client_subnets broker_node_group_info.security_groups cluster_name
-    encryption_info.encryption_at_rest_kms_key_arn encryption_info.encryption_in_transit.in_cluster
-    | sometimes encryption_info.encryption_in_transit.client_broker kafka_version storage_mode
-    | kept encryption_info.encryption_at_rest_kms_key_arn rebalancing storage_mode | defaults
-    broker_node_group_info.az_distribution=DEFAULT
-    encryption_info.encryption_in_transit.client_broker=TLS
-    encryption_info.encryption_in_transit.in_cluster=true enhanced_monitoring=DEFAULT | sets
-    broker_node_group_info.client_subnets broker_node_group_info.security_groups
-aws_nat_gateway | tagged | always allocation_id availability_mode connectivity_type private_ip
-    subnet_id vpc_id | sometimes availability_zone_address secondary_private_ip_address_count | kept
-    availability_mode availability_zone_address.availability_zone_id private_ip
-    secondary_allocation_ids secondary_private_ip_address_count secondary_private_ip_addresses
-    vpc_id | defaults connectivity_type=public | sets availability_zone_address
-    availability_zone_address.allocation_ids
-aws_neptune_cluster | data | unique | tagged | always availability_zones cluster_identifier
-    cluster_identifier_prefix engine kms_key_arn neptune_subnet_group_name port storage_encrypted
-    | sometimes snapshot_identifier | kept allow_major_version_upgrade apply_immediately
-    availability_zones cluster_identifier cluster_identifier_prefix engine_version kms_key_arn
-    neptune_cluster_parameter_group_name neptune_subnet_group_name preferred_backup_window
-    preferred_maintenance_window storage_type vpc_security_group_ids | defaults
-    backup_retention_period=1 engine=neptune port=8182 | sets availability_zones | id
-    cluster_identifier
-aws_network_acl | tagged | always vpc_id | kept egress ingress subnet_ids
-aws_network_acl_rule | always cidr_block egress from_port icmp_code icmp_type ipv6_cidr_block
-    network_acl_id rule_action rule_number to_port | sometimes protocol
-aws_network_interface | tagged | always interface_type subnet_id | sometimes enable_primary_ipv6
-    private_ip_list private_ips | kept attachment enable_primary_ipv6 interface_type
-    ipv4_prefix_count ipv4_prefixes ipv6_address_count ipv6_address_list ipv6_addresses
-    ipv6_prefix_count ipv6_prefixes private_ip private_ip_list private_ips private_ips_count
-    security_groups | defaults source_dest_check=true | sets private_ips
-aws_networkfirewall_firewall | tagged | always name transit_gateway_id vpc_id | kept
-    availability_zone_mapping
-aws_networkfirewall_firewall_policy | tagged | always
-    firewall_policy.stateless_custom_action.action_name name | sometimes
-    firewall_policy.stateful_engine_options.rule_order
-    firewall_policy.stateless_custom_action.action_definition | sets
-    firewall_policy.stateless_custom_action
-aws_networkfirewall_rule_group | tagged | always capacity name | sometimes
-    rule_group.rules_source.stateless_rules_and_custom_actions.custom_action
-    rule_group.stateful_rule_options | kept rule_group | sets
-    rule_group.rules_source.stateless_rules_and_custom_actions.custom_action
-aws_opensearch_domain | data | unique | tagged | always domain_name | sometimes
-    advanced_security_options.enabled encrypt_at_rest engine_version ip_address_type
-    node_to_node_encryption vpc_options | kept access_policies advanced_options
-    advanced_security_options aiml_options auto_tune_options cluster_config
-    deployment_strategy_options domain_endpoint_options ebs_options encrypt_at_rest
-    encrypt_at_rest.kms_key_id engine_version ip_address_type node_to_node_encryption
-    off_peak_window_options software_update_options | sets vpc_options.security_group_ids
-    vpc_options.subnet_ids | secret advanced_security_options
-aws_organizations_account | tagged | always email iam_user_access_to_billing role_name | kept
-    parent_id
-aws_organizations_organization | sometimes feature_set | defaults feature_set=ALL
-aws_organizations_organizational_unit | tagged | always parent_id
-aws_organizations_policy | tagged | always type | defaults type=SERVICE_CONTROL_POLICY
-aws_organizations_policy_attachment | always policy_id target_id
-aws_rds_cluster | data | unique | tagged | always availability_zones cluster_identifier
-    cluster_identifier_prefix cluster_scalability_type database_name db_subnet_group_name
-    db_system_id engine kms_key_id master_username restore_to_point_in_time s3_import source_region
-    storage_encrypted | sometimes engine_mode snapshot_identifier storage_type | kept
-    allocated_storage apply_immediately availability_zones backup_retention_period
-    ca_certificate_identifier cluster_identifier cluster_identifier_prefix cluster_members
-    cluster_scalability_type database_insights_mode database_name db_cluster_parameter_group_name
-    db_subnet_group_name db_system_id engine_lifecycle_support engine_version iam_roles kms_key_id
-    master_user_secret_kms_key_id master_username monitoring_interval monitoring_role_arn
-    network_type performance_insights_kms_key_id performance_insights_retention_period port
-    preferred_backup_window preferred_maintenance_window storage_encrypted storage_type
-    vpc_security_group_ids | defaults delete_automated_backups=true engine_mode=provisioned | sets
-    availability_zones | id cluster_identifier | secret master_password master_password_wo
-aws_rds_cluster_instance | unique | tagged | always availability_zone cluster_identifier
-    custom_iam_instance_profile db_subnet_group_name engine identifier identifier_prefix | kept
-    apply_immediately availability_zone ca_cert_identifier db_parameter_group_name
-    db_subnet_group_name engine_version identifier identifier_prefix monitoring_role_arn
-    performance_insights_enabled performance_insights_kms_key_id
-    performance_insights_retention_period preferred_backup_window preferred_maintenance_window
-    publicly_accessible | defaults auto_minor_version_upgrade=true
-aws_rds_cluster_parameter_group | unique | tagged | always description family name name_prefix
-    | kept description name name_prefix | id name
-aws_redshift_cluster | data | unique | tagged | always cluster_identifier cluster_subnet_group_name
-    master_username snapshot_arn snapshot_cluster_identifier snapshot_identifier | kept
-    aqua_configuration_status availability_zone cluster_parameter_group_name
-    cluster_subnet_group_name cluster_type database_name default_iam_role_arn enhanced_vpc_routing
-    iam_roles kms_key_id master_password_secret_kms_key_id preferred_maintenance_window
-    vpc_security_group_ids | defaults allow_version_upgrade=true
-    automated_snapshot_retention_period=1 cluster_version=1.0 encrypted=true
-    maintenance_track_name=current manual_snapshot_retention_period=-1 number_of_nodes=1 port=5439
-    | id cluster_identifier | secret master_password master_password_wo
-aws_redshiftserverless_namespace | data | unique | tagged | always db_name namespace_name | kept
-    admin_password_secret_kms_key_id admin_username db_name iam_roles kms_key_id | secret
-    admin_user_password admin_username
-aws_route | always destination_cidr_block destination_ipv6_cidr_block destination_prefix_list_id
-    route_table_id | kept network_interface_id
-aws_route53_health_check | tagged | always measure_latency reference_name request_interval
-    routing_control_arn type | kept enable_sni failure_threshold regions triggers
-aws_route53_record | always name type zone_id | kept allow_overwrite
-aws_route53_zone | tagged | always delegation_set_id name | kept comment enable_accelerated_recovery
-aws_route53_zone_association | always vpc_id vpc_region zone_id | kept vpc_region
-aws_route_table | tagged | always vpc_id | kept propagating_vgws route
-aws_route_table_association | always gateway_id subnet_id
-aws_s3_bucket | data | unique | tagged | always bucket bucket_namespace bucket_prefix
-    object_lock_configuration.object_lock_enabled object_lock_enabled | kept acceleration_status acl
-    bucket bucket_namespace bucket_prefix cors_rule grant lifecycle_rule logging
-    object_lock_configuration object_lock_enabled policy replication_configuration request_payer
-    server_side_encryption_configuration versioning website | id bucket | defaults
-    object_lock_enabled=false
-aws_s3_bucket_acl | always bucket | sometimes expected_bucket_owner | kept access_control_policy
-aws_s3_bucket_cors_configuration | always bucket | sometimes expected_bucket_owner
-aws_s3_bucket_inventory | always bucket name | defaults enabled=true
-aws_s3_bucket_lifecycle_configuration | always bucket | sometimes expected_bucket_owner | kept
-    expected_bucket_owner | defaults transition_default_minimum_object_size=all_storage_classes_128K
-aws_s3_bucket_logging | always bucket | sometimes expected_bucket_owner
-aws_s3_bucket_notification | always bucket
-aws_s3_bucket_object | tagged | always bucket key | kept bucket_key_enabled content_type etag
-    kms_key_id server_side_encryption storage_class | defaults acl=private
-aws_s3_bucket_ownership_controls | always bucket | id bucket
-aws_s3_bucket_policy | always bucket | id bucket
-aws_s3_bucket_public_access_block | always bucket | id bucket
-aws_s3_bucket_replication_configuration | always bucket | secret token
-aws_s3_bucket_server_side_encryption_configuration | always bucket | sometimes expected_bucket_owner
-aws_s3_bucket_versioning | always bucket | sometimes expected_bucket_owner
-aws_s3_bucket_website_configuration | always bucket | sometimes expected_bucket_owner | kept
-    routing_rule routing_rules
-aws_s3_object | tagged | always bucket key | kept acl bucket_key_enabled content_type etag
-    kms_key_id server_side_encryption storage_class
-aws_scheduler_schedule | unique | always group_name name name_prefix | kept action_after_completion
-    group_name name name_prefix | defaults schedule_expression_timezone=UTC state=ENABLED
-aws_secretsmanager_secret | data | unique | tagged | always name name_prefix | kept name name_prefix
-    policy replica | defaults recovery_window_in_days=30
-aws_secretsmanager_secret_version | always secret_binary secret_id secret_string | sometimes
-    secret_string_wo secret_string_wo_version | kept secret_string version_stages | secret
-    secret_binary secret_string secret_string_wo
-aws_security_group | unique | tagged | always description name name_prefix vpc_id | kept description
-    egress ingress name name_prefix vpc_id
-aws_security_group_rule | always cidr_blocks from_port ipv6_cidr_blocks prefix_list_ids
-    security_group_id self source_security_group_id to_port type | sometimes protocol | kept
-    source_security_group_id
-aws_service_discovery_service | tagged | always dns_config.dns_records.type dns_config.namespace_id
-    dns_config.routing_policy health_check_config.type health_check_custom_config.failure_threshold
-    name namespace_id | sometimes type | kept namespace_id type
-aws_ses_domain_dkim | always domain
-aws_ses_domain_identity | always domain
-aws_sfn_state_machine | unique | tagged | always name name_prefix type | kept
-    encryption_configuration logging_configuration name name_prefix tracing_configuration | defaults
-    type=STANDARD
-aws_shield_protection | tagged | always name resource_arn
-aws_sns_topic | unique | tagged | always fifo_topic name name_prefix | kept fifo_throughput_scope
-    name name_prefix policy signature_version tracing_config
-aws_sns_topic_policy | always arn
-aws_sns_topic_subscription | always endpoint protocol topic_arn | kept filter_policy_scope
-    | defaults confirmation_timeout_in_minutes=1
-aws_sqs_queue | data | unique | tagged | always fifo_queue name name_prefix | kept
-    deduplication_scope fifo_throughput_limit kms_data_key_reuse_period_seconds name name_prefix
-    policy redrive_allow_policy redrive_policy sqs_managed_sse_enabled | defaults
-    max_message_size=262144 message_retention_seconds=345600 visibility_timeout_seconds=30
-aws_sqs_queue_policy | always queue_url
-aws_ssm_parameter | unique | tagged | always data_type name | sometimes tier | kept arn data_type
-    insecure_value key_id tier value | id name | secret value value_wo
-aws_ssoadmin_account_assignment | always instance_arn permission_set_arn principal_id principal_type
-    target_id target_type
-aws_ssoadmin_customer_managed_policy_attachment | always customer_managed_policy_reference
-    instance_arn permission_set_arn | defaults customer_managed_policy_reference.path=/
-aws_ssoadmin_managed_policy_attachment | always instance_arn managed_policy_arn permission_set_arn
-aws_ssoadmin_permission_set | tagged | always instance_arn name | defaults session_duration=PT1H
-aws_ssoadmin_permission_set_inline_policy | always instance_arn permission_set_arn
-aws_subnet | tagged | always availability_zone availability_zone_id cidr_block ipv4_ipam_pool_id
-    ipv4_netmask_length ipv6_ipam_pool_id ipv6_native ipv6_netmask_length outpost_arn vpc_id
-    | sometimes ipv6_cidr_block | kept availability_zone availability_zone_id cidr_block
-    ipv6_cidr_block private_dns_hostname_type_on_launch
-aws_timestreamwrite_table | data | tagged | always database_name schema.composite_partition_key.name
-    schema.composite_partition_key.type table_name | kept magnetic_store_write_properties
-    retention_properties schema schema.composite_partition_key
-aws_volume_attachment | always device_name instance_id volume_id
-aws_vpc | tagged | always cidr_block ipv4_ipam_pool_id ipv4_netmask_length | sometimes
-    instance_tenancy | kept cidr_block enable_dns_hostnames enable_network_address_usage_metrics
-    ipv6_cidr_block ipv6_cidr_block_network_border_group | defaults enable_dns_support=true
-    instance_tenancy=default
-aws_vpc_endpoint | tagged | always dns_options.private_dns_preference
-    dns_options.private_dns_specified_domains resource_configuration_arn service_name
-    service_network_arn service_region vpc_endpoint_type vpc_id | sometimes private_dns_enabled
-    | kept dns_options dns_options.private_dns_preference dns_options.private_dns_specified_domains
-    ip_address_type policy private_dns_enabled route_table_ids security_group_ids service_region
-    subnet_configuration subnet_ids | defaults vpc_endpoint_type=Gateway | sets
-    dns_options.private_dns_specified_domains
-aws_vpc_endpoint_route_table_association | always route_table_id vpc_endpoint_id
-aws_vpc_peering_connection | tagged | always peer_owner_id peer_region peer_vpc_id vpc_id | kept
-    accepter peer_owner_id peer_region requester
-aws_vpc_security_group_egress_rule | tagged | always security_group_id | sometimes cidr_ipv4
-    cidr_ipv6 prefix_list_id referenced_security_group_id
-aws_vpc_security_group_ingress_rule | tagged | always security_group_id | sometimes cidr_ipv4
-    cidr_ipv6 prefix_list_id referenced_security_group_id
-aws_vpn_connection | tagged | always enable_acceleration static_routes_only tunnel_bandwidth
-    tunnel_inside_ip_version type vpn_concentrator_id | kept enable_acceleration
-    local_ipv4_network_cidr local_ipv6_network_cidr outside_ip_address_type preshared_key_storage
-    remote_ipv4_network_cidr remote_ipv6_network_cidr static_routes_only tunnel1_inside_cidr
-    tunnel1_inside_ipv6_cidr tunnel1_log_options tunnel1_preshared_key tunnel2_inside_cidr
-    tunnel2_inside_ipv6_cidr tunnel2_log_options tunnel2_preshared_key tunnel_bandwidth
-    tunnel_inside_ip_version | secret tunnel1_preshared_key tunnel2_preshared_key
-aws_vpn_gateway | tagged | always amazon_side_asn availability_zone | kept amazon_side_asn vpc_id
-aws_vpn_gateway_attachment | always vpc_id vpn_gateway_id
-aws_vpn_gateway_route_propagation | always route_table_id vpn_gateway_id
-aws_wafv2_ip_set | unique | tagged | always ip_address_version name name_prefix scope | kept name
-    name_prefix
-aws_wafv2_regex_pattern_set | unique | tagged | always name name_prefix scope | kept name
-    name_prefix
-aws_wafv2_rule_group | unique | tagged | always capacity name name_prefix scope | kept name
-    name_prefix
-aws_wafv2_web_acl | unique | tagged | always name name_prefix scope | kept name name_prefix
-aws_wafv2_web_acl_association | always resource_arn web_acl_arn
-aws_wafv2_web_acl_logging_configuration | always log_destination_configs resource_arn | sets
-    log_destination_configs
-azurerm | version 4.74.0
-azurerm_api_management_api | unique | always api_management_name name resource_group_name revision
-    | kept api_type display_name path protocols service_url subscription_key_parameter_names version
-    version_set_id | defaults subscription_required=true
-azurerm_api_management_api_diagnostic | always api_management_name api_name identifier
-    resource_group_name | kept always_log_errors backend_request backend_response frontend_request
-    frontend_response http_correlation_protocol log_client_ip sampling_percentage verbosity
-    | defaults operation_name_format=Name
-azurerm_api_management_api_operation | always api_management_name api_name operation_id
-    resource_group_name | kept request
-azurerm_api_management_api_operation_policy | always api_management_name api_name operation_id
-    resource_group_name | kept xml_content
-azurerm_api_management_api_policy | always api_management_name api_name resource_group_name | kept
-    xml_content
-azurerm_api_management_certificate | unique | always api_management_name name resource_group_name
-    | secret data password
-azurerm_api_management_named_value | unique | always api_management_name name resource_group_name
-    | secret value
-azurerm_api_management_product | always api_management_name product_id resource_group_name
-    | defaults subscription_required=true
-azurerm_api_management_product_api | always api_management_name api_name product_id
-    resource_group_name
-azurerm_api_management_product_policy | always api_management_name product_id resource_group_name
-    | kept xml_content
-azurerm_application_gateway | unique | always location name resource_group_name zones | kept
-    enable_http2 http2_enabled ssl_policy | sets zones | secret authentication_certificate
-    ssl_certificate trusted_client_certificate trusted_root_certificate
-azurerm_application_insights | unique | always application_type location name resource_group_name
-    | kept workspace_id | defaults daily_data_cap_in_gb=100 internet_ingestion_enabled=true
-    internet_query_enabled=true retention_in_days=90 sampling_percentage=100
-azurerm_automation_schedule | unique | always automation_account_name name resource_group_name
-    | kept expiry_time interval start_time | defaults timezone=Etc/UTC
-azurerm_cdn_frontdoor_custom_domain | unique | always cdn_frontdoor_profile_id host_name name
-azurerm_cdn_frontdoor_endpoint | unique | always cdn_frontdoor_profile_id name | defaults
-    enabled=true
-azurerm_cdn_frontdoor_origin | unique | always cdn_frontdoor_origin_group_id name
-    private_link.location | defaults enabled=true http_port=80 https_port=443 priority=1 weight=500
-azurerm_cdn_frontdoor_origin_group | unique | always cdn_frontdoor_profile_id name | defaults
-    restore_traffic_time_to_healed_or_new_endpoint_in_minutes=10 session_affinity_enabled=true
-azurerm_cdn_frontdoor_route | unique | always cdn_frontdoor_endpoint_id name | defaults enabled=true
-    forwarding_protocol=MatchRequest https_redirect_enabled=true link_to_default_domain=true
-azurerm_cdn_frontdoor_rule | unique | always cdn_frontdoor_rule_set_id name | defaults
-    behavior_on_match=Continue
-azurerm_container_app | unique | always container_app_environment_id name resource_group_name
-    | secret secret
-azurerm_container_app_environment | unique | always dapr_application_insights_connection_string
-    infrastructure_subnet_id internal_load_balancer_enabled location name resource_group_name
-    zone_redundancy_enabled | sometimes infrastructure_resource_group_name workload_profile | kept
-    logs_destination public_network_access | sets workload_profile | secret
-    dapr_application_insights_connection_string
-azurerm_container_registry | data | unique | always location name resource_group_name
-    zone_redundancy_enabled | kept encryption network_rule_set | defaults export_policy_enabled=true
-    network_rule_bypass_option=AzureServices public_network_access_enabled=true
-azurerm_cosmosdb_account | data | unique | always create_mode free_tier_enabled kind location name
-    resource_group_name restore | sometimes analytical_storage_enabled backup.type capabilities
-    key_vault_key_id managed_hsm_key_id | kept analytical_storage backup capabilities capacity
-    create_mode mongo_server_version | defaults access_key_metadata_writes_enabled=true
-    default_identity_type=FirstPartyIdentity kind=GlobalDocumentDB minimal_tls_version=Tls12
-    public_network_access_enabled=true | sets capabilities restore.database
-    restore.database.collection_names
-azurerm_cosmosdb_gremlin_database | data | unique | always account_name name resource_group_name
-    | kept throughput
-azurerm_cosmosdb_mongo_collection | data | unique | always account_name database_name name
-    resource_group_name shard_key | kept throughput
-azurerm_cosmosdb_mongo_database | data | unique | always account_name name resource_group_name
-    | kept throughput
-azurerm_cosmosdb_sql_container | data | unique | always account_name database_name name
-    partition_key_kind partition_key_paths resource_group_name unique_key | sometimes
-    analytical_storage_ttl partition_key_version | kept conflict_resolution_policy indexing_policy
-    throughput | defaults partition_key_kind=Hash | sets unique_key unique_key.paths
-azurerm_cosmosdb_sql_database | data | unique | always account_name name resource_group_name | kept
-    throughput
-azurerm_data_factory | unique | always location name resource_group_name | sometimes
-    managed_virtual_network_enabled | kept customer_managed_key_id customer_managed_key_identity_id
-    | defaults public_network_enabled=true
-azurerm_data_factory_custom_dataset | unique | always data_factory_id name type
-azurerm_data_factory_linked_service_azure_blob_storage | unique | always data_factory_id name | kept
-    key_vault_sas_token sas_token_linked_key_vault_key | secret connection_string sas_uri
-    service_endpoint
-azurerm_data_factory_linked_service_kusto | unique | always data_factory_id name | secret
-    service_principal_key
-azurerm_data_factory_pipeline | unique | always data_factory_id name
-azurerm_databricks_access_connector | unique | always location name resource_group_name
-azurerm_databricks_workspace | unique | always custom_parameters.machine_learning_workspace_id
-    custom_parameters.nat_gateway_name custom_parameters.private_subnet_name
-    custom_parameters.public_ip_name custom_parameters.public_subnet_name
-    custom_parameters.storage_account_name custom_parameters.virtual_network_id
-    custom_parameters.vnet_address_prefix infrastructure_encryption_enabled
-    load_balancer_backend_address_pool_id location managed_resource_group_name name
-    resource_group_name | sometimes enhanced_security_compliance.compliance_security_profile_enabled
-    enhanced_security_compliance.compliance_security_profile_standards sku | kept custom_parameters
-    custom_parameters.nat_gateway_name custom_parameters.public_ip_name
-    custom_parameters.storage_account_name custom_parameters.vnet_address_prefix
-    managed_resource_group_name | defaults public_network_access_enabled=true | sets
-    enhanced_security_compliance.compliance_security_profile_standards
-azurerm_disk_encryption_set | unique | always encryption_type location name resource_group_name
-    | sometimes identity.type | kept key_vault_key_id managed_hsm_key_id | defaults
-    encryption_type=EncryptionAtRestWithCustomerKey
-azurerm_dns_a_record | unique | always name resource_group_name zone_name
-azurerm_dns_cname_record | unique | always name resource_group_name zone_name
-azurerm_dns_ns_record | unique | always name resource_group_name zone_name
-azurerm_dns_txt_record | unique | always name resource_group_name zone_name
-azurerm_dns_zone | unique | always name resource_group_name | kept soa_record
-azurerm_eventgrid_event_subscription | unique | always event_delivery_schema name scope | kept
-    eventhub_endpoint_id hybrid_connection_endpoint_id included_event_types retry_policy | defaults
-    event_delivery_schema=EventGridSchema | secret delivery_property
-azurerm_eventgrid_system_topic | unique | always location name resource_group_name
-    source_arm_resource_id source_resource_id topic_type | kept source_arm_resource_id
-    source_resource_id
-azurerm_eventgrid_system_topic_event_subscription | unique | always event_delivery_schema name
-    resource_group_name system_topic | kept eventhub_endpoint_id hybrid_connection_endpoint_id
-    included_event_types retry_policy | defaults event_delivery_schema=EventGridSchema | secret
-    delivery_property
-azurerm_eventgrid_topic | unique | always input_mapping_default_values input_mapping_fields
-    input_schema location name resource_group_name | defaults input_schema=EventGridSchema
-    local_auth_enabled=true public_network_access_enabled=true
-azurerm_eventhub | data | unique | always name retention_description.cleanup_policy | kept
-    message_retention namespace_id namespace_name resource_group_name retention_description
-    | defaults status=Active
-azurerm_eventhub_authorization_rule | unique | always eventhub_name name namespace_name
-    resource_group_name
-azurerm_eventhub_namespace | unique | always dedicated_cluster_id location name resource_group_name
-    | sometimes sku | kept network_rulesets | defaults capacity=1 local_authentication_enabled=true
-    minimum_tls_version=1.2 public_network_access_enabled=true
-azurerm_federated_identity_credential | unique | always name parent_id user_assigned_identity_id
-    | kept parent_id resource_group_name user_assigned_identity_id
-azurerm_firewall | unique | always ip_configuration.subnet_id location
-    management_ip_configuration.subnet_id name resource_group_name sku_name zones | kept
-    dns_proxy_enabled threat_intel_mode | sets zones
-azurerm_firewall_application_rule_collection | unique | always azure_firewall_name name
-    resource_group_name
-azurerm_firewall_network_rule_collection | unique | always azure_firewall_name name
-    resource_group_name
-azurerm_ip_group | unique | always location name resource_group_name
-azurerm_key_vault | data | unique | always location name resource_group_name | kept access_policy
-    contact enable_rbac_authorization network_acls rbac_authorization_enabled | defaults
-    public_network_access_enabled=true soft_delete_retention_days=90
-azurerm_key_vault_access_policy | always application_id key_vault_id object_id tenant_id
-azurerm_key_vault_certificate | unique | always key_vault_id name | kept certificate_policy | secret
-    certificate
-azurerm_key_vault_key | data | unique | always key_size key_type key_vault_id name | sometimes curve
-    expiration_date | kept curve
-azurerm_key_vault_secret | unique | always key_vault_id name | secret value
-azurerm_kubernetes_cluster | unique | always default_node_pool.capacity_reservation_group_id
-    default_node_pool.gpu_driver default_node_pool.gpu_instance default_node_pool.host_group_id
-    default_node_pool.node_network_profile.node_public_ip_tags
-    default_node_pool.node_public_ip_prefix_id default_node_pool.proximity_placement_group_id
-    default_node_pool.type disk_encryption_set_id dns_prefix dns_prefix_private_cluster edge_zone
-    kubelet_identity linux_profile location name network_profile.dns_service_ip
-    network_profile.ip_versions network_profile.load_balancer_sku network_profile.network_mode
-    network_profile.service_cidr network_profile.service_cidrs node_resource_group
-    private_cluster_enabled private_dns_zone_id resource_group_name
-    role_based_access_control_enabled windows_profile.admin_username | sometimes
-    api_server_access_profile.subnet_id default_node_pool.name
-    default_node_pool.upgrade_settings.drain_timeout_in_minutes
-    default_node_pool.upgrade_settings.undrainable_node_behavior network_profile.network_data_plane
-    network_profile.network_plugin network_profile.network_plugin_mode
-    network_profile.network_policy network_profile.pod_cidr network_profile.pod_cidrs
-    oidc_issuer_enabled service_principal.client_id windows_profile.gmsa | kept auto_scaler_profile
-    bootstrap_profile kubelet_identity kubelet_identity.client_id kubelet_identity.object_id
-    kubelet_identity.user_assigned_identity_id kubernetes_version network_profile
-    network_profile.dns_service_ip network_profile.ip_versions network_profile.network_mode
-    network_profile.network_policy network_profile.pod_cidr network_profile.pod_cidrs
-    network_profile.service_cidr network_profile.service_cidrs node_provisioning_profile
-    node_resource_group oidc_issuer_enabled private_dns_zone_id windows_profile | defaults
-    default_node_pool.type=VirtualMachineScaleSets network_profile.load_balancer_sku=standard
-    network_profile.network_data_plane=azure node_os_upgrade_channel=NodeImage
-    role_based_access_control_enabled=true run_command_enabled=true sku_tier=Free
-    support_plan=KubernetesOfficial | secret http_proxy_config service_principal windows_profile
-azurerm_kubernetes_cluster_node_pool | unique | always capacity_reservation_group_id eviction_policy
-    gpu_driver gpu_instance host_group_id kubernetes_cluster_id name
-    node_network_profile.node_public_ip_tags node_public_ip_prefix_id os_type priority
-    proximity_placement_group_id spot_max_price windows_profile | sometimes os_sku
-    upgrade_settings.drain_timeout_in_minutes upgrade_settings.undrainable_node_behavior | kept
-    kubelet_disk_type max_pods node_count node_labels orchestrator_version os_disk_size_gb os_sku
-    vm_size | defaults mode=User os_disk_type=Managed os_type=Linux priority=Regular
-    scale_down_mode=Delete spot_max_price=-1 windows_profile.outbound_nat_enabled=true
-azurerm_lb | unique | always edge_zone location name resource_group_name sku sku_tier | sometimes
-    frontend_ip_configuration | kept
-    frontend_ip_configuration.gateway_load_balancer_frontend_ip_configuration_id
-    frontend_ip_configuration.private_ip_address
-    frontend_ip_configuration.private_ip_address_allocation
-    frontend_ip_configuration.private_ip_address_version
-    frontend_ip_configuration.public_ip_prefix_id public_ip_address_id subnet_id | defaults
-    sku=Standard sku_tier=Regional | sets frontend_ip_configuration.zones
-azurerm_lb_backend_address_pool | unique | always loadbalancer_id name synchronous_mode
-azurerm_lb_probe | unique | always loadbalancer_id name | defaults interval_in_seconds=15
-    number_of_probes=2 probe_threshold=1 protocol=Tcp
-azurerm_lb_rule | unique | always loadbalancer_id name | kept enable_floating_ip enable_tcp_reset
-    floating_ip_enabled tcp_reset_enabled | defaults idle_timeout_in_minutes=4
-    load_distribution=Default
-azurerm_linux_function_app | unique | always location name resource_group_name | sometimes
-    service_plan_id | kept key_vault_reference_identity_id zip_deploy_file | defaults
-    builtin_logging_enabled=true client_certificate_mode=Optional enabled=true
-    ftp_publish_basic_authentication_enabled=true functions_extension_version=~4
-    public_network_access_enabled=true webdeploy_publish_basic_authentication_enabled=true | secret
-    auth_settings backup connection_string site_config storage_account storage_account_access_key
-azurerm_linux_virtual_machine | unique | always admin_password admin_ssh_key admin_username
-    availability_set_id computer_name custom_data disable_password_authentication edge_zone
-    eviction_policy location name os_disk.diff_disk_settings os_disk.name
-    os_disk.secure_vm_disk_encryption_set_id os_disk.security_encryption_type
-    os_disk.storage_account_type os_managed_disk_id plan platform_fault_domain priority
-    provision_vm_agent resource_group_name secure_boot_enabled source_image_id
-    source_image_reference vtpm_enabled zone | kept allow_extension_operations computer_name
-    disable_password_authentication disk_controller_type os_disk.name os_disk.storage_account_type
-    os_managed_disk_id patch_assessment_mode patch_mode provision_vm_agent termination_notification
-    vm_agent_platform_updates_enabled | defaults extensions_time_budget=PT1H30M max_bid_price=-1
-    os_disk.diff_disk_settings.placement=CacheDisk platform_fault_domain=-1 priority=Regular | sets
-    admin_ssh_key | secret admin_password custom_data
-azurerm_linux_web_app | unique | always location name resource_group_name | kept
-    key_vault_reference_identity_id zip_deploy_file | defaults client_certificate_mode=Required
-    enabled=true ftp_publish_basic_authentication_enabled=true public_network_access_enabled=true
-    webdeploy_publish_basic_authentication_enabled=true | secret auth_settings backup
-    connection_string logs site_config storage_account
-azurerm_log_analytics_linked_storage_account | always data_source_type resource_group_name
-    workspace_id workspace_resource_id | kept workspace_id workspace_resource_id
-azurerm_log_analytics_workspace | data | unique | always location name resource_group_name
-    | sometimes sku | kept local_authentication_disabled local_authentication_enabled
-    retention_in_days sku | defaults allow_resource_only_permissions=true daily_quota_gb=-1
-    internet_ingestion_enabled=true internet_query_enabled=true
-azurerm_managed_disk | data | unique | always create_option edge_zone gallery_image_reference_id
-    hyper_v_generation image_reference_id location logical_sector_size name performance_plus_enabled
-    resource_group_name secure_vm_disk_encryption_set_id security_type source_resource_id source_uri
-    storage_account_id trusted_launch_enabled upload_size_bytes zone | sometimes encryption_settings
-    | kept disk_iops_read_only disk_iops_read_write disk_mbps_read_only disk_mbps_read_write
-    disk_size_gb logical_sector_size max_shares source_uri tier | defaults
-    network_access_policy=AllowAll public_network_access_enabled=true
-azurerm_management_lock | unique | always lock_level name notes scope
-azurerm_monitor_action_group | unique | always location name resource_group_name | defaults
-    enabled=true location=global
-azurerm_monitor_data_collection_rule_association | always name target_resource_id | defaults
-    name=configurationAccessEndpoint
-azurerm_monitor_diagnostic_setting | unique | always name target_resource_id | kept enabled_metric
-    log_analytics_destination_type metric
-azurerm_monitor_metric_alert | unique | always name resource_group_name | kept
-    target_resource_location target_resource_type | defaults auto_mitigate=true enabled=true
-    frequency=PT1M severity=3 window_size=PT5M
-azurerm_monitor_private_link_scoped_service | unique | always linked_resource_id name
-    resource_group_name scope_name
-azurerm_monitor_scheduled_query_rules_alert_v2 | unique | always location name resource_group_name
-    scopes | defaults enabled=true
-azurerm_mssql_database | data | unique | always collation create_mode creation_source_database_id
-    ledger_enabled name secondary_type server_id | sometimes enclave_type sku_name | kept
-    auto_pause_delay_in_minutes collation creation_source_database_id enclave_type ledger_enabled
-    license_type long_term_retention_policy maintenance_configuration_name max_size_gb min_capacity
-    read_replica_count read_scale restore_point_in_time sample_name secondary_type
-    short_term_retention_policy sku_name threat_detection_policy zone_redundant | defaults
-    create_mode=Default geo_backup_enabled=true storage_account_type=Geo
-    transparent_data_encryption_enabled=true | secret import threat_detection_policy
-azurerm_mssql_firewall_rule | unique | always name server_id
-azurerm_mssql_managed_instance | data | unique | always administrator_login collation location name
-    resource_group_name timezone_id | sometimes database_format dns_zone_partner_id identity | kept
-    administrator_login proxy_override | defaults collation=SQL_Latin1_General_CP1_CI_AS
-    database_format=SQLServer2022 hybrid_secondary_usage=Active
-    maintenance_configuration_name=SQL_Default minimum_tls_version=1.2 storage_account_type=GRS
-    timezone_id=UTC | sets identity.identity_ids | secret administrator_login_password
-azurerm_mssql_server | data | unique | always administrator_login location name resource_group_name
-    version | kept administrator_login primary_user_assigned_identity_id | defaults
-    connection_policy=Default minimum_tls_version=1.2 public_network_access_enabled=true | secret
-    administrator_login_password administrator_login_password_wo
-azurerm_mysql_flexible_database | data | unique | always charset collation name resource_group_name
-    server_name
-azurerm_mysql_flexible_server | data | unique | always administrator_login create_mode
-    delegated_subnet_id geo_redundant_backup_enabled location name point_in_time_restore_time_in_utc
-    private_dns_zone_id resource_group_name source_server_id | shrinks storage.size_gb | kept
-    administrator_login public_network_access replication_role sku_name storage storage.size_gb
-    version zone | defaults backup_retention_days=7 | secret administrator_password
-azurerm_nat_gateway | unique | always location name resource_group_name sku_name | sometimes zones
-    | defaults idle_timeout_in_minutes=4 sku_name=Standard | sets zones
-azurerm_nat_gateway_public_ip_association | always nat_gateway_id public_ip_address_id
-azurerm_network_interface | unique | always edge_zone location name resource_group_name
-azurerm_network_interface_security_group_association | always network_interface_id
-    network_security_group_id
-azurerm_network_security_group | unique | always location name resource_group_name | kept
-    security_rule
-azurerm_network_security_rule | unique | always name network_security_group_name resource_group_name
-azurerm_postgresql_database | data | unique | always charset collation name resource_group_name
-    server_name
-azurerm_postgresql_flexible_server | data | unique | always cluster.default_database_name
-    delegated_subnet_id geo_redundant_backup_enabled location name point_in_time_restore_time_in_utc
-    resource_group_name source_server_id | sometimes administrator_login customer_managed_key
-    identity.type version | shrinks cluster.size storage_mb | kept administrator_login
-    authentication backup_retention_days private_dns_zone_id sku_name storage_mb storage_tier
-    version | defaults cluster.default_database_name=postgres public_network_access_enabled=true
-    | secret administrator_password
-azurerm_postgresql_flexible_server_configuration | always name server_id
-azurerm_postgresql_flexible_server_database | data | unique | always charset collation name
-    server_id | defaults charset=UTF8 collation=en_US.utf8
-azurerm_postgresql_flexible_server_firewall_rule | unique | always name server_id
-azurerm_postgresql_server | data | unique | always administrator_login geo_redundant_backup_enabled
-    infrastructure_encryption_enabled location name resource_group_name version | sometimes
-    create_mode sku_name | kept administrator_login backup_retention_days storage_mb | defaults
-    auto_grow_enabled=true create_mode=Default public_network_access_enabled=true
-    ssl_minimal_tls_version_enforced=TLS1_2 | secret administrator_login_password
-    threat_detection_policy
-azurerm_private_dns_a_record | unique | always name resource_group_name zone_name
-azurerm_private_dns_zone | unique | always name resource_group_name | kept soa_record
-azurerm_private_dns_zone_virtual_network_link | unique | always name private_dns_zone_name
-    resource_group_name virtual_network_id | kept resolution_policy
-azurerm_private_endpoint | unique | always custom_network_interface_name ip_configuration location
-    name private_service_connection.is_manual_connection private_service_connection.name
-    private_service_connection.private_connection_resource_alias
-    private_service_connection.private_connection_resource_id
-    private_service_connection.subresource_names resource_group_name subnet_id | kept
-    ip_configuration.member_name
-azurerm_public_ip | unique | always edge_zone ip_tags ip_version location name public_ip_prefix_id
-    resource_group_name sku sku_tier zones | sometimes domain_name_label_scope | defaults
-    ddos_protection_mode=VirtualNetworkInherited idle_timeout_in_minutes=4 ip_version=IPv4
-    sku=Standard sku_tier=Regional | sets zones
-azurerm_public_ip_prefix | unique | always custom_ip_prefix_id ip_version location name
-    prefix_length resource_group_name sku sku_tier zones | defaults ip_version=IPv4 prefix_length=28
-    sku=Standard sku_tier=Regional | sets zones
-azurerm_recovery_services_vault | data | unique | always classic_vmware_replication_enabled location
-    name resource_group_name | sometimes cross_region_restore_enabled immutability | kept
-    immutability | defaults public_network_access_enabled=true soft_delete_enabled=true
-    storage_mode_type=GeoRedundant
-azurerm_redis_cache | data | unique | always location name private_static_ip_address
-    resource_group_name subnet_id zones | sometimes sku_name | kept private_static_ip_address
-    redis_configuration replicas_per_master replicas_per_primary | defaults
-    access_keys_authentication_enabled=true minimum_tls_version=1.2
-    public_network_access_enabled=true redis_version=6 | sets zones | secret redis_configuration
-azurerm_resource_group | unique | always location name
-azurerm_role_assignment | always condition condition_version delegated_managed_identity_resource_id
-    description name principal_id principal_type role_definition_id role_definition_name scope
-    | kept condition_version name principal_type role_definition_id role_definition_name
-    skip_service_principal_aad_check
-azurerm_role_definition | always role_definition_id scope | kept assignable_scopes
-    role_definition_id
-azurerm_route | unique | always name resource_group_name route_table_name
-azurerm_route_table | unique | always location name resource_group_name | kept route | defaults
-    bgp_route_propagation_enabled=true
-azurerm_service_plan | unique | always location name os_type resource_group_name | sometimes
-    zone_balancing_enabled | kept maximum_elastic_worker_count worker_count
-azurerm_servicebus_namespace | unique | always
-    customer_managed_key.infrastructure_encryption_enabled location name
-    premium_messaging_partitions resource_group_name | sometimes customer_managed_key.identity_id
-    customer_managed_key.key_vault_key_id sku | kept network_rule_set | defaults
-    local_auth_enabled=true minimum_tls_version=1.2 public_network_access_enabled=true
-azurerm_servicebus_queue | data | unique | always name namespace_id partitioning_enabled
-    requires_duplicate_detection requires_session | kept auto_delete_on_idle default_message_ttl
-    max_message_size_in_kilobytes max_size_in_megabytes | defaults batched_operations_enabled=true
-    duplicate_detection_history_time_window=PT10M lock_duration=PT1M max_delivery_count=10
-    status=Active
-azurerm_servicebus_queue_authorization_rule | unique | always name queue_id
-azurerm_servicebus_subscription | unique | always client_scoped_subscription name requires_session
-    topic_id | defaults auto_delete_on_idle=P10675199DT2H48M5.4775807S
-    client_scoped_subscription.is_client_scoped_subscription_shareable=true
-    dead_lettering_on_filter_evaluation_error=true default_message_ttl=P10675199DT2H48M5.4775807S
-    lock_duration=PT1M status=Active
-azurerm_servicebus_topic | unique | always name namespace_id partitioning_enabled
-    requires_duplicate_detection | kept max_message_size_in_kilobytes max_size_in_megabytes
-    | defaults auto_delete_on_idle=P10675199DT2H48M5.4775807S
-    default_message_ttl=P10675199DT2H48M5.4775807S duplicate_detection_history_time_window=PT10M
-    status=Active
-azurerm_shared_image | unique | always accelerated_network_support_enabled architecture
-    confidential_vm_enabled confidential_vm_supported disk_controller_type_nvme_enabled eula
-    gallery_name hibernation_enabled hyper_v_generation identifier location name os_type
-    privacy_statement_uri purchase_plan resource_group_name specialized trusted_launch_enabled
-    trusted_launch_supported | sometimes end_of_life_date | defaults architecture=x64
-    hyper_v_generation=V1
-azurerm_shared_image_gallery | unique | always location name resource_group_name sharing
-azurerm_storage_account | data | unique | always account_tier dns_endpoint_type edge_zone
-    infrastructure_encryption_enabled is_hns_enabled location name nfsv3_enabled
-    provisioned_billing_model_version queue_encryption_key_type resource_group_name
-    table_encryption_key_type | sometimes account_kind immutability_policy large_file_share_enabled
-    | kept access_tier blob_properties large_file_share_enabled network_rules queue_properties
-    routing share_properties static_website | defaults account_kind=StorageV2
-    allow_nested_items_to_be_public=true dns_endpoint_type=Standard https_traffic_only_enabled=true
-    local_user_enabled=true min_tls_version=TLS1_2 public_network_access_enabled=true
-    queue_encryption_key_type=Service shared_access_key_enabled=true
-    table_encryption_key_type=Service | across account_replication_type=Z
-azurerm_storage_account_network_rules | always storage_account_id | kept bypass
-azurerm_storage_blob | unique | always content_md5 encryption_scope name parallelism size source
-    source_content source_uri storage_account_name storage_container_name type | kept access_tier
-    metadata | defaults content_type=application/octet-stream parallelism=8
-azurerm_storage_container | data | unique | always default_encryption_scope
-    encryption_scope_override_enabled name | sometimes storage_account_id storage_account_name
-    | kept default_encryption_scope metadata | defaults container_access_type=private
-    encryption_scope_override_enabled=true
-azurerm_storage_data_lake_gen2_filesystem | data | unique | always default_encryption_scope name
-    storage_account_id | kept ace default_encryption_scope group owner
-azurerm_storage_management_policy | always storage_account_id
-azurerm_storage_queue | data | unique | always name | sometimes storage_account_id
-    storage_account_name
-azurerm_storage_share | data | unique | always enabled_protocol name | sometimes storage_account_id
-    storage_account_name | kept access_tier metadata | defaults enabled_protocol=SMB
-azurerm_storage_table | data | unique | always name storage_account_name
-azurerm_subnet | unique | always name resource_group_name virtual_network_name | defaults
-    default_outbound_access_enabled=true private_endpoint_network_policies=Disabled
-    private_link_service_network_policies_enabled=true
-azurerm_subnet_nat_gateway_association | always nat_gateway_id subnet_id
-azurerm_subnet_network_security_group_association | always network_security_group_id subnet_id
-azurerm_subnet_route_table_association | always route_table_id subnet_id
-azurerm_user_assigned_identity | unique | always location name resource_group_name
-azurerm_virtual_machine | unique | always additional_capabilities availability_set_id location name
-    os_profile.computer_name os_profile.custom_data os_profile_windows_config.timezone
-    proximity_placement_group_id resource_group_name storage_image_reference
-    storage_os_disk.managed_disk_id storage_os_disk.vhd_uri zones | sometimes
-    os_profile.admin_password os_profile.admin_username
-    os_profile_windows_config.additional_unattend_config
-    os_profile_windows_config.enable_automatic_upgrades os_profile_windows_config.provision_vm_agent
-    os_profile_windows_config.winrm | kept availability_set_id license_type os_profile.custom_data
-    storage_data_disk storage_image_reference storage_image_reference.version
-    storage_os_disk.managed_disk_id | sets os_profile os_profile_windows_config
-    storage_image_reference | secret os_profile os_profile_windows_config
-azurerm_virtual_machine_data_disk_attachment | always create_option lun managed_disk_id
-    virtual_machine_id | defaults create_option=Attach
-azurerm_virtual_machine_extension | unique | always name publisher virtual_machine_id | secret
-    protected_settings
-azurerm_virtual_network | unique | always edge_zone location name resource_group_name | kept
-    dns_servers subnet | defaults private_endpoint_vnet_policies=Disabled
-azurerm_virtual_network_peering | unique | always name only_ipv6_peering_enabled
-    peer_complete_virtual_networks_enabled remote_virtual_network_id resource_group_name
-    virtual_network_name | defaults allow_virtual_network_access=true
-    peer_complete_virtual_networks_enabled=true
-azurerm_web_application_firewall_policy | unique | always location name resource_group_name
-azurerm_windows_virtual_machine | unique | always additional_unattend_content admin_password
-    admin_username automatic_updates_enabled availability_set_id computer_name custom_data edge_zone
-    eviction_policy location name os_disk.diff_disk_settings os_disk.name
-    os_disk.secure_vm_disk_encryption_set_id os_disk.security_encryption_type
-    os_disk.storage_account_type os_managed_disk_id plan platform_fault_domain priority
-    provision_vm_agent resource_group_name secure_boot_enabled source_image_id
-    source_image_reference timezone vtpm_enabled winrm_listener zone | sometimes
-    enable_automatic_updates | kept allow_extension_operations automatic_updates_enabled
-    computer_name disk_controller_type enable_automatic_updates hotpatching_enabled os_disk.name
-    os_disk.storage_account_type os_managed_disk_id patch_assessment_mode patch_mode
-    provision_vm_agent termination_notification vm_agent_platform_updates_enabled | defaults
-    extensions_time_budget=PT1H30M max_bid_price=-1 os_disk.diff_disk_settings.placement=CacheDisk
-    platform_fault_domain=-1 priority=Regular | sets winrm_listener | secret
-    additional_unattend_content admin_password custom_data
-azurerm_windows_web_app | unique | always location name resource_group_name | kept
-    key_vault_reference_identity_id virtual_network_image_pull_enabled zip_deploy_file | defaults
-    client_certificate_mode=Required enabled=true ftp_publish_basic_authentication_enabled=true
-    public_network_access_enabled=true webdeploy_publish_basic_authentication_enabled=true | secret
-    auth_settings backup connection_string logs site_config storage_account
-google | version 7.33.0
-google_access_context_manager_access_level | unique | always name parent | kept deletion_policy
-google_access_context_manager_access_policy | always parent scopes | kept deletion_policy
-google_access_context_manager_access_policy_iam_binding | unique | always condition name role
-google_access_context_manager_access_policy_iam_member | unique | always condition member name role
-google_access_context_manager_gcp_user_access_binding | always group_key organization_id | kept
-    deletion_policy
-google_access_context_manager_service_perimeter | unique | always name parent perimeter_type | kept
-    deletion_policy | defaults perimeter_type=PERIMETER_TYPE_REGULAR
-google_access_context_manager_service_perimeter_dry_run_resource | always perimeter_name resource
-    | kept deletion_policy
-google_access_context_manager_service_perimeter_resource | always perimeter_name resource | kept
-    deletion_policy
-google_alloydb_cluster | data | unique | tagged | always cluster_id encryption_config location
-    project restore_backup_source restore_backupdr_backup_source restore_backupdr_pitr_source
-    restore_continuous_backup_source | kept automated_backup_policy continuous_backup_config
-    database_version dataplex_config deletion_policy network_config project subscription_type
-    | defaults cluster_type=PRIMARY deletion_protection=true skip_await_major_version_upgrade=true
-    | secret initial_user
-google_apigee_addons_config | always org | kept deletion_policy
-google_apigee_dns_zone | always description dns_zone_id domain org_id peering_config | kept
-    deletion_policy
-google_apigee_endpoint_attachment | always endpoint_attachment_id location org_id service_attachment
-    | kept deletion_policy
-google_apigee_envgroup | unique | always name org_id | kept deletion_policy
-google_apigee_envgroup_attachment | always envgroup_id environment | kept deletion_policy
-google_apigee_environment | unique | always api_proxy_type deployment_type name org_id | kept
-    api_proxy_type deletion_policy deployment_type node_config type
-google_apigee_environment_iam_binding | always condition env_id org_id role
-google_apigee_environment_iam_member | always condition env_id member org_id role
-google_apigee_instance | unique | always access_logging_config description disk_encryption_key_name
-    display_name ip_range location name org_id peering_cidr_range | kept consumer_accept_list
-    deletion_policy peering_cidr_range
-google_apigee_instance_attachment | always environment instance_id | kept deletion_policy
-google_apigee_nat_address | unique | always instance_id name | kept deletion_policy
-google_apigee_organization | always analytics_region api_consumer_data_encryption_key_name
-    api_consumer_data_location billing_type control_plane_encryption_key_name project_id
-    runtime_database_encryption_key_name runtime_type | kept billing_type deletion_policy properties
-    | defaults retention=DELETION_RETENTION_UNSPECIFIED runtime_type=CLOUD
-google_apikeys_key | unique | always name project service_account_email | kept deletion_policy
-    project
-google_artifact_registry_repository | data | unique | tagged | always format kms_key_name location
-    maven_config mode project remote_repository_config.apt_repository
-    remote_repository_config.common_repository remote_repository_config.description
-    remote_repository_config.docker_repository remote_repository_config.maven_repository
-    remote_repository_config.npm_repository remote_repository_config.python_repository
-    remote_repository_config.upstream_credentials remote_repository_config.yum_repository
-    repository_id | sometimes remote_repository_config.disable_upstream_validation | kept
-    deletion_policy location project vulnerability_scanning_config | defaults
-    maven_config.version_policy=VERSION_POLICY_UNSPECIFIED mode=STANDARD_REPOSITORY
-google_artifact_registry_repository_iam_member | always condition location member project repository
-    role | kept location project
-google_artifact_registry_repository_iam_policy | always location project repository | kept location
-    project
-google_assured_workloads_workload | tagged | always billing_account compliance_regime
-    enable_sovereign_controls kms_settings location organization partner partner_permissions
-    partner_services_billing_account provisioned_resources_parent resource_settings
-    violation_notifications_enabled workload_options | kept deletion_policy
-    violation_notifications_enabled
-google_bigquery_connection | always configuration.connector_id connection_id location project | kept
-    connection_id deletion_policy project | secret cloud_sql configuration
-google_bigquery_connection_iam_policy | always connection_id location project | kept location
-    project
-google_bigquery_data_transfer_config | always data_source_id location project | sometimes params
-    | kept deletion_policy project | defaults location=US | secret sensitive_params
-google_bigquery_dataset | data | unique | tagged | always dataset_id external_dataset_reference
-    location project | kept access default_collation deletion_policy is_case_insensitive
-    max_time_travel_hours project storage_billing_model | defaults location=US
-google_bigquery_dataset_access | always condition dataset dataset_id project routine view
-    | sometimes domain group_by_email iam_member role special_group user_by_email | kept
-    deletion_policy project
-google_bigquery_dataset_iam_binding | always condition dataset_id project role | kept project
-google_bigquery_dataset_iam_member | always condition dataset_id member project role | kept project
-google_bigquery_dataset_iam_policy | always dataset_id project | kept project
-google_bigquery_job | tagged | always copy extract job_id job_timeout_ms load location project query
-    | kept copy.destination_table.dataset_id copy.destination_table.project_id
-    copy.source_tables.dataset_id copy.source_tables.project_id extract.destination_format
-    extract.field_delimiter extract.source_table.dataset_id extract.source_table.project_id
-    load.destination_table.dataset_id load.destination_table.project_id load.field_delimiter
-    load.quote project query.default_dataset.project_id query.destination_table
-    query.destination_table.dataset_id query.destination_table.project_id | defaults
-    copy.create_disposition=CREATE_IF_NEEDED copy.write_disposition=WRITE_EMPTY
-    extract.compression=NONE extract.print_header=true load.create_disposition=CREATE_IF_NEEDED
-    load.encoding=UTF-8 load.source_format=CSV load.write_disposition=WRITE_EMPTY location=US
-    query.create_disposition=CREATE_IF_NEEDED query.priority=INTERACTIVE query.use_query_cache=true
-    query.write_disposition=WRITE_EMPTY
-google_bigquery_reservation | unique | always edition location name project | kept deletion_policy
-    edition project | defaults location=US
-google_bigquery_reservation_assignment | always assignee job_type location project reservation
-    | kept deletion_policy location project
-google_bigquery_routine | always dataset_id project routine_id routine_type | kept deletion_policy
-    project
-google_bigquery_table | data | unique | tagged | always biglake_configuration.file_format
-    biglake_configuration.storage_uri biglake_configuration.table_format dataset_id
-    materialized_view.allow_non_incremental_definition materialized_view.query project
-    range_partitioning.field table_id table_replication_info time_partitioning.field | sometimes
-    biglake_configuration.connection_id encryption_configuration external_data_configuration.schema
-    schema schema_foreign_type_info | kept deletion_policy expiration_time
-    external_data_configuration.schema max_staleness project schema | defaults
-    deletion_protection=true table_replication_info.replication_interval_ms=300000
-google_bigtable_instance | data | unique | tagged | always name project tags | sometimes
-    cluster.cluster_id cluster.kms_key_name cluster.node_scaling_factor cluster.storage_type
-    cluster.zone | kept cluster cluster.kms_key_name cluster.zone deletion_policy display_name
-    project | defaults cluster.node_scaling_factor=NodeScalingFactor1X cluster.storage_type=SSD
-    deletion_protection=true instance_type=PRODUCTION
-google_bigtable_table | data | unique | always name project split_keys | sometimes instance_name
-    | kept automated_backup_policy change_stream_retention deletion_policy deletion_protection
-    project
-google_billing_account_iam_binding | always billing_account_id condition role
-google_billing_account_iam_member | always billing_account_id condition member role
-google_billing_budget | always billing_account | kept budget_filter deletion_policy
-google_billing_project_info | always project | kept deletion_policy project
-google_certificate_manager_trust_config | unique | tagged | always location name project | kept
-    deletion_policy project | secret trust_stores
-google_chronicle_data_access_label | always data_access_label_id instance location project | kept
-    deletion_policy project
-google_chronicle_data_access_scope | always data_access_scope_id instance location project | kept
-    deletion_policy project
-google_chronicle_reference_list | always instance location project reference_list_id | kept project
-google_chronicle_rule | always instance location project | kept deletion_policy etag project rule_id
-google_chronicle_rule_deployment | always instance location project rule | kept project
-google_cloud_asset_folder_feed | always billing_project feed_id folder | kept deletion_policy
-google_cloud_asset_organization_feed | always billing_project feed_id org_id | kept deletion_policy
-google_cloud_asset_project_feed | always billing_project feed_id project | kept deletion_policy
-    project
-google_cloud_quotas_quota_preference | always parent | kept dimensions name parent quota_id service
-    | defaults ignore_safety_checks=QUOTA_SAFETY_CHECK_UNSPECIFIED
-google_cloud_run_service | unique | always location name project
-    template.spec.containers.working_dir | sometimes template.spec.containers.env_from | kept
-    deletion_policy metadata project template.spec template.spec.containers traffic
-google_cloud_run_service_iam_binding | always condition location project role service | kept
-    location project
-google_cloud_run_service_iam_member | always condition location member project role service | kept
-    location project
-google_cloud_run_service_iam_policy | always location project service | kept location project
-google_cloud_run_v2_job | unique | tagged | always location name project | kept deletion_policy
-    launch_stage project | defaults deletion_protection=true
-google_cloud_run_v2_job_iam_binding | unique | always condition location name project role | kept
-    location project
-google_cloud_run_v2_service | unique | tagged | always location name project | kept deletion_policy
-    ingress launch_stage project scaling traffic | defaults deletion_protection=true
-google_cloud_run_v2_service_iam_binding | unique | always condition location name project role
-    | kept location project
-google_cloud_run_v2_service_iam_policy | unique | always location name project | kept location
-    project
-google_cloud_run_v2_worker_pool | unique | tagged | always location name project
-    template.containers.depends_on | kept deletion_policy instance_splits launch_stage project
-    scaling | defaults deletion_protection=true
-google_cloud_run_v2_worker_pool_iam_binding | unique | always condition location name project role
-    | kept location project
-google_cloud_scheduler_job | unique | always name project region | kept deletion_policy paused
-    project region | defaults attempt_deadline=180s time_zone=Etc/UTC
-google_cloudbuild_worker_pool | unique | always location name network_config private_service_connect
-    project | kept deletion_policy project worker_config
-google_cloudfunctions2_function | unique | tagged | always
-    build_config.source.repo_source.project_id location name project | kept deletion_policy project
-google_cloudfunctions_function | unique | tagged | always entry_point event_trigger.event_type name
-    project region service_account_email trigger_http | kept automatic_update_policy
-    build_service_account deletion_policy docker_registry event_trigger https_trigger_security_level
-    https_trigger_url max_instances project region service_account_email
-    vpc_connector_egress_settings | defaults available_memory_mb=256 ingress_settings=ALLOW_ALL
-    timeout=60
-google_compute_address | unique | tagged | always address address_type description
-    ipv6_endpoint_type name network network_tier prefix_length project purpose region subnetwork
-    | sometimes ip_collection ip_version | kept address deletion_policy network_tier prefix_length
-    project purpose region subnetwork | defaults address_type=EXTERNAL
-google_compute_backend_bucket | unique | always name params project | kept cdn_policy
-    deletion_policy project
-google_compute_backend_service | unique | always name params project | kept cdn_policy
-    deletion_policy iap log_config port_name project protocol session_affinity timeout_sec
-    | defaults connection_draining_timeout_sec=300 load_balancing_scheme=EXTERNAL | secret iap
-    security_settings
-google_compute_disk | data | unique | tagged | always architecture async_primary_disk description
-    disk_encryption_key.kms_key_service_account disk_encryption_key.raw_key
-    disk_encryption_key.rsa_encrypted_key enable_confidential_compute guest_os_features name params
-    physical_block_size_bytes project source_image_encryption_key.kms_key_service_account
-    source_image_encryption_key.raw_key source_snapshot_encryption_key.kms_key_service_account
-    source_snapshot_encryption_key.raw_key source_storage_object type zone | sometimes
-    disk_encryption_key.kms_key_self_link image licenses provisioned_iops snapshot source_disk
-    source_image_encryption_key.kms_key_self_link source_instant_snapshot
-    source_snapshot_encryption_key.kms_key_self_link storage_pool | shrinks size | kept access_mode
-    deletion_policy enable_confidential_compute guest_os_features licenses physical_block_size_bytes
-    project provisioned_iops provisioned_throughput size zone | defaults type=pd-standard | sets
-    guest_os_features | secret disk_encryption_key source_image_encryption_key
-    source_snapshot_encryption_key
-google_compute_disk_resource_policy_attachment | unique | always disk name project zone | kept
-    deletion_policy project zone
-google_compute_external_vpn_gateway | unique | tagged | always description interface name params
-    project redundancy_type | kept deletion_policy project
-google_compute_firewall | unique | always direction name project | sometimes params | kept
-    deletion_policy destination_ranges direction enable_logging project | defaults priority=1000
-google_compute_firewall_policy | always parent short_name | kept deletion_policy
-google_compute_firewall_policy_association | unique | always attachment_target name | kept
-    deletion_policy
-google_compute_firewall_policy_rule | always firewall_policy priority | kept deletion_policy
-google_compute_forwarding_rule | unique | tagged | always all_ports backend_service description
-    ip_protocol ip_version is_mirroring_collector load_balancing_scheme name network network_tier
-    no_automate_dns_zone ports project region service_directory_registrations service_label
-    source_ip_ranges subnetwork | sometimes allow_global_access ip_address ip_collection port_range
-    target | kept deletion_policy ip_address ip_protocol ip_version network network_tier port_range
-    project region service_directory_registrations service_directory_registrations.namespace
-    subnetwork | defaults load_balancing_scheme=EXTERNAL | sets ports
-google_compute_global_address | unique | tagged | always address description name network
-    prefix_length project purpose | sometimes address_type ip_version | kept address deletion_policy
-    prefix_length project | defaults address_type=EXTERNAL
-google_compute_global_forwarding_rule | unique | tagged | always description ip_protocol ip_version
-    metadata_filters name network network_tier no_automate_dns_zone project
-    service_directory_registrations source_ip_ranges subnetwork | sometimes ip_address port_range
-    | kept deletion_policy ip_address ip_protocol network network_tier project
-    service_directory_registrations service_directory_registrations.namespace subnetwork | defaults
-    load_balancing_scheme=EXTERNAL
-google_compute_global_network_endpoint | always fqdn global_network_endpoint_group ip_address port
-    project | kept deletion_policy project
-google_compute_global_network_endpoint_group | unique | always default_port description name
-    network_endpoint_type project | kept deletion_policy project
-google_compute_ha_vpn_gateway | unique | tagged | always description gateway_ip_version name network
-    params project region stack_type vpn_interfaces | kept deletion_policy project region
-    vpn_interfaces | defaults gateway_ip_version=IPV4 stack_type=IPV4_ONLY
-google_compute_health_check | unique | always name project | kept deletion_policy log_config project
-    | defaults check_interval_sec=5 healthy_threshold=2 timeout_sec=5 unhealthy_threshold=2
-google_compute_instance | unique | tagged | always advanced_machine_features.enable_uefi_networking
-    boot_disk.device_name boot_disk.disk_encryption_key_raw boot_disk.disk_encryption_key_rsa
-    boot_disk.disk_encryption_service_account boot_disk.guest_os_features
-    boot_disk.initialize_params.architecture boot_disk.initialize_params.enable_confidential_compute
-    boot_disk.initialize_params.provisioned_iops boot_disk.initialize_params.provisioned_throughput
-    boot_disk.initialize_params.replica_zones boot_disk.initialize_params.resource_manager_tags
-    boot_disk.initialize_params.resource_policies boot_disk.initialize_params.snapshot
-    boot_disk.initialize_params.source_image_encryption_key.kms_key_service_account
-    boot_disk.initialize_params.source_image_encryption_key.raw_key
-    boot_disk.initialize_params.source_image_encryption_key.rsa_encrypted_key
-    boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_service_account
-    boot_disk.initialize_params.source_snapshot_encryption_key.raw_key
-    boot_disk.initialize_params.source_snapshot_encryption_key.rsa_encrypted_key
-    boot_disk.initialize_params.storage_pool boot_disk.initialize_params.type
-    boot_disk.kms_key_self_link boot_disk.mode boot_disk.source guest_accelerator hostname
-    instance_encryption_key.kms_key_service_account key_revocation_action_type name
-    network_interface.ipv6_access_config.external_ipv6_prefix_length
-    network_interface.ipv6_access_config.name network_interface.network_attachment
-    network_interface.nic_type network_interface.queue_count network_interface.vlan
-    network_performance_config project reservation_affinity scheduling.local_ssd_recovery_timeout
-    scheduling.max_run_duration scheduling.on_instance_stop_action scheduling.preemptible
-    scheduling.provisioning_model scheduling.termination_time scratch_disk.size zone | sometimes
-    attached_disk.force_attach boot_disk.force_attach boot_disk.initialize_params.image
-    boot_disk.initialize_params.source_image_encryption_key.kms_key_self_link
-    boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_self_link
-    instance_encryption_key.kms_key_self_link metadata_startup_script
-    network_interface.ipv6_access_config.external_ipv6 network_interface.network
-    network_interface.network_ip network_interface.subnetwork params scratch_disk.device_name
-    scratch_disk.interface | kept boot_disk.device_name boot_disk.guest_os_features
-    boot_disk.initialize_params boot_disk.initialize_params.architecture
-    boot_disk.initialize_params.image boot_disk.initialize_params.provisioned_iops
-    boot_disk.initialize_params.provisioned_throughput boot_disk.initialize_params.resource_policies
-    boot_disk.initialize_params.snapshot
-    boot_disk.initialize_params.source_image_encryption_key.kms_key_self_link
-    boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_self_link
-    boot_disk.initialize_params.type boot_disk.kms_key_self_link boot_disk.source
-    confidential_instance_config deletion_policy guest_accelerator
-    instance_encryption_key.kms_key_self_link min_cpu_platform
-    network_interface.ipv6_access_config.external_ipv6
-    network_interface.ipv6_access_config.external_ipv6_prefix_length
-    network_interface.ipv6_access_config.name network_interface.network
-    network_interface.network_attachment network_interface.network_ip network_interface.subnetwork
-    project reservation_affinity scheduling scheduling.provisioning_model scratch_disk.device_name
-    shielded_instance_config zone | defaults boot_disk.mode=READ_WRITE scratch_disk.size=375
-    | secret attached_disk boot_disk
-google_compute_instance_group | unique | always description name network project zone | kept
-    deletion_policy instances network project zone
-google_compute_instance_template | unique | tagged | always
-    advanced_machine_features.enable_nested_virtualization
-    advanced_machine_features.enable_uefi_networking
-    advanced_machine_features.performance_monitoring_unit advanced_machine_features.threads_per_core
-    advanced_machine_features.visible_core_count can_ip_forward confidential_instance_config
-    description disk.architecture disk.auto_delete disk.boot disk.device_name
-    disk.disk_encryption_key disk.disk_name disk.disk_size_gb disk.disk_type disk.guest_os_features
-    disk.interface disk.labels disk.mode disk.provisioned_iops disk.provisioned_throughput
-    disk.resource_manager_tags disk.resource_policies disk.source disk.source_image_encryption_key
-    disk.source_snapshot disk.source_snapshot_encryption_key disk.storage_pool disk.type
-    guest_accelerator instance_description key_revocation_action_type machine_type metadata
-    metadata_startup_script min_cpu_platform name name_prefix network_interface.access_config
-    network_interface.alias_ip_range.subnetwork_range_name
-    network_interface.internal_ipv6_prefix_length network_interface.ipv6_access_config
-    network_interface.network network_interface.network_attachment network_interface.network_ip
-    network_interface.nic_type network_interface.queue_count network_interface.stack_type
-    network_interface.subnetwork network_interface.subnetwork_project network_interface.vlan
-    network_performance_config project region reservation_affinity resource_manager_tags
-    resource_policies scheduling.automatic_restart scheduling.availability_domain
-    scheduling.instance_termination_action scheduling.local_ssd_recovery_timeout
-    scheduling.max_run_duration scheduling.min_node_cpus scheduling.on_host_maintenance
-    scheduling.on_instance_stop_action scheduling.preemptible scheduling.provisioning_model
-    scheduling.termination_time service_account shielded_instance_config tags | sometimes
-    advanced_machine_features.turbo_mode disk.source_image
-    network_interface.alias_ip_range.ip_cidr_range network_interface.igmp_query
-    network_interface.ipv6_address scheduling.node_affinities | kept confidential_instance_config
-    disk.architecture disk.boot disk.device_name disk.disk_size_gb disk.disk_type disk.interface
-    disk.mode disk.provisioned_iops disk.provisioned_throughput disk.source_image disk.type name
-    name_prefix network_interface.access_config.nat_ip network_interface.access_config.network_tier
-    network_interface.igmp_query network_interface.internal_ipv6_prefix_length
-    network_interface.ipv6_address network_interface.network network_interface.network_attachment
-    network_interface.stack_type network_interface.subnetwork network_interface.subnetwork_project
-    project region scheduling scheduling.on_host_maintenance scheduling.provisioning_model
-    service_account.email shielded_instance_config | defaults disk.auto_delete=true
-    scheduling.automatic_restart=true shielded_instance_config.enable_integrity_monitoring=true
-    shielded_instance_config.enable_vtpm=true | sets scheduling.node_affinities
-    scheduling.node_affinities.values service_account.scopes tags | secret disk
-google_compute_interconnect_attachment | unique | tagged | always candidate_cloud_router_ip_address
-    candidate_cloud_router_ipv6_address candidate_customer_router_ip_address
-    candidate_customer_router_ipv6_address candidate_subnets edge_availability_domain encryption
-    interconnect ipsec_internal_addresses name project router subnet_length type vlan_tag8021q
-    | sometimes params | kept bandwidth deletion_policy edge_availability_domain mtu project region
-    stack_type type vlan_tag8021q | defaults admin_enabled=true encryption=NONE
-google_compute_managed_ssl_certificate | always description managed name project type | kept
-    deletion_policy project | defaults type=MANAGED
-google_compute_network | unique | always auto_create_subnetworks description internal_ipv6_range
-    name network_profile params project | kept bgp_always_compare_med bgp_best_path_selection_mode
-    bgp_inter_region_cost deletion_policy internal_ipv6_range mtu project routing_mode | defaults
-    auto_create_subnetworks=true network_firewall_policy_enforcement_order=AFTER_CLASSIC_FIREWALL
-google_compute_network_attachment | unique | always connection_preference name project region | kept
-    deletion_policy project region
-google_compute_network_firewall_policy_association | unique | always attachment_target
-    firewall_policy name project | kept deletion_policy project
-google_compute_network_firewall_policy_rule | always firewall_policy priority project | kept
-    deletion_policy project
-google_compute_network_peering | unique | always export_subnet_routes_with_public_ip
-    import_subnet_routes_with_public_ip name network peer_network | kept deletion_policy | defaults
-    export_subnet_routes_with_public_ip=true stack_type=IPV4_ONLY update_strategy=INDEPENDENT
-google_compute_network_peering_routes_config | always project | kept
-    export_subnet_routes_with_public_ip import_subnet_routes_with_public_ip project
-google_compute_project_default_network_tier | always project | kept project
-google_compute_project_metadata | always project | kept deletion_policy project
-google_compute_project_metadata_item | always key project | kept deletion_policy project
-google_compute_region_disk | data | unique | tagged | always async_primary_disk description
-    disk_encryption_key guest_os_features name physical_block_size_bytes project region
-    source_image_encryption_key source_snapshot_encryption_key type | sometimes image licenses
-    provisioned_iops replica_zones snapshot source_disk | shrinks size | kept access_mode
-    deletion_policy guest_os_features licenses physical_block_size_bytes project provisioned_iops
-    provisioned_throughput region size | defaults type=pd-standard | sets guest_os_features | secret
-    disk_encryption_key source_image_encryption_key source_snapshot_encryption_key
-google_compute_region_network_endpoint_group | unique | always app_engine cloud_function cloud_run
-    description name network network_endpoint_type project psc_data psc_target_service region
-    subnetwork | kept deletion_policy network project psc_data | defaults
-    network_endpoint_type=SERVERLESS
-google_compute_resource_policy | always disk_consistency_group_policy
-    group_placement_policy.gpu_topology project region workload_policy | kept deletion_policy
-    project region
-google_compute_route | unique | always description dest_range name network next_hop_gateway
-    next_hop_instance next_hop_instance_zone next_hop_ip next_hop_vpn_tunnel params priority project
-    tags | sometimes next_hop_ilb | kept deletion_policy next_hop_instance_zone next_hop_ip project
-    | defaults priority=1000 | sets tags
-google_compute_router | unique | always encrypted_interconnect_router name network project region
-    | sometimes params | kept deletion_policy project region
-google_compute_router_interface | unique | always interconnect_attachment ip_range ip_version name
-    private_ip_address project redundant_interface region router subnetwork vpn_tunnel | kept
-    deletion_policy ip_range ip_version project redundant_interface region
-google_compute_router_nat | unique | always endpoint_types initial_nat_ips name project region
-    router type | kept auto_network_tier deletion_policy drain_nat_ips
-    enable_dynamic_port_allocation enable_endpoint_independent_mapping endpoint_types
-    min_ports_per_vm nat_ips project region | defaults icmp_idle_timeout_sec=30
-    tcp_established_idle_timeout_sec=1200 tcp_time_wait_timeout_sec=120
-    tcp_transitory_idle_timeout_sec=30 type=PUBLIC udp_idle_timeout_sec=30 | sets initial_nat_ips
-google_compute_router_peer | unique | always interface name project region router | kept bfd
-    deletion_policy enable_ipv4 ip_address ipv4_nexthop_address ipv6_nexthop_address peer_ip_address
-    peer_ipv4_nexthop_address peer_ipv6_nexthop_address project region | defaults
-    advertise_mode=DEFAULT enable=true | secret md5_authentication_key
-google_compute_service_attachment | unique | always domain_names name project region | kept
-    deletion_policy project propagated_connection_limit reconcile_connections region
-google_compute_shared_vpc_host_project | always project | kept deletion_policy
-google_compute_shared_vpc_service_project | always host_project service_project
-google_compute_subnetwork | unique | always description external_ipv6_prefix name network params
-    project region reserved_internal_range resolve_subnet_mask | sometimes internal_ipv6_prefix
-    ip_cidr_range | kept allow_subnet_cidr_routes_overlap deletion_policy external_ipv6_prefix
-    internal_ipv6_prefix ip_cidr_range private_ip_google_access private_ipv6_google_access project
-    purpose region secondary_ip_range stack_type
-google_compute_subnetwork_iam_binding | always condition project region role subnetwork | kept
-    project region
-google_compute_subnetwork_iam_member | always condition member project region role subnetwork | kept
-    project region
-google_compute_target_http_proxy | unique | always description http_keep_alive_timeout_sec name
-    project proxy_bind | kept deletion_policy project proxy_bind
-google_compute_target_https_proxy | unique | always description http_keep_alive_timeout_sec name
-    project proxy_bind tls_early_data | kept deletion_policy project proxy_bind tls_early_data
-    | defaults quic_override=NONE
-google_compute_url_map | unique | always name project | kept deletion_policy project
-google_compute_vpn_tunnel | unique | tagged | always cipher_suite description ike_version
-    local_traffic_selector name params peer_external_gateway peer_external_gateway_interface
-    peer_gcp_gateway peer_ip project region remote_traffic_selector router shared_secret
-    shared_secret_wo_version target_vpn_gateway vpn_gateway vpn_gateway_interface | kept
-    deletion_policy local_traffic_selector peer_ip project region remote_traffic_selector | defaults
-    ike_version=2 | sets local_traffic_selector remote_traffic_selector | secret shared_secret
-google_container_cluster | unique | tagged | always
-    cluster_autoscaling.auto_provisioning_defaults.boot_disk_kms_key cluster_ipv4_cidr
-    confidential_nodes.enabled default_max_pods_per_node description enable_autopilot
-    enable_kubernetes_alpha enable_tpu initial_node_count
-    ip_allocation_policy.cluster_secondary_range_name
-    ip_allocation_policy.services_secondary_range_name location master_auth name network
-    networking_mode node_config.advanced_machine_features.enable_nested_virtualization
-    node_config.advanced_machine_features.threads_per_core node_config.boot_disk_kms_key
-    node_config.enable_confidential_storage node_config.ephemeral_storage_local_ssd_config
-    node_config.flex_start node_config.guest_accelerator node_config.host_maintenance_policy
-    node_config.local_nvme_ssd_block_config node_config.local_ssd_count
-    node_config.local_ssd_encryption_mode node_config.max_run_duration node_config.metadata
-    node_config.min_cpu_platform node_config.node_group node_config.preemptible
-    node_config.reservation_affinity node_config.secondary_boot_disks node_config.service_account
-    node_config.shielded_instance_config node_config.sole_tenant_config.node_affinity
-    node_config.spot node_pool.initial_node_count node_pool.max_pods_per_node node_pool.name
-    node_pool.name_prefix node_pool.network_config.accelerator_network_profile
-    node_pool.network_config.additional_node_network_configs
-    node_pool.network_config.additional_pod_network_configs
-    node_pool.network_config.create_pod_range node_pool.network_config.pod_range
-    node_pool.network_config.subnetwork
-    node_pool.node_config.advanced_machine_features.enable_nested_virtualization
-    node_pool.node_config.advanced_machine_features.threads_per_core
-    node_pool.node_config.boot_disk_kms_key node_pool.node_config.enable_confidential_storage
-    node_pool.node_config.ephemeral_storage_local_ssd_config node_pool.node_config.flex_start
-    node_pool.node_config.guest_accelerator node_pool.node_config.host_maintenance_policy
-    node_pool.node_config.local_nvme_ssd_block_config node_pool.node_config.local_ssd_count
-    node_pool.node_config.local_ssd_encryption_mode node_pool.node_config.max_run_duration
-    node_pool.node_config.metadata node_pool.node_config.min_cpu_platform
-    node_pool.node_config.node_group node_pool.node_config.preemptible
-    node_pool.node_config.reservation_affinity node_pool.node_config.secondary_boot_disks
-    node_pool.node_config.service_account node_pool.node_config.shielded_instance_config
-    node_pool.node_config.sole_tenant_config.node_affinity node_pool.node_config.spot
-    node_pool.placement_policy.policy_name node_pool.queued_provisioning
-    private_cluster_config.master_ipv4_cidr_block project subnetwork
-    user_managed_keys_config.aggregation_ca user_managed_keys_config.cluster_ca
-    user_managed_keys_config.etcd_api_ca user_managed_keys_config.etcd_peer_ca | sometimes
-    confidential_nodes.confidential_instance_type datapath_provider
-    dns_config.additive_vpc_scope_dns_domain enable_fqdn_network_policy enable_k8s_beta_apis
-    enable_l4_ilb_subsetting ip_allocation_policy.cluster_ipv4_cidr_block
-    ip_allocation_policy.services_ipv4_cidr_block
-    node_config.confidential_nodes.confidential_instance_type node_config.oauth_scopes
-    node_config.sandbox_config node_pool.autoscaling node_pool.management
-    node_pool.network_config.enable_private_nodes
-    node_pool.network_config.network_performance_config
-    node_pool.network_config.pod_cidr_overprovision_config
-    node_pool.network_config.pod_ipv4_cidr_block
-    node_pool.node_config.advanced_machine_features.performance_monitoring_unit
-    node_pool.node_config.boot_disk node_pool.node_config.confidential_nodes
-    node_pool.node_config.containerd_config node_pool.node_config.disk_size_gb
-    node_pool.node_config.disk_type node_pool.node_config.fast_socket
-    node_pool.node_config.gcfs_config node_pool.node_config.gvnic node_pool.node_config.image_type
-    node_pool.node_config.kubelet_config node_pool.node_config.labels
-    node_pool.node_config.linux_node_config node_pool.node_config.logging_variant
-    node_pool.node_config.machine_type node_pool.node_config.oauth_scopes
-    node_pool.node_config.resource_labels node_pool.node_config.resource_manager_tags
-    node_pool.node_config.sandbox_config node_pool.node_config.sole_tenant_config.min_node_cpus
-    node_pool.node_config.storage_pools node_pool.node_config.tags node_pool.node_config.taint
-    node_pool.node_config.windows_node_config node_pool.node_config.workload_metadata_config
-    node_pool.node_count node_pool.node_drain_config node_pool.node_locations
-    node_pool.placement_policy.tpu_topology node_pool.placement_policy.type
-    node_pool.upgrade_settings node_pool.version private_cluster_config.private_endpoint_subnetwork
-    | kept addons_config anonymous_authentication_config authenticator_groups_config
-    autopilot_cluster_policy_config autopilot_privileged_admission cluster_autoscaling
-    cluster_autoscaling.auto_provisioning_defaults cluster_ipv4_cidr confidential_nodes
-    control_plane_endpoints_config cost_management_config database_encryption datapath_provider
-    default_max_pods_per_node default_snat_status deletion_policy enable_intranode_visibility
-    enable_l4_ilb_subsetting enterprise_config gateway_api_config gke_auto_upgrade_config
-    identity_service_config ip_allocation_policy ip_allocation_policy.cluster_ipv4_cidr_block
-    ip_allocation_policy.cluster_secondary_range_name ip_allocation_policy.services_ipv4_cidr_block
-    ip_allocation_policy.services_secondary_range_name location logging_config logging_service
-    master_auth master_authorized_networks_config mesh_certificates monitoring_config
-    monitoring_service networking_mode node_config node_config.confidential_nodes
-    node_config.guest_accelerator node_config.guest_accelerator.gpu_driver_installation_config
-    node_config.local_ssd_count node_config.metadata node_config.min_cpu_platform
-    node_config.oauth_scopes node_config.service_account node_config.shielded_instance_config
-    node_locations node_pool node_pool.autoscaling.location_policy node_pool.initial_node_count
-    node_pool.management node_pool.max_pods_per_node node_pool.name node_pool.name_prefix
-    node_pool.network_config node_pool.network_config.additional_node_network_configs
-    node_pool.network_config.additional_node_network_configs.network
-    node_pool.network_config.additional_node_network_configs.subnetwork
-    node_pool.network_config.additional_pod_network_configs.max_pods_per_node
-    node_pool.network_config.enable_private_nodes
-    node_pool.network_config.pod_cidr_overprovision_config
-    node_pool.network_config.pod_ipv4_cidr_block node_pool.network_config.pod_range
-    node_pool.network_config.subnetwork node_pool.node_config node_pool.node_config.boot_disk
-    node_pool.node_config.boot_disk.disk_type node_pool.node_config.boot_disk.provisioned_iops
-    node_pool.node_config.boot_disk.provisioned_throughput node_pool.node_config.boot_disk.size_gb
-    node_pool.node_config.confidential_nodes node_pool.node_config.containerd_config
-    node_pool.node_config.disk_size_gb node_pool.node_config.disk_type
-    node_pool.node_config.gcfs_config node_pool.node_config.guest_accelerator
-    node_pool.node_config.guest_accelerator.gpu_driver_installation_config
-    node_pool.node_config.image_type node_pool.node_config.kubelet_config
-    node_pool.node_config.kubelet_config.cpu_cfs_quota
-    node_pool.node_config.kubelet_config.insecure_kubelet_readonly_port_enabled
-    node_pool.node_config.kubelet_config.max_parallel_image_pulls
-    node_pool.node_config.kubelet_config.memory_manager.policy
-    node_pool.node_config.kubelet_config.topology_manager.policy
-    node_pool.node_config.kubelet_config.topology_manager.scope node_pool.node_config.labels
-    node_pool.node_config.linux_node_config node_pool.node_config.linux_node_config.cgroup_mode
-    node_pool.node_config.linux_node_config.transparent_hugepage_enabled
-    node_pool.node_config.local_ssd_count node_pool.node_config.logging_variant
-    node_pool.node_config.machine_type node_pool.node_config.metadata
-    node_pool.node_config.min_cpu_platform node_pool.node_config.oauth_scopes
-    node_pool.node_config.service_account node_pool.node_config.shielded_instance_config
-    node_pool.node_config.windows_node_config node_pool.node_config.workload_metadata_config
-    node_pool.node_count node_pool.node_drain_config node_pool.node_locations
-    node_pool.upgrade_settings node_pool.upgrade_settings.blue_green_settings
-    node_pool.upgrade_settings.blue_green_settings.node_pool_soak_duration
-    node_pool.upgrade_settings.max_surge node_pool.upgrade_settings.max_unavailable
-    node_pool.version node_pool_auto_config node_pool_defaults node_version notification_config
-    pod_autoscaling private_cluster_config private_cluster_config.master_ipv4_cidr_block
-    private_ipv6_google_access project rbac_binding_config release_channel security_posture_config
-    service_external_ips_config subnetwork vertical_pod_autoscaling workload_identity_config
-    | defaults deletion_protection=true enable_shielded_nodes=true network=default
-    node_config.shielded_instance_config.enable_integrity_monitoring=true
-    node_pool.management.auto_repair=true node_pool.management.auto_upgrade=true
-    node_pool.node_config.shielded_instance_config.enable_integrity_monitoring=true
-    node_pool.node_config.windows_node_config.osversion=OS_VERSION_UNSPECIFIED
-    node_pool.upgrade_settings.strategy=SURGE | sets enable_k8s_beta_apis.enabled_apis
-    node_config.oauth_scopes node_config.reservation_affinity.values
-    node_config.sole_tenant_config.node_affinity node_pool.node_config.oauth_scopes
-    node_pool.node_config.reservation_affinity.values
-    node_pool.node_config.sole_tenant_config.node_affinity node_pool.node_locations
-google_container_node_pool | unique | always cluster initial_node_count location max_pods_per_node
-    name name_prefix network_config.accelerator_network_profile
-    network_config.additional_node_network_configs network_config.additional_pod_network_configs
-    network_config.create_pod_range network_config.pod_range network_config.subnetwork
-    node_config.advanced_machine_features.enable_nested_virtualization
-    node_config.advanced_machine_features.threads_per_core node_config.boot_disk_kms_key
-    node_config.enable_confidential_storage node_config.ephemeral_storage_local_ssd_config
-    node_config.flex_start node_config.guest_accelerator node_config.host_maintenance_policy
-    node_config.local_nvme_ssd_block_config node_config.local_ssd_count
-    node_config.local_ssd_encryption_mode node_config.max_run_duration node_config.metadata
-    node_config.min_cpu_platform node_config.node_group node_config.preemptible
-    node_config.reservation_affinity node_config.secondary_boot_disks node_config.service_account
-    node_config.shielded_instance_config node_config.sole_tenant_config.node_affinity
-    node_config.spot placement_policy.policy_name project queued_provisioning | sometimes
-    network_config.pod_ipv4_cidr_block node_config.confidential_nodes.confidential_instance_type
-    node_config.oauth_scopes node_config.sandbox_config placement_policy.tpu_topology
-    placement_policy.type | kept deletion_policy initial_node_count location management
-    max_pods_per_node name name_prefix network_config network_config.additional_node_network_configs
-    network_config.additional_node_network_configs.network
-    network_config.additional_node_network_configs.subnetwork
-    network_config.additional_pod_network_configs.max_pods_per_node
-    network_config.pod_ipv4_cidr_block network_config.pod_range network_config.subnetwork
-    node_config node_config.confidential_nodes node_config.guest_accelerator
-    node_config.guest_accelerator.gpu_driver_installation_config node_config.local_ssd_count
-    node_config.metadata node_config.min_cpu_platform node_config.oauth_scopes
-    node_config.service_account node_config.shielded_instance_config node_count node_drain_config
-    node_locations project upgrade_settings version | defaults
-    node_config.shielded_instance_config.enable_integrity_monitoring=true | sets
-    node_config.oauth_scopes node_config.reservation_affinity.values
-    node_config.sole_tenant_config.node_affinity
-google_data_catalog_policy_tag_iam_binding | always condition policy_tag role
-google_data_catalog_taxonomy_iam_binding | always condition project region role taxonomy | kept
-    project region
-google_dataplex_aspect_type_iam_binding | always aspect_type_id condition location project role
-    | kept location project
-google_discovery_engine_data_store | always content_config data_store_id industry_vertical location
-    project solution_types | sometimes document_processing_config | kept advanced_site_search_config
-    deletion_policy project | sets document_processing_config.parsing_config_overrides
-google_discovery_engine_search_engine | always app_type collection_id common_config engine_id
-    industry_vertical location project search_engine_config.required_subscription_tier | kept
-    deletion_policy features knowledge_graph_config project
-    search_engine_config.required_subscription_tier | defaults industry_vertical=GENERIC
-google_dns_managed_zone | unique | tagged | always dns_name name project visibility | kept
-    cloud_logging_config deletion_policy description dnssec_config project | defaults
-    visibility=public
-google_dns_policy | unique | always dns64_config name project | kept deletion_policy description
-    dns64_config project
-google_dns_record_set | unique | always managed_zone name project routing_policy.health_check | kept
-    deletion_policy project
-google_essential_contacts_contact | always email parent | kept deletion_policy
-google_eventarc_trigger | unique | tagged | always channel location matching_criteria.attribute
-    matching_criteria.value name project transport | sometimes matching_criteria.operator | kept
-    deletion_policy event_data_content_type project transport | sets matching_criteria
-google_filestore_instance | data | tagged | always file_shares.name file_shares.source_backup
-    file_shares.source_backupdr_backup kms_key_name location networks.connect_mode networks.modes
-    networks.psc_config networks.reserved_ip_range project protocol tags tier zone | sometimes
-    initial_replication networks.network | kept deletion_policy location networks.reserved_ip_range
-    project zone | defaults desired_replica_state=READY initial_replication.role=STANDBY
-    networks.connect_mode=DIRECT_PEERING protocol=NFS_V3
-google_firestore_database | data | unique | always cmek_config database_edition
-    firestore_data_access_mode location_id mongodb_compatible_data_access_mode name project
-    realtime_updates_mode tags | kept app_engine_integration_mode concurrency_mode database_edition
-    delete_protection_state deletion_policy firestore_data_access_mode
-    mongodb_compatible_data_access_mode project realtime_updates_mode | defaults
-    point_in_time_recovery_enablement=POINT_IN_TIME_RECOVERY_DISABLED
-google_folder | always tags | kept deletion_policy | defaults deletion_protection=true
-google_folder_iam_binding | always condition folder role
-google_folder_iam_member | always condition folder member role
-google_iam_deny_policy | unique | always name parent | kept deletion_policy
-google_iam_workload_identity_pool | always project workload_identity_pool_id | kept deletion_policy
-    mode project
-google_iam_workload_identity_pool_provider | always project workload_identity_pool_id
-    workload_identity_pool_provider_id | kept deletion_policy project
-google_kms_crypto_key | data | unique | tagged | always crypto_key_backend
-    destroy_scheduled_duration import_only name purpose version_template.protection_level
-    | sometimes key_ring | kept crypto_key_backend deletion_policy destroy_scheduled_duration
-    import_only version_template | defaults purpose=ENCRYPT_DECRYPT
-    version_template.protection_level=SOFTWARE
-google_kms_crypto_key_iam_binding | always condition crypto_key_id role
-google_kms_crypto_key_iam_member | always condition crypto_key_id member role
-google_kms_key_handle | unique | always location name project resource_type_selector | kept project
-google_kms_key_ring | unique | always location name project | kept project
-google_kms_key_ring_iam_binding | always condition key_ring_id role
-google_logging_linked_dataset | always bucket description link_id location parent | kept
-    bigquery_dataset deletion_policy location parent
-google_logging_log_view_iam_binding | unique | always bucket condition location name parent role
-    | kept location
-google_logging_metric | always metric_descriptor.labels.key metric_descriptor.labels.value_type
-    project | sometimes metric_descriptor.labels.description | kept deletion_policy
-    metric_descriptor project | defaults metric_descriptor.labels.value_type=STRING | sets
-    metric_descriptor.labels
-google_logging_organization_sink | unique | always name | kept bigquery_options deletion_policy
-google_logging_project_bucket_config | data | always bucket_id location project | kept
-    deletion_policy description | defaults retention_days=30
-google_logging_project_exclusion | unique | always name project | kept project
-google_logging_project_sink | unique | always name project | kept bigquery_options deletion_policy
-    project | defaults unique_writer_identity=true
-google_monitoring_alert_policy | always project | kept deletion_policy project | defaults
-    enabled=true
-google_monitoring_notification_channel | always project | kept deletion_policy project | defaults
-    enabled=true | secret sensitive_labels
-google_network_connectivity_spoke | unique | tagged | always group hub
-    linked_interconnect_attachments.site_to_site_data_transfer linked_interconnect_attachments.uris
-    linked_producer_vpc_network.network linked_producer_vpc_network.peering
-    linked_router_appliance_instances.site_to_site_data_transfer linked_vpc_network.uri
-    linked_vpn_tunnels.site_to_site_data_transfer linked_vpn_tunnels.uris location name project
-    | kept deletion_policy group project
-google_network_security_security_profile | unique | tagged | always location name parent type | kept
-    deletion_policy | defaults location=global
-google_network_security_tls_inspection_policy | always project | kept deletion_policy project
-    | defaults min_tls_version=TLS_VERSION_UNSPECIFIED tls_feature_profile=PROFILE_UNSPECIFIED
-google_org_policy_policy | unique | always name parent | kept deletion_policy
-google_organization_iam_binding | always condition org_id role
-google_organization_iam_member | always condition member org_id role
-google_privateca_ca_pool_iam_binding | always ca_pool condition location project role | kept
-    location project
-google_privileged_access_manager_entitlement | always entitlement_id location parent | sometimes
-    approval_workflow | kept deletion_policy | sets
-    approval_workflow.manual_approvals.steps.approver_email_recipients
-    approval_workflow.manual_approvals.steps.approvers.principals
-google_project | data | tagged | always project_id tags | kept deletion_policy | defaults
-    auto_create_network=true
-google_project_iam_audit_config | always project
-google_project_iam_binding | always condition project role
-google_project_iam_custom_role | always project role_id | kept deletion_policy project | defaults
-    stage=GA
-google_project_iam_member | always condition member project role
-google_project_service | always project service | kept deletion_policy project
-google_pubsub_subscription | unique | tagged | always enable_message_ordering filter name project
-    tags topic | kept ack_deadline_seconds deletion_policy expiration_policy project | defaults
-    message_retention_duration=604800s
-google_pubsub_subscription_iam_binding | always condition project role subscription | kept project
-google_pubsub_topic | unique | tagged | always name project tags | kept deletion_policy
-    message_storage_policy project
-google_pubsub_topic_iam_binding | always condition project role topic | kept project
-google_pubsub_topic_iam_member | always condition member project role topic | kept project
-google_redis_instance | data | unique | tagged | always alternative_location_id connect_mode
-    customer_managed_key location_id name project region reserved_ip_range tier
-    transit_encryption_mode | sometimes authorized_network redis_version | kept
-    alternative_location_id authorized_network deletion_policy location_id maintenance_version
-    persistence_config project read_replicas_mode redis_version region replica_count
-    reserved_ip_range secondary_ip_range | defaults connect_mode=DIRECT_PEERING tier=BASIC
-    transit_encryption_mode=DISABLED
-google_secret_manager_regional_secret_iam_binding | always condition location project role secret_id
-    | kept location project
-google_secret_manager_secret | data | unique | tagged | always project
-    replication.user_managed.replicas.location secret_id tags | sometimes replication.auto | kept
-    deletion_policy expire_time project
-google_secret_manager_secret_iam_binding | always condition project role secret_id | kept project
-google_secret_manager_secret_iam_member | always condition member project role secret_id | kept
-    project
-google_secret_manager_secret_iam_policy | always project secret_id | kept project
-google_secret_manager_secret_version | always is_secret_data_base64 project secret secret_data
-    secret_data_wo_version | kept deletion_policy project | defaults enabled=true | secret
-    secret_data
-google_service_account | unique | always account_id project | kept deletion_policy project
-google_service_account_iam_binding | always condition role service_account_id
-google_service_account_iam_member | always condition member role service_account_id
-google_service_account_iam_policy | always service_account_id
-google_service_account_key | always keepers key_algorithm private_key_type public_key_data
-    public_key_type service_account_id | kept deletion_policy | defaults
-    key_algorithm=KEY_ALG_RSA_2048 private_key_type=TYPE_GOOGLE_CREDENTIALS_FILE
-    public_key_type=TYPE_X509_PEM_FILE
-google_service_networking_connection | always network service | kept deletion_policy
-google_sourcerepo_repository | unique | always name project | kept deletion_policy project
-google_sourcerepo_repository_iam_member | always condition member project role | sometimes
-    repository | kept project
-google_spanner_database | data | unique | always database_dialect encryption_config.kms_key_name
-    name project | sometimes ddl encryption_config.kms_key_names instance | kept database_dialect
-    deletion_policy encryption_config.kms_key_names project version_retention_period | defaults
-    deletion_protection=true
-google_spanner_instance | data | unique | tagged | always name project | sometimes config | kept
-    default_backup_schedule_type deletion_policy edition instance_type name num_nodes
-    processing_units project
-google_sql_database | data | unique | always instance name project | kept charset collation
-    deletion_policy project
-google_sql_database_instance | data | unique | always encryption_key_name name project region
-    replica_configuration.ca_certificate replica_configuration.client_certificate
-    replica_configuration.client_key replica_configuration.connect_retry_interval
-    replica_configuration.dump_file_path replica_configuration.failover_target
-    replica_configuration.master_heartbeat_period replica_configuration.password
-    replica_configuration.ssl_cipher replica_configuration.username
-    replica_configuration.verify_server_certificate settings.collation settings.disk_type
-    | sometimes master_instance_name replica_configuration.cascadable_replica
-    settings.auto_upgrade_enabled settings.disk_size settings.ip_configuration.private_network
-    | kept deletion_policy encryption_key_name instance_type maintenance_version
-    master_instance_name name node_count project region replica_configuration replica_names
-    replication_cluster settings settings.disk_size settings.disk_type settings.ip_configuration
-    | defaults deletion_protection=true | id name | secret replica_configuration root_password
-    | shrinks settings.disk_size
-google_sql_ssl_cert | always common_name instance project | kept deletion_policy project
-google_sql_user | unique | always host instance project | sometimes name type | kept deletion_policy
-    host project | secret password
-google_storage_bucket | data | unique | tagged | always custom_placement_config
-    enable_object_retention hierarchical_namespace location name project | sometimes
-    retention_policy.is_locked | kept deletion_policy project public_access_prevention rpo
-    soft_delete_policy uniform_bucket_level_access versioning website | defaults
-    storage_class=STANDARD | sets custom_placement_config.data_locations | id name
-google_storage_bucket_acl | always bucket predefined_acl | kept deletion_policy role_entity
-google_storage_bucket_iam_binding | always bucket condition role
-google_storage_bucket_iam_member | always bucket condition member role
-google_storage_bucket_iam_policy | always bucket
-google_storage_bucket_object | always bucket cache_control content_disposition content_encoding
-    content_language content_type customer_encryption force_empty_content_type metadata name source
-    storage_class | sometimes kms_key_name | kept content content_type deletion_policy
-    detect_md5hash kms_key_name storage_class | defaults
-    customer_encryption.encryption_algorithm=AES256 | secret content customer_encryption
-google_storage_default_object_acl | always bucket | kept deletion_policy role_entity
-google_storage_managed_folder_iam_binding | always bucket condition managed_folder role
-google_tags_location_tag_binding | always location tag_value | sometimes parent | kept
-    deletion_policy
-google_tags_tag_binding | always parent tag_value | kept deletion_policy
-google_tags_tag_key | always purpose purpose_data short_name | sometimes parent | kept
-    deletion_policy
-google_tags_tag_key_iam_binding | always condition role tag_key
-google_tags_tag_key_iam_member | always condition member role tag_key
-google_tags_tag_value | always parent short_name | kept deletion_policy
-google_tags_tag_value_iam_binding | always condition role tag_value
-google_tags_tag_value_iam_member | always condition member role tag_value
-google_vpc_access_connector | unique | always ip_cidr_range max_throughput min_throughput name
-    network project region subnet | shrinks max_instances min_instances | kept deletion_policy
-    max_instances max_throughput min_instances min_throughput network project region
-    subnet.project_id | defaults machine_type=e2-micro
-google_workflows_workflow | tagged | always name name_prefix project region tags | kept
-    deletion_policy description name name_prefix project service_account | defaults
-    deletion_protection=true
-kubernetes_namespace | data | always metadata.name metadata.namespace | sometimes spec
-kubernetes_namespace_v1 | data | always metadata.name metadata.namespace | sometimes spec
-kubernetes_persistent_volume | data | always metadata.name metadata.namespace | sometimes spec
-kubernetes_persistent_volume_claim | data | always metadata.name metadata.namespace | sometimes spec
-    | defaults metadata.namespace=default
-kubernetes_persistent_volume_claim_v1 | data | always metadata.name metadata.namespace | sometimes
-    spec | defaults metadata.namespace=default
-kubernetes_persistent_volume_v1 | data | always metadata.name metadata.namespace | sometimes spec
-kubernetes_secret | always metadata.name metadata.namespace type | sometimes immutable | when
-    binary_data=immutable data=immutable | defaults metadata.namespace=default type=Opaque | secret
-    binary_data data
-kubernetes_secret_v1 | always metadata.name metadata.namespace type | sometimes immutable | when
-    binary_data=immutable data=immutable | defaults metadata.namespace=default type=Opaque | secret
-    binary_data data
-local | version 2.9.0
-local_file | always content content_base64 directory_permission file_permission filename
-    sensitive_content source | defaults directory_permission=0777 file_permission=0777 | secret
-    sensitive_content
-local_sensitive_file | always content content_base64 directory_permission file_permission filename
-    source | defaults directory_permission=0700 file_permission=0700 | secret content content_base64
-null | version 3.3.0
-null_resource | always triggers
-random | version 3.9.0
-random_bytes | always keepers length
-random_id | always byte_length keepers prefix
-random_integer | always keepers max min seed
-random_password | always keepers length lower min_lower min_numeric min_special min_upper number
-    numeric override_special special upper | defaults lower=true number=true numeric=true
-    special=true upper=true | renamed number numeric
-random_pet | always keepers length prefix separator | defaults length=2 separator=-
-random_shuffle | always input keepers result_count seed
-random_string | always keepers length lower min_lower min_numeric min_special min_upper number
-    numeric override_special special upper | defaults lower=true number=true numeric=true
-    special=true upper=true | renamed number numeric
-random_uuid | always keepers
-random_uuid4 | always keepers
-random_uuid7 | always keepers
-terraform_data | always triggers_replace | renews output
-time | version 0.14.0
-time_offset | always triggers | kept base_rfc3339 | renews day hour minute month rfc3339 second unix
-    year
-time_rotating | always triggers | sometimes rfc3339 rotation_days rotation_hours rotation_minutes
-    rotation_months rotation_rfc3339 rotation_years | kept rfc3339 rotation_rfc3339
-time_sleep | always triggers
-time_static | always rfc3339 triggers | kept rfc3339
-tls | version 4.3.0
-tls_cert_request | always dns_names ip_addresses private_key_pem subject uris | secret
-    private_key_pem
-tls_locally_signed_cert | always allowed_uses ca_cert_pem ca_private_key_pem cert_request_pem
-    is_ca_certificate max_path_length set_subject_key_id validity_period_hours | sometimes
-    early_renewal_hours | kept max_path_length | secret ca_private_key_pem
-tls_private_key | always algorithm ecdsa_curve rsa_bits | defaults ecdsa_curve=P224 rsa_bits=2048
-tls_self_signed_cert | always allowed_uses dns_names ip_addresses is_ca_certificate max_path_length
-    private_key_pem set_authority_key_id set_subject_key_id subject uris validity_period_hours
-    | sometimes early_renewal_hours | kept max_path_length | secret private_key_pem
-"""
-TypeRow = dict[str, list[str]]
-
-
-@cached_for_one_command
-def type_row(kind: str) -> TypeRow:
-    """Return the fields that the table has for a resource type, or {} if it lacks the type."""
-    row: TypeRow = {}
-    for name in (kind, kind.partition("_")[0]):
-        found = re.search(rf"\n{re.escape(name)}(?!\S).*(\n .*)*", TYPE_TABLE)
-        if not (name and found):
-            break
-        for field, *words in map(str.split, f"type {found[0]}".split("|")):
-            row.setdefault(field, []).extend(words)
-    return row
-
-
-def holds_data(kind: str) -> bool:
-    """Return whether data is lost with an object of this type."""
-    return "data" in type_row(kind)
-
-
 # --- what is dangerous in a plan ------------------------------------------------------
 # Finds risky changes, such as a certificate that is destroyed while a listener still uses it.
 
@@ -13130,13 +11274,7 @@ PLACES = (  # attributes that scope a name: two objects in different regions can
     "namespace", "location", "region", "project", "zone", "zone_id", "resource_group_name",
     "vpc_id", "role", "user", "group", "cluster", "path", "parent", "type")
 OWN_WORDS = {*NAMES, "id", "arn", "tags", "tags_all", "labels"}  # an object's own names and tags
-# Prefixes of resource types whose objects can be destroyed without breaking their dependents.
-ONLY_VALUES = ("random_", "null_", "time_", "tls_", "terraform_", "aws_ecs_task_definition",
-               "aws_batch_job_definition")
 DESTROYING = ("delete", "delete, create", "create, delete")
-ONLY_ONE = {  # maps a resource type to the argument whose value must be unique
-    "aws_nat_gateway": "allocation_id", "aws_subnet": "cidr_block",
-    "azurerm_subnet": "address_prefixes", "google_compute_subnetwork": "ip_cidr_range"}
 
 
 class Finding(NamedTuple):
@@ -13200,11 +11338,11 @@ def one_a_block(findings: Iterable[Finding]) -> list[Finding]:
 
 
 def real_changes(plan: RealPlan, *actions: str) -> list[Planned]:
-    """Filter changes by action, omitting data sources, deposed objects and ONLY_VALUES types."""
+    """Filter changes by action, omitting data sources, deposed objects and mere values."""
     return [change for change in plan.changes
             if change.action in actions and not change.deposed and not is_data(change.address)
             and not (change.doubt and change.action in DESTROYING)
-            and not read_address(change.address).resource.startswith(ONLY_VALUES)]
+            and "value" not in type_row(change.kind)]
 
 
 def lost_with_provider(review: PlanReview) -> Iterator[Finding]:
@@ -13229,9 +11367,14 @@ def lost_with_provider(review: PlanReview) -> Iterator[Finding]:
                     f"Apply twice: first remove what {node} manages, then change {change.address}.")
 
 
+def exclusive_argument(kind: str) -> str:
+    """Return the argument whose value two objects of a type cannot share, or ""."""
+    return "".join(type_row(kind).get("exclusive", ()))
+
+
 def shared_alone(old: Planned, new: Planned) -> str:
     """Return the argument that must be unique but is equal in both objects, if there is one."""
-    name = ONLY_ONE.get(old.kind, "")
+    name = exclusive_argument(old.kind)
     return name if old.before.get(name) and old.before[name] == new.after.get(name) else ""
 
 
@@ -13306,7 +11449,7 @@ def name_taken(review: PlanReview) -> Iterator[Finding]:
             because = ""
             if asking not in ("", change.block):
                 because = f", because {asking} depends on it and has create_before_destroy"
-            is_file = "filename" in change.before and "local_" in change.block
+            is_file = "file" in type_row(change.kind)
             is_unique = "unique" in type_row(change.kind)
             result = "That fails if the name has to be unique."
             if is_file:
@@ -13385,20 +11528,21 @@ def with_metadata(attributes: Attributes) -> Attributes:
 
 
 def named_after(kind: str, arguments: Iterable[str]) -> list[str]:
-    """Return the arguments named after the type, such as node_group_name for aws_eks_node_group."""
+    """Return the arguments named after the type, such as node_group_name for aws_eks_node_group.
+
+    That they hold the object's name is a guess. It leads to advice, but to no forecast change.
+    """
     return [name for name in arguments if re.search("_(name|id|identifier)$", name)
             and f"_{kind}".endswith(f"_{name.rpartition('_')[0]}")]
 
 
-def same_name(address: str, before: Attributes, after: Attributes) -> str:
+def same_name(kind: str, before: Attributes, after: Attributes) -> str:
     """Return the name that two objects would clash over, or "" if they can exist together."""
     before = with_metadata(before)
     after = with_metadata(after)
-    for place in PLACES:
-        if after.get(place) and before.get(place) and after[place] != before[place] and not (
-                place == "path" and "aws_iam_" in address):  # there, names are unique in an account
+    for place in set(PLACES).difference(type_row(kind).get("unscoped", ())):
+        if after.get(place) and before.get(place) and after[place] != before[place]:
             return ""
-    kind = read_address(address).kind
     same = [before[name] for name in (*NAMES, *named_after(kind, before))
             if before.get(name) and before[name] == after.get(name)]
     return str(same[0]) if same else ""
@@ -13406,7 +11550,7 @@ def same_name(address: str, before: Attributes, after: Attributes) -> str:
 
 def clashing_name(change: Planned) -> str:
     """Return, ready to print, the name that an object shares with its replacement, or ""."""
-    name = same_name(change.address, change.before, change.after)
+    name = same_name(change.kind, change.before, change.after)
     is_secret = any(name in leaves_of(written_part(change.before, path)[0])
                     for path in change.secret_paths)
     return name and shown_text(Sensitive(name) if is_secret else name, most=200)
@@ -13533,7 +11677,7 @@ class Described(NamedTuple):
     @property
     def label(self) -> Value:
         """The name that the object has in the cloud, or None."""
-        names = [*NAMES, *named_after(self.kind, self.traits), ONLY_ONE.get(self.kind, "")]
+        names = [*NAMES, *named_after(self.kind, self.traits), exclusive_argument(self.kind)]
         return next(filter(None, map(self.traits.get, names)), None)
 
     @property
@@ -13690,7 +11834,7 @@ class Losses:
         self.before: Objects = {}
         self.after: Objects = {}
         for address, change in self.changes.items():
-            names = {*written.get(address.kind, NAMES), ONLY_ONE.get(address.kind)}
+            names = {*written.get(address.kind, NAMES), exclusive_argument(address.kind)}
             for found, side in ((self.before, change.before), (self.after, change.after)):
                 arguments = {name: value for name, value in side.items() if value and name in names}
                 kind = side.get("source") if address.kind == "module" else address.kind
@@ -13753,7 +11897,7 @@ class Losses:
                 {each: self.before[each] for each in self.before if each not in told}, self.after):
             gone = [each for each in row if each in self.gone]
             lost = gone + [each for each in row if each in self.replaced]
-            if not lost and type_row(row[0].kind):
+            if not lost and has_rules(row[0].kind):
                 continue  # updates in place do no harm
             what = (f"{some(list(map(str, gone)), 3)} is destroyed, but the element that left the"
                     f" list is {shifts[0][1]}") if gone else (
@@ -14373,7 +12517,7 @@ def computed_from(lead: Lead, sources: Sources) -> list[Behind]:
 def read_files_of(lead: Lead, rank: int) -> list[Behind]:
     """Return the file that a call such as templatefile() reads, as a cause."""
     term = lead.term
-    if not term.calls(term.node.value) or not re.search("file(?!set)", term.node.value):
+    if not term.calls(*FILE_FUNCTIONS) or term.calls("fileset"):
         return []
     name = term.part(term.node.parts[0]).value
     name = os.path.normpath(name) if isinstance(name, str) else f"that {term.name} reads"
@@ -14927,6 +13071,12 @@ def without_common(was: list[Value], becomes: list[Value]) -> list[list[tuple[in
             for side in (was, becomes)]
 
 
+def is_distinct_list(value: Value) -> bool:
+    """Return whether a value is a data source's list in which no element stands twice."""
+    distinct = type_row(operation_of(value)).get("distinct", ())
+    return bool(distinct) and value.recipe[1] in distinct
+
+
 def how_different(was: Value, becomes: Value) -> int:
     """Return SAME or DIFFERS if that can be proved of two values, and otherwise MAY_DIFFER."""
     if value_symbol(was) == value_symbol(becomes):
@@ -14950,7 +13100,7 @@ def how_different(was: Value, becomes: Value) -> int:
                 *filter(None, map(how_different, was.recipe, becomes.recipe))] == [DIFFERS]:
             return DIFFERS
         if operation in ("id", "index") and is_known([was.recipe[2], becomes.recipe[2]]) and (
-                operation == "id" or "_zones." in was.origin.name):
+                operation == "id" or is_distinct_list(was.recipe[1])):
             # Two objects of one type have two ids, and no zone stands twice in a list of zones.
             return MAY_DIFFER if how_different(was.recipe[1], becomes.recipe[1]) else DIFFERS
     if not all(type(side) in TYPES or isinstance(side, Unknown) for side in sides):
@@ -15011,8 +13161,7 @@ class ArgumentRules(NamedTuple):
         if is_exact:  # it has no schema, so even 1 and "1" differ
             level = DIFFERS if is_known(sides) else how_different(was, becomes)
         elif all(isinstance(side, dict) for side in sides):
-            level = MAY_DIFFER if len(path) > 1 and not (type_row(self.kind)
-                                                         or any(sides)) else SAME
+            level = MAY_DIFFER if len(path) > 1 and not (has_rules(self.kind) or any(sides)) else SAME
             was = was or {}
             becomes = becomes or {}
             for name in {**becomes, **was}:
@@ -15038,25 +13187,25 @@ class ArgumentRules(NamedTuple):
             for default in self.field("defaults", path):
                 return how_different(default, value)
             is_empty = value in ("", 0, "false", [], {})
-            is_open = not type_row(self.kind) or bool(self.field("kept", path))
+            is_open = not has_rules(self.kind) or bool(self.field("kept", path))
             if len(path) > 1 and isinstance(path[-2], int):
                 is_open |= not self.field("always", path)
             elif len(path) > 1:  # a provider may drop an empty entry of a map
                 is_open = is_empty
             if is_open and not is_late(value):
                 return MAY_DIFFER
-            if is_empty and not (value == "" and self.kind.startswith("random_")):
+            if is_empty and not (value == "" and "strict" in type_row(self.kind)):
                 return SAME
         if isinstance(was, list) and isinstance(becomes, list) and self.field("sets", path) and (
                 not any(without_common(was, becomes))):
             return SAME
-        if re.search("policy$|definitions?$", str(path[-1])):
+        if path[-1] in type_row(self.kind).get("json", ()):
             was = document_in(was)
             becomes = document_in(becomes)
         level = how_different(was, becomes)
-        if path == ("location",) and level == MAY_DIFFER and is_known([was, becomes]):
+        if self.field("caseless", path) and level == MAY_DIFFER and is_known([was, becomes]):
             return SAME  # only case and spaces differ, as in "West Europe" and "westeurope"
-        is_literal = re.match("(random|null|time|local)_", self.kind) and is_known([was, becomes])
+        is_literal = "literal" in type_row(self.kind) and is_known([was, becomes])
         return DIFFERS if level and is_literal else level  # no cloud tidies up their values
 
     def weight_of(self, level: int, path: Path, was: Value, becomes: Value) -> int:
@@ -15085,17 +13234,12 @@ class ArgumentRules(NamedTuple):
             return MAY_REPLACE
         if forces:
             return REPLACES if level == DIFFERS else MAY_REPLACE
-        return level if row else MAY_DIFFER
+        return level if has_rules(self.kind) else MAY_DIFFER
 
 
 # --- the forecast ---------------------------------------------------------------------
 # This is the planner of the lesson, with the old revision in place of the state. An argument that
 # forces a replacement makes the object's attributes unknown, and those force more.
-
-# Providers may know these attributes of a new object already during the plan.
-MAY_BE_PLANNED = lazy_pattern(
-    r"time_(?!sleep).*|google_service_account\.(email|member)|.*\.(region|project|zone|location"
-    r"|tags(_all)?|\w*labels|description|domain_validation_options)")
 
 
 def highest_count(count: Value) -> int:
@@ -15278,7 +13422,7 @@ class ForecastInstance(ModuleInstance):
         arguments = self.arguments(block, key)
         # What is ignored may have drifted, unless no cloud holds it.
         is_ignored = stays and name in ignored_arguments(block.body) and (
-            is_new or not address.kind.startswith(ONLY_VALUES))
+            is_new or "value" not in row)
         if address.kind == "terraform_data" and name != "id" and not is_ignored and (
                 stays or name != "output" or unmarked(arguments.get("input")) is None):
             return arguments.get("input" if name == "output" else name)
@@ -15291,10 +13435,11 @@ class ForecastInstance(ModuleInstance):
         if not stays or is_ignored and former and not is_block:
             full = f"{address.kind}.{name}"
             is_sure = not (stays or change.doubt or is_block and value
-                           or MAY_BE_PLANNED.fullmatch(full)
+                           or may_be_planned(address.kind, name)
                            or name in row.get("always", ()) and name not in row.get("kept", ())
                            or any(each.startswith(f"{name}=") for each in row.get("defaults", ())))
-            is_sure &= bool(row or block.kind == "data" or re.fullmatch(SURELY_COMPUTED, full))
+            is_sure &= (has_rules(address.kind) or block.kind == "data"
+                        or is_surely_computed(address.kind, name))
             symbol = unknown_because(
                 f"{address}.{name}", "is unknown until apply", str(address) if is_sure else "")
             symbol.recipe = ("new", symbol.origin.name)
@@ -15371,7 +13516,7 @@ class Forecast:
             for deps, causes in self.graphs)
         # Only what is edited, or needs something that is, can change. The rest is not evaluated.
         edited = {node for node in {**then, **now} if then.get(node) != now.get(node)
-                  or has_new_data and "file" in now[node]}
+                  or has_new_data and FILE_CALL.search(now[node])}
         self.asked: dict[Address, set[str]] = {}  # the attributes that something refers to
         self.objects = {address: body for block in old_blocks if edited or self.moves
                         for address, body in bodies_of(self.old, block).items()
@@ -15668,6 +13813,7 @@ class Hidden(NamedTuple):
 SAME_MODULE = ""  # a value for Hidden.shared: being in the same module is enough
 ROLE = "aws_iam_role"
 POLICY = "aws_iam_role_policy(_attachment|_attachments_exclusive)?|aws_iam_policy_attachment"
+IAM_POLICIES = ("aws_iam_policy", "data.aws_iam_policy", "data.aws_iam_policy_document")
 NO_AGENT = r"\A(?!.*(AmazonSSM|RoleforSSM|CloudWatchAgent))"  # skip agent policies: agents retry
 GRANT = "azurerm_role_assignment|azurerm_key_vault_access_policy"
 CLOSED = "public_network_access_enabled = false|default_action = Deny"
@@ -15864,9 +14010,6 @@ CHARTS = {
     "rook-ceph": "ceph.rook.io",
     "prometheus-operator-crds": "monitoring.coreos.com",
     "sealed-secrets": "bitnami.com"}
-LOG_GROUPS = {  # maps a resource type to the log group that AWS creates for it automatically
-    "aws_codebuild_project": "/aws/codebuild/{}", "aws_eks_cluster": "/aws/eks/{}/cluster",
-    "aws_lambda_function": "/aws/lambda/{}"}
 WITH_NAMES = {  # maps a regex for a hard-coded ARN or IAM member to the attribute to use instead
     r"\w+_arn = arn:.*:([\w-]+)[:/]([^:/]+)": "arn",
     r"(bucket) = (.+)\.s3\.amazonaws\.com": "bucket_domain_name",
@@ -16028,6 +14171,11 @@ class Survey:
         matches = re.compile(pattern).fullmatch
         return [node for kind, nodes in self.types.items() if matches(kind) for node in nodes]
 
+    def marked(self, field: str) -> list[str]:
+        """Return the resources whose row in the table of types has a field, such as "slow"."""
+        return [node for kind, nodes in self.types.items() if field in type_row(kind)
+                for node in nodes]
+
     def users(self, shared: str, passed: set[str]) -> set[str]:
         """Return the resources that use ``shared``, directly or through those in ``passed``."""
         return reachable(self.used_by, shared, through=passed.__contains__)
@@ -16038,7 +14186,7 @@ class Survey:
 
     def texts_of(self, node: str) -> str:
         """Return the arguments of a resource and its IAM policies as "name = value" lines."""
-        policies = [used for used in self.uses[node] if "aws_iam_policy" in self.found[used].kind]
+        policies = [used for used in self.uses[node] if self.found[used].kind in IAM_POLICIES]
         beyond = [used for policy in policies for used in self.uses[policy]]
         return "\n".join(everything_said(self.found[name]) for name in (node, *policies, *beyond))
 
@@ -16156,6 +14304,7 @@ def by_name(survey: Survey) -> Iterator[Missing]:
 
     For example, role = "web" names the aws_iam_role that is called "web". The argument must be
     named after the type, like role or role_name. Names that two blocks share are skipped.
+    Without a schema that is a guess, so the finding says only that one "can run before" the other.
     """
     named: dict[tuple[str, str], dict[Spot, list[tuple[str, str]]]] = {}
     for node, found in survey.found.items():
@@ -16256,19 +14405,19 @@ def by_own_log(survey: Survey) -> Iterator[Missing]:
     """Yield resources that must wait for their log group, because AWS would auto-create it."""
     groups = {survey.found[node].text("name"): node
               for node in survey.of_type("aws_cloudwatch_log_group")}
-    if groups:
-        for kind, pattern in LOG_GROUPS.items():
-            for waiter in survey.types.get(kind, ()):
-                name = survey.found[waiter].text("function_name" if "lambda" in kind else "name")
-                needed = groups.get(pattern.format(name))
-                if name and needed:
-                    yield Missing(OWN_LOG, waiter, needed)
+    for waiter in survey.marked("logs") if groups else ():
+        found = survey.found[waiter]
+        argument, _, pattern = type_row(found.kind)["logs"][0].partition("=")
+        name = found.text(argument)
+        needed = groups.get(pattern.format(name))
+        if name and needed:
+            yield Missing(OWN_LOG, waiter, needed)
 
 
 def by_file(survey: Survey) -> Iterator[Missing]:
     """Yield the resources whose provisioner or source uses a file written by the same stack."""
-    files = {node: survey.found[node].text("filename")
-             for node in survey.of_type("local_(sensitive_)?file")}
+    files = {node: survey.found[node].text(*type_row(survey.found[node].kind)["file"])
+             for node in survey.marked("file")}
     for waiter in survey.uses.keys() - files.keys() if files else ():
         found = survey.found[waiter]
         commands = [comparable_text(found.value(text)) for argument, text in texts_in(
@@ -16497,19 +14646,11 @@ def gaps(survey: Survey, waiters: Collection[str] | None = None) -> list[Gap]:
     return kept if waiters else without_implied(with_head_starts(survey, kept), order)
 
 
-# Creating one of these takes minutes.
-SLOW_TYPES = (r"aws_(eks_(cluster|node_group)|db_instance|rds_cluster_instance|msk_cluster"
-              r"|cloudfront_distribution|(opensearch|elasticsearch)_domain"
-              r"|elasticache_(cluster|replication_group))|google_(container_(cluster|node_pool)"
-              r"|sql_database_instance|redis_instance)|azurerm_(kubernetes_cluster|redis_cache"
-              r"|api_management|\w+_flexible_server|(application|virtual_network)_gateway)")
-
-
 def with_head_starts(survey: Survey, found: list[Gap]) -> list[Gap]:
     """Lower a warning to a note if something slow holds the waiter back for minutes anyway."""
     if not found:
         return found
-    slow = survey.of_type(SLOW_TYPES)
+    slow = survey.marked("slow")
     for node in survey.of_type("time_sleep"):
         with suppress(ValueError):
             if parse_duration(survey.found[node].text("create_duration")) >= 120:
@@ -16519,7 +14660,7 @@ def with_head_starts(survey: Survey, found: list[Gap]) -> list[Gap]:
     def is_safe(pair: Missing) -> bool:
         ours = order.behind[pair.waiter]
         theirs = order.behind[pair.needed] | order.bits.get(pair.needed, 0)
-        is_repeated = "api_gateway" in pair.waiter  # a new deployment does not wait again
+        is_repeated = "redeployed" in type_row(survey.found[pair.waiter].kind)
         return (ours != theirs and ours & theirs == theirs and pair.needed in survey.uses
                 and not (is_repeated or pair.row.on_destroy))
     return [gap._replace(level="note") if is_safe(gap.pair) else gap for gap in found]
@@ -16794,15 +14935,12 @@ def blocked_finding(node: str, switch: Term, value: Unknown) -> Located:
         f"{advice}, or apply once with {targets}")
 
 
-CLUSTER_TYPES = r"(aws_eks|google_container|kind|\w+_(kubernetes|lke|k8s|containerengine))_cluster"
-
-
 def early_manifests(survey: Survey) -> Iterator[Located]:
     """Report each kubernetes_manifest whose cluster is new: planning it needs the cluster's API."""
     manifests = survey.of_type("kubernetes_manifest")
     existing = instances_of(survey.root) if manifests else {}
     made = {node for node, found in existing.items() if found and isinstance(found, list)}
-    clusters = made.intersection(survey.of_type(CLUSTER_TYPES)) - survey.root.imported
+    clusters = made.intersection(survey.marked("cluster")) - survey.root.imported
     for node in sorted(made.intersection(manifests)):
         scope, block, _ = survey.found[node]
         spots = [call.spot for call in typical_instance(scope).calls_around()]
@@ -17415,6 +15553,7 @@ def units_made(stack: Unit, above: tuple[str, ...] = ()) -> Iterator[Unit]:
 LINK, SUBMODULE, ABSENT = "120000", "160000", "000000"  # modes of entries in a git tree
 WORK_TREE, INDEX = "the work tree", "the index"  # what a GitDisk can show besides a commit
 TOOL_FOLDERS = ("node_modules", ".git", ".terraform", ".venv", ".terragrunt-cache", GENERATED)
+STATE_FILE = lazy_pattern(r"\.tfstate(\.\d+)?(\.(backup|journal|timings|lock\.info))?\Z")
 
 
 def started_git(directory: str, index: str, *words: str) -> Any:
@@ -17538,7 +15677,7 @@ class GitDisk(Disk):
                 with suppress(MinigraphError):  # a shallow submodule lacks the commit
                     self.add_entries(path, entry.checksum)
                     continue
-            if set(name.split("/")).isdisjoint(TOOL_FOLDERS) and ".tfstate" not in name[-16:]:
+            if set(name.split("/")).isdisjoint(TOOL_FOLDERS) and not STATE_FILE.search(name):
                 self.entries[path] = entry
 
     def close(self) -> None:
@@ -17880,7 +16019,8 @@ class Snapshot:
             declare_files(config, texts, "" if shown == "." else shown)
             sources = "".join(str(call.body.get("source")) for call in config.of_kind("module"))
             text = "".join(texts.values())
-            if "file" in text or "path." in text or text.count("../") > sources.count("../"):
+            leads_outside = text.count("../") > sources.count("../")
+            if FILE_CALL.search(text) or "path." in text or leads_outside:
                 self.reading.add(directory)
             self.files.problems += config.problems
         return self.configs[directory]
@@ -18436,7 +16576,7 @@ def path_nodes(written: str) -> list[tuple[Expression, bool]]:
         if name == "fileset" and len(node.parts) > 1:
             pieces = node.parts[0], tree_of("/"), node.parts[1]
             found.append((Expression("template", None, pieces), True))
-        elif node.parts and re.search("file|^read_|_read$", name):
+        elif node.parts and name in FILE_FUNCTIONS:
             found.append((node.parts[0], True))
         may_hold |= (name in UNIT_FUNCTIONS or node.kind == "literal" and "../" in str(node.value)
                      or node.kind == "reference" and node.value.root in ("path", "local"))
@@ -18446,9 +16586,15 @@ def path_nodes(written: str) -> list[tuple[Expression, bool]]:
 @cached_for_one_command
 def blocks_with_paths(config: Config) -> list[tuple[Block, list[str]]]:
     """Return the blocks of a module that may name a file, each with the arguments that may."""
-    return [(block, found) for block in config.blocks.values() if (found := [
-        text for name, text in texts_in(block.body) if re.search(r"/|file|path\.", text)
-        and (block.kind, name) != ("module", "source") and path_nodes(text)])]
+    found = []
+    for block in config.blocks.values():
+        texts = [text for name, text in texts_in(block.body)
+                 if (block.kind, name) != ("module", "source")
+                 and ("/" in text or "path." in text or FILE_CALL.search(text))
+                 and path_nodes(text)]
+        if texts:
+            found.append((block, texts))
+    return found
 
 
 def paths_named(evaluator: Evaluator, body: Value, bound: Bound, directory: str) -> Iterator[str]:
@@ -18839,7 +16985,7 @@ def blind_spots(forecast: Forecast, plan: RealPlan, lock: Body) -> Iterator[tupl
         elif change.action in DESTROYING[1:] and change.doubt and holds_data(kind):
             yield block, ("It holds data and may be replaced, because of"
                           f" {some(change.forced or names)}."), PLAN_SETTLES
-        elif change.action == "update" and not type_row(kind):
+        elif change.action == "update" and not has_rules(kind):
             yield block, (f"minigraph does not know whether a change of {some(names)} replaces"
                           " this type."), PLAN_SETTLES
 
@@ -23899,6 +22045,1990 @@ def command() -> None:
     gc.disable()
     leave(exit_status(sys.argv[1:]))
 
+
+# === DATA =============================================================================
+
+
+# --- the table of types ---------------------------------------------------------------
+# What we know of each type. It stands last, so that nobody has to scroll through it, and only
+# ``rows_by_name`` reads it. The section "facts about types" explains its fields.
+
+TYPE_TABLE = """
+* | computed arn arn_suffix execution_arn id invoke_arn qualified_arn self_link unique_id | planned
+    description domain_validation_options effective_labels labels location node_labels project
+    region resource_labels tags tags_all terraform_labels user_labels zone
+aws | version 6.46.0 | always region | kept region
+aws_* | computed dns_name endpoint private_dns private_ip public_dns public_ip | json access_policy
+    archive_policy assume_role_policy container_definitions definition delivery_destination_policy
+    delivery_policy filter_policy inline_policy lifecycle_policy pipeline_definition policy
+    redrive_allow_policy redrive_policy replay_policy repository_policy resource_policy
+    session_policy
+aws_accessanalyzer_analyzer | tagged | always analyzer_name configuration type | defaults
+    type=ACCOUNT
+aws_acm_certificate | tagged | always certificate_authority_arn domain_name key_algorithm
+    subject_alternative_names validation_method validation_option | kept domain_name key_algorithm
+    options subject_alternative_names validation_method | sets subject_alternative_names
+    validation_option | secret private_key
+aws_acm_certificate_validation | always certificate_arn validation_record_fqdns | sets
+    validation_record_fqdns
+aws_acmpca_certificate_authority | tagged | always certificate_authority_configuration
+    key_storage_security_standard type | kept key_storage_security_standard usage_mode | defaults
+    enabled=true permanent_deletion_time_in_days=30 type=SUBORDINATE
+aws_alb | unique | tagged | always customer_owned_ipv4_pool internal load_balancer_type name
+    name_prefix | sometimes secondary_ips_auto_assigned_per_subnet security_groups subnet_mapping
+    subnets | kept enforce_security_group_inbound_rules_on_private_link_traffic internal
+    ip_address_type name name_prefix secondary_ips_auto_assigned_per_subnet security_groups
+    subnet_mapping subnets | defaults client_keep_alive=3600 desync_mitigation_mode=defensive
+    dns_record_client_routing_policy=any_availability_zone enable_http2=true idle_timeout=60
+    load_balancer_type=application xff_header_processing_mode=append | sets security_groups
+    subnet_mapping subnets
+aws_alb_listener | tagged | always load_balancer_arn | kept mutual_authentication protocol
+    routing_http_request_x_amzn_mtls_clientcert_header_name
+    routing_http_request_x_amzn_mtls_clientcert_issuer_header_name
+    routing_http_request_x_amzn_mtls_clientcert_leaf_header_name
+    routing_http_request_x_amzn_mtls_clientcert_serial_number_header_name
+    routing_http_request_x_amzn_mtls_clientcert_subject_header_name
+    routing_http_request_x_amzn_mtls_clientcert_validity_header_name
+    routing_http_request_x_amzn_tls_cipher_suite_header_name
+    routing_http_request_x_amzn_tls_version_header_name
+    routing_http_response_access_control_allow_credentials_header_value
+    routing_http_response_access_control_allow_headers_header_value
+    routing_http_response_access_control_allow_methods_header_value
+    routing_http_response_access_control_allow_origin_header_value
+    routing_http_response_access_control_expose_headers_header_value
+    routing_http_response_access_control_max_age_header_value
+    routing_http_response_content_security_policy_header_value routing_http_response_server_enabled
+    routing_http_response_strict_transport_security_header_value
+    routing_http_response_x_content_type_options_header_value
+    routing_http_response_x_frame_options_header_value ssl_policy tcp_idle_timeout_seconds | secret
+    default_action
+aws_alb_listener_rule | tagged | always listener_arn | kept priority | secret action
+aws_alb_target_group | unique | tagged | always ip_address_type name name_prefix port protocol
+    target_control_port target_type vpc_id | sometimes protocol_version | kept
+    connection_termination health_check ip_address_type load_balancing_algorithm_type
+    load_balancing_anomaly_mitigation load_balancing_cross_zone_enabled name name_prefix
+    preserve_client_ip protocol_version stickiness target_failover target_group_health
+    target_health_state | defaults deregistration_delay=300 target_type=instance
+aws_api_gateway_base_path_mapping | always domain_name
+aws_api_gateway_deployment | always rest_api_id triggers variables | redeployed
+aws_api_gateway_domain_name | tagged | always certificate_body certificate_chain
+    certificate_private_key domain_name | kept endpoint_configuration
+    ownership_verification_certificate_arn routing_mode security_policy | secret
+    certificate_private_key
+aws_api_gateway_integration | always credentials http_method integration_http_method
+    passthrough_behavior resource_id rest_api_id type | kept cache_namespace passthrough_behavior
+    response_transfer_mode | defaults connection_type=INTERNET timeout_milliseconds=29000
+aws_api_gateway_method | always http_method resource_id rest_api_id
+aws_api_gateway_resource | always rest_api_id
+aws_api_gateway_rest_api | tagged | kept api_key_source binary_media_types description
+    disable_execute_api_endpoint endpoint_configuration minimum_compression_size policy | defaults
+    put_rest_api_mode=overwrite
+aws_api_gateway_stage | tagged | always rest_api_id stage_name
+aws_apigatewayv2_api | tagged | always credentials_arn protocol_type route_key target | kept
+    ip_address_type route_selection_expression | defaults
+    api_key_selection_expression=$request.header.x-api-key
+aws_apigatewayv2_api_mapping | always api_id domain_name
+aws_apigatewayv2_domain_name | tagged | always domain_name | kept routing_mode
+aws_apigatewayv2_integration | always api_id integration_subtype integration_type | kept
+    timeout_milliseconds | defaults connection_type=INTERNET passthrough_behavior=WHEN_NO_MATCH
+    payload_format_version=1.0
+aws_apigatewayv2_route | always api_id | defaults authorization_type=NONE
+aws_apigatewayv2_stage | tagged | always api_id name | kept deployment_id
+aws_appautoscaling_policy | always name resource_id scalable_dimension service_namespace | defaults
+    policy_type=StepScaling
+aws_appautoscaling_target | tagged | always resource_id scalable_dimension service_namespace | kept
+    role_arn suspended_state
+aws_athena_workgroup | unique | tagged | always name | defaults state=ENABLED | id name
+aws_autoscaling_group | unique | always initial_lifecycle_hook name name_prefix | kept
+    availability_zone_distribution availability_zones capacity_reservation_specification
+    default_cooldown desired_capacity health_check_type initial_lifecycle_hook.default_result
+    launch_template load_balancers mixed_instances_policy name name_prefix service_linked_role_arn
+    target_group_arns traffic_source vpc_zone_identifier | defaults health_check_grace_period=300
+    metrics_granularity=1Minute wait_for_capacity_timeout=10m | sets initial_lifecycle_hook | id
+    name
+aws_autoscaling_policy | always autoscaling_group_name name | kept metric_aggregation_type |
+    defaults enabled=true policy_type=SimpleScaling
+aws_backup_vault | data | unique | tagged | always kms_key_arn name | kept kms_key_arn | id name
+aws_batch_job_definition | unrated | value
+aws_budgets_budget | tagged | always account_id name name_prefix | kept account_id cost_filter
+    cost_types limit_amount limit_unit name name_prefix time_period_start | defaults
+    time_period_end=2087-06-15_00:00
+aws_cloudfront_cache_policy | unique | defaults default_ttl=86400 max_ttl=31536000
+aws_cloudfront_distribution | tagged | always staging | kept continuous_deployment_policy_id |
+    defaults http_version=http2 price_class=PriceClass_All wait_for_deployment=true | slow
+aws_cloudfront_origin_access_control | unique | kept description
+aws_cloudfront_origin_access_identity
+aws_cloudfront_origin_request_policy | unique
+aws_cloudtrail | unique | tagged | always name | defaults enable_logging=true
+    include_global_service_events=true
+aws_cloudwatch_dashboard | always dashboard_name
+aws_cloudwatch_event_rule | unique | tagged | always event_bus_name name name_prefix | kept name
+    name_prefix | defaults event_bus_name=default
+aws_cloudwatch_event_target | always event_bus_name rule target_id | kept target_id | defaults
+    event_bus_name=default
+aws_cloudwatch_log_destination | tagged | always name
+aws_cloudwatch_log_destination_policy | always destination_name
+aws_cloudwatch_log_group | data | unique | tagged | always log_group_class name name_prefix | kept
+    deletion_protection_enabled log_group_class name name_prefix | id name
+aws_cloudwatch_log_metric_filter | always log_group_name name | kept apply_on_transformed_logs
+aws_cloudwatch_log_resource_policy | always policy_name resource_arn
+aws_cloudwatch_log_subscription_filter | always destination_arn log_group_name name | kept
+    apply_on_transformed_logs role_arn | defaults distribution=ByLogStream
+aws_cloudwatch_metric_alarm | unique | tagged | always alarm_name | kept
+    evaluate_low_sample_count_percentiles | defaults actions_enabled=true treat_missing_data=missing
+aws_cloudwatch_query_definition
+aws_codebuild_project | unique | tagged | always name | kept auto_retry_limit description
+    encryption_key | defaults build_timeout=60 project_visibility=PRIVATE queued_timeout=480 | logs
+    name=/aws/codebuild/{}
+aws_codecommit_repository | data | unique | tagged | kept kms_key_id
+aws_codepipeline | unique | tagged | always name | defaults execution_mode=SUPERSEDED
+    pipeline_type=V1
+aws_cognito_user_pool | data | tagged | always alias_attributes username_attributes
+    username_configuration | kept admin_create_user_config email_verification_message
+    email_verification_subject password_policy sign_in_policy sms_configuration
+    sms_verification_message user_pool_tier username_configuration
+    username_configuration.case_sensitive verification_message_template | defaults
+    deletion_protection=INACTIVE mfa_configuration=OFF | sets alias_attributes username_attributes
+aws_cognito_user_pool_client | always generate_secret user_pool_id | kept access_token_validity
+    allowed_oauth_flows allowed_oauth_flows_user_pool_client allowed_oauth_scopes
+    auth_session_validity callback_urls default_redirect_uri
+    enable_propagate_additional_user_context_data enable_token_revocation explicit_auth_flows
+    id_token_validity logout_urls prevent_user_existence_errors read_attributes
+    refresh_token_validity supported_identity_providers write_attributes
+aws_customer_gateway | tagged | always bgp_asn bgp_asn_extended certificate_arn device_name
+    ip_address type
+aws_db_instance | data | unique | tagged | always availability_zone backup_target character_set_name
+    custom_iam_instance_profile db_name engine kms_key_id nchar_character_set_name s3_import
+    snapshot_identifier storage_encrypted timezone username | sometimes restore_to_point_in_time |
+    kept allocated_storage availability_zone backup_retention_period backup_target backup_window
+    ca_cert_identifier character_set_name database_insights_mode db_name db_subnet_group_name
+    domain_fqdn engine engine_lifecycle_support engine_version identifier identifier_prefix iops
+    kms_key_id license_model maintenance_window master_user_secret_kms_key_id monitoring_role_arn
+    multi_az nchar_character_set_name network_type option_group_name parameter_group_name
+    performance_insights_kms_key_id performance_insights_retention_period port replica_mode
+    snapshot_identifier storage_throughput storage_type timezone username vpc_security_group_ids |
+    defaults auto_minor_version_upgrade=true delete_automated_backups=true snapshot_identifier= |
+    secret password password_wo | slow
+aws_db_option_group | unique | tagged | always engine_name major_engine_version name name_prefix
+    option_group_description | kept name name_prefix option_group_description
+aws_db_parameter_group | unique | tagged | always description family name name_prefix | kept
+    description name name_prefix | id name
+aws_db_subnet_group | unique | tagged | always name name_prefix | kept description name name_prefix
+    | id name
+aws_default_network_acl | tagged | always default_network_acl_id
+aws_default_security_group | tagged | always vpc_id | kept egress ingress vpc_id
+aws_default_vpc | unrated | computed default_network_acl_id default_route_table_id
+    default_security_group_id main_route_table_id
+aws_docdb_cluster | data | unique | tagged | always availability_zones cluster_identifier
+    cluster_identifier_prefix db_subnet_group_name engine kms_key_id master_username port
+    restore_to_point_in_time storage_encrypted | sometimes serverless_v2_scaling_configuration
+    snapshot_identifier | kept availability_zones cluster_identifier cluster_identifier_prefix
+    cluster_members db_cluster_parameter_group_name db_subnet_group_name engine_version kms_key_id
+    master_username network_type preferred_backup_window preferred_maintenance_window
+    vpc_security_group_ids | defaults backup_retention_period=1 engine=docdb port=27017 | sets
+    availability_zones | id cluster_identifier | secret master_password
+aws_dynamodb_table | data | unique | tagged | always hash_key local_secondary_index.name name
+    range_key restore_date_time restore_to_latest_time | sometimes
+    local_secondary_index.non_key_attributes local_secondary_index.projection_type
+    local_secondary_index.range_key restore_backup_arn restore_source_name restore_source_table_arn
+    | shrinks warm_throughput.read_units_per_second warm_throughput.write_units_per_second | kept
+    attribute global_secondary_index global_table_witness hash_key point_in_time_recovery
+    read_capacity server_side_encryption stream_view_type ttl warm_throughput
+    warm_throughput.read_units_per_second warm_throughput.write_units_per_second write_capacity |
+    defaults billing_mode=PROVISIONED table_class=STANDARD | sets local_secondary_index | id name
+aws_ebs_volume | data | tagged | always availability_zone encrypted kms_key_id multi_attach_enabled
+    outpost_arn snapshot_id | kept encrypted iops kms_key_id size snapshot_id throughput type |
+    defaults snapshot_id=
+aws_ec2_tag | always key resource_id
+aws_ec2_transit_gateway_peering_attachment_accepter | tagged | always transit_gateway_attachment_id
+aws_ec2_transit_gateway_route | always blackhole destination_cidr_block
+    transit_gateway_attachment_id transit_gateway_route_table_id
+aws_ec2_transit_gateway_route_table_association | always transit_gateway_attachment_id
+    transit_gateway_route_table_id
+aws_ecr_lifecycle_policy | always policy repository
+aws_ecr_pull_through_cache_rule | always ecr_repository_prefix upstream_registry_url
+    upstream_repository_prefix
+aws_ecr_repository | data | unique | tagged | always encryption_configuration name | kept
+    encryption_configuration encryption_configuration.kms_key | defaults
+    encryption_configuration.encryption_type=AES256 image_tag_mutability=MUTABLE | id name
+aws_ecr_repository_policy | always repository
+aws_ecrpublic_repository | data | unique | tagged | always repository_name
+aws_ecs_cluster | unique | tagged | always name | kept setting
+aws_ecs_service | unique | tagged | always cluster iam_role launch_type name scheduling_strategy |
+    kept availability_zone_rebalancing cluster deployment_configuration iam_role launch_type
+    platform_version triggers | defaults deployment_maximum_percent=200
+    deployment_minimum_healthy_percent=100 scheduling_strategy=REPLICA
+aws_ecs_task_definition | tagged | always container_definitions cpu enable_fault_injection
+    ephemeral_storage execution_role_arn family ipc_mode memory network_mode pid_mode
+    placement_constraints proxy_configuration requires_compatibilities runtime_platform
+    task_role_arn volume | kept enable_fault_injection network_mode volume.configure_at_launch
+    volume.docker_volume_configuration.driver volume.docker_volume_configuration.scope | defaults
+    proxy_configuration.type=APPMESH volume.efs_volume_configuration.root_directory=/
+    volume.s3files_volume_configuration.root_directory=/ | sets placement_constraints
+    requires_compatibilities volume | value
+aws_efs_access_point | tagged | always file_system_id posix_user root_directory | kept
+    root_directory root_directory.creation_info root_directory.path | sets posix_user.secondary_gids
+aws_efs_file_system | data | tagged | always availability_zone_name creation_token encrypted
+    kms_key_id performance_mode | kept availability_zone_name creation_token encrypted kms_key_id
+    performance_mode protection | defaults encrypted=false performance_mode=generalPurpose
+    throughput_mode=bursting
+aws_efs_mount_target | always file_system_id ip_address ip_address_type ipv6_address subnet_id |
+    kept ip_address ip_address_type ipv6_address security_groups
+aws_eip | tagged | always address domain ipam_pool_id network_border_group public_ipv4_pool | kept
+    domain instance ipam_pool_id network_border_group network_interface public_ipv4_pool
+aws_eip_association | always allocation_id allow_reassociation instance_id network_interface_id
+    private_ip_address public_ip | kept allocation_id instance_id network_interface_id
+    private_ip_address public_ip
+aws_eks_access_entry | tagged | always cluster_name principal_arn type | kept kubernetes_groups
+    user_name | defaults type=STANDARD
+aws_eks_access_policy_association | always access_scope cluster_name policy_arn principal_arn | sets
+    access_scope.namespaces
+aws_eks_addon | tagged | always addon_name cluster_name namespace_config | kept addon_version
+    configuration_values namespace_config namespace_config.namespace
+aws_eks_cluster | unique | tagged | always access_config.bootstrap_cluster_creator_admin_permissions
+    bootstrap_self_managed_addons kubernetes_network_config.ip_family
+    kubernetes_network_config.service_ipv4_cidr name outpost_config.control_plane_instance_type
+    outpost_config.control_plane_placement role_arn | sometimes compute_config.node_role_arn
+    encryption_config | kept access_config compute_config control_plane_scaling_config
+    deletion_protection kubernetes_network_config kubernetes_network_config.ip_family
+    kubernetes_network_config.service_ipv4_cidr storage_config upgrade_policy version | defaults
+    bootstrap_self_managed_addons=true | sets encryption_config.resources | id name | slow | cluster
+    | logs name=/aws/eks/{}/cluster
+aws_eks_node_group | unique | tagged | always ami_type capacity_type cluster_name disk_size
+    instance_types launch_template.id launch_template.name node_group_name node_group_name_prefix
+    node_role_arn remote_access subnet_ids | kept ami_type capacity_type disk_size instance_types
+    launch_template.id launch_template.name node_group_name node_group_name_prefix
+    node_repair_config release_version update_config version | sets
+    remote_access.source_security_group_ids subnet_ids | slow
+aws_elasticache_cluster | data | unique | tagged | always availability_zone cluster_id engine
+    network_type outpost_mode preferred_outpost_arn replication_group_id snapshot_arns snapshot_name
+    subnet_group_name transit_encryption_enabled | sometimes engine_version node_type port | kept
+    apply_immediately availability_zone az_mode engine engine_version ip_discovery
+    maintenance_window network_type node_type num_cache_nodes parameter_group_name port
+    preferred_outpost_arn replication_group_id security_group_ids snapshot_window subnet_group_name
+    transit_encryption_enabled | defaults auto_minor_version_upgrade=true | slow
+aws_elasticache_parameter_group | unique | tagged | always description family name | kept
+    description
+aws_elasticache_replication_group | data | unique | tagged | always at_rest_encryption_enabled
+    data_tiering_enabled global_replication_group_id kms_key_id network_type replication_group_id
+    security_group_names snapshot_arns snapshot_name subnet_group_name | sometimes engine
+    engine_version node_group_configuration port transit_encryption_enabled | kept apply_immediately
+    at_rest_encryption_enabled auto_minor_version_upgrade cluster_mode data_tiering_enabled engine
+    engine_version global_replication_group_id ip_discovery maintenance_window network_type
+    node_group_configuration node_group_configuration.primary_availability_zone
+    node_group_configuration.primary_outpost_arn node_group_configuration.replica_availability_zones
+    node_group_configuration.replica_outpost_arns node_type num_cache_clusters num_node_groups
+    parameter_group_name replicas_per_node_group security_group_ids security_group_names
+    snapshot_window subnet_group_name transit_encryption_enabled transit_encryption_mode | sets
+    node_group_configuration security_group_names snapshot_arns | secret auth_token | slow
+aws_elasticache_serverless_cache | data | unique | tagged | always kms_key_id name
+    snapshot_arns_to_restore subnet_ids | sometimes engine major_engine_version | kept
+    daily_snapshot_time description major_engine_version security_group_ids snapshot_retention_limit
+    subnet_ids | sets subnet_ids
+aws_elasticache_subnet_group | unique | tagged | always name | kept description
+aws_elasticsearch_domain | data | unique | tagged | always advanced_security_options.enabled
+    domain_name | sometimes elasticsearch_version encrypt_at_rest node_to_node_encryption
+    vpc_options | kept access_policies advanced_options advanced_security_options auto_tune_options
+    cluster_config domain_endpoint_options ebs_options encrypt_at_rest encrypt_at_rest.kms_key_id
+    node_to_node_encryption | defaults elasticsearch_version=1.5 | sets
+    vpc_options.security_group_ids vpc_options.subnet_ids | secret advanced_security_options | slow
+aws_elb | unique | tagged | always internal name name_prefix | sometimes subnets | kept
+    availability_zones health_check instances internal name name_prefix security_groups
+    source_security_group subnets | defaults connection_draining_timeout=300
+    cross_zone_load_balancing=true desync_mitigation_mode=defensive idle_timeout=60 | sets subnets
+aws_flow_log | tagged | always deliver_cross_account_role destination_options eni_id iam_role_arn
+    log_destination log_destination_type log_format max_aggregation_interval regional_nat_gateway_id
+    subnet_id traffic_type transit_gateway_attachment_id transit_gateway_id vpc_id | kept
+    log_destination log_format | defaults destination_options.file_format=plain-text
+    log_destination_type=cloud-watch-logs max_aggregation_interval=600
+aws_fsx_lustre_file_system | data | tagged | always backup_id copy_tags_to_backups deployment_type
+    drive_cache_type efa_enabled export_path import_path imported_file_chunk_size kms_key_id
+    security_group_ids storage_type subnet_ids | sometimes file_system_type_version
+    metadata_configuration.iops storage_capacity | kept auto_import_policy
+    automatic_backup_retention_days daily_automatic_backup_start_time efa_enabled export_path
+    file_system_type_version imported_file_chunk_size kms_key_id log_configuration
+    metadata_configuration metadata_configuration.iops weekly_maintenance_start_time | defaults
+    data_compression_type=NONE deployment_type=SCRATCH_1 skip_final_backup=true storage_type=SSD |
+    sets security_group_ids
+aws_fsx_ontap_file_system | data | tagged | always deployment_type endpoint_ip_address_range
+    kms_key_id preferred_subnet_id security_group_ids storage_type subnet_ids | sometimes ha_pairs
+    throughput_capacity_per_ha_pair | kept daily_automatic_backup_start_time disk_iops_configuration
+    endpoint_ip_address_range ha_pairs kms_key_id route_table_ids throughput_capacity
+    throughput_capacity_per_ha_pair weekly_maintenance_start_time | defaults storage_type=SSD | sets
+    security_group_ids | secret fsx_admin_password
+aws_fsx_openzfs_file_system | data | tagged | always backup_id deployment_type
+    endpoint_ip_address_range kms_key_id preferred_subnet_id
+    root_volume_configuration.copy_tags_to_snapshots security_group_ids storage_type subnet_ids |
+    kept daily_automatic_backup_start_time disk_iops_configuration endpoint_ip_address_range
+    kms_key_id root_volume_configuration route_table_ids weekly_maintenance_start_time | defaults
+    storage_type=SSD | sets security_group_ids
+aws_fsx_windows_file_system | data | tagged | always active_directory_id backup_id
+    copy_tags_to_backups deployment_type kms_key_id preferred_subnet_id security_group_ids
+    storage_type subnet_ids | kept audit_log_configuration daily_automatic_backup_start_time
+    disk_iops_configuration kms_key_id preferred_subnet_id storage_capacity
+    weekly_maintenance_start_time | defaults automatic_backup_retention_days=7
+    deployment_type=SINGLE_AZ_1 storage_type=SSD | sets security_group_ids | secret
+    self_managed_active_directory
+aws_glacier_vault | data | unique | tagged | always name
+aws_glue_catalog_database | unique | tagged | always catalog_id name | sometimes target_database |
+    kept catalog_id create_table_default_permission location_uri
+aws_glue_catalog_table | unique | always catalog_id database_name name
+    open_table_format_input.iceberg_input.metadata_operation
+    open_table_format_input.iceberg_input.version | sometimes partition_index target_table | kept
+    catalog_id parameters partition_index storage_descriptor table_type
+aws_glue_crawler | unique | tagged | always database_name name
+aws_iam_access_key | always pgp_key user | defaults status=Active
+aws_iam_group | unique | defaults path=/ | unscoped path
+aws_iam_group_policy_attachment | always group policy_arn
+aws_iam_instance_profile | unique | tagged | always name name_prefix path | kept name name_prefix |
+    defaults path=/ | id name | unscoped path
+aws_iam_openid_connect_provider | tagged | sometimes url | kept thumbprint_list
+aws_iam_policy | unique | tagged | always description name name_prefix path | kept name name_prefix
+    | defaults path=/ | unscoped path
+aws_iam_policy_attachment | always name policy_arn
+aws_iam_role | unique | tagged | always name name_prefix path | kept inline_policy
+    managed_policy_arns name name_prefix | defaults max_session_duration=3600 path=/ | id name |
+    unscoped path
+aws_iam_role_policy | always name name_prefix role | kept name name_prefix
+aws_iam_role_policy_attachment | always policy_arn role
+aws_iam_server_certificate | unrated | unscoped path
+aws_iam_service_linked_role | tagged | always aws_service_name | sometimes custom_suffix
+aws_iam_user | unique | tagged | defaults path=/ | unscoped path
+aws_iam_user_group_membership | always user
+aws_iam_user_policy | always name name_prefix user | kept name name_prefix
+aws_iam_user_policy_attachment | always policy_arn user
+aws_iam_virtual_mfa_device | unrated | unscoped path
+aws_identitystore_group | always identity_store_id
+aws_identitystore_group_membership | always group_id identity_store_id member_id
+aws_identitystore_user | always identity_store_id user_name
+aws_instance | tagged | always ami associate_public_ip_address availability_zone ebs_optimized
+    enclave_options hibernation host_id instance_market_options.market_type
+    instance_market_options.spot_options.instance_interruption_behavior
+    instance_market_options.spot_options.spot_instance_type
+    instance_market_options.spot_options.valid_until key_name launch_template.id
+    launch_template.name network_interface placement_group placement_group_id
+    placement_partition_number primary_network_interface private_ip root_block_device.encrypted
+    root_block_device.kms_key_id secondary_network_interface security_groups subnet_id tenancy |
+    sometimes cpu_options.amd_sev_snp ebs_block_device enable_primary_ipv6 ephemeral_block_device
+    instance_market_options.spot_options.max_price ipv6_addresses launch_template.version | when
+    user_data=user_data_replace_on_change user_data_base64=user_data_replace_on_change | kept ami
+    associate_public_ip_address availability_zone capacity_reservation_specification cpu_options
+    cpu_options.amd_sev_snp disable_api_stop disable_api_termination ebs_block_device
+    ebs_block_device.encrypted ebs_block_device.iops ebs_block_device.kms_key_id
+    ebs_block_device.snapshot_id ebs_block_device.tags_all ebs_block_device.throughput
+    ebs_block_device.volume_size ebs_block_device.volume_type ebs_optimized enable_primary_ipv6
+    enclave_options enclave_options.enabled ephemeral_block_device host_id host_resource_group_arn
+    iam_instance_profile instance_initiated_shutdown_behavior instance_market_options
+    instance_market_options.market_type instance_market_options.spot_options
+    instance_market_options.spot_options.instance_interruption_behavior
+    instance_market_options.spot_options.max_price
+    instance_market_options.spot_options.spot_instance_type
+    instance_market_options.spot_options.valid_until instance_type ipv6_address_count ipv6_addresses
+    key_name launch_template.id launch_template.name maintenance_options metadata_options monitoring
+    network_interface placement_group placement_group_id placement_partition_number
+    primary_network_interface private_dns_name_options private_ip root_block_device
+    root_block_device.encrypted root_block_device.kms_key_id secondary_network_interface
+    secondary_private_ips security_groups subnet_id tenancy user_data_base64 vpc_security_group_ids
+    | defaults ebs_block_device.delete_on_termination=true launch_template.version=$Default
+    secondary_network_interface.delete_on_termination=true
+    secondary_network_interface.interface_type=secondary
+    secondary_network_interface.private_ip_address_count=1 source_dest_check=true | sets
+    ebs_block_device ephemeral_block_device network_interface secondary_network_interface
+    security_groups
+aws_internet_gateway | tagged | kept vpc_id
+aws_key_pair | unique | tagged | always key_name key_name_prefix public_key | kept key_name
+    key_name_prefix | id key_name
+aws_kinesis_firehose_delivery_stream | unique | tagged | always destination
+    elasticsearch_configuration.s3_backup_mode elasticsearch_configuration.vpc_config
+    extended_s3_configuration.dynamic_partitioning_configuration.enabled
+    http_endpoint_configuration.secrets_manager_configuration.enabled
+    iceberg_configuration.append_only iceberg_configuration.catalog_arn kinesis_source_configuration
+    msk_source_configuration name opensearch_configuration.s3_backup_mode
+    opensearch_configuration.vpc_config opensearchserverless_configuration.s3_backup_mode
+    opensearchserverless_configuration.vpc_config
+    redshift_configuration.secrets_manager_configuration.enabled
+    snowflake_configuration.secrets_manager_configuration.enabled
+    splunk_configuration.secrets_manager_configuration.enabled | sometimes
+    extended_s3_configuration.dynamic_partitioning_configuration.retry_duration
+    iceberg_configuration.destination_table_configuration | kept arn destination_id
+    http_endpoint_configuration.secrets_manager_configuration
+    http_endpoint_configuration.secrets_manager_configuration.enabled
+    iceberg_configuration.append_only redshift_configuration.secrets_manager_configuration
+    redshift_configuration.secrets_manager_configuration.enabled
+    snowflake_configuration.secrets_manager_configuration
+    snowflake_configuration.secrets_manager_configuration.enabled
+    splunk_configuration.secrets_manager_configuration
+    splunk_configuration.secrets_manager_configuration.enabled version_id | defaults
+    elasticsearch_configuration.s3_backup_mode=FailedDocumentsOnly
+    extended_s3_configuration.dynamic_partitioning_configuration.retry_duration=300
+    opensearch_configuration.s3_backup_mode=FailedDocumentsOnly
+    opensearchserverless_configuration.s3_backup_mode=FailedDocumentsOnly | sets
+    elasticsearch_configuration.vpc_config.security_group_ids
+    elasticsearch_configuration.vpc_config.subnet_ids
+    opensearch_configuration.vpc_config.security_group_ids
+    opensearch_configuration.vpc_config.subnet_ids
+    opensearchserverless_configuration.vpc_config.security_group_ids
+    opensearchserverless_configuration.vpc_config.subnet_ids | secret http_endpoint_configuration
+    redshift_configuration snowflake_configuration
+aws_kinesis_stream | data | unique | tagged | always name | kept arn max_record_size_in_kib
+    stream_mode_details | defaults encryption_type=NONE retention_period=24
+aws_kms_alias | unique | always name name_prefix | kept name name_prefix | id name
+aws_kms_key | data | tagged | always custom_key_store_id customer_master_key_spec key_usage
+    multi_region xks_key_id | kept description multi_region policy rotation_period_in_days |
+    defaults customer_master_key_spec=SYMMETRIC_DEFAULT is_enabled=true key_usage=ENCRYPT_DECRYPT
+    multi_region=false | computed key_id
+aws_kms_key_policy
+aws_lambda_alias | unique | always name | sometimes function_name
+aws_lambda_event_source_mapping | tagged | always amazon_managed_kafka_event_source_config
+    event_source_arn queues self_managed_kafka_event_source_config starting_position
+    starting_position_timestamp topics | sometimes self_managed_event_source | kept
+    amazon_managed_kafka_event_source_config
+    amazon_managed_kafka_event_source_config.consumer_group_id maximum_record_age_in_seconds
+    maximum_retry_attempts parallelization_factor self_managed_kafka_event_source_config
+    self_managed_kafka_event_source_config.consumer_group_id | defaults enabled=true | sets
+    amazon_managed_kafka_event_source_config.schema_registry_config.access_config
+    self_managed_kafka_event_source_config.schema_registry_config.access_config topics
+aws_lambda_function | unique | tagged | always function_name package_type | sometimes durable_config
+    tenancy_config | kept architectures code_sha256 ephemeral_storage logging_config
+    source_code_hash tracing_config | defaults durable_config.retention_period=14 memory_size=128
+    package_type=Zip reserved_concurrent_executions=-1 timeout=3 | id function_name | logs
+    function_name=/aws/lambda/{}
+aws_lambda_layer_version | always compatible_architectures compatible_runtimes description filename
+    layer_name license_info s3_bucket s3_key s3_object_version skip_destroy source_code_hash | kept
+    source_code_hash | sets compatible_architectures compatible_runtimes
+aws_lambda_permission | always action event_source_token function_name function_url_auth_type
+    invoked_via_function_url principal principal_org_id qualifier source_account source_arn
+    statement_id statement_id_prefix | kept statement_id statement_id_prefix
+aws_lambda_provisioned_concurrency_config | always function_name qualifier
+aws_launch_configuration | unique | always associate_public_ip_address ebs_block_device
+    ebs_optimized enable_monitoring ephemeral_block_device iam_instance_profile image_id
+    instance_type key_name metadata_options name name_prefix placement_tenancy root_block_device
+    security_groups spot_price user_data user_data_base64 | kept associate_public_ip_address
+    ebs_block_device ebs_block_device.encrypted ebs_block_device.iops ebs_block_device.snapshot_id
+    ebs_block_device.throughput ebs_block_device.volume_size ebs_block_device.volume_type
+    ebs_optimized key_name metadata_options metadata_options.http_endpoint
+    metadata_options.http_put_response_hop_limit metadata_options.http_tokens name name_prefix
+    root_block_device root_block_device.encrypted root_block_device.iops
+    root_block_device.throughput root_block_device.volume_size root_block_device.volume_type |
+    defaults ebs_block_device.delete_on_termination=true enable_monitoring=true
+    root_block_device.delete_on_termination=true | sets ebs_block_device ephemeral_block_device
+    security_groups | id name
+aws_launch_template | unique | tagged | always name name_prefix | kept default_version
+    metadata_options name name_prefix | renews latest_version
+aws_lb | unique | tagged | always customer_owned_ipv4_pool internal load_balancer_type name
+    name_prefix | sometimes secondary_ips_auto_assigned_per_subnet security_groups subnet_mapping
+    subnets | kept enforce_security_group_inbound_rules_on_private_link_traffic internal
+    ip_address_type name name_prefix secondary_ips_auto_assigned_per_subnet security_groups
+    subnet_mapping subnets | defaults client_keep_alive=3600 desync_mitigation_mode=defensive
+    dns_record_client_routing_policy=any_availability_zone enable_http2=true idle_timeout=60
+    load_balancer_type=application xff_header_processing_mode=append | sets security_groups
+    subnet_mapping subnets
+aws_lb_listener | tagged | always load_balancer_arn | kept mutual_authentication protocol
+    routing_http_request_x_amzn_mtls_clientcert_header_name
+    routing_http_request_x_amzn_mtls_clientcert_issuer_header_name
+    routing_http_request_x_amzn_mtls_clientcert_leaf_header_name
+    routing_http_request_x_amzn_mtls_clientcert_serial_number_header_name
+    routing_http_request_x_amzn_mtls_clientcert_subject_header_name
+    routing_http_request_x_amzn_mtls_clientcert_validity_header_name
+    routing_http_request_x_amzn_tls_cipher_suite_header_name
+    routing_http_request_x_amzn_tls_version_header_name
+    routing_http_response_access_control_allow_credentials_header_value
+    routing_http_response_access_control_allow_headers_header_value
+    routing_http_response_access_control_allow_methods_header_value
+    routing_http_response_access_control_allow_origin_header_value
+    routing_http_response_access_control_expose_headers_header_value
+    routing_http_response_access_control_max_age_header_value
+    routing_http_response_content_security_policy_header_value routing_http_response_server_enabled
+    routing_http_response_strict_transport_security_header_value
+    routing_http_response_x_content_type_options_header_value
+    routing_http_response_x_frame_options_header_value ssl_policy tcp_idle_timeout_seconds | secret
+    default_action
+aws_lb_listener_certificate | always certificate_arn listener_arn
+aws_lb_listener_rule | tagged | always listener_arn | kept priority | secret action
+aws_lb_target_group | unique | tagged | always ip_address_type name name_prefix port protocol
+    target_control_port target_type vpc_id | sometimes protocol_version | kept
+    connection_termination health_check ip_address_type load_balancing_algorithm_type
+    load_balancing_anomaly_mitigation load_balancing_cross_zone_enabled name name_prefix
+    preserve_client_ip protocol_version stickiness target_failover target_group_health
+    target_health_state | defaults deregistration_delay=300 target_type=instance
+aws_lb_target_group_attachment | always availability_zone port quic_server_id target_group_arn
+    target_id
+aws_memorydb_cluster | data | unique | tagged | always auto_minor_version_upgrade data_tiering
+    kms_key_arn multi_region_cluster_name name name_prefix network_type port snapshot_arns
+    snapshot_name subnet_group_name tls_enabled | kept description engine engine_version
+    ip_discovery maintenance_window name name_prefix network_type parameter_group_name port
+    snapshot_retention_limit snapshot_window subnet_group_name | defaults
+    auto_minor_version_upgrade=true num_replicas_per_shard=1 num_shards=1 tls_enabled=true
+aws_mq_broker | data | unique | tagged | always broker_name data_replication_primary_broker_arn
+    deployment_mode encryption_options engine_type publicly_accessible subnet_ids | sometimes
+    ldap_server_metadata | kept authentication_strategy configuration data_replication_mode
+    encryption_options.kms_key_id maintenance_window_start_time storage_type subnet_ids | defaults
+    deployment_mode=SINGLE_INSTANCE encryption_options.use_aws_owned_key=true | sets subnet_ids |
+    secret ldap_server_metadata user
+aws_msk_cluster | data | unique | tagged | always broker_node_group_info.az_distribution
+    broker_node_group_info.client_subnets broker_node_group_info.security_groups cluster_name
+    encryption_info.encryption_at_rest_kms_key_arn encryption_info.encryption_in_transit.in_cluster
+    | sometimes encryption_info.encryption_in_transit.client_broker kafka_version storage_mode |
+    kept encryption_info.encryption_at_rest_kms_key_arn rebalancing storage_mode | defaults
+    broker_node_group_info.az_distribution=DEFAULT
+    encryption_info.encryption_in_transit.client_broker=TLS
+    encryption_info.encryption_in_transit.in_cluster=true enhanced_monitoring=DEFAULT | sets
+    broker_node_group_info.client_subnets broker_node_group_info.security_groups | slow
+aws_nat_gateway | tagged | always allocation_id availability_mode connectivity_type private_ip
+    subnet_id vpc_id | sometimes availability_zone_address secondary_private_ip_address_count | kept
+    availability_mode availability_zone_address.availability_zone_id private_ip
+    secondary_allocation_ids secondary_private_ip_address_count secondary_private_ip_addresses
+    vpc_id | defaults connectivity_type=public | sets availability_zone_address
+    availability_zone_address.allocation_ids | exclusive allocation_id
+aws_neptune_cluster | data | unique | tagged | always availability_zones cluster_identifier
+    cluster_identifier_prefix engine kms_key_arn neptune_subnet_group_name port storage_encrypted |
+    sometimes snapshot_identifier | kept allow_major_version_upgrade apply_immediately
+    availability_zones cluster_identifier cluster_identifier_prefix engine_version kms_key_arn
+    neptune_cluster_parameter_group_name neptune_subnet_group_name preferred_backup_window
+    preferred_maintenance_window storage_type vpc_security_group_ids | defaults
+    backup_retention_period=1 engine=neptune port=8182 | sets availability_zones | id
+    cluster_identifier
+aws_network_acl | tagged | always vpc_id | kept egress ingress subnet_ids
+aws_network_acl_rule | always cidr_block egress from_port icmp_code icmp_type ipv6_cidr_block
+    network_acl_id rule_action rule_number to_port | sometimes protocol
+aws_network_interface | tagged | always interface_type subnet_id | sometimes enable_primary_ipv6
+    private_ip_list private_ips | kept attachment enable_primary_ipv6 interface_type
+    ipv4_prefix_count ipv4_prefixes ipv6_address_count ipv6_address_list ipv6_addresses
+    ipv6_prefix_count ipv6_prefixes private_ip private_ip_list private_ips private_ips_count
+    security_groups | defaults source_dest_check=true | sets private_ips
+aws_networkfirewall_firewall | tagged | always name transit_gateway_id vpc_id | kept
+    availability_zone_mapping
+aws_networkfirewall_firewall_policy | tagged | always
+    firewall_policy.stateless_custom_action.action_name name | sometimes
+    firewall_policy.stateful_engine_options.rule_order
+    firewall_policy.stateless_custom_action.action_definition | sets
+    firewall_policy.stateless_custom_action
+aws_networkfirewall_rule_group | tagged | always capacity name | sometimes
+    rule_group.rules_source.stateless_rules_and_custom_actions.custom_action
+    rule_group.stateful_rule_options | kept rule_group | sets
+    rule_group.rules_source.stateless_rules_and_custom_actions.custom_action
+aws_opensearch_domain | data | unique | tagged | always domain_name | sometimes
+    advanced_security_options.enabled encrypt_at_rest engine_version ip_address_type
+    node_to_node_encryption vpc_options | kept access_policies advanced_options
+    advanced_security_options aiml_options auto_tune_options cluster_config
+    deployment_strategy_options domain_endpoint_options ebs_options encrypt_at_rest
+    encrypt_at_rest.kms_key_id engine_version ip_address_type node_to_node_encryption
+    off_peak_window_options software_update_options | sets vpc_options.security_group_ids
+    vpc_options.subnet_ids | secret advanced_security_options | slow
+aws_organizations_account | tagged | always email iam_user_access_to_billing role_name | kept
+    parent_id
+aws_organizations_organization | sometimes feature_set | defaults feature_set=ALL
+aws_organizations_organizational_unit | tagged | always parent_id
+aws_organizations_policy | tagged | always type | defaults type=SERVICE_CONTROL_POLICY
+aws_organizations_policy_attachment | always policy_id target_id
+aws_rds_cluster | data | unique | tagged | always availability_zones cluster_identifier
+    cluster_identifier_prefix cluster_scalability_type database_name db_subnet_group_name
+    db_system_id engine kms_key_id master_username restore_to_point_in_time s3_import source_region
+    storage_encrypted | sometimes engine_mode snapshot_identifier storage_type | kept
+    allocated_storage apply_immediately availability_zones backup_retention_period
+    ca_certificate_identifier cluster_identifier cluster_identifier_prefix cluster_members
+    cluster_scalability_type database_insights_mode database_name db_cluster_parameter_group_name
+    db_subnet_group_name db_system_id engine_lifecycle_support engine_version iam_roles kms_key_id
+    master_user_secret_kms_key_id master_username monitoring_interval monitoring_role_arn
+    network_type performance_insights_kms_key_id performance_insights_retention_period port
+    preferred_backup_window preferred_maintenance_window storage_encrypted storage_type
+    vpc_security_group_ids | defaults delete_automated_backups=true engine_mode=provisioned | sets
+    availability_zones | id cluster_identifier | secret master_password master_password_wo
+aws_rds_cluster_instance | unique | tagged | always availability_zone cluster_identifier
+    custom_iam_instance_profile db_subnet_group_name engine identifier identifier_prefix | kept
+    apply_immediately availability_zone ca_cert_identifier db_parameter_group_name
+    db_subnet_group_name engine_version identifier identifier_prefix monitoring_role_arn
+    performance_insights_enabled performance_insights_kms_key_id
+    performance_insights_retention_period preferred_backup_window preferred_maintenance_window
+    publicly_accessible | defaults auto_minor_version_upgrade=true | slow
+aws_rds_cluster_parameter_group | unique | tagged | always description family name name_prefix |
+    kept description name name_prefix | id name
+aws_redshift_cluster | data | unique | tagged | always cluster_identifier cluster_subnet_group_name
+    master_username snapshot_arn snapshot_cluster_identifier snapshot_identifier | kept
+    aqua_configuration_status availability_zone cluster_parameter_group_name
+    cluster_subnet_group_name cluster_type database_name default_iam_role_arn enhanced_vpc_routing
+    iam_roles kms_key_id master_password_secret_kms_key_id preferred_maintenance_window
+    vpc_security_group_ids | defaults allow_version_upgrade=true
+    automated_snapshot_retention_period=1 cluster_version=1.0 encrypted=true
+    maintenance_track_name=current manual_snapshot_retention_period=-1 number_of_nodes=1 port=5439 |
+    id cluster_identifier | secret master_password master_password_wo
+aws_redshiftserverless_namespace | data | unique | tagged | always db_name namespace_name | kept
+    admin_password_secret_kms_key_id admin_username db_name iam_roles kms_key_id | secret
+    admin_user_password admin_username
+aws_route | always destination_cidr_block destination_ipv6_cidr_block destination_prefix_list_id
+    route_table_id | kept network_interface_id
+aws_route53_health_check | tagged | always measure_latency reference_name request_interval
+    routing_control_arn type | kept enable_sni failure_threshold regions triggers
+aws_route53_record | always name type zone_id | kept allow_overwrite
+aws_route53_zone | tagged | always delegation_set_id name | kept comment enable_accelerated_recovery
+    | computed name_servers zone_id
+aws_route53_zone_association | always vpc_id vpc_region zone_id | kept vpc_region
+aws_route_table | tagged | always vpc_id | kept propagating_vgws route
+aws_route_table_association | always gateway_id subnet_id
+aws_s3_bucket | data | unique | tagged | always bucket bucket_namespace bucket_prefix
+    object_lock_configuration.object_lock_enabled object_lock_enabled | kept acceleration_status acl
+    bucket bucket_namespace bucket_prefix cors_rule grant lifecycle_rule logging
+    object_lock_configuration object_lock_enabled policy replication_configuration request_payer
+    server_side_encryption_configuration versioning website | id bucket | defaults
+    object_lock_enabled=false
+aws_s3_bucket_acl | always bucket | sometimes expected_bucket_owner | kept access_control_policy
+aws_s3_bucket_cors_configuration | always bucket | sometimes expected_bucket_owner
+aws_s3_bucket_inventory | always bucket name | defaults enabled=true
+aws_s3_bucket_lifecycle_configuration | always bucket | sometimes expected_bucket_owner | kept
+    expected_bucket_owner | defaults transition_default_minimum_object_size=all_storage_classes_128K
+aws_s3_bucket_logging | always bucket | sometimes expected_bucket_owner
+aws_s3_bucket_notification | always bucket
+aws_s3_bucket_object | tagged | always bucket key | kept bucket_key_enabled content_type etag
+    kms_key_id server_side_encryption storage_class | defaults acl=private
+aws_s3_bucket_ownership_controls | always bucket | id bucket
+aws_s3_bucket_policy | always bucket | id bucket
+aws_s3_bucket_public_access_block | always bucket | id bucket
+aws_s3_bucket_replication_configuration | always bucket | secret token
+aws_s3_bucket_server_side_encryption_configuration | always bucket | sometimes expected_bucket_owner
+aws_s3_bucket_versioning | always bucket | sometimes expected_bucket_owner
+aws_s3_bucket_website_configuration | always bucket | sometimes expected_bucket_owner | kept
+    routing_rule routing_rules
+aws_s3_object | tagged | always bucket key | kept acl bucket_key_enabled content_type etag
+    kms_key_id server_side_encryption storage_class
+aws_scheduler_schedule | unique | always group_name name name_prefix | kept action_after_completion
+    group_name name name_prefix | defaults schedule_expression_timezone=UTC state=ENABLED
+aws_secretsmanager_secret | data | unique | tagged | always name name_prefix | kept name name_prefix
+    policy replica | defaults recovery_window_in_days=30
+aws_secretsmanager_secret_version | always secret_binary secret_id secret_string | sometimes
+    secret_string_wo secret_string_wo_version | kept secret_string version_stages | secret
+    secret_binary secret_string secret_string_wo
+aws_security_group | unique | tagged | always description name name_prefix vpc_id | kept description
+    egress ingress name name_prefix vpc_id
+aws_security_group_rule | always cidr_blocks from_port ipv6_cidr_blocks prefix_list_ids
+    security_group_id self source_security_group_id to_port type | sometimes protocol | kept
+    source_security_group_id
+aws_service_discovery_service | tagged | always dns_config.dns_records.type dns_config.namespace_id
+    dns_config.routing_policy health_check_config.type health_check_custom_config.failure_threshold
+    name namespace_id | sometimes type | kept namespace_id type
+aws_ses_domain_dkim | always domain
+aws_ses_domain_identity | always domain
+aws_sfn_state_machine | unique | tagged | always name name_prefix type | kept
+    encryption_configuration logging_configuration name name_prefix tracing_configuration | defaults
+    type=STANDARD
+aws_shield_protection | tagged | always name resource_arn
+aws_sns_topic | unique | tagged | always fifo_topic name name_prefix | kept fifo_throughput_scope
+    name name_prefix policy signature_version tracing_config
+aws_sns_topic_policy | always arn
+aws_sns_topic_subscription | always endpoint protocol topic_arn | kept filter_policy_scope |
+    defaults confirmation_timeout_in_minutes=1
+aws_sqs_queue | data | unique | tagged | always fifo_queue name name_prefix | kept
+    deduplication_scope fifo_throughput_limit kms_data_key_reuse_period_seconds name name_prefix
+    policy redrive_allow_policy redrive_policy sqs_managed_sse_enabled | defaults
+    max_message_size=262144 message_retention_seconds=345600 visibility_timeout_seconds=30
+aws_sqs_queue_policy | always queue_url
+aws_ssm_parameter | unique | tagged | always data_type name | sometimes tier | kept arn data_type
+    insecure_value key_id tier value | id name | secret value value_wo
+aws_ssoadmin_account_assignment | always instance_arn permission_set_arn principal_id principal_type
+    target_id target_type
+aws_ssoadmin_customer_managed_policy_attachment | always customer_managed_policy_reference
+    instance_arn permission_set_arn | defaults customer_managed_policy_reference.path=/
+aws_ssoadmin_managed_policy_attachment | always instance_arn managed_policy_arn permission_set_arn
+aws_ssoadmin_permission_set | tagged | always instance_arn name | defaults session_duration=PT1H
+aws_ssoadmin_permission_set_inline_policy | always instance_arn permission_set_arn
+aws_subnet | tagged | always availability_zone availability_zone_id cidr_block ipv4_ipam_pool_id
+    ipv4_netmask_length ipv6_ipam_pool_id ipv6_native ipv6_netmask_length outpost_arn vpc_id |
+    sometimes ipv6_cidr_block | kept availability_zone availability_zone_id cidr_block
+    ipv6_cidr_block private_dns_hostname_type_on_launch | exclusive cidr_block
+aws_timestreamwrite_table | data | tagged | always database_name schema.composite_partition_key.name
+    schema.composite_partition_key.type table_name | kept magnetic_store_write_properties
+    retention_properties schema schema.composite_partition_key
+aws_volume_attachment | always device_name instance_id volume_id
+aws_vpc | tagged | always cidr_block ipv4_ipam_pool_id ipv4_netmask_length | sometimes
+    instance_tenancy | kept cidr_block enable_dns_hostnames enable_network_address_usage_metrics
+    ipv6_cidr_block ipv6_cidr_block_network_border_group | defaults enable_dns_support=true
+    instance_tenancy=default | computed default_network_acl_id default_route_table_id
+    default_security_group_id main_route_table_id
+aws_vpc_endpoint | tagged | always dns_options.private_dns_preference
+    dns_options.private_dns_specified_domains resource_configuration_arn service_name
+    service_network_arn service_region vpc_endpoint_type vpc_id | sometimes private_dns_enabled |
+    kept dns_options dns_options.private_dns_preference dns_options.private_dns_specified_domains
+    ip_address_type policy private_dns_enabled route_table_ids security_group_ids service_region
+    subnet_configuration subnet_ids | defaults vpc_endpoint_type=Gateway | sets
+    dns_options.private_dns_specified_domains
+aws_vpc_endpoint_route_table_association | always route_table_id vpc_endpoint_id
+aws_vpc_peering_connection | tagged | always peer_owner_id peer_region peer_vpc_id vpc_id | kept
+    accepter peer_owner_id peer_region requester
+aws_vpc_security_group_egress_rule | tagged | always security_group_id | sometimes cidr_ipv4
+    cidr_ipv6 prefix_list_id referenced_security_group_id
+aws_vpc_security_group_ingress_rule | tagged | always security_group_id | sometimes cidr_ipv4
+    cidr_ipv6 prefix_list_id referenced_security_group_id
+aws_vpn_connection | tagged | always enable_acceleration static_routes_only tunnel_bandwidth
+    tunnel_inside_ip_version type vpn_concentrator_id | kept enable_acceleration
+    local_ipv4_network_cidr local_ipv6_network_cidr outside_ip_address_type preshared_key_storage
+    remote_ipv4_network_cidr remote_ipv6_network_cidr static_routes_only tunnel1_inside_cidr
+    tunnel1_inside_ipv6_cidr tunnel1_log_options tunnel1_preshared_key tunnel2_inside_cidr
+    tunnel2_inside_ipv6_cidr tunnel2_log_options tunnel2_preshared_key tunnel_bandwidth
+    tunnel_inside_ip_version | secret tunnel1_preshared_key tunnel2_preshared_key
+aws_vpn_gateway | tagged | always amazon_side_asn availability_zone | kept amazon_side_asn vpc_id
+aws_vpn_gateway_attachment | always vpc_id vpn_gateway_id
+aws_vpn_gateway_route_propagation | always route_table_id vpn_gateway_id
+aws_wafv2_ip_set | unique | tagged | always ip_address_version name name_prefix scope | kept name
+    name_prefix
+aws_wafv2_regex_pattern_set | unique | tagged | always name name_prefix scope | kept name
+    name_prefix
+aws_wafv2_rule_group | unique | tagged | always capacity name name_prefix scope | kept name
+    name_prefix
+aws_wafv2_web_acl | unique | tagged | always name name_prefix scope | kept name name_prefix
+aws_wafv2_web_acl_association | always resource_arn web_acl_arn
+aws_wafv2_web_acl_logging_configuration | always log_destination_configs resource_arn | sets
+    log_destination_configs
+azurerm | version 4.74.0
+azurerm_* | caseless location
+azurerm_api_management | unrated | slow
+azurerm_api_management_api | unique | always api_management_name name resource_group_name revision |
+    kept api_type display_name path protocols service_url subscription_key_parameter_names version
+    version_set_id | defaults subscription_required=true
+azurerm_api_management_api_diagnostic | always api_management_name api_name identifier
+    resource_group_name | kept always_log_errors backend_request backend_response frontend_request
+    frontend_response http_correlation_protocol log_client_ip sampling_percentage verbosity |
+    defaults operation_name_format=Name
+azurerm_api_management_api_operation | always api_management_name api_name operation_id
+    resource_group_name | kept request
+azurerm_api_management_api_operation_policy | always api_management_name api_name operation_id
+    resource_group_name | kept xml_content
+azurerm_api_management_api_policy | always api_management_name api_name resource_group_name | kept
+    xml_content
+azurerm_api_management_certificate | unique | always api_management_name name resource_group_name |
+    secret data password
+azurerm_api_management_named_value | unique | always api_management_name name resource_group_name |
+    secret value
+azurerm_api_management_product | always api_management_name product_id resource_group_name |
+    defaults subscription_required=true
+azurerm_api_management_product_api | always api_management_name api_name product_id
+    resource_group_name
+azurerm_api_management_product_policy | always api_management_name product_id resource_group_name |
+    kept xml_content
+azurerm_application_gateway | unique | always location name resource_group_name zones | kept
+    enable_http2 http2_enabled ssl_policy | sets zones | secret authentication_certificate
+    ssl_certificate trusted_client_certificate trusted_root_certificate | slow
+azurerm_application_insights | unique | always application_type location name resource_group_name |
+    kept workspace_id | defaults daily_data_cap_in_gb=100 internet_ingestion_enabled=true
+    internet_query_enabled=true retention_in_days=90 sampling_percentage=100
+azurerm_automation_schedule | unique | always automation_account_name name resource_group_name |
+    kept expiry_time interval start_time | defaults timezone=Etc/UTC
+azurerm_cdn_frontdoor_custom_domain | unique | always cdn_frontdoor_profile_id host_name name
+azurerm_cdn_frontdoor_endpoint | unique | always cdn_frontdoor_profile_id name | defaults
+    enabled=true
+azurerm_cdn_frontdoor_origin | unique | always cdn_frontdoor_origin_group_id name
+    private_link.location | defaults enabled=true http_port=80 https_port=443 priority=1 weight=500
+azurerm_cdn_frontdoor_origin_group | unique | always cdn_frontdoor_profile_id name | defaults
+    restore_traffic_time_to_healed_or_new_endpoint_in_minutes=10 session_affinity_enabled=true
+azurerm_cdn_frontdoor_route | unique | always cdn_frontdoor_endpoint_id name | defaults enabled=true
+    forwarding_protocol=MatchRequest https_redirect_enabled=true link_to_default_domain=true
+azurerm_cdn_frontdoor_rule | unique | always cdn_frontdoor_rule_set_id name | defaults
+    behavior_on_match=Continue
+azurerm_container_app | unique | always container_app_environment_id name resource_group_name |
+    secret secret
+azurerm_container_app_environment | unique | always dapr_application_insights_connection_string
+    infrastructure_subnet_id internal_load_balancer_enabled location name resource_group_name
+    zone_redundancy_enabled | sometimes infrastructure_resource_group_name workload_profile | kept
+    logs_destination public_network_access | sets workload_profile | secret
+    dapr_application_insights_connection_string
+azurerm_container_registry | data | unique | always location name resource_group_name
+    zone_redundancy_enabled | kept encryption network_rule_set | defaults export_policy_enabled=true
+    network_rule_bypass_option=AzureServices public_network_access_enabled=true
+azurerm_cosmosdb_account | data | unique | always create_mode free_tier_enabled kind location name
+    resource_group_name restore | sometimes analytical_storage_enabled backup.type capabilities
+    key_vault_key_id managed_hsm_key_id | kept analytical_storage backup capabilities capacity
+    create_mode mongo_server_version | defaults access_key_metadata_writes_enabled=true
+    default_identity_type=FirstPartyIdentity kind=GlobalDocumentDB minimal_tls_version=Tls12
+    public_network_access_enabled=true | sets capabilities restore.database
+    restore.database.collection_names
+azurerm_cosmosdb_gremlin_database | data | unique | always account_name name resource_group_name |
+    kept throughput
+azurerm_cosmosdb_mongo_collection | data | unique | always account_name database_name name
+    resource_group_name shard_key | kept throughput
+azurerm_cosmosdb_mongo_database | data | unique | always account_name name resource_group_name |
+    kept throughput
+azurerm_cosmosdb_sql_container | data | unique | always account_name database_name name
+    partition_key_kind partition_key_paths resource_group_name unique_key | sometimes
+    analytical_storage_ttl partition_key_version | kept conflict_resolution_policy indexing_policy
+    throughput | defaults partition_key_kind=Hash | sets unique_key unique_key.paths
+azurerm_cosmosdb_sql_database | data | unique | always account_name name resource_group_name | kept
+    throughput
+azurerm_data_factory | unique | always location name resource_group_name | sometimes
+    managed_virtual_network_enabled | kept customer_managed_key_id customer_managed_key_identity_id
+    | defaults public_network_enabled=true
+azurerm_data_factory_custom_dataset | unique | always data_factory_id name type
+azurerm_data_factory_linked_service_azure_blob_storage | unique | always data_factory_id name | kept
+    key_vault_sas_token sas_token_linked_key_vault_key | secret connection_string sas_uri
+    service_endpoint
+azurerm_data_factory_linked_service_kusto | unique | always data_factory_id name | secret
+    service_principal_key
+azurerm_data_factory_pipeline | unique | always data_factory_id name
+azurerm_databricks_access_connector | unique | always location name resource_group_name
+azurerm_databricks_workspace | unique | always custom_parameters.machine_learning_workspace_id
+    custom_parameters.nat_gateway_name custom_parameters.private_subnet_name
+    custom_parameters.public_ip_name custom_parameters.public_subnet_name
+    custom_parameters.storage_account_name custom_parameters.virtual_network_id
+    custom_parameters.vnet_address_prefix infrastructure_encryption_enabled
+    load_balancer_backend_address_pool_id location managed_resource_group_name name
+    resource_group_name | sometimes enhanced_security_compliance.compliance_security_profile_enabled
+    enhanced_security_compliance.compliance_security_profile_standards sku | kept custom_parameters
+    custom_parameters.nat_gateway_name custom_parameters.public_ip_name
+    custom_parameters.storage_account_name custom_parameters.vnet_address_prefix
+    managed_resource_group_name | defaults public_network_access_enabled=true | sets
+    enhanced_security_compliance.compliance_security_profile_standards
+azurerm_disk_encryption_set | unique | always encryption_type location name resource_group_name |
+    sometimes identity.type | kept key_vault_key_id managed_hsm_key_id | defaults
+    encryption_type=EncryptionAtRestWithCustomerKey
+azurerm_dns_a_record | unique | always name resource_group_name zone_name
+azurerm_dns_cname_record | unique | always name resource_group_name zone_name
+azurerm_dns_ns_record | unique | always name resource_group_name zone_name
+azurerm_dns_txt_record | unique | always name resource_group_name zone_name
+azurerm_dns_zone | unique | always name resource_group_name | kept soa_record
+azurerm_eventgrid_event_subscription | unique | always event_delivery_schema name scope | kept
+    eventhub_endpoint_id hybrid_connection_endpoint_id included_event_types retry_policy | defaults
+    event_delivery_schema=EventGridSchema | secret delivery_property
+azurerm_eventgrid_system_topic | unique | always location name resource_group_name
+    source_arm_resource_id source_resource_id topic_type | kept source_arm_resource_id
+    source_resource_id
+azurerm_eventgrid_system_topic_event_subscription | unique | always event_delivery_schema name
+    resource_group_name system_topic | kept eventhub_endpoint_id hybrid_connection_endpoint_id
+    included_event_types retry_policy | defaults event_delivery_schema=EventGridSchema | secret
+    delivery_property
+azurerm_eventgrid_topic | unique | always input_mapping_default_values input_mapping_fields
+    input_schema location name resource_group_name | defaults input_schema=EventGridSchema
+    local_auth_enabled=true public_network_access_enabled=true
+azurerm_eventhub | data | unique | always name retention_description.cleanup_policy | kept
+    message_retention namespace_id namespace_name resource_group_name retention_description |
+    defaults status=Active
+azurerm_eventhub_authorization_rule | unique | always eventhub_name name namespace_name
+    resource_group_name
+azurerm_eventhub_namespace | unique | always dedicated_cluster_id location name resource_group_name
+    | sometimes sku | kept network_rulesets | defaults capacity=1 local_authentication_enabled=true
+    minimum_tls_version=1.2 public_network_access_enabled=true
+azurerm_federated_identity_credential | unique | always name parent_id user_assigned_identity_id |
+    kept parent_id resource_group_name user_assigned_identity_id
+azurerm_firewall | unique | always ip_configuration.subnet_id location
+    management_ip_configuration.subnet_id name resource_group_name sku_name zones | kept
+    dns_proxy_enabled threat_intel_mode | sets zones
+azurerm_firewall_application_rule_collection | unique | always azure_firewall_name name
+    resource_group_name
+azurerm_firewall_network_rule_collection | unique | always azure_firewall_name name
+    resource_group_name
+azurerm_ip_group | unique | always location name resource_group_name
+azurerm_key_vault | data | unique | always location name resource_group_name | kept access_policy
+    contact enable_rbac_authorization network_acls rbac_authorization_enabled | defaults
+    public_network_access_enabled=true soft_delete_retention_days=90
+azurerm_key_vault_access_policy | always application_id key_vault_id object_id tenant_id
+azurerm_key_vault_certificate | unique | always key_vault_id name | kept certificate_policy | secret
+    certificate
+azurerm_key_vault_key | data | unique | always key_size key_type key_vault_id name | sometimes curve
+    expiration_date | kept curve
+azurerm_key_vault_secret | unique | always key_vault_id name | secret value
+azurerm_kubernetes_cluster | unique | always default_node_pool.capacity_reservation_group_id
+    default_node_pool.gpu_driver default_node_pool.gpu_instance default_node_pool.host_group_id
+    default_node_pool.node_network_profile.node_public_ip_tags
+    default_node_pool.node_public_ip_prefix_id default_node_pool.proximity_placement_group_id
+    default_node_pool.type disk_encryption_set_id dns_prefix dns_prefix_private_cluster edge_zone
+    kubelet_identity linux_profile location name network_profile.dns_service_ip
+    network_profile.ip_versions network_profile.load_balancer_sku network_profile.network_mode
+    network_profile.service_cidr network_profile.service_cidrs node_resource_group
+    private_cluster_enabled private_dns_zone_id resource_group_name
+    role_based_access_control_enabled windows_profile.admin_username | sometimes
+    api_server_access_profile.subnet_id default_node_pool.name
+    default_node_pool.upgrade_settings.drain_timeout_in_minutes
+    default_node_pool.upgrade_settings.undrainable_node_behavior network_profile.network_data_plane
+    network_profile.network_plugin network_profile.network_plugin_mode
+    network_profile.network_policy network_profile.pod_cidr network_profile.pod_cidrs
+    oidc_issuer_enabled service_principal.client_id windows_profile.gmsa | kept auto_scaler_profile
+    bootstrap_profile kubelet_identity kubelet_identity.client_id kubelet_identity.object_id
+    kubelet_identity.user_assigned_identity_id kubernetes_version network_profile
+    network_profile.dns_service_ip network_profile.ip_versions network_profile.network_mode
+    network_profile.network_policy network_profile.pod_cidr network_profile.pod_cidrs
+    network_profile.service_cidr network_profile.service_cidrs node_provisioning_profile
+    node_resource_group oidc_issuer_enabled private_dns_zone_id windows_profile | defaults
+    default_node_pool.type=VirtualMachineScaleSets network_profile.load_balancer_sku=standard
+    network_profile.network_data_plane=azure node_os_upgrade_channel=NodeImage
+    role_based_access_control_enabled=true run_command_enabled=true sku_tier=Free
+    support_plan=KubernetesOfficial | secret http_proxy_config service_principal windows_profile |
+    slow | cluster
+azurerm_kubernetes_cluster_node_pool | unique | always capacity_reservation_group_id eviction_policy
+    gpu_driver gpu_instance host_group_id kubernetes_cluster_id name
+    node_network_profile.node_public_ip_tags node_public_ip_prefix_id os_type priority
+    proximity_placement_group_id spot_max_price windows_profile | sometimes os_sku
+    upgrade_settings.drain_timeout_in_minutes upgrade_settings.undrainable_node_behavior | kept
+    kubelet_disk_type max_pods node_count node_labels orchestrator_version os_disk_size_gb os_sku
+    vm_size | defaults mode=User os_disk_type=Managed os_type=Linux priority=Regular
+    scale_down_mode=Delete spot_max_price=-1 windows_profile.outbound_nat_enabled=true
+azurerm_lb | unique | always edge_zone location name resource_group_name sku sku_tier | sometimes
+    frontend_ip_configuration | kept
+    frontend_ip_configuration.gateway_load_balancer_frontend_ip_configuration_id
+    frontend_ip_configuration.private_ip_address
+    frontend_ip_configuration.private_ip_address_allocation
+    frontend_ip_configuration.private_ip_address_version
+    frontend_ip_configuration.public_ip_prefix_id public_ip_address_id subnet_id | defaults
+    sku=Standard sku_tier=Regional | sets frontend_ip_configuration.zones
+azurerm_lb_backend_address_pool | unique | always loadbalancer_id name synchronous_mode
+azurerm_lb_probe | unique | always loadbalancer_id name | defaults interval_in_seconds=15
+    number_of_probes=2 probe_threshold=1 protocol=Tcp
+azurerm_lb_rule | unique | always loadbalancer_id name | kept enable_floating_ip enable_tcp_reset
+    floating_ip_enabled tcp_reset_enabled | defaults idle_timeout_in_minutes=4
+    load_distribution=Default
+azurerm_linux_function_app | unique | always location name resource_group_name | sometimes
+    service_plan_id | kept key_vault_reference_identity_id zip_deploy_file | defaults
+    builtin_logging_enabled=true client_certificate_mode=Optional enabled=true
+    ftp_publish_basic_authentication_enabled=true functions_extension_version=~4
+    public_network_access_enabled=true webdeploy_publish_basic_authentication_enabled=true | secret
+    auth_settings backup connection_string site_config storage_account storage_account_access_key
+azurerm_linux_virtual_machine | unique | always admin_password admin_ssh_key admin_username
+    availability_set_id computer_name custom_data disable_password_authentication edge_zone
+    eviction_policy location name os_disk.diff_disk_settings os_disk.name
+    os_disk.secure_vm_disk_encryption_set_id os_disk.security_encryption_type
+    os_disk.storage_account_type os_managed_disk_id plan platform_fault_domain priority
+    provision_vm_agent resource_group_name secure_boot_enabled source_image_id
+    source_image_reference vtpm_enabled zone | kept allow_extension_operations computer_name
+    disable_password_authentication disk_controller_type os_disk.name os_disk.storage_account_type
+    os_managed_disk_id patch_assessment_mode patch_mode provision_vm_agent termination_notification
+    vm_agent_platform_updates_enabled | defaults extensions_time_budget=PT1H30M max_bid_price=-1
+    os_disk.diff_disk_settings.placement=CacheDisk platform_fault_domain=-1 priority=Regular | sets
+    admin_ssh_key | secret admin_password custom_data
+azurerm_linux_web_app | unique | always location name resource_group_name | kept
+    key_vault_reference_identity_id zip_deploy_file | defaults client_certificate_mode=Required
+    enabled=true ftp_publish_basic_authentication_enabled=true public_network_access_enabled=true
+    webdeploy_publish_basic_authentication_enabled=true | secret auth_settings backup
+    connection_string logs site_config storage_account
+azurerm_log_analytics_linked_storage_account | always data_source_type resource_group_name
+    workspace_id workspace_resource_id | kept workspace_id workspace_resource_id
+azurerm_log_analytics_workspace | data | unique | always location name resource_group_name |
+    sometimes sku | kept local_authentication_disabled local_authentication_enabled
+    retention_in_days sku | defaults allow_resource_only_permissions=true daily_quota_gb=-1
+    internet_ingestion_enabled=true internet_query_enabled=true
+azurerm_managed_disk | data | unique | always create_option edge_zone gallery_image_reference_id
+    hyper_v_generation image_reference_id location logical_sector_size name performance_plus_enabled
+    resource_group_name secure_vm_disk_encryption_set_id security_type source_resource_id source_uri
+    storage_account_id trusted_launch_enabled upload_size_bytes zone | sometimes encryption_settings
+    | kept disk_iops_read_only disk_iops_read_write disk_mbps_read_only disk_mbps_read_write
+    disk_size_gb logical_sector_size max_shares source_uri tier | defaults
+    network_access_policy=AllowAll public_network_access_enabled=true
+azurerm_management_lock | unique | always lock_level name notes scope
+azurerm_monitor_action_group | unique | always location name resource_group_name | defaults
+    enabled=true location=global
+azurerm_monitor_data_collection_rule_association | always name target_resource_id | defaults
+    name=configurationAccessEndpoint
+azurerm_monitor_diagnostic_setting | unique | always name target_resource_id | kept enabled_metric
+    log_analytics_destination_type metric
+azurerm_monitor_metric_alert | unique | always name resource_group_name | kept
+    target_resource_location target_resource_type | defaults auto_mitigate=true enabled=true
+    frequency=PT1M severity=3 window_size=PT5M
+azurerm_monitor_private_link_scoped_service | unique | always linked_resource_id name
+    resource_group_name scope_name
+azurerm_monitor_scheduled_query_rules_alert_v2 | unique | always location name resource_group_name
+    scopes | defaults enabled=true
+azurerm_mssql_database | data | unique | always collation create_mode creation_source_database_id
+    ledger_enabled name secondary_type server_id | sometimes enclave_type sku_name | kept
+    auto_pause_delay_in_minutes collation creation_source_database_id enclave_type ledger_enabled
+    license_type long_term_retention_policy maintenance_configuration_name max_size_gb min_capacity
+    read_replica_count read_scale restore_point_in_time sample_name secondary_type
+    short_term_retention_policy sku_name threat_detection_policy zone_redundant | defaults
+    create_mode=Default geo_backup_enabled=true storage_account_type=Geo
+    transparent_data_encryption_enabled=true | secret import threat_detection_policy
+azurerm_mssql_firewall_rule | unique | always name server_id
+azurerm_mssql_managed_instance | data | unique | always administrator_login collation location name
+    resource_group_name timezone_id | sometimes database_format dns_zone_partner_id identity | kept
+    administrator_login proxy_override | defaults collation=SQL_Latin1_General_CP1_CI_AS
+    database_format=SQLServer2022 hybrid_secondary_usage=Active
+    maintenance_configuration_name=SQL_Default minimum_tls_version=1.2 storage_account_type=GRS
+    timezone_id=UTC | sets identity.identity_ids | secret administrator_login_password
+azurerm_mssql_server | data | unique | always administrator_login location name resource_group_name
+    version | kept administrator_login primary_user_assigned_identity_id | defaults
+    connection_policy=Default minimum_tls_version=1.2 public_network_access_enabled=true | secret
+    administrator_login_password administrator_login_password_wo
+azurerm_mysql_flexible_database | data | unique | always charset collation name resource_group_name
+    server_name
+azurerm_mysql_flexible_server | data | unique | always administrator_login create_mode
+    delegated_subnet_id geo_redundant_backup_enabled location name point_in_time_restore_time_in_utc
+    private_dns_zone_id resource_group_name source_server_id | shrinks storage.size_gb | kept
+    administrator_login public_network_access replication_role sku_name storage storage.size_gb
+    version zone | defaults backup_retention_days=7 | secret administrator_password | slow
+azurerm_nat_gateway | unique | always location name resource_group_name sku_name | sometimes zones |
+    defaults idle_timeout_in_minutes=4 sku_name=Standard | sets zones
+azurerm_nat_gateway_public_ip_association | always nat_gateway_id public_ip_address_id
+azurerm_network_interface | unique | always edge_zone location name resource_group_name
+azurerm_network_interface_security_group_association | always network_interface_id
+    network_security_group_id
+azurerm_network_security_group | unique | always location name resource_group_name | kept
+    security_rule
+azurerm_network_security_rule | unique | always name network_security_group_name resource_group_name
+azurerm_postgresql_database | data | unique | always charset collation name resource_group_name
+    server_name
+azurerm_postgresql_flexible_server | data | unique | always cluster.default_database_name
+    delegated_subnet_id geo_redundant_backup_enabled location name point_in_time_restore_time_in_utc
+    resource_group_name source_server_id | sometimes administrator_login customer_managed_key
+    identity.type version | shrinks cluster.size storage_mb | kept administrator_login
+    authentication backup_retention_days private_dns_zone_id sku_name storage_mb storage_tier
+    version | defaults cluster.default_database_name=postgres public_network_access_enabled=true |
+    secret administrator_password | slow
+azurerm_postgresql_flexible_server_configuration | always name server_id
+azurerm_postgresql_flexible_server_database | data | unique | always charset collation name
+    server_id | defaults charset=UTF8 collation=en_US.utf8
+azurerm_postgresql_flexible_server_firewall_rule | unique | always name server_id
+azurerm_postgresql_server | data | unique | always administrator_login geo_redundant_backup_enabled
+    infrastructure_encryption_enabled location name resource_group_name version | sometimes
+    create_mode sku_name | kept administrator_login backup_retention_days storage_mb | defaults
+    auto_grow_enabled=true create_mode=Default public_network_access_enabled=true
+    ssl_minimal_tls_version_enforced=TLS1_2 | secret administrator_login_password
+    threat_detection_policy
+azurerm_private_dns_a_record | unique | always name resource_group_name zone_name
+azurerm_private_dns_zone | unique | always name resource_group_name | kept soa_record
+azurerm_private_dns_zone_virtual_network_link | unique | always name private_dns_zone_name
+    resource_group_name virtual_network_id | kept resolution_policy
+azurerm_private_endpoint | unique | always custom_network_interface_name ip_configuration location
+    name private_service_connection.is_manual_connection private_service_connection.name
+    private_service_connection.private_connection_resource_alias
+    private_service_connection.private_connection_resource_id
+    private_service_connection.subresource_names resource_group_name subnet_id | kept
+    ip_configuration.member_name
+azurerm_public_ip | unique | always edge_zone ip_tags ip_version location name public_ip_prefix_id
+    resource_group_name sku sku_tier zones | sometimes domain_name_label_scope | defaults
+    ddos_protection_mode=VirtualNetworkInherited idle_timeout_in_minutes=4 ip_version=IPv4
+    sku=Standard sku_tier=Regional | sets zones
+azurerm_public_ip_prefix | unique | always custom_ip_prefix_id ip_version location name
+    prefix_length resource_group_name sku sku_tier zones | defaults ip_version=IPv4 prefix_length=28
+    sku=Standard sku_tier=Regional | sets zones
+azurerm_recovery_services_vault | data | unique | always classic_vmware_replication_enabled location
+    name resource_group_name | sometimes cross_region_restore_enabled immutability | kept
+    immutability | defaults public_network_access_enabled=true soft_delete_enabled=true
+    storage_mode_type=GeoRedundant
+azurerm_redis_cache | data | unique | always location name private_static_ip_address
+    resource_group_name subnet_id zones | sometimes sku_name | kept private_static_ip_address
+    redis_configuration replicas_per_master replicas_per_primary | defaults
+    access_keys_authentication_enabled=true minimum_tls_version=1.2
+    public_network_access_enabled=true redis_version=6 | sets zones | secret redis_configuration |
+    slow
+azurerm_resource_group | unique | always location name
+azurerm_role_assignment | always condition condition_version delegated_managed_identity_resource_id
+    description name principal_id principal_type role_definition_id role_definition_name scope |
+    kept condition_version name principal_type role_definition_id role_definition_name
+    skip_service_principal_aad_check
+azurerm_role_definition | always role_definition_id scope | kept assignable_scopes
+    role_definition_id
+azurerm_route | unique | always name resource_group_name route_table_name
+azurerm_route_table | unique | always location name resource_group_name | kept route | defaults
+    bgp_route_propagation_enabled=true
+azurerm_service_plan | unique | always location name os_type resource_group_name | sometimes
+    zone_balancing_enabled | kept maximum_elastic_worker_count worker_count
+azurerm_servicebus_namespace | unique | always
+    customer_managed_key.infrastructure_encryption_enabled location name
+    premium_messaging_partitions resource_group_name | sometimes customer_managed_key.identity_id
+    customer_managed_key.key_vault_key_id sku | kept network_rule_set | defaults
+    local_auth_enabled=true minimum_tls_version=1.2 public_network_access_enabled=true
+azurerm_servicebus_queue | data | unique | always name namespace_id partitioning_enabled
+    requires_duplicate_detection requires_session | kept auto_delete_on_idle default_message_ttl
+    max_message_size_in_kilobytes max_size_in_megabytes | defaults batched_operations_enabled=true
+    duplicate_detection_history_time_window=PT10M lock_duration=PT1M max_delivery_count=10
+    status=Active
+azurerm_servicebus_queue_authorization_rule | unique | always name queue_id
+azurerm_servicebus_subscription | unique | always client_scoped_subscription name requires_session
+    topic_id | defaults auto_delete_on_idle=P10675199DT2H48M5.4775807S
+    client_scoped_subscription.is_client_scoped_subscription_shareable=true
+    dead_lettering_on_filter_evaluation_error=true default_message_ttl=P10675199DT2H48M5.4775807S
+    lock_duration=PT1M status=Active
+azurerm_servicebus_topic | unique | always name namespace_id partitioning_enabled
+    requires_duplicate_detection | kept max_message_size_in_kilobytes max_size_in_megabytes |
+    defaults auto_delete_on_idle=P10675199DT2H48M5.4775807S
+    default_message_ttl=P10675199DT2H48M5.4775807S duplicate_detection_history_time_window=PT10M
+    status=Active
+azurerm_shared_image | unique | always accelerated_network_support_enabled architecture
+    confidential_vm_enabled confidential_vm_supported disk_controller_type_nvme_enabled eula
+    gallery_name hibernation_enabled hyper_v_generation identifier location name os_type
+    privacy_statement_uri purchase_plan resource_group_name specialized trusted_launch_enabled
+    trusted_launch_supported | sometimes end_of_life_date | defaults architecture=x64
+    hyper_v_generation=V1
+azurerm_shared_image_gallery | unique | always location name resource_group_name sharing
+azurerm_storage_account | data | unique | always account_tier dns_endpoint_type edge_zone
+    infrastructure_encryption_enabled is_hns_enabled location name nfsv3_enabled
+    provisioned_billing_model_version queue_encryption_key_type resource_group_name
+    table_encryption_key_type | sometimes account_kind immutability_policy large_file_share_enabled
+    | kept access_tier blob_properties large_file_share_enabled network_rules queue_properties
+    routing share_properties static_website | defaults account_kind=StorageV2
+    allow_nested_items_to_be_public=true dns_endpoint_type=Standard https_traffic_only_enabled=true
+    local_user_enabled=true min_tls_version=TLS1_2 public_network_access_enabled=true
+    queue_encryption_key_type=Service shared_access_key_enabled=true
+    table_encryption_key_type=Service | across account_replication_type=Z
+azurerm_storage_account_network_rules | always storage_account_id | kept bypass
+azurerm_storage_blob | unique | always content_md5 encryption_scope name parallelism size source
+    source_content source_uri storage_account_name storage_container_name type | kept access_tier
+    metadata | defaults content_type=application/octet-stream parallelism=8
+azurerm_storage_container | data | unique | always default_encryption_scope
+    encryption_scope_override_enabled name | sometimes storage_account_id storage_account_name |
+    kept default_encryption_scope metadata | defaults container_access_type=private
+    encryption_scope_override_enabled=true
+azurerm_storage_data_lake_gen2_filesystem | data | unique | always default_encryption_scope name
+    storage_account_id | kept ace default_encryption_scope group owner
+azurerm_storage_management_policy | always storage_account_id
+azurerm_storage_queue | data | unique | always name | sometimes storage_account_id
+    storage_account_name
+azurerm_storage_share | data | unique | always enabled_protocol name | sometimes storage_account_id
+    storage_account_name | kept access_tier metadata | defaults enabled_protocol=SMB
+azurerm_storage_table | data | unique | always name storage_account_name
+azurerm_subnet | unique | always name resource_group_name virtual_network_name | defaults
+    default_outbound_access_enabled=true private_endpoint_network_policies=Disabled
+    private_link_service_network_policies_enabled=true | exclusive address_prefixes
+azurerm_subnet_nat_gateway_association | always nat_gateway_id subnet_id
+azurerm_subnet_network_security_group_association | always network_security_group_id subnet_id
+azurerm_subnet_route_table_association | always route_table_id subnet_id
+azurerm_user_assigned_identity | unique | always location name resource_group_name | computed
+    client_id principal_id
+azurerm_virtual_machine | unique | always additional_capabilities availability_set_id location name
+    os_profile.computer_name os_profile.custom_data os_profile_windows_config.timezone
+    proximity_placement_group_id resource_group_name storage_image_reference
+    storage_os_disk.managed_disk_id storage_os_disk.vhd_uri zones | sometimes
+    os_profile.admin_password os_profile.admin_username
+    os_profile_windows_config.additional_unattend_config
+    os_profile_windows_config.enable_automatic_upgrades os_profile_windows_config.provision_vm_agent
+    os_profile_windows_config.winrm | kept availability_set_id license_type os_profile.custom_data
+    storage_data_disk storage_image_reference storage_image_reference.version
+    storage_os_disk.managed_disk_id | sets os_profile os_profile_windows_config
+    storage_image_reference | secret os_profile os_profile_windows_config
+azurerm_virtual_machine_data_disk_attachment | always create_option lun managed_disk_id
+    virtual_machine_id | defaults create_option=Attach
+azurerm_virtual_machine_extension | unique | always name publisher virtual_machine_id | secret
+    protected_settings
+azurerm_virtual_network | unique | always edge_zone location name resource_group_name | kept
+    dns_servers subnet | defaults private_endpoint_vnet_policies=Disabled
+azurerm_virtual_network_gateway | unrated | slow
+azurerm_virtual_network_peering | unique | always name only_ipv6_peering_enabled
+    peer_complete_virtual_networks_enabled remote_virtual_network_id resource_group_name
+    virtual_network_name | defaults allow_virtual_network_access=true
+    peer_complete_virtual_networks_enabled=true
+azurerm_web_application_firewall_policy | unique | always location name resource_group_name
+azurerm_windows_virtual_machine | unique | always additional_unattend_content admin_password
+    admin_username automatic_updates_enabled availability_set_id computer_name custom_data edge_zone
+    eviction_policy location name os_disk.diff_disk_settings os_disk.name
+    os_disk.secure_vm_disk_encryption_set_id os_disk.security_encryption_type
+    os_disk.storage_account_type os_managed_disk_id plan platform_fault_domain priority
+    provision_vm_agent resource_group_name secure_boot_enabled source_image_id
+    source_image_reference timezone vtpm_enabled winrm_listener zone | sometimes
+    enable_automatic_updates | kept allow_extension_operations automatic_updates_enabled
+    computer_name disk_controller_type enable_automatic_updates hotpatching_enabled os_disk.name
+    os_disk.storage_account_type os_managed_disk_id patch_assessment_mode patch_mode
+    provision_vm_agent termination_notification vm_agent_platform_updates_enabled | defaults
+    extensions_time_budget=PT1H30M max_bid_price=-1 os_disk.diff_disk_settings.placement=CacheDisk
+    platform_fault_domain=-1 priority=Regular | sets winrm_listener | secret
+    additional_unattend_content admin_password custom_data
+azurerm_windows_web_app | unique | always location name resource_group_name | kept
+    key_vault_reference_identity_id virtual_network_image_pull_enabled zip_deploy_file | defaults
+    client_certificate_mode=Required enabled=true ftp_publish_basic_authentication_enabled=true
+    public_network_access_enabled=true webdeploy_publish_basic_authentication_enabled=true | secret
+    auth_settings backup connection_string logs site_config storage_account
+civo_kubernetes_cluster | unrated | cluster
+data.aws_availability_zones | distinct names zone_ids
+data.google_compute_zones | distinct names
+digitalocean_kubernetes_cluster | unrated | cluster
+google | version 7.33.0
+google_* | caseless location
+google_access_context_manager_access_level | unique | always name parent | kept deletion_policy
+google_access_context_manager_access_policy | always parent scopes | kept deletion_policy
+google_access_context_manager_access_policy_iam_binding | unique | always condition name role
+google_access_context_manager_access_policy_iam_member | unique | always condition member name role
+google_access_context_manager_gcp_user_access_binding | always group_key organization_id | kept
+    deletion_policy
+google_access_context_manager_service_perimeter | unique | always name parent perimeter_type | kept
+    deletion_policy | defaults perimeter_type=PERIMETER_TYPE_REGULAR
+google_access_context_manager_service_perimeter_dry_run_resource | always perimeter_name resource |
+    kept deletion_policy
+google_access_context_manager_service_perimeter_resource | always perimeter_name resource | kept
+    deletion_policy
+google_alloydb_cluster | data | unique | tagged | always cluster_id encryption_config location
+    project restore_backup_source restore_backupdr_backup_source restore_backupdr_pitr_source
+    restore_continuous_backup_source | kept automated_backup_policy continuous_backup_config
+    database_version dataplex_config deletion_policy network_config project subscription_type |
+    defaults cluster_type=PRIMARY deletion_protection=true skip_await_major_version_upgrade=true |
+    secret initial_user
+google_apigee_addons_config | always org | kept deletion_policy
+google_apigee_dns_zone | always description dns_zone_id domain org_id peering_config | kept
+    deletion_policy
+google_apigee_endpoint_attachment | always endpoint_attachment_id location org_id service_attachment
+    | kept deletion_policy
+google_apigee_envgroup | unique | always name org_id | kept deletion_policy
+google_apigee_envgroup_attachment | always envgroup_id environment | kept deletion_policy
+google_apigee_environment | unique | always api_proxy_type deployment_type name org_id | kept
+    api_proxy_type deletion_policy deployment_type node_config type
+google_apigee_environment_iam_binding | always condition env_id org_id role
+google_apigee_environment_iam_member | always condition env_id member org_id role
+google_apigee_instance | unique | always access_logging_config description disk_encryption_key_name
+    display_name ip_range location name org_id peering_cidr_range | kept consumer_accept_list
+    deletion_policy peering_cidr_range
+google_apigee_instance_attachment | always environment instance_id | kept deletion_policy
+google_apigee_nat_address | unique | always instance_id name | kept deletion_policy
+google_apigee_organization | always analytics_region api_consumer_data_encryption_key_name
+    api_consumer_data_location billing_type control_plane_encryption_key_name project_id
+    runtime_database_encryption_key_name runtime_type | kept billing_type deletion_policy properties
+    | defaults retention=DELETION_RETENTION_UNSPECIFIED runtime_type=CLOUD
+google_apikeys_key | unique | always name project service_account_email | kept deletion_policy
+    project
+google_artifact_registry_repository | data | unique | tagged | always format kms_key_name location
+    maven_config mode project remote_repository_config.apt_repository
+    remote_repository_config.common_repository remote_repository_config.description
+    remote_repository_config.docker_repository remote_repository_config.maven_repository
+    remote_repository_config.npm_repository remote_repository_config.python_repository
+    remote_repository_config.upstream_credentials remote_repository_config.yum_repository
+    repository_id | sometimes remote_repository_config.disable_upstream_validation | kept
+    deletion_policy location project vulnerability_scanning_config | defaults
+    maven_config.version_policy=VERSION_POLICY_UNSPECIFIED mode=STANDARD_REPOSITORY
+google_artifact_registry_repository_iam_member | always condition location member project repository
+    role | kept location project
+google_artifact_registry_repository_iam_policy | always location project repository | kept location
+    project
+google_assured_workloads_workload | tagged | always billing_account compliance_regime
+    enable_sovereign_controls kms_settings location organization partner partner_permissions
+    partner_services_billing_account provisioned_resources_parent resource_settings
+    violation_notifications_enabled workload_options | kept deletion_policy
+    violation_notifications_enabled
+google_bigquery_connection | always configuration.connector_id connection_id location project | kept
+    connection_id deletion_policy project | secret cloud_sql configuration
+google_bigquery_connection_iam_policy | always connection_id location project | kept location
+    project
+google_bigquery_data_transfer_config | always data_source_id location project | sometimes params |
+    kept deletion_policy project | defaults location=US | secret sensitive_params
+google_bigquery_dataset | data | unique | tagged | always dataset_id external_dataset_reference
+    location project | kept access default_collation deletion_policy is_case_insensitive
+    max_time_travel_hours project storage_billing_model | defaults location=US
+google_bigquery_dataset_access | always condition dataset dataset_id project routine view |
+    sometimes domain group_by_email iam_member role special_group user_by_email | kept
+    deletion_policy project
+google_bigquery_dataset_iam_binding | always condition dataset_id project role | kept project
+google_bigquery_dataset_iam_member | always condition dataset_id member project role | kept project
+google_bigquery_dataset_iam_policy | always dataset_id project | kept project
+google_bigquery_job | tagged | always copy extract job_id job_timeout_ms load location project query
+    | kept copy.destination_table.dataset_id copy.destination_table.project_id
+    copy.source_tables.dataset_id copy.source_tables.project_id extract.destination_format
+    extract.field_delimiter extract.source_table.dataset_id extract.source_table.project_id
+    load.destination_table.dataset_id load.destination_table.project_id load.field_delimiter
+    load.quote project query.default_dataset.project_id query.destination_table
+    query.destination_table.dataset_id query.destination_table.project_id | defaults
+    copy.create_disposition=CREATE_IF_NEEDED copy.write_disposition=WRITE_EMPTY
+    extract.compression=NONE extract.print_header=true load.create_disposition=CREATE_IF_NEEDED
+    load.encoding=UTF-8 load.source_format=CSV load.write_disposition=WRITE_EMPTY location=US
+    query.create_disposition=CREATE_IF_NEEDED query.priority=INTERACTIVE query.use_query_cache=true
+    query.write_disposition=WRITE_EMPTY
+google_bigquery_reservation | unique | always edition location name project | kept deletion_policy
+    edition project | defaults location=US
+google_bigquery_reservation_assignment | always assignee job_type location project reservation |
+    kept deletion_policy location project
+google_bigquery_routine | always dataset_id project routine_id routine_type | kept deletion_policy
+    project
+google_bigquery_table | data | unique | tagged | always biglake_configuration.file_format
+    biglake_configuration.storage_uri biglake_configuration.table_format dataset_id
+    materialized_view.allow_non_incremental_definition materialized_view.query project
+    range_partitioning.field table_id table_replication_info time_partitioning.field | sometimes
+    biglake_configuration.connection_id encryption_configuration external_data_configuration.schema
+    schema schema_foreign_type_info | kept deletion_policy expiration_time
+    external_data_configuration.schema max_staleness project schema | defaults
+    deletion_protection=true table_replication_info.replication_interval_ms=300000
+google_bigtable_instance | data | unique | tagged | always name project tags | sometimes
+    cluster.cluster_id cluster.kms_key_name cluster.node_scaling_factor cluster.storage_type
+    cluster.zone | kept cluster cluster.kms_key_name cluster.zone deletion_policy display_name
+    project | defaults cluster.node_scaling_factor=NodeScalingFactor1X cluster.storage_type=SSD
+    deletion_protection=true instance_type=PRODUCTION
+google_bigtable_table | data | unique | always name project split_keys | sometimes instance_name |
+    kept automated_backup_policy change_stream_retention deletion_policy deletion_protection project
+google_billing_account_iam_binding | always billing_account_id condition role
+google_billing_account_iam_member | always billing_account_id condition member role
+google_billing_budget | always billing_account | kept budget_filter deletion_policy
+google_billing_project_info | always project | kept deletion_policy project
+google_certificate_manager_trust_config | unique | tagged | always location name project | kept
+    deletion_policy project | secret trust_stores
+google_chronicle_data_access_label | always data_access_label_id instance location project | kept
+    deletion_policy project
+google_chronicle_data_access_scope | always data_access_scope_id instance location project | kept
+    deletion_policy project
+google_chronicle_reference_list | always instance location project reference_list_id | kept project
+google_chronicle_rule | always instance location project | kept deletion_policy etag project rule_id
+google_chronicle_rule_deployment | always instance location project rule | kept project
+google_cloud_asset_folder_feed | always billing_project feed_id folder | kept deletion_policy
+google_cloud_asset_organization_feed | always billing_project feed_id org_id | kept deletion_policy
+google_cloud_asset_project_feed | always billing_project feed_id project | kept deletion_policy
+    project
+google_cloud_quotas_quota_preference | always parent | kept dimensions name parent quota_id service
+    | defaults ignore_safety_checks=QUOTA_SAFETY_CHECK_UNSPECIFIED
+google_cloud_run_service | unique | always location name project
+    template.spec.containers.working_dir | sometimes template.spec.containers.env_from | kept
+    deletion_policy metadata project template.spec template.spec.containers traffic
+google_cloud_run_service_iam_binding | always condition location project role service | kept
+    location project
+google_cloud_run_service_iam_member | always condition location member project role service | kept
+    location project
+google_cloud_run_service_iam_policy | always location project service | kept location project
+google_cloud_run_v2_job | unique | tagged | always location name project | kept deletion_policy
+    launch_stage project | defaults deletion_protection=true
+google_cloud_run_v2_job_iam_binding | unique | always condition location name project role | kept
+    location project
+google_cloud_run_v2_service | unique | tagged | always location name project | kept deletion_policy
+    ingress launch_stage project scaling traffic | defaults deletion_protection=true
+google_cloud_run_v2_service_iam_binding | unique | always condition location name project role |
+    kept location project
+google_cloud_run_v2_service_iam_policy | unique | always location name project | kept location
+    project
+google_cloud_run_v2_worker_pool | unique | tagged | always location name project
+    template.containers.depends_on | kept deletion_policy instance_splits launch_stage project
+    scaling | defaults deletion_protection=true
+google_cloud_run_v2_worker_pool_iam_binding | unique | always condition location name project role |
+    kept location project
+google_cloud_scheduler_job | unique | always name project region | kept deletion_policy paused
+    project region | defaults attempt_deadline=180s time_zone=Etc/UTC
+google_cloudbuild_worker_pool | unique | always location name network_config private_service_connect
+    project | kept deletion_policy project worker_config
+google_cloudfunctions2_function | unique | tagged | always
+    build_config.source.repo_source.project_id location name project | kept deletion_policy project
+google_cloudfunctions_function | unique | tagged | always entry_point event_trigger.event_type name
+    project region service_account_email trigger_http | kept automatic_update_policy
+    build_service_account deletion_policy docker_registry event_trigger https_trigger_security_level
+    https_trigger_url max_instances project region service_account_email
+    vpc_connector_egress_settings | defaults available_memory_mb=256 ingress_settings=ALLOW_ALL
+    timeout=60
+google_compute_address | unique | tagged | always address address_type description
+    ipv6_endpoint_type name network network_tier prefix_length project purpose region subnetwork |
+    sometimes ip_collection ip_version | kept address deletion_policy network_tier prefix_length
+    project purpose region subnetwork | defaults address_type=EXTERNAL
+google_compute_backend_bucket | unique | always name params project | kept cdn_policy
+    deletion_policy project
+google_compute_backend_service | unique | always name params project | kept cdn_policy
+    deletion_policy iap log_config port_name project protocol session_affinity timeout_sec |
+    defaults connection_draining_timeout_sec=300 load_balancing_scheme=EXTERNAL | secret iap
+    security_settings
+google_compute_disk | data | unique | tagged | always architecture async_primary_disk description
+    disk_encryption_key.kms_key_service_account disk_encryption_key.raw_key
+    disk_encryption_key.rsa_encrypted_key enable_confidential_compute guest_os_features name params
+    physical_block_size_bytes project source_image_encryption_key.kms_key_service_account
+    source_image_encryption_key.raw_key source_snapshot_encryption_key.kms_key_service_account
+    source_snapshot_encryption_key.raw_key source_storage_object type zone | sometimes
+    disk_encryption_key.kms_key_self_link image licenses provisioned_iops snapshot source_disk
+    source_image_encryption_key.kms_key_self_link source_instant_snapshot
+    source_snapshot_encryption_key.kms_key_self_link storage_pool | shrinks size | kept access_mode
+    deletion_policy enable_confidential_compute guest_os_features licenses physical_block_size_bytes
+    project provisioned_iops provisioned_throughput size zone | defaults type=pd-standard | sets
+    guest_os_features | secret disk_encryption_key source_image_encryption_key
+    source_snapshot_encryption_key
+google_compute_disk_resource_policy_attachment | unique | always disk name project zone | kept
+    deletion_policy project zone
+google_compute_external_vpn_gateway | unique | tagged | always description interface name params
+    project redundancy_type | kept deletion_policy project
+google_compute_firewall | unique | always direction name project | sometimes params | kept
+    deletion_policy destination_ranges direction enable_logging project | defaults priority=1000
+google_compute_firewall_policy | always parent short_name | kept deletion_policy
+google_compute_firewall_policy_association | unique | always attachment_target name | kept
+    deletion_policy
+google_compute_firewall_policy_rule | always firewall_policy priority | kept deletion_policy
+google_compute_forwarding_rule | unique | tagged | always all_ports backend_service description
+    ip_protocol ip_version is_mirroring_collector load_balancing_scheme name network network_tier
+    no_automate_dns_zone ports project region service_directory_registrations service_label
+    source_ip_ranges subnetwork | sometimes allow_global_access ip_address ip_collection port_range
+    target | kept deletion_policy ip_address ip_protocol ip_version network network_tier port_range
+    project region service_directory_registrations service_directory_registrations.namespace
+    subnetwork | defaults load_balancing_scheme=EXTERNAL | sets ports
+google_compute_global_address | unique | tagged | always address description name network
+    prefix_length project purpose | sometimes address_type ip_version | kept address deletion_policy
+    prefix_length project | defaults address_type=EXTERNAL
+google_compute_global_forwarding_rule | unique | tagged | always description ip_protocol ip_version
+    metadata_filters name network network_tier no_automate_dns_zone project
+    service_directory_registrations source_ip_ranges subnetwork | sometimes ip_address port_range |
+    kept deletion_policy ip_address ip_protocol network network_tier project
+    service_directory_registrations service_directory_registrations.namespace subnetwork | defaults
+    load_balancing_scheme=EXTERNAL
+google_compute_global_network_endpoint | always fqdn global_network_endpoint_group ip_address port
+    project | kept deletion_policy project
+google_compute_global_network_endpoint_group | unique | always default_port description name
+    network_endpoint_type project | kept deletion_policy project
+google_compute_ha_vpn_gateway | unique | tagged | always description gateway_ip_version name network
+    params project region stack_type vpn_interfaces | kept deletion_policy project region
+    vpn_interfaces | defaults gateway_ip_version=IPV4 stack_type=IPV4_ONLY
+google_compute_health_check | unique | always name project | kept deletion_policy log_config project
+    | defaults check_interval_sec=5 healthy_threshold=2 timeout_sec=5 unhealthy_threshold=2
+google_compute_instance | unique | tagged | always advanced_machine_features.enable_uefi_networking
+    boot_disk.device_name boot_disk.disk_encryption_key_raw boot_disk.disk_encryption_key_rsa
+    boot_disk.disk_encryption_service_account boot_disk.guest_os_features
+    boot_disk.initialize_params.architecture boot_disk.initialize_params.enable_confidential_compute
+    boot_disk.initialize_params.provisioned_iops boot_disk.initialize_params.provisioned_throughput
+    boot_disk.initialize_params.replica_zones boot_disk.initialize_params.resource_manager_tags
+    boot_disk.initialize_params.resource_policies boot_disk.initialize_params.snapshot
+    boot_disk.initialize_params.source_image_encryption_key.kms_key_service_account
+    boot_disk.initialize_params.source_image_encryption_key.raw_key
+    boot_disk.initialize_params.source_image_encryption_key.rsa_encrypted_key
+    boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_service_account
+    boot_disk.initialize_params.source_snapshot_encryption_key.raw_key
+    boot_disk.initialize_params.source_snapshot_encryption_key.rsa_encrypted_key
+    boot_disk.initialize_params.storage_pool boot_disk.initialize_params.type
+    boot_disk.kms_key_self_link boot_disk.mode boot_disk.source guest_accelerator hostname
+    instance_encryption_key.kms_key_service_account key_revocation_action_type name
+    network_interface.ipv6_access_config.external_ipv6_prefix_length
+    network_interface.ipv6_access_config.name network_interface.network_attachment
+    network_interface.nic_type network_interface.queue_count network_interface.vlan
+    network_performance_config project reservation_affinity scheduling.local_ssd_recovery_timeout
+    scheduling.max_run_duration scheduling.on_instance_stop_action scheduling.preemptible
+    scheduling.provisioning_model scheduling.termination_time scratch_disk.size zone | sometimes
+    attached_disk.force_attach boot_disk.force_attach boot_disk.initialize_params.image
+    boot_disk.initialize_params.source_image_encryption_key.kms_key_self_link
+    boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_self_link
+    instance_encryption_key.kms_key_self_link metadata_startup_script
+    network_interface.ipv6_access_config.external_ipv6 network_interface.network
+    network_interface.network_ip network_interface.subnetwork params scratch_disk.device_name
+    scratch_disk.interface | kept boot_disk.device_name boot_disk.guest_os_features
+    boot_disk.initialize_params boot_disk.initialize_params.architecture
+    boot_disk.initialize_params.image boot_disk.initialize_params.provisioned_iops
+    boot_disk.initialize_params.provisioned_throughput boot_disk.initialize_params.resource_policies
+    boot_disk.initialize_params.snapshot
+    boot_disk.initialize_params.source_image_encryption_key.kms_key_self_link
+    boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_self_link
+    boot_disk.initialize_params.type boot_disk.kms_key_self_link boot_disk.source
+    confidential_instance_config deletion_policy guest_accelerator
+    instance_encryption_key.kms_key_self_link min_cpu_platform
+    network_interface.ipv6_access_config.external_ipv6
+    network_interface.ipv6_access_config.external_ipv6_prefix_length
+    network_interface.ipv6_access_config.name network_interface.network
+    network_interface.network_attachment network_interface.network_ip network_interface.subnetwork
+    project reservation_affinity scheduling scheduling.provisioning_model scratch_disk.device_name
+    shielded_instance_config zone | defaults boot_disk.mode=READ_WRITE scratch_disk.size=375 |
+    secret attached_disk boot_disk
+google_compute_instance_group | unique | always description name network project zone | kept
+    deletion_policy instances network project zone
+google_compute_instance_template | unique | tagged | always
+    advanced_machine_features.enable_nested_virtualization
+    advanced_machine_features.enable_uefi_networking
+    advanced_machine_features.performance_monitoring_unit advanced_machine_features.threads_per_core
+    advanced_machine_features.visible_core_count can_ip_forward confidential_instance_config
+    description disk.architecture disk.auto_delete disk.boot disk.device_name
+    disk.disk_encryption_key disk.disk_name disk.disk_size_gb disk.disk_type disk.guest_os_features
+    disk.interface disk.labels disk.mode disk.provisioned_iops disk.provisioned_throughput
+    disk.resource_manager_tags disk.resource_policies disk.source disk.source_image_encryption_key
+    disk.source_snapshot disk.source_snapshot_encryption_key disk.storage_pool disk.type
+    guest_accelerator instance_description key_revocation_action_type machine_type metadata
+    metadata_startup_script min_cpu_platform name name_prefix network_interface.access_config
+    network_interface.alias_ip_range.subnetwork_range_name
+    network_interface.internal_ipv6_prefix_length network_interface.ipv6_access_config
+    network_interface.network network_interface.network_attachment network_interface.network_ip
+    network_interface.nic_type network_interface.queue_count network_interface.stack_type
+    network_interface.subnetwork network_interface.subnetwork_project network_interface.vlan
+    network_performance_config project region reservation_affinity resource_manager_tags
+    resource_policies scheduling.automatic_restart scheduling.availability_domain
+    scheduling.instance_termination_action scheduling.local_ssd_recovery_timeout
+    scheduling.max_run_duration scheduling.min_node_cpus scheduling.on_host_maintenance
+    scheduling.on_instance_stop_action scheduling.preemptible scheduling.provisioning_model
+    scheduling.termination_time service_account shielded_instance_config tags | sometimes
+    advanced_machine_features.turbo_mode disk.source_image
+    network_interface.alias_ip_range.ip_cidr_range network_interface.igmp_query
+    network_interface.ipv6_address scheduling.node_affinities | kept confidential_instance_config
+    disk.architecture disk.boot disk.device_name disk.disk_size_gb disk.disk_type disk.interface
+    disk.mode disk.provisioned_iops disk.provisioned_throughput disk.source_image disk.type name
+    name_prefix network_interface.access_config.nat_ip network_interface.access_config.network_tier
+    network_interface.igmp_query network_interface.internal_ipv6_prefix_length
+    network_interface.ipv6_address network_interface.network network_interface.network_attachment
+    network_interface.stack_type network_interface.subnetwork network_interface.subnetwork_project
+    project region scheduling scheduling.on_host_maintenance scheduling.provisioning_model
+    service_account.email shielded_instance_config | defaults disk.auto_delete=true
+    scheduling.automatic_restart=true shielded_instance_config.enable_integrity_monitoring=true
+    shielded_instance_config.enable_vtpm=true | sets scheduling.node_affinities
+    scheduling.node_affinities.values service_account.scopes tags | secret disk
+google_compute_interconnect_attachment | unique | tagged | always candidate_cloud_router_ip_address
+    candidate_cloud_router_ipv6_address candidate_customer_router_ip_address
+    candidate_customer_router_ipv6_address candidate_subnets edge_availability_domain encryption
+    interconnect ipsec_internal_addresses name project router subnet_length type vlan_tag8021q |
+    sometimes params | kept bandwidth deletion_policy edge_availability_domain mtu project region
+    stack_type type vlan_tag8021q | defaults admin_enabled=true encryption=NONE
+google_compute_managed_ssl_certificate | always description managed name project type | kept
+    deletion_policy project | defaults type=MANAGED
+google_compute_network | unique | always auto_create_subnetworks description internal_ipv6_range
+    name network_profile params project | kept bgp_always_compare_med bgp_best_path_selection_mode
+    bgp_inter_region_cost deletion_policy internal_ipv6_range mtu project routing_mode | defaults
+    auto_create_subnetworks=true network_firewall_policy_enforcement_order=AFTER_CLASSIC_FIREWALL
+google_compute_network_attachment | unique | always connection_preference name project region | kept
+    deletion_policy project region
+google_compute_network_firewall_policy_association | unique | always attachment_target
+    firewall_policy name project | kept deletion_policy project
+google_compute_network_firewall_policy_rule | always firewall_policy priority project | kept
+    deletion_policy project
+google_compute_network_peering | unique | always export_subnet_routes_with_public_ip
+    import_subnet_routes_with_public_ip name network peer_network | kept deletion_policy | defaults
+    export_subnet_routes_with_public_ip=true stack_type=IPV4_ONLY update_strategy=INDEPENDENT
+google_compute_network_peering_routes_config | always project | kept
+    export_subnet_routes_with_public_ip import_subnet_routes_with_public_ip project
+google_compute_project_default_network_tier | always project | kept project
+google_compute_project_metadata | always project | kept deletion_policy project
+google_compute_project_metadata_item | always key project | kept deletion_policy project
+google_compute_region_disk | data | unique | tagged | always async_primary_disk description
+    disk_encryption_key guest_os_features name physical_block_size_bytes project region
+    source_image_encryption_key source_snapshot_encryption_key type | sometimes image licenses
+    provisioned_iops replica_zones snapshot source_disk | shrinks size | kept access_mode
+    deletion_policy guest_os_features licenses physical_block_size_bytes project provisioned_iops
+    provisioned_throughput region size | defaults type=pd-standard | sets guest_os_features | secret
+    disk_encryption_key source_image_encryption_key source_snapshot_encryption_key
+google_compute_region_network_endpoint_group | unique | always app_engine cloud_function cloud_run
+    description name network network_endpoint_type project psc_data psc_target_service region
+    subnetwork | kept deletion_policy network project psc_data | defaults
+    network_endpoint_type=SERVERLESS
+google_compute_resource_policy | always disk_consistency_group_policy
+    group_placement_policy.gpu_topology project region workload_policy | kept deletion_policy
+    project region
+google_compute_route | unique | always description dest_range name network next_hop_gateway
+    next_hop_instance next_hop_instance_zone next_hop_ip next_hop_vpn_tunnel params priority project
+    tags | sometimes next_hop_ilb | kept deletion_policy next_hop_instance_zone next_hop_ip project
+    | defaults priority=1000 | sets tags
+google_compute_router | unique | always encrypted_interconnect_router name network project region |
+    sometimes params | kept deletion_policy project region
+google_compute_router_interface | unique | always interconnect_attachment ip_range ip_version name
+    private_ip_address project redundant_interface region router subnetwork vpn_tunnel | kept
+    deletion_policy ip_range ip_version project redundant_interface region
+google_compute_router_nat | unique | always endpoint_types initial_nat_ips name project region
+    router type | kept auto_network_tier deletion_policy drain_nat_ips
+    enable_dynamic_port_allocation enable_endpoint_independent_mapping endpoint_types
+    min_ports_per_vm nat_ips project region | defaults icmp_idle_timeout_sec=30
+    tcp_established_idle_timeout_sec=1200 tcp_time_wait_timeout_sec=120
+    tcp_transitory_idle_timeout_sec=30 type=PUBLIC udp_idle_timeout_sec=30 | sets initial_nat_ips
+google_compute_router_peer | unique | always interface name project region router | kept bfd
+    deletion_policy enable_ipv4 ip_address ipv4_nexthop_address ipv6_nexthop_address peer_ip_address
+    peer_ipv4_nexthop_address peer_ipv6_nexthop_address project region | defaults
+    advertise_mode=DEFAULT enable=true | secret md5_authentication_key
+google_compute_service_attachment | unique | always domain_names name project region | kept
+    deletion_policy project propagated_connection_limit reconcile_connections region
+google_compute_shared_vpc_host_project | always project | kept deletion_policy
+google_compute_shared_vpc_service_project | always host_project service_project
+google_compute_subnetwork | unique | always description external_ipv6_prefix name network params
+    project region reserved_internal_range resolve_subnet_mask | sometimes internal_ipv6_prefix
+    ip_cidr_range | kept allow_subnet_cidr_routes_overlap deletion_policy external_ipv6_prefix
+    internal_ipv6_prefix ip_cidr_range private_ip_google_access private_ipv6_google_access project
+    purpose region secondary_ip_range stack_type | exclusive ip_cidr_range
+google_compute_subnetwork_iam_binding | always condition project region role subnetwork | kept
+    project region
+google_compute_subnetwork_iam_member | always condition member project region role subnetwork | kept
+    project region
+google_compute_target_http_proxy | unique | always description http_keep_alive_timeout_sec name
+    project proxy_bind | kept deletion_policy project proxy_bind
+google_compute_target_https_proxy | unique | always description http_keep_alive_timeout_sec name
+    project proxy_bind tls_early_data | kept deletion_policy project proxy_bind tls_early_data |
+    defaults quic_override=NONE
+google_compute_url_map | unique | always name project | kept deletion_policy project
+google_compute_vpn_tunnel | unique | tagged | always cipher_suite description ike_version
+    local_traffic_selector name params peer_external_gateway peer_external_gateway_interface
+    peer_gcp_gateway peer_ip project region remote_traffic_selector router shared_secret
+    shared_secret_wo_version target_vpn_gateway vpn_gateway vpn_gateway_interface | kept
+    deletion_policy local_traffic_selector peer_ip project region remote_traffic_selector | defaults
+    ike_version=2 | sets local_traffic_selector remote_traffic_selector | secret shared_secret
+google_container_cluster | unique | tagged | always
+    cluster_autoscaling.auto_provisioning_defaults.boot_disk_kms_key cluster_ipv4_cidr
+    confidential_nodes.enabled default_max_pods_per_node description enable_autopilot
+    enable_kubernetes_alpha enable_tpu initial_node_count
+    ip_allocation_policy.cluster_secondary_range_name
+    ip_allocation_policy.services_secondary_range_name location master_auth name network
+    networking_mode node_config.advanced_machine_features.enable_nested_virtualization
+    node_config.advanced_machine_features.threads_per_core node_config.boot_disk_kms_key
+    node_config.enable_confidential_storage node_config.ephemeral_storage_local_ssd_config
+    node_config.flex_start node_config.guest_accelerator node_config.host_maintenance_policy
+    node_config.local_nvme_ssd_block_config node_config.local_ssd_count
+    node_config.local_ssd_encryption_mode node_config.max_run_duration node_config.metadata
+    node_config.min_cpu_platform node_config.node_group node_config.preemptible
+    node_config.reservation_affinity node_config.secondary_boot_disks node_config.service_account
+    node_config.shielded_instance_config node_config.sole_tenant_config.node_affinity
+    node_config.spot node_pool.initial_node_count node_pool.max_pods_per_node node_pool.name
+    node_pool.name_prefix node_pool.network_config.accelerator_network_profile
+    node_pool.network_config.additional_node_network_configs
+    node_pool.network_config.additional_pod_network_configs
+    node_pool.network_config.create_pod_range node_pool.network_config.pod_range
+    node_pool.network_config.subnetwork
+    node_pool.node_config.advanced_machine_features.enable_nested_virtualization
+    node_pool.node_config.advanced_machine_features.threads_per_core
+    node_pool.node_config.boot_disk_kms_key node_pool.node_config.enable_confidential_storage
+    node_pool.node_config.ephemeral_storage_local_ssd_config node_pool.node_config.flex_start
+    node_pool.node_config.guest_accelerator node_pool.node_config.host_maintenance_policy
+    node_pool.node_config.local_nvme_ssd_block_config node_pool.node_config.local_ssd_count
+    node_pool.node_config.local_ssd_encryption_mode node_pool.node_config.max_run_duration
+    node_pool.node_config.metadata node_pool.node_config.min_cpu_platform
+    node_pool.node_config.node_group node_pool.node_config.preemptible
+    node_pool.node_config.reservation_affinity node_pool.node_config.secondary_boot_disks
+    node_pool.node_config.service_account node_pool.node_config.shielded_instance_config
+    node_pool.node_config.sole_tenant_config.node_affinity node_pool.node_config.spot
+    node_pool.placement_policy.policy_name node_pool.queued_provisioning
+    private_cluster_config.master_ipv4_cidr_block project subnetwork
+    user_managed_keys_config.aggregation_ca user_managed_keys_config.cluster_ca
+    user_managed_keys_config.etcd_api_ca user_managed_keys_config.etcd_peer_ca | sometimes
+    confidential_nodes.confidential_instance_type datapath_provider
+    dns_config.additive_vpc_scope_dns_domain enable_fqdn_network_policy enable_k8s_beta_apis
+    enable_l4_ilb_subsetting ip_allocation_policy.cluster_ipv4_cidr_block
+    ip_allocation_policy.services_ipv4_cidr_block
+    node_config.confidential_nodes.confidential_instance_type node_config.oauth_scopes
+    node_config.sandbox_config node_pool.autoscaling node_pool.management
+    node_pool.network_config.enable_private_nodes
+    node_pool.network_config.network_performance_config
+    node_pool.network_config.pod_cidr_overprovision_config
+    node_pool.network_config.pod_ipv4_cidr_block
+    node_pool.node_config.advanced_machine_features.performance_monitoring_unit
+    node_pool.node_config.boot_disk node_pool.node_config.confidential_nodes
+    node_pool.node_config.containerd_config node_pool.node_config.disk_size_gb
+    node_pool.node_config.disk_type node_pool.node_config.fast_socket
+    node_pool.node_config.gcfs_config node_pool.node_config.gvnic node_pool.node_config.image_type
+    node_pool.node_config.kubelet_config node_pool.node_config.labels
+    node_pool.node_config.linux_node_config node_pool.node_config.logging_variant
+    node_pool.node_config.machine_type node_pool.node_config.oauth_scopes
+    node_pool.node_config.resource_labels node_pool.node_config.resource_manager_tags
+    node_pool.node_config.sandbox_config node_pool.node_config.sole_tenant_config.min_node_cpus
+    node_pool.node_config.storage_pools node_pool.node_config.tags node_pool.node_config.taint
+    node_pool.node_config.windows_node_config node_pool.node_config.workload_metadata_config
+    node_pool.node_count node_pool.node_drain_config node_pool.node_locations
+    node_pool.placement_policy.tpu_topology node_pool.placement_policy.type
+    node_pool.upgrade_settings node_pool.version private_cluster_config.private_endpoint_subnetwork
+    | kept addons_config anonymous_authentication_config authenticator_groups_config
+    autopilot_cluster_policy_config autopilot_privileged_admission cluster_autoscaling
+    cluster_autoscaling.auto_provisioning_defaults cluster_ipv4_cidr confidential_nodes
+    control_plane_endpoints_config cost_management_config database_encryption datapath_provider
+    default_max_pods_per_node default_snat_status deletion_policy enable_intranode_visibility
+    enable_l4_ilb_subsetting enterprise_config gateway_api_config gke_auto_upgrade_config
+    identity_service_config ip_allocation_policy ip_allocation_policy.cluster_ipv4_cidr_block
+    ip_allocation_policy.cluster_secondary_range_name ip_allocation_policy.services_ipv4_cidr_block
+    ip_allocation_policy.services_secondary_range_name location logging_config logging_service
+    master_auth master_authorized_networks_config mesh_certificates monitoring_config
+    monitoring_service networking_mode node_config node_config.confidential_nodes
+    node_config.guest_accelerator node_config.guest_accelerator.gpu_driver_installation_config
+    node_config.local_ssd_count node_config.metadata node_config.min_cpu_platform
+    node_config.oauth_scopes node_config.service_account node_config.shielded_instance_config
+    node_locations node_pool node_pool.autoscaling.location_policy node_pool.initial_node_count
+    node_pool.management node_pool.max_pods_per_node node_pool.name node_pool.name_prefix
+    node_pool.network_config node_pool.network_config.additional_node_network_configs
+    node_pool.network_config.additional_node_network_configs.network
+    node_pool.network_config.additional_node_network_configs.subnetwork
+    node_pool.network_config.additional_pod_network_configs.max_pods_per_node
+    node_pool.network_config.enable_private_nodes
+    node_pool.network_config.pod_cidr_overprovision_config
+    node_pool.network_config.pod_ipv4_cidr_block node_pool.network_config.pod_range
+    node_pool.network_config.subnetwork node_pool.node_config node_pool.node_config.boot_disk
+    node_pool.node_config.boot_disk.disk_type node_pool.node_config.boot_disk.provisioned_iops
+    node_pool.node_config.boot_disk.provisioned_throughput node_pool.node_config.boot_disk.size_gb
+    node_pool.node_config.confidential_nodes node_pool.node_config.containerd_config
+    node_pool.node_config.disk_size_gb node_pool.node_config.disk_type
+    node_pool.node_config.gcfs_config node_pool.node_config.guest_accelerator
+    node_pool.node_config.guest_accelerator.gpu_driver_installation_config
+    node_pool.node_config.image_type node_pool.node_config.kubelet_config
+    node_pool.node_config.kubelet_config.cpu_cfs_quota
+    node_pool.node_config.kubelet_config.insecure_kubelet_readonly_port_enabled
+    node_pool.node_config.kubelet_config.max_parallel_image_pulls
+    node_pool.node_config.kubelet_config.memory_manager.policy
+    node_pool.node_config.kubelet_config.topology_manager.policy
+    node_pool.node_config.kubelet_config.topology_manager.scope node_pool.node_config.labels
+    node_pool.node_config.linux_node_config node_pool.node_config.linux_node_config.cgroup_mode
+    node_pool.node_config.linux_node_config.transparent_hugepage_enabled
+    node_pool.node_config.local_ssd_count node_pool.node_config.logging_variant
+    node_pool.node_config.machine_type node_pool.node_config.metadata
+    node_pool.node_config.min_cpu_platform node_pool.node_config.oauth_scopes
+    node_pool.node_config.service_account node_pool.node_config.shielded_instance_config
+    node_pool.node_config.windows_node_config node_pool.node_config.workload_metadata_config
+    node_pool.node_count node_pool.node_drain_config node_pool.node_locations
+    node_pool.upgrade_settings node_pool.upgrade_settings.blue_green_settings
+    node_pool.upgrade_settings.blue_green_settings.node_pool_soak_duration
+    node_pool.upgrade_settings.max_surge node_pool.upgrade_settings.max_unavailable
+    node_pool.version node_pool_auto_config node_pool_defaults node_version notification_config
+    pod_autoscaling private_cluster_config private_cluster_config.master_ipv4_cidr_block
+    private_ipv6_google_access project rbac_binding_config release_channel security_posture_config
+    service_external_ips_config subnetwork vertical_pod_autoscaling workload_identity_config |
+    defaults deletion_protection=true enable_shielded_nodes=true network=default
+    node_config.shielded_instance_config.enable_integrity_monitoring=true
+    node_pool.management.auto_repair=true node_pool.management.auto_upgrade=true
+    node_pool.node_config.shielded_instance_config.enable_integrity_monitoring=true
+    node_pool.node_config.windows_node_config.osversion=OS_VERSION_UNSPECIFIED
+    node_pool.upgrade_settings.strategy=SURGE | sets enable_k8s_beta_apis.enabled_apis
+    node_config.oauth_scopes node_config.reservation_affinity.values
+    node_config.sole_tenant_config.node_affinity node_pool.node_config.oauth_scopes
+    node_pool.node_config.reservation_affinity.values
+    node_pool.node_config.sole_tenant_config.node_affinity node_pool.node_locations | slow | cluster
+google_container_node_pool | unique | always cluster initial_node_count location max_pods_per_node
+    name name_prefix network_config.accelerator_network_profile
+    network_config.additional_node_network_configs network_config.additional_pod_network_configs
+    network_config.create_pod_range network_config.pod_range network_config.subnetwork
+    node_config.advanced_machine_features.enable_nested_virtualization
+    node_config.advanced_machine_features.threads_per_core node_config.boot_disk_kms_key
+    node_config.enable_confidential_storage node_config.ephemeral_storage_local_ssd_config
+    node_config.flex_start node_config.guest_accelerator node_config.host_maintenance_policy
+    node_config.local_nvme_ssd_block_config node_config.local_ssd_count
+    node_config.local_ssd_encryption_mode node_config.max_run_duration node_config.metadata
+    node_config.min_cpu_platform node_config.node_group node_config.preemptible
+    node_config.reservation_affinity node_config.secondary_boot_disks node_config.service_account
+    node_config.shielded_instance_config node_config.sole_tenant_config.node_affinity
+    node_config.spot placement_policy.policy_name project queued_provisioning | sometimes
+    network_config.pod_ipv4_cidr_block node_config.confidential_nodes.confidential_instance_type
+    node_config.oauth_scopes node_config.sandbox_config placement_policy.tpu_topology
+    placement_policy.type | kept deletion_policy initial_node_count location management
+    max_pods_per_node name name_prefix network_config network_config.additional_node_network_configs
+    network_config.additional_node_network_configs.network
+    network_config.additional_node_network_configs.subnetwork
+    network_config.additional_pod_network_configs.max_pods_per_node
+    network_config.pod_ipv4_cidr_block network_config.pod_range network_config.subnetwork
+    node_config node_config.confidential_nodes node_config.guest_accelerator
+    node_config.guest_accelerator.gpu_driver_installation_config node_config.local_ssd_count
+    node_config.metadata node_config.min_cpu_platform node_config.oauth_scopes
+    node_config.service_account node_config.shielded_instance_config node_count node_drain_config
+    node_locations project upgrade_settings version | defaults
+    node_config.shielded_instance_config.enable_integrity_monitoring=true | sets
+    node_config.oauth_scopes node_config.reservation_affinity.values
+    node_config.sole_tenant_config.node_affinity | slow
+google_data_catalog_policy_tag_iam_binding | always condition policy_tag role
+google_data_catalog_taxonomy_iam_binding | always condition project region role taxonomy | kept
+    project region
+google_dataplex_aspect_type_iam_binding | always aspect_type_id condition location project role |
+    kept location project
+google_discovery_engine_data_store | always content_config data_store_id industry_vertical location
+    project solution_types | sometimes document_processing_config | kept advanced_site_search_config
+    deletion_policy project | sets document_processing_config.parsing_config_overrides
+google_discovery_engine_search_engine | always app_type collection_id common_config engine_id
+    industry_vertical location project search_engine_config.required_subscription_tier | kept
+    deletion_policy features knowledge_graph_config project
+    search_engine_config.required_subscription_tier | defaults industry_vertical=GENERIC
+google_dns_managed_zone | unique | tagged | always dns_name name project visibility | kept
+    cloud_logging_config deletion_policy description dnssec_config project | defaults
+    visibility=public
+google_dns_policy | unique | always dns64_config name project | kept deletion_policy description
+    dns64_config project
+google_dns_record_set | unique | always managed_zone name project routing_policy.health_check | kept
+    deletion_policy project
+google_essential_contacts_contact | always email parent | kept deletion_policy
+google_eventarc_trigger | unique | tagged | always channel location matching_criteria.attribute
+    matching_criteria.value name project transport | sometimes matching_criteria.operator | kept
+    deletion_policy event_data_content_type project transport | sets matching_criteria
+google_filestore_instance | data | tagged | always file_shares.name file_shares.source_backup
+    file_shares.source_backupdr_backup kms_key_name location networks.connect_mode networks.modes
+    networks.psc_config networks.reserved_ip_range project protocol tags tier zone | sometimes
+    initial_replication networks.network | kept deletion_policy location networks.reserved_ip_range
+    project zone | defaults desired_replica_state=READY initial_replication.role=STANDBY
+    networks.connect_mode=DIRECT_PEERING protocol=NFS_V3
+google_firestore_database | data | unique | always cmek_config database_edition
+    firestore_data_access_mode location_id mongodb_compatible_data_access_mode name project
+    realtime_updates_mode tags | kept app_engine_integration_mode concurrency_mode database_edition
+    delete_protection_state deletion_policy firestore_data_access_mode
+    mongodb_compatible_data_access_mode project realtime_updates_mode | defaults
+    point_in_time_recovery_enablement=POINT_IN_TIME_RECOVERY_DISABLED
+google_folder | always tags | kept deletion_policy | defaults deletion_protection=true
+google_folder_iam_binding | always condition folder role
+google_folder_iam_member | always condition folder member role
+google_iam_deny_policy | unique | always name parent | kept deletion_policy
+google_iam_workload_identity_pool | always project workload_identity_pool_id | kept deletion_policy
+    mode project
+google_iam_workload_identity_pool_provider | always project workload_identity_pool_id
+    workload_identity_pool_provider_id | kept deletion_policy project
+google_kms_crypto_key | data | unique | tagged | always crypto_key_backend
+    destroy_scheduled_duration import_only name purpose version_template.protection_level |
+    sometimes key_ring | kept crypto_key_backend deletion_policy destroy_scheduled_duration
+    import_only version_template | defaults purpose=ENCRYPT_DECRYPT
+    version_template.protection_level=SOFTWARE
+google_kms_crypto_key_iam_binding | always condition crypto_key_id role
+google_kms_crypto_key_iam_member | always condition crypto_key_id member role
+google_kms_key_handle | unique | always location name project resource_type_selector | kept project
+google_kms_key_ring | unique | always location name project | kept project
+google_kms_key_ring_iam_binding | always condition key_ring_id role
+google_logging_linked_dataset | always bucket description link_id location parent | kept
+    bigquery_dataset deletion_policy location parent
+google_logging_log_view_iam_binding | unique | always bucket condition location name parent role |
+    kept location
+google_logging_metric | always metric_descriptor.labels.key metric_descriptor.labels.value_type
+    project | sometimes metric_descriptor.labels.description | kept deletion_policy
+    metric_descriptor project | defaults metric_descriptor.labels.value_type=STRING | sets
+    metric_descriptor.labels
+google_logging_organization_sink | unique | always name | kept bigquery_options deletion_policy
+google_logging_project_bucket_config | data | always bucket_id location project | kept
+    deletion_policy description | defaults retention_days=30
+google_logging_project_exclusion | unique | always name project | kept project
+google_logging_project_sink | unique | always name project | kept bigquery_options deletion_policy
+    project | defaults unique_writer_identity=true
+google_monitoring_alert_policy | always project | kept deletion_policy project | defaults
+    enabled=true
+google_monitoring_notification_channel | always project | kept deletion_policy project | defaults
+    enabled=true | secret sensitive_labels
+google_network_connectivity_spoke | unique | tagged | always group hub
+    linked_interconnect_attachments.site_to_site_data_transfer linked_interconnect_attachments.uris
+    linked_producer_vpc_network.network linked_producer_vpc_network.peering
+    linked_router_appliance_instances.site_to_site_data_transfer linked_vpc_network.uri
+    linked_vpn_tunnels.site_to_site_data_transfer linked_vpn_tunnels.uris location name project |
+    kept deletion_policy group project
+google_network_security_security_profile | unique | tagged | always location name parent type | kept
+    deletion_policy | defaults location=global
+google_network_security_tls_inspection_policy | always project | kept deletion_policy project |
+    defaults min_tls_version=TLS_VERSION_UNSPECIFIED tls_feature_profile=PROFILE_UNSPECIFIED
+google_org_policy_policy | unique | always name parent | kept deletion_policy
+google_organization_iam_binding | always condition org_id role
+google_organization_iam_member | always condition member org_id role
+google_privateca_ca_pool_iam_binding | always ca_pool condition location project role | kept
+    location project
+google_privileged_access_manager_entitlement | always entitlement_id location parent | sometimes
+    approval_workflow | kept deletion_policy | sets
+    approval_workflow.manual_approvals.steps.approver_email_recipients
+    approval_workflow.manual_approvals.steps.approvers.principals
+google_project | data | tagged | always project_id tags | kept deletion_policy | defaults
+    auto_create_network=true | computed number
+google_project_iam_audit_config | always project
+google_project_iam_binding | always condition project role
+google_project_iam_custom_role | always project role_id | kept deletion_policy project | defaults
+    stage=GA
+google_project_iam_member | always condition member project role
+google_project_service | always project service | kept deletion_policy project
+google_pubsub_subscription | unique | tagged | always enable_message_ordering filter name project
+    tags topic | kept ack_deadline_seconds deletion_policy expiration_policy project | defaults
+    message_retention_duration=604800s
+google_pubsub_subscription_iam_binding | always condition project role subscription | kept project
+google_pubsub_topic | unique | tagged | always name project tags | kept deletion_policy
+    message_storage_policy project
+google_pubsub_topic_iam_binding | always condition project role topic | kept project
+google_pubsub_topic_iam_member | always condition member project role topic | kept project
+google_redis_instance | data | unique | tagged | always alternative_location_id connect_mode
+    customer_managed_key location_id name project region reserved_ip_range tier
+    transit_encryption_mode | sometimes authorized_network redis_version | kept
+    alternative_location_id authorized_network deletion_policy location_id maintenance_version
+    persistence_config project read_replicas_mode redis_version region replica_count
+    reserved_ip_range secondary_ip_range | defaults connect_mode=DIRECT_PEERING tier=BASIC
+    transit_encryption_mode=DISABLED | slow
+google_secret_manager_regional_secret_iam_binding | always condition location project role secret_id
+    | kept location project
+google_secret_manager_secret | data | unique | tagged | always project
+    replication.user_managed.replicas.location secret_id tags | sometimes replication.auto | kept
+    deletion_policy expire_time project
+google_secret_manager_secret_iam_binding | always condition project role secret_id | kept project
+google_secret_manager_secret_iam_member | always condition member project role secret_id | kept
+    project
+google_secret_manager_secret_iam_policy | always project secret_id | kept project
+google_secret_manager_secret_version | always is_secret_data_base64 project secret secret_data
+    secret_data_wo_version | kept deletion_policy project | defaults enabled=true | secret
+    secret_data
+google_service_account | unique | always account_id project | kept deletion_policy project | planned
+    email member
+google_service_account_iam_binding | always condition role service_account_id
+google_service_account_iam_member | always condition member role service_account_id
+google_service_account_iam_policy | always service_account_id
+google_service_account_key | always keepers key_algorithm private_key_type public_key_data
+    public_key_type service_account_id | kept deletion_policy | defaults
+    key_algorithm=KEY_ALG_RSA_2048 private_key_type=TYPE_GOOGLE_CREDENTIALS_FILE
+    public_key_type=TYPE_X509_PEM_FILE
+google_service_networking_connection | always network service | kept deletion_policy
+google_sourcerepo_repository | unique | always name project | kept deletion_policy project
+google_sourcerepo_repository_iam_member | always condition member project role | sometimes
+    repository | kept project
+google_spanner_database | data | unique | always database_dialect encryption_config.kms_key_name
+    name project | sometimes ddl encryption_config.kms_key_names instance | kept database_dialect
+    deletion_policy encryption_config.kms_key_names project version_retention_period | defaults
+    deletion_protection=true
+google_spanner_instance | data | unique | tagged | always name project | sometimes config | kept
+    default_backup_schedule_type deletion_policy edition instance_type name num_nodes
+    processing_units project
+google_sql_database | data | unique | always instance name project | kept charset collation
+    deletion_policy project
+google_sql_database_instance | data | unique | always encryption_key_name name project region
+    replica_configuration.ca_certificate replica_configuration.client_certificate
+    replica_configuration.client_key replica_configuration.connect_retry_interval
+    replica_configuration.dump_file_path replica_configuration.failover_target
+    replica_configuration.master_heartbeat_period replica_configuration.password
+    replica_configuration.ssl_cipher replica_configuration.username
+    replica_configuration.verify_server_certificate settings.collation settings.disk_type |
+    sometimes master_instance_name replica_configuration.cascadable_replica
+    settings.auto_upgrade_enabled settings.disk_size settings.ip_configuration.private_network |
+    kept deletion_policy encryption_key_name instance_type maintenance_version master_instance_name
+    name node_count project region replica_configuration replica_names replication_cluster settings
+    settings.disk_size settings.disk_type settings.ip_configuration | defaults
+    deletion_protection=true | id name | secret replica_configuration root_password | shrinks
+    settings.disk_size | slow
+google_sql_ssl_cert | always common_name instance project | kept deletion_policy project
+google_sql_user | unique | always host instance project | sometimes name type | kept deletion_policy
+    host project | secret password
+google_storage_bucket | data | unique | tagged | always custom_placement_config
+    enable_object_retention hierarchical_namespace location name project | sometimes
+    retention_policy.is_locked | kept deletion_policy project public_access_prevention rpo
+    soft_delete_policy uniform_bucket_level_access versioning website | defaults
+    storage_class=STANDARD | sets custom_placement_config.data_locations | id name
+google_storage_bucket_acl | always bucket predefined_acl | kept deletion_policy role_entity
+google_storage_bucket_iam_binding | always bucket condition role
+google_storage_bucket_iam_member | always bucket condition member role
+google_storage_bucket_iam_policy | always bucket
+google_storage_bucket_object | always bucket cache_control content_disposition content_encoding
+    content_language content_type customer_encryption force_empty_content_type metadata name source
+    storage_class | sometimes kms_key_name | kept content content_type deletion_policy
+    detect_md5hash kms_key_name storage_class | defaults
+    customer_encryption.encryption_algorithm=AES256 | secret content customer_encryption
+google_storage_default_object_acl | always bucket | kept deletion_policy role_entity
+google_storage_managed_folder_iam_binding | always bucket condition managed_folder role
+google_tags_location_tag_binding | always location tag_value | sometimes parent | kept
+    deletion_policy
+google_tags_tag_binding | always parent tag_value | kept deletion_policy
+google_tags_tag_key | always purpose purpose_data short_name | sometimes parent | kept
+    deletion_policy
+google_tags_tag_key_iam_binding | always condition role tag_key
+google_tags_tag_key_iam_member | always condition member role tag_key
+google_tags_tag_value | always parent short_name | kept deletion_policy
+google_tags_tag_value_iam_binding | always condition role tag_value
+google_tags_tag_value_iam_member | always condition member role tag_value
+google_vpc_access_connector | unique | always ip_cidr_range max_throughput min_throughput name
+    network project region subnet | shrinks max_instances min_instances | kept deletion_policy
+    max_instances max_throughput min_instances min_throughput network project region
+    subnet.project_id | defaults machine_type=e2-micro
+google_workflows_workflow | tagged | always name name_prefix project region tags | kept
+    deletion_policy description name name_prefix project service_account | defaults
+    deletion_protection=true
+kind_cluster | unrated | cluster
+kubernetes_namespace | data | always metadata.name metadata.namespace | sometimes spec
+kubernetes_namespace_v1 | data | always metadata.name metadata.namespace | sometimes spec
+kubernetes_persistent_volume | data | always metadata.name metadata.namespace | sometimes spec
+kubernetes_persistent_volume_claim | data | always metadata.name metadata.namespace | sometimes spec
+    | defaults metadata.namespace=default
+kubernetes_persistent_volume_claim_v1 | data | always metadata.name metadata.namespace | sometimes
+    spec | defaults metadata.namespace=default
+kubernetes_persistent_volume_v1 | data | always metadata.name metadata.namespace | sometimes spec
+kubernetes_secret | always metadata.name metadata.namespace type | sometimes immutable | when
+    binary_data=immutable data=immutable | defaults metadata.namespace=default type=Opaque | secret
+    binary_data data
+kubernetes_secret_v1 | always metadata.name metadata.namespace type | sometimes immutable | when
+    binary_data=immutable data=immutable | defaults metadata.namespace=default type=Opaque | secret
+    binary_data data
+linode_lke_cluster | unrated | cluster
+local | version 2.9.0
+local_* | literal
+local_file | always content content_base64 directory_permission file_permission filename
+    sensitive_content source | defaults directory_permission=0777 file_permission=0777 | secret
+    sensitive_content | file filename
+local_sensitive_file | always content content_base64 directory_permission file_permission filename
+    source | defaults directory_permission=0700 file_permission=0700 | secret content content_base64
+    | file filename
+null | version 3.3.0
+null_* | value | literal
+null_resource | always triggers
+oci_containerengine_cluster | unrated | cluster
+random | version 3.9.0
+random_* | value | literal | strict | computed b64_std b64_url dec hex result
+random_bytes | always keepers length
+random_id | always byte_length keepers prefix
+random_integer | always keepers max min seed
+random_password | always keepers length lower min_lower min_numeric min_special min_upper number
+    numeric override_special special upper | defaults lower=true number=true numeric=true
+    special=true upper=true | renamed number numeric
+random_pet | always keepers length prefix separator | defaults length=2 separator=-
+random_shuffle | always input keepers result_count seed
+random_string | always keepers length lower min_lower min_numeric min_special min_upper number
+    numeric override_special special upper | defaults lower=true number=true numeric=true
+    special=true upper=true | renamed number numeric
+random_uuid | always keepers
+random_uuid4 | always keepers
+random_uuid7 | always keepers
+scaleway_k8s_cluster | unrated | cluster
+terraform_* | value
+terraform_data | always triggers_replace | renews output
+time | version 0.14.0
+time_* | value | literal
+time_offset | always triggers | kept base_rfc3339 | renews day hour minute month rfc3339 second unix
+    year | planned *
+time_rotating | always triggers | sometimes rfc3339 rotation_days rotation_hours rotation_minutes
+    rotation_months rotation_rfc3339 rotation_years | kept rfc3339 rotation_rfc3339 | planned *
+time_sleep | always triggers
+time_static | always rfc3339 triggers | kept rfc3339 | planned *
+tls | version 4.3.0
+tls_* | value | computed private_key_openssh private_key_pem public_key_openssh public_key_pem
+tls_cert_request | always dns_names ip_addresses private_key_pem subject uris | secret
+    private_key_pem
+tls_locally_signed_cert | always allowed_uses ca_cert_pem ca_private_key_pem cert_request_pem
+    is_ca_certificate max_path_length set_subject_key_id validity_period_hours | sometimes
+    early_renewal_hours | kept max_path_length | secret ca_private_key_pem
+tls_private_key | always algorithm ecdsa_curve rsa_bits | defaults ecdsa_curve=P224 rsa_bits=2048
+tls_self_signed_cert | always allowed_uses dns_names ip_addresses is_ca_certificate max_path_length
+    private_key_pem set_authority_key_id set_subject_key_id subject uris validity_period_hours |
+    sometimes early_renewal_hours | kept max_path_length | secret private_key_pem
+yandex_kubernetes_cluster | unrated | cluster
+"""
 
 if __name__ == "__main__":
     command()

@@ -311,12 +311,17 @@ def proposal(trials: list[Trial], shared: Row) -> str:
                          break_long_words=False, break_on_hyphens=False)
 
 
+def has_own_rules(name: str, fields: list[str]) -> bool:
+    """Return whether a row has rules to check, and not only facts or those of a data source."""
+    return "*" not in name and not name.startswith("data.") and "unrated" not in map(str.strip, fields)
+
+
 def read_table(file: Path) -> dict[str, Row]:
-    """Return the rows in a file: its TYPE_TABLE, or all of it."""
+    """Return the rows that have rules in a file: in its TYPE_TABLE, or in all of it."""
     text = file.read_text(encoding="utf-8").split('\nTYPE_TABLE = """')[-1].split('"""')[0]
     rows = (line.split("|") for line in text.replace("\n    ", " ").strip().splitlines())
     return {name.strip(): {words[0]: words[1:] for words in map(str.split, fields)}
-            for name, *fields in rows}
+            for name, *fields in rows if has_own_rules(name, fields)}
 
 
 def report(tofu: Tofu, types: list[str], table: dict[str, Row], shared: Row) -> Iterator[str]:

@@ -6,7 +6,7 @@ import re
 import unittest
 
 from stacks import Committed, Edited, block
-from support import FIXTURES, main
+from support import CODE, FIXTURES, main
 
 ACCOUNT, ZONES = "data.aws_caller_identity.me.account_id", "data.aws_availability_zones.all.names"
 AROUND = "".join(map(block, ("data.aws_caller_identity.me", "data.aws_availability_zones.all", "aws_subnet.one",
@@ -255,12 +255,17 @@ class TheQuestionsOfAPlanAnswerIt(Committed):
 
 class TheTableOfTypes(unittest.TestCase):
 
-    def test_each_type_stands_once_in_order_and_has_only_known_fields(self):
+    def test_each_type_stands_once_in_order_and_has_only_fields_that_are_explained(self):
         kinds = re.findall(r"(?m)^\S+", main.TYPE_TABLE)
         self.assertEqual(sorted(set(kinds)), kinds)
-        self.assertEqual(set("version data unique tagged always sometimes shrinks when kept defaults sets renews renamed id"
-                             " secret across".split()),
-                         set(re.findall(r"\|\s+(\S+)", main.TYPE_TABLE)))
+        source = (CODE / "main.py").read_text(encoding="utf-8")
+        legend = source[source.index("# --- facts about types"):source.index("TypeRow = ")]
+        self.assertEqual(set(re.findall(r"(?m)^#   (\w+)", legend)), set(re.findall(r"\|\s+(\S+)", main.TYPE_TABLE)))
 
-    def test_a_type_has_the_fields_of_its_provider_but_an_unknown_one_has_none(self):
-        self.assertEqual((True, {}), ("region" in main.type_row("aws_vpc")["always"], main.type_row("aws_vp")))
+    def test_the_rules_of_a_provider_hold_only_for_its_types_with_rules(self):
+        self.assertEqual([True, False, False], ["region" in main.type_row(kind).get("always", ())
+                                                for kind in ("aws_vpc", "aws_vp", "aws_iam_virtual_mfa_device")])
+
+    def test_facts_about_all_types_of_a_provider_hold_without_a_row(self):
+        self.assertEqual([True, True, False], [main.is_surely_computed(kind, name) for kind, name in (
+            ("aws_vp", "dns_name"), ("x_y", "id"), ("time_static", "id"))])

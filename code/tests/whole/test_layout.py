@@ -99,14 +99,14 @@ class Contents(unittest.TestCase):
 
 class OneDirection(unittest.TestCase):
 
-    def test_a_section_uses_only_names_from_itself_and_above(self) -> None:
+    def test_a_section_uses_only_names_from_itself_and_above_except_for_the_table_at_the_end(self) -> None:
         order = [""] + [name for _, name in STARTS]
         where, wrong = defined(), []
         for node in TREE.body:
             here = order.index(section_at(node.lineno))
             wrong += [f"line {node.lineno} ({order[here]}) uses {name} of {where[name]}" for name in sorted(names_used(node))
                       if name in where and order.index(where[name]) > here]
-        self.assertEqual([], wrong)
+        self.assertEqual(["uses TYPE_TABLE of the table of types"], [each.partition(") ")[2] for each in wrong], wrong)
 
     def test_every_name_is_defined_once(self) -> None:
         found = [node.name for node in TREE.body if isinstance(node, (ast.FunctionDef, ast.ClassDef))]
