@@ -27,32 +27,38 @@ The reading path: these functions, in this order, are the engine.
 More starting points: read_native turns native syntax into the form of JSON syntax, Parser makes
 a tree of an expression, Evaluator computes it, and review_config decides what review reports.
 
-Contents (search for the name of a section; each uses only what stands above it):
+Contents (search for the name of a section; each uses only what stands above it, and the table):
 
-  READ  limits · names, values, errors · expressions · the expression tree · the native syntax ·
-        the JSON syntax · places · the configuration · modules
-  VALUE known and unknown values · types and operators · formats and patterns · functions ·
-        evaluator · inputs · facts about types · instances of modules and blocks · where a value
-        comes from · loading a stack
-  ORDER cycles, waves, paths · the configuration graph · transitive reduction and pictures ·
-        pictures for browsers · checking names
-  PLAN  schemas · state · the four types in a configuration · what minigraph plans itself ·
-        checking values · the change of one object · planning · the apply graph
-  RUN   the walk · providers · the state file and its lock · the journal · what the first release
-        wrote · recovery · applying
-  ASK   plans of real stacks · plan files · the text of a plan · the steps of a real plan ·
-        what is dangerous in a plan · moved blocks · what a change destroys · what
-        a plan changes · where a changed value comes from · which edits explain a plan · how two
-        values differ · the forecast · hidden dependencies · what exists together · findings ·
-        reviewing directories · Terragrunt units · files in git · the order of many stacks · two
-        revisions · the stacks that a change touches · comparing two snapshots · the log of an
-        apply · what decided how long an apply took · what a failed apply left
-  SHOW  states and plans as JSON · values as text · plans and states as text · errors and warnings
-        · the order as text · reviews and changes as text · a comment for a pull request · a page
-        to click on · progress · showing timings
-  CALL  what a command works with · making and saving plans · commands that show something ·
-        commands that change something · commands that answer questions · the command line
-  DATA  the table of types
+  READ     limits · names, values, errors · expressions · the expression tree · the native syntax ·
+           the JSON syntax · places · the configuration · modules · text from a terminal or from CI
+  VALUE    known and unknown values · types and operators · formats and patterns · functions ·
+           evaluator · inputs · facts about types · instances of modules and blocks · where a value
+           comes from · loading a stack
+  ORDER    cycles, waves, paths · the configuration graph · transitive reduction and pictures ·
+           pictures for browsers · checking names · moved blocks · findings and their places
+  PLAN     schemas · state · the four types in a configuration · what minigraph plans itself ·
+           checking values · the change of one object · planning · the apply graph
+  RUN      the walk · providers · the state file and its lock · the journal · what the first release
+           wrote · recovery · applying
+  PLANS    the record of a change · the habits of providers · plans of our own · plans as JSON ·
+           plan files · the text of a plan · the steps of a real plan · a state from the files ·
+           what is dangerous in a plan · what a change destroys · what a plan changes · where a
+           changed value comes from · which edits explain a plan · causes in words · changes as
+           answers list them
+  FORECAST how two values differ · values on both sides of a forecast · the forecast · what a
+           forecast leaves open
+  RACES    hidden dependencies · what exists together · findings on the order · reviewing
+           directories
+  STACKS   Terragrunt units · files in git · where a state is kept · snapshots · the order of many
+           stacks · two revisions · the stacks that a change touches · one stack in two revisions ·
+           comparing two snapshots
+  LOGS     the log of an apply · what decided how long an apply took · what a failed apply left
+  SHOW     states and plans as JSON · values as text · plans and states as text · errors and
+           warnings · the order as text · reviews and changes as text · a comment for a pull
+           request · a page to click on · progress · showing timings
+  CALL     what a command works with · making and saving plans · commands that show something ·
+           commands that change something · commands that answer questions · the command line
+  DATA     the table of types
 """
 from __future__ import annotations
 
@@ -75,6 +81,7 @@ import time
 from collections import Counter
 from contextlib import ExitStack, suppress
 from decimal import Context, Decimal
+from enum import Enum
 from functools import cache, cached_property, lru_cache, partial, reduce
 from heapq import heapify, heappop, heappush
 from itertools import accumulate, filterfalse, groupby, islice, product, takewhile
@@ -108,7 +115,6 @@ MAX_VALUE_SIZE = 20_000_000  # characters in one value, where an element counts 
 ELEMENT_SIZE = 40
 MAX_UNPACKED = 64 << 20  # bytes in a zip or gzip file, once it is unpacked
 RECORDED_LIMIT = 1_000_000  # above this many dependencies, a state records only the direct ones
-MOST_ROUNDS = 50  # how many rounds of a "for" are searched for where its result comes from
 MOST_COMPARED = 300  # above this many new objects of a type, only equal ones count as renamed
 MAX_ESCAPING = 4  # levels of escaping in a log, as when JSON is nested in a JSON string
 MAX_STACK_FILES = 20  # levels of terragrunt.stack.hcl files inside each other
@@ -181,8 +187,15 @@ class ConfigError(MinigraphError):
     """The configuration is invalid, unreadable or unsupported."""
 
 
+class LimitReached(ConfigError):
+    """A value is too large, or computing it is too much work."""
+
+
 class StateError(MinigraphError):
     """A state, journal or plan file cannot be used, or the state is locked. Nothing was changed."""
+
+
+DAMAGE = (KeyError, TypeError, ValueError, AttributeError, ArithmeticError)  # raised by bad files
 
 
 class CycleError(MinigraphError):
@@ -257,6 +270,12 @@ def counted(number: int, noun: str) -> str:
     return f"{number} {noun}" if number == 1 else f"{number} {noun}s"
 
 
+def shell_word(text: str) -> str:
+    """Return a text in a form that a shell reads as one word and leaves as it is."""
+    import shlex
+    return shlex.quote(text)
+
+
 def grouped(items: Iterable[Result], key: Callable[[Result], Value]) -> dict[Value, list[Result]]:
     """Return the items by their key, each group in the order in which they came."""
     groups: dict[Value, list[Result]] = {}
@@ -298,6 +317,12 @@ def key_text(key: Any) -> str:
 def without_keys(address: str) -> str:
     """Strip all instance keys from an address: module.m["a"].x.y[0] becomes module.m.x.y."""
     return re.sub(KEY, "", address)
+
+
+def is_part(address: str, targets: Sequence[str]) -> bool:
+    """Return whether an address is a target, an instance of a target, or inside a target module."""
+    return any(address == target or address.startswith((f"{target}.", f"{target}["))
+               for target in targets)
 
 
 @cached_for_one_command
@@ -1166,9 +1191,6 @@ class Address(NamedTuple):
         return [self.part(0, size + 1) for size in range(len(self.names))]
 
 
-KeysOfBlocks = dict[Address, tuple[set[Value], set[Value]]]  # the old and the new keys
-
-
 ADDRESS_STEP = lazy_pattern(r"\[|[^.\[]+")
 
 
@@ -1675,6 +1697,7 @@ class Config:
 
     def __init__(self, sources: dict[str, str]) -> None:
         self.sources = sources  # maps each file name to the file's text; shared by all modules
+        self.own_text = ""  # all that the files of this module say
         self.blocks: dict[str, Block] = {}
         self.uses: dict[str, list[Use]] = {}  # the references of each block
         self.triggered: dict[str, list[Use]] = {}  # extra references, caused by action_trigger
@@ -1892,9 +1915,8 @@ def declare_files(config: Config, texts: dict[str, str], shown: str) -> None:
             config.incomplete = True
 
 
-def read_files(config: Config, texts: dict[str, str], shown: str) -> None:
-    """Add the blocks that the files of a directory declare, and the references in them."""
-    declare_files(config, texts, shown)
+def add_references(config: Config) -> None:
+    """Find the references in the blocks of a module."""
     for block in [*config.blocks.values(), *config.of_kind("import")]:
         config.uses.setdefault(block.address, []).extend(uses_in(block, config))
     for block in config.of_kind("resource"):
@@ -2251,6 +2273,93 @@ def backend_block(config: Config) -> Nested | None:
     return None
 
 
+# --- text from a terminal or from CI --------------------------------------------------
+# b"\x1b[1m# x.y\x1b[0m", perhaps zipped or in UTF-16  ->  "# x.y"
+
+PLANNED_NAME = r'(?<!\S)((?:[^\s:"]|"(?:[^"\\\n]|\\.)*")+)'  # such as aws_vpc.a["two words"]
+PLAN_STRING = r'"(?:[^"\\]|\\.)*"'
+REACH = 1000  # how many characters of context to read on each side of a log event
+# Matches ANSI color codes (even without the ESC character) and hidden CI markers. Each choice
+# begins with one fixed character, because then Python skips other text much faster.
+TERMINAL = (
+    r"\x1b\[[\d;?]*[A-Za-z]|\^\[\[[\d;?]*[A-Za-z]"
+    r"|\\\\{0,3}(?:u001[bB]|x1[bB]|033|e)\[[\d;?]*[A-Za-z]"
+    r"|\x1b[_\]][^\x07\x1b\r\n]*\x07?|\[\d\d?(?:;\d\d?)*m(?!\d)")
+
+
+def damaged(name: str, error: Exception) -> MinigraphError:
+    """Return the error for a plan file or an archive that cannot be read."""
+    return MinigraphError("The file is damaged", f"{name} cannot be read ({error}). Copy the"
+                          " file again in binary mode, or create it again.")
+
+
+def check_unpacked(size: int, name: str) -> None:
+    """Refuse a packed file whose content is larger than MAX_UNPACKED."""
+    if size > MAX_UNPACKED:
+        raise LimitReached("The packed file is too large", f"{name} unpacks to more than the limit"
+                           f" of {MAX_UNPACKED >> 20} MiB. Unpack a log yourself, and pass a plan"
+                           ' as the output of "show -json".')
+
+
+def members_of(data: bytes, name: str) -> dict[str, bytes]:
+    """Unpack zip or gzip data into {file name: contents}. Plain data gives {name: data}."""
+    import gzip
+    import io
+    import zipfile
+    try:
+        if data[:2] == b"\x1f\x8b":
+            with gzip.open(io.BytesIO(data)) as stream:
+                check_unpacked(stream.seek(MAX_UNPACKED + 1), name)  # this keeps nothing in memory
+            data = gzip.decompress(data)
+        if data[:2] == b"PK":
+            with zipfile.ZipFile(io.BytesIO(data)) as archive:
+                check_unpacked(sum(each.file_size for each in archive.infolist()), name)
+                return {each.filename: archive.open(each).read(each.file_size + 1)
+                        for each in archive.infolist()
+                        if not each.is_dir() and not each.filename.startswith("__MACOSX/")}
+    except LimitReached:
+        raise
+    except Exception as error:  # a damaged file can cause nearly any exception
+        raise damaged(name, error) from None
+    if data[257:262] == b"ustar":
+        raise MinigraphError("This is a tar archive", f"Unpack {name} first.")
+    return {name: data}
+
+
+def unit_lines(text: str) -> str:
+    """Convert the JSON log of Terragrunt to its usual form, with the unit's name in each line."""
+    def converted(line: "re.Match[str]") -> str:
+        with suppress(RecursionError, *DAMAGE):
+            found = json.loads(line[0])
+            start = f"{found['time']} [{found['working-dir']}] " if "working-dir" in found else ""
+            return "\n".join(start + part for part in found["msg"].splitlines())
+        return line[0]
+    return re.sub(r'\{"time":.*', converted, text) if '"working-dir"' in text else text
+
+
+def decoded_log(data: bytes, name: str) -> str:
+    """Decode a log in UTF-8, in UTF-16 (PowerShell) or in cp1252 (old Windows programs)."""
+    members = members_of(data, name)  # some CI systems zip their logs
+    if len(members) != 1:
+        raise MinigraphError(f"{name} holds {counted(len(members), 'file')}",
+                             f"Unpack this archive and pass a single log: {some([*members], 20)}."
+                             if members else "Name a file that holds the log of an apply.")
+    data, = members.values()
+    text = decoded_text(data).replace("\u00a0", " ")
+    if "\ufffd" in text and data.decode("utf-8", "ignore").isascii():
+        return data.decode("cp1252", "replace")  # the non-ASCII bytes are not UTF-8
+    return text
+
+
+def unescaped(text: str) -> str:
+    """Undo one level of escaping: CSV's doubled quotes or JSON's backslashes."""
+    if '[""' in text:
+        return text.replace('""', '"')
+    text = re.sub(r"(?<!\\)\\[nrt]", "\n", text)
+    return re.sub(r"\\(?:u([0-9a-fA-F]{4})|(.))",
+                  lambda sign: chr(int(sign[1], 16)) if sign[1] else sign[2], text)
+
+
 # === VALUE ============================================================================
 
 
@@ -2326,10 +2435,6 @@ class InvalidValue(ConfigError):
     origin: Origin | None = None  # set if the fault is in a data file
 
 
-class LimitReached(ConfigError):
-    """A value is too large, or computing it is too much work."""
-
-
 class NotComputed(ValueError):
     """A corner of the language that minigraph lacks. The value becomes unknown, not an error."""
 
@@ -2396,9 +2501,29 @@ def leaves_of(value: Value) -> list[Value]:
     return found
 
 
+def texts_in(value: Value) -> Iterator[tuple[str, str]]:
+    """Yield (key, string) for each nested string. For {"a": False}, yield ("a", "a = false")."""
+    pending = [("", value)]
+    while pending:
+        argument, value = pending.pop()
+        if isinstance(value, str):
+            yield argument, value
+        elif isinstance(value, dict):
+            pending.extend(value.items())
+        elif isinstance(value, list):
+            pending.extend((argument, item) for item in value)
+        elif value is False:
+            yield argument, f"{argument} = false"
+
+
 def unknowns_in(value: Value) -> list[Unknown]:
     """Return the unknown parts of a value."""
     return [leaf for leaf in leaves_of(value) if isinstance(leaf, Unknown)]
+
+
+def is_late(value: Value) -> bool:
+    """Return whether any part of a value is sure to be unknown until apply."""
+    return any(each.origin.resource for each in unknowns_in(value))
 
 
 def holds_secret(value: Value) -> bool:
@@ -3788,6 +3913,7 @@ FILE_FUNCTIONS = {  # the first argument of each of these is a path
 # This finds a call of one of them without parsing. It may also match inside a string or a comment,
 # so it only chooses what is worth a closer look.
 FILE_CALL = lazy_pattern(rf"(?:{'|'.join(sorted(FILE_FUNCTIONS))})\s*(?:\(|/\*)")
+IMPURE = ("timestamp", "plantimestamp", "uuid", "bcrypt")  # these give another result each time
 CASTS = {"tostring": STRING, "tonumber": NUMERIC, "tobool": BOOL, "tolist": ANY_LIST,
          "toset": ANY_SET, "tomap": ANY_MAP}
 FUNCTIONS = functions_from({
@@ -4579,6 +4705,7 @@ VARIABLE_FILE = lazy_pattern(r"(?!.*(example|sample|template)\.).*\.tfvars(\.jso
 READ_ALWAYS = lazy_pattern(r"terraform\.tfvars(\.json)?|.*\.auto\.tfvars(\.json)?")
 NOT_GIVEN = "has no value: pass it with -var or -var-file"
 NOT_CHOSEN = "depends on the file that you choose, as with -var-file="
+NO_FILE = os.devnull  # as a -var-file, this name chooses none of the files
 FROM_PLAN = "the plan"  # the source of a variable that only a plan has
 
 
@@ -4684,7 +4811,7 @@ class Inputs:
             name, equals, value = text.partition("=")
             if option == "var-file":
                 self.chosen.add(text)
-                if text != os.devnull:  # this name chooses none of the files
+                if text != NO_FILE:
                     self.add_file(text)
             elif not equals or not is_name(name):
                 raise ConfigError("Invalid -var option", "Write it as -var=NAME=VALUE.")
@@ -4915,6 +5042,15 @@ def may_be_planned(kind: str, name: str) -> bool:
 def is_surely_computed(kind: str, name: str) -> bool:
     """Return whether an attribute is sure to be unknown until its object exists."""
     return name in type_row(kind)["computed"] and not may_be_planned(kind, name)
+
+
+def named_after(kind: str, arguments: Iterable[str]) -> list[str]:
+    """Return the arguments named after the type, such as node_group_name for aws_eks_node_group.
+
+    That they hold the object's name is a guess. It leads to advice, but to no forecast change.
+    """
+    return [name for name in arguments if re.search("_(name|id|identifier)$", name)
+            and f"_{kind}".endswith(f"_{name.rpartition('_')[0]}")]
 
 
 # --- instances of modules and blocks --------------------------------------------------
@@ -5739,53 +5875,133 @@ def installed_key(inputs: Inputs, key: str, release: Value) -> str:
     return next((other for other, each in inputs.installed.items() if each == release), key)
 
 
+class Loader:
+    """Reads modules and follows their calls, for one stack or for the outline of many.
+
+    A directory is read only once, even if several modules call it. Downloaded modules are read from
+    where ``terraform init`` put them. If ``texts`` is given, it replaces the files on disk.
+
+    An outline is for finding stacks, so it has to be cheap. It has blocks but no references, and
+    only local modules. All stacks share it, so a source is computed from defaults alone.
+    """
+
+    def __init__(self, directory: str, inputs: Inputs, texts: ModuleTexts | None = None,
+                 shown: Callable[[str], str] = str, is_outline: bool = False) -> None:
+        self.directory = directory  # where relative paths begin
+        self.inputs = inputs
+        self.disk = inputs.disk
+        self.texts = texts
+        self.shown = shown  # gives the name that a module's directory has in messages
+        self.is_outline = is_outline
+        self.sources: dict[str, str] = {}
+        self.problems: list[Diagnostic] = []  # the errors in all files so far
+        self.known: dict[str, Config] = {}  # the modules by their directory
+        self.followed: set[Config] = set()  # those whose calls have been looked at
+
+    @cached_property
+    def installed(self) -> dict[str, str]:
+        """The directory of each downloaded module, by its key."""
+        if self.texts:
+            return {key: f".terraform/modules/{key}" for key in self.texts}
+        return installed_modules(self.directory)
+
+    def location(self, place: str) -> str:
+        """Return where a module is read. An outline keeps links, since a change may edit one."""
+        return place if self.is_outline else self.disk.real(os.path.join(self.directory, place))
+
+    def read(self, place: str, key: str = "", generated: Mapping[str, str] | None = None) -> Config:
+        """Read the module in a directory. ``generated`` has files that Terragrunt adds to it."""
+        config = self.known[self.location(place)] = Config(self.sources)
+        config.directory = place
+        shown = self.shown(place)
+        if self.texts:
+            files = self.texts[key]
+        else:
+            path = self.location(place) if place or self.is_outline else self.directory or "."
+            files = read_directory(self.disk, path, config, shown) if path else {}
+        config.own_text = "".join(files.values())
+        declare_files(config, {**files, **(generated or {})}, shown)
+        if not self.is_outline:
+            add_references(config)
+        if files and key:  # else any source would open its directory to file()
+            self.inputs.files.roots.add(self.location(place))
+        self.problems += config.problems
+        return config
+
+    def module(self, place: str) -> Config:
+        """Return the module in a directory, and read it if that has not happened yet."""
+        return self.known.get(self.location(place)) or self.read(place)
+
+    def follow_calls(self, root: Config) -> None:
+        """Fill in ``modules`` for a module and for all that it calls, at any depth."""
+        if root in self.followed or not any(root.of_kind("module")):
+            return
+        self.followed.add(root)
+        pending = [(ModuleInstance(root, self.inputs), "")]  # each with the start of its keys
+        for module, path in pending:  # the list grows in the loop
+            for call in module.config.of_kind("module"):
+                key = path + call.name
+                child = module.config.modules[call.address] = self.called(module, call, key)
+                if not child:
+                    continue
+                child.handed |= handed_over(call).keys()
+                if child not in self.followed:
+                    self.followed.add(child)
+                    caller = None if self.is_outline else module
+                    pending.append((ModuleInstance(child, self.inputs, caller, call), f"{key}."))
+
+    def called(self, module: ModuleInstance, call: Block, key: str) -> Config | None:
+        """Return the module that a block calls, or None if its files are not here."""
+        local = local_source(module, call)
+        if self.is_outline:  # a directory that is gone counts too, as a change may have removed it
+            return self.module(local) if local else None
+        place = local or self.downloaded(module, call, key)
+        if not place:
+            return None
+        location = self.location(place)
+        known = self.known.get(location)
+        is_there = key in self.texts if self.texts else bool(self.disk.listing(location))
+        if not is_there:
+            if local and not self.texts and "/.terraform/" not in f"/{call.body['source']}":
+                self.report_missing(module, call, place)
+            return known
+        # A module that computes the source of another is read anew for each call from outside.
+        is_own_caller = any(each.config.directory == place for each in module.outwards())
+        if known and (is_own_caller or not varies_by_call(known)
+                      or len(self.followed) >= MAX_VARYING_MODULES):
+            return known
+        return self.read(place, key)
+
+    def downloaded(self, module: ModuleInstance, call: Block, key: str) -> str:
+        """Return the directory into which init has fetched a remote module, or ""."""
+        release = [module.known_argument(call, (name,)) for name in ("source", "version")]
+        return self.installed.get(installed_key(self.inputs, key, value_symbol(release)), "")
+
+    def report_missing(self, module: ModuleInstance, call: Block, place: str) -> None:
+        """Add the error for a local module whose directory is not there."""
+        spot = spot_inside(call, ("source",))
+        empty = empty_directory_around(self.disk, self.directory, place)
+        if not empty:
+            module.config.report(spot, "Module not found", f"There is no directory {place}.")
+            return
+        module.config.report(spot, "Module not found", f"The directory {empty} is empty. If it is a"
+                             ' git submodule, run "git submodule update --init".')
+        if self.disk.is_file(os.path.join(self.inputs.files.top, ".gitmodules")):
+            *_, root = module.outwards()
+            root.config.unfetched.add(spot)
+
+
 def load_config(directory: str, texts: ModuleTexts | None = None,
                 inputs: Inputs | None = None) -> Config:
     """Return the configuration of a directory and of the modules that it calls.
 
-    A directory is read only once, even if several modules call it. Downloaded modules are read
-    from where ``terraform init`` put them. If ``texts`` is given, it replaces the files on disk.
+    If ``texts`` is given, it replaces the files on disk.
     """
-    root = Config({})
-    inputs = root.inputs = inputs or (Inputs(directory) if texts else Inputs(directory).add_usual())
-    disk = inputs.disk
-    files = texts[""] if texts else read_directory(disk, directory or ".", root)
-    read_files(root, {**files, **inputs.generated}, "")
-    installed = {key: f".terraform/modules/{key}" for key in texts} if texts else (
-        installed_modules(directory))
-    known = {disk.real(directory or "."): root}
-    pending = [(root_instance(root), "")]  # the modules to search for calls, each with its path
-    for module, path in pending:  # the list grows in the loop
-        config = module.config
-        for call in config.of_kind("module"):
-            key = path + call.name
-            relative = local_source(module, call)
-            place = relative or installed.get(installed_key(inputs, key, value_symbol(
-                [module.known_argument(call, (name,)) for name in ("source", "version")])), "")
-            real = disk.real(os.path.join(directory, place))
-            is_there = key in texts if texts else bool(disk.listing(real))
-            is_new = place and is_there and (real not in known or (
-                varies_by_call(known[real]) and len(pending) < MAX_VARYING_MODULES
-                and all(each.config.directory != place for each in module.outwards())))
-            if is_new:
-                child = known[real] = Config(root.sources)
-                child.directory = place
-                files = texts[key] if texts else read_directory(disk, real, child, place)
-                if files:  # else any source would open its directory to file()
-                    inputs.files.roots.add(real)
-                read_files(child, files, place)
-                pending.append((ModuleInstance(child, inputs, module, call), f"{key}."))
-            if relative and not is_there and not texts and (
-                    "/.terraform/" not in f"/{call.body['source']}"):
-                empty = empty_directory_around(disk, directory, place)
-                config.report(spot_inside(call, ("source",)), "Module not found", (
-                    f'The directory {empty} is empty. If it is a git submodule, run "git submodule'
-                    ' update --init".' if empty else f"There is no directory {place}."))
-                if empty and disk.is_file(os.path.join(inputs.files.top, ".gitmodules")):
-                    root.unfetched.add(config.problems[-1].spot)
-            child_config = config.modules[call.address] = known.get(real) if place else None
-            if child_config:
-                child_config.handed |= handed_over(call).keys()
+    inputs = inputs or (Inputs(directory) if texts else Inputs(directory).add_usual())
+    loader = Loader(directory, inputs, texts)
+    root = loader.read("", generated=inputs.generated)
+    root.inputs = inputs
+    loader.follow_calls(root)
     check_module_size(root)
     return root
 
@@ -6420,6 +6636,16 @@ def provider_block(scope: Scope, name: str) -> tuple[Scope, str]:
             name = next((other for other in others if others[other] == source), name)
         scope = scope.parent
     return scope, f"provider.{name}"
+
+
+def provider_term(body: Term) -> Term | None:
+    """Return the body of the provider block that a resource uses."""
+    name = provider_of(body.block)
+    for module in body.module.outwards():
+        if f"provider.{name}" in module.config.blocks:
+            return term_at(module, module.config.blocks[f"provider.{name}"], ())
+        name = handed_over(module.call).get(name, name) if module.call else name
+    return None
 
 
 @cached_for_one_command  # cached because it is called for each resource
@@ -7298,6 +7524,152 @@ def check_output(config: Config, use: Use) -> Diagnostic | None:
         "Unsupported attribute", f'{target} has no output "{name}".{did_you_mean(name, outputs)}')
 
 
+# --- moved blocks ---------------------------------------------------------------------
+# moved { from = x.a, to = x.b }  ->  Move.of(x.a[0]) is x.b[0]
+
+
+class Move(NamedTuple):
+    """A moved block. ``home`` names the modules around it, and its addresses begin there."""
+
+    home: tuple[str, ...]
+    old: Address
+    new: Address
+
+    def of(self, address: Address) -> Address | None:
+        """Return where the block moves an object, or None if it does not apply to it."""
+        home, old, new = self
+        start = len(home)
+        end = len(home + old.names)
+        if address.names[:end] != home + old.names:
+            return None
+        if old.key is None and new.key is None:  # without keys, it moves all instances
+            old, new = (side.with_key(address.keys[end - 1]) for side in (old, new))
+        fits = all(key in (SOME_KEY, other) for key, other in zip(address.keys[start:], old.keys))
+        return address.part(0, start).joined(new).joined(address.part(end)) if fits else None
+
+
+def moves_in(config: Config, kind: str = "moved") -> dict[Move, Block]:
+    """Return the moved blocks of all modules. A "removed" block counts as a move to itself."""
+    found = {}
+    for scope in scopes_in(config):
+        for block in scope.config.of_kind(kind):
+            old, new = (read_address(str(block.body.get(name, block.body.get("from"))))
+                        for name in ("from", "to"))
+            found[Move(tuple(modules_around(f"{scope.prefix}x")), old, new)] = block
+    return found
+
+
+def removed_blocks(config: Config) -> dict[str, Body]:
+    """Map what each removed block names to the settings in its lifecycle."""
+    return {".".join(move.home + move.old.names): settings_of(block.body, "lifecycle")
+            for move, block in moves_in(config, "removed").items()}
+
+
+# Moves by the names in their old address, and by its last key. SOME_KEY stands for all keys.
+MoveIndex = dict[tuple[tuple[str, ...], Value], list[Move]]
+
+
+def indexed_moves(config: Config) -> MoveIndex:
+    """Return the moved blocks of all modules in a form in which one is found quickly."""
+    found: MoveIndex = {}
+    for move in moves_in(config):
+        for key in (move.old.key, SOME_KEY):
+            found.setdefault((move.home + move.old.names, key), []).append(move)
+    return found
+
+
+def moved_address(address: Address, moves: MoveIndex) -> Address:
+    """Return where a chain of moved blocks takes an object. The most specific one goes first."""
+    done = set()
+    while moves and (move := next((
+            each for level in reversed(address.inwards()) for key in (level.key, None)
+            for each in moves.get((level.names, key), ())
+            if each not in done and each.of(address)), None)):
+        address = move.of(address) or address
+        done.add(move)
+    return address
+
+
+def moved_block(node: str, moves: MoveIndex) -> str:
+    """Return the name that a node of the graph has after the moves."""
+    name, space, rest = node.partition(" ")
+    names = read_address(name).names
+    return moved_address(Address(names, (SOME_KEY,) * len(names)), moves).block + space + rest
+
+
+def kept_as(root: ModuleInstance, address: Address,
+            implied: Sequence[str] = ()) -> Address | None:
+    """Return the address at which a configuration may still have an object, or None.
+
+    Blocks of the ``implied`` kinds move between index 0 and no index without a moved block.
+    """
+    module: ModuleInstance | None = root
+    kept = list(address.keys)
+    for at, (name, key) in enumerate(zip(*address)):
+        if not module:
+            break
+        block = module.config.blocks.get(name)
+        if not block:
+            return None
+        form = next((form for word, form in (("count", int), ("for_each", str))
+                     if word in block.body), type(None))
+        moves = block.kind in implied or implied and "enabled" in repetition_of(block)
+        if moves and key in (None, 0) and form is not str:
+            key = kept[at] = 0 if form is int else None
+        keys = module.instances(block)
+        is_open = isinstance(keys, Unknown)
+        if key is SOME_KEY:
+            if form is not str or not keys:
+                return None
+        elif not isinstance(key, form) or not is_open and key not in keys:
+            return None
+        module = module.child(block, key)
+    return Address(address.names, tuple(kept))
+
+
+# --- findings and their places --------------------------------------------------------
+# A finding in a downloaded module is shown at the call, where the user can do something about it.
+
+
+class Finding(NamedTuple):
+    """Something that will or may go wrong."""
+
+    rule: str
+    level: str
+    address: str  # the resource that has the problem
+    needs: str  # the other resource that the message is about
+    message: str
+    fix: str
+    file: str = ""
+    line: int = 0
+
+
+Located = tuple[Spot, Finding]
+
+
+def nearest_spot(root: ModuleInstance, address: Address,
+                 old: ModuleInstance | None = None) -> Spot:
+    """Return the place of an object's block, or of the nearest module call in the user's files.
+
+    A deleted block has no line any more, so it gets only the file that held it in ``old``.
+    """
+    spots = [each.block.spot for level in address.inwards() if (each := term_of(root, level))]
+    gone = outermost_gone(root, address)
+    if old and gone and (former := term_of(old, gone)):
+        spots.append(Spot(former.block.spot.file, -1))
+    return own_spot([*reversed(spots), Spot(next(iter(root.config.sources), ""), -1)])
+
+
+def own_spot(spots: Sequence[Spot]) -> Spot:
+    """Return the first of some places that is not in a downloaded module."""
+    return min(spots, key=is_downloaded)
+
+
+def is_downloaded(spot: Spot) -> bool:
+    """Return whether a place is in a module that init has fetched, where nobody should edit."""
+    return ".terraform" in spot.file.split(os.sep)
+
+
 # === PLAN =============================================================================
 
 
@@ -7458,7 +7830,7 @@ def check_arguments(type_name: str, args: Attributes) -> list[Problem]:
 
 DIRECT = "minigraph_dependencies"  # a state file with this key records only direct dependencies
 TERRAFORM_VERSION = "1.11.4"  # state files and JSON output have the format of this release
-VERSION = "1.3.0"  # minigraph's own version, also used in the package metadata
+VERSION = "1.4.0"  # minigraph's own version, also used in the package metadata
 
 
 class Instance(NamedTuple):
@@ -7543,9 +7915,6 @@ class State:
     def holds_nothing(self) -> bool:
         """Return whether the state has neither objects nor outputs."""
         return not (self.objects or self.deposed or self.outputs or self.foreign)
-
-
-DAMAGE = (KeyError, TypeError, ValueError, AttributeError, ArithmeticError)  # raised by bad files
 
 
 def damage(problem: Exception) -> str:
@@ -8170,6 +8539,14 @@ class OutputChange(NamedTuple):
     after: Value
     sensitive_before: bool = False
     sensitive_after: bool = False
+
+
+def hidden_names(type_name: str, paths: Iterable[Path]) -> set[str]:
+    """Return the names of the attributes to hide. If "input" is hidden, so is its copy "output"."""
+    names = {str(path[0]) for path in paths}
+    if type_name in SCHEMAS:
+        names |= SCHEMAS[type_name].sensitive
+    return names | {"output"} if "input" in names else names
 
 
 def with_unknown_computed(type_name: str, args: Attributes,
@@ -9722,6 +10099,11 @@ def with_key(address: str, deposed: str) -> str:
     return f"{address} (deposed object {deposed})" if deposed else address
 
 
+def provider_source(recorded: str) -> str:
+    """Extract SOURCE from a provider address of the form provider["SOURCE"].alias."""
+    return recorded.partition('["')[2].partition('"]')[0]
+
+
 def provider_address(type_name: str, host: str) -> str:
     """Return a resource type's provider in state-file form: provider["HOST/hashicorp/local"]."""
     source = SCHEMAS[type_name].source
@@ -10024,19 +10406,77 @@ class Apply:
                              " or destroy reads the journal and corrects the state.")
 
 
-# === ASK ==============================================================================
+# === PLANS ============================================================================
+# Reads a plan in any of its forms, orders its steps, and finds its dangers and its causes.
+# Other parts use only these names:
+#   the record:    Action, Planned, Difference, PlanSource, RealPlan, AskedChange, MAY_HAPPEN,
+#                  MAY_EXIST, BLOCK_DELETED, OWN_ACTIONS, ADDED_TAGS, as_planned, notes_on,
+#                  CUT_SHORT, INCOMPLETE
+#   making one:    read_real_plan, own_record, destroying_all, completed_text,
+#                  with_state_from_files, planned_inputs, tool_of, ANY_TOOL
+#   its steps:     PlannedConfig, planned_configuration, real_graph, with_instances, step_loops,
+#                  rule_between
+#   its causes:    WayBack, explanation, chain_of, order_asked, told_changes, ORDER
+#   its dangers:   change_findings
 
 
-# --- plans of real stacks -------------------------------------------------------------
-# Reads a plan made by Terraform or OpenTofu (a plan file or ``show -json`` output) into a RealPlan.
-
-
-def provider_source(recorded: str) -> str:
-    """Extract SOURCE from a provider address of the form provider["SOURCE"].alias."""
-    return recorded.partition('["')[2].partition('"]')[0]
+# --- the record of a change -----------------------------------------------------------
+# A saved plan, its JSON, its text, a plan of our own and a forecast all become a RealPlan. Its
+# PlanSource says what the source has, so that no later step has to ask which source it was.
 
 
 LATER = unknown_because("a planned value", "is unknown until apply", "its object")
+
+
+class Action(Enum):
+    """What happens to an object. The values are the "actions" in the JSON of a plan."""
+
+    NO_OP = "no-op"
+    CREATE = "create"
+    READ = "read"
+    UPDATE = "update"
+    DELETE = "delete"
+    DELETE_THEN_CREATE = "delete, create"
+    CREATE_THEN_DELETE = "create, delete"
+    FORGET = "forget"  # the object stays, but leaves the state
+    FORGET_THEN_CREATE = "forget, create"
+    CREATE_THEN_FORGET = "create, forget"
+    INVOKE = "invoke"  # an action block of Terraform is run
+    UNDECIDED = "undecided"  # we cannot tell, so anything may happen
+
+    @property
+    def replaces(self) -> bool:
+        """Whether the object is destroyed and a new one takes its place."""
+        return self in (Action.DELETE_THEN_CREATE, Action.CREATE_THEN_DELETE)
+
+    @property
+    def destroys(self) -> bool:
+        """Whether the object is known to be destroyed, with a successor or without."""
+        return self is Action.DELETE or self.replaces
+
+    @property
+    def forgets(self) -> bool:
+        """Whether the object leaves the state without being destroyed."""
+        return self in (Action.FORGET, Action.FORGET_THEN_CREATE, Action.CREATE_THEN_FORGET)
+
+    @property
+    def removes(self) -> bool:
+        """Whether the address has no object afterwards."""
+        return self in (Action.DELETE, Action.FORGET)
+
+    @property
+    def creates_first(self) -> bool:
+        """Whether a new object is created while the old one is still there."""
+        return self in (Action.CREATE_THEN_DELETE, Action.CREATE_THEN_FORGET)
+
+
+def action_named(words: str) -> Action:
+    """Return the action that a plan calls "delete, create" or the like, or else UNDECIDED."""
+    if words == "open":  # an ephemeral resource is opened in every run, and nothing changes
+        return Action.NO_OP
+    with suppress(ValueError):
+        return Action(words)
+    return Action.UNDECIDED
 
 
 class Tool(NamedTuple):
@@ -10074,10 +10514,9 @@ class Tool(NamedTuple):
         return self.name != "OpenTofu"
 
     def action_of(self, code: int) -> str:
-        """Return the action that a number in a plan file stands for (planfile.proto)."""
-        own = {9: "open",
-               10: "forget, create"} if self.name == "OpenTofu" else {9: "create, forget"}
-        return {**PLAN_ACTIONS, **own}.get(code, f"number {code}")
+        """Return the name of the action that a number in a plan file means (planfile.proto)."""
+        own = TOFU_ACTIONS if self.name == "OpenTofu" else TERRAFORM_ACTIONS
+        return own.get(code) or PLAN_ACTIONS.get(code, f"number {code}")
 
     def reason_of(self, code: int) -> str:
         """Return the "action_reason" that a number in a plan file stands for."""
@@ -10088,7 +10527,8 @@ class Tool(NamedTuple):
 ANY_TOOL = Tool()
 PLAN_ACTIONS = {0: "no-op", 1: "create", 2: "read", 3: "update", 5: "delete", 6: "delete, create",
                 7: "create, delete", 8: "forget"}
-KNOWN_ACTIONS = {*PLAN_ACTIONS.values(), "create, forget", "forget, create"}
+TOFU_ACTIONS = {9: "open", 10: "forget, create"}
+TERRAFORM_ACTIONS = {9: "create, forget"}
 PLAN_REASONS = (  # the "action_reason" names, indexed by their numeric code in a plan file
     "", "replace_because_tainted", "replace_by_request", "replace_because_cannot_update",
     "delete_because_no_resource_config", "delete_because_wrong_repetition",
@@ -10122,37 +10562,67 @@ class Invocation(NamedTuple):
 MAY_HAPPEN, MAY_EXIST = "only a real plan can tell", "the files do not tell whether it exists"
 
 
+@cached_for_one_command
+def address_text(address: Address) -> str:
+    """Return an address as text. Each is asked for many times, as it names a node of a graph."""
+    return str(address)
+
+
+class Difference(NamedTuple):
+    """A part of an object's arguments that changes, or may."""
+
+    weight: int  # from MAY_DIFFER to REPLACES; see "how two values differ"
+    path: Path
+    was: Value = None
+    becomes: Value = None
+
+
 class Planned(NamedTuple):
     """One planned change of one object."""
 
-    address: str
-    action: str  # "create", "delete, create" and so on
+    address: Address
+    action: Action
     deposed: str = ""  # the key of an object that an earlier run has deposed
-    previous: str = ""  # the old address, if the object was moved
+    previous: Address | None = None  # the address before any move, if the source tells
     provider: str = ""  # provider["registry.terraform.io/hashicorp/aws"].alias
     before: Attributes = {}  # empty if the object does not exist yet
     after: Attributes = {}  # values known only after apply appear as LATER
     reason: str = ""  # the "action_reason" field in the plan's JSON
-    forced: tuple[str, ...] = ()  # the arguments that force a replacement
-    secret: frozenset[str] = frozenset()  # the attributes that contain something sensitive
-    marks: tuple[Path, ...] = ()  # the paths of the sensitive values, if the plan has them
+    forced: tuple[Path, ...] = ()  # the paths whose change forces a replacement
+    marks: tuple[Path, ...] = ()  # the paths of the values that must not be shown
     doubt: str = ""  # why a forecast is not sure of this change: MAY_HAPPEN or MAY_EXIST
-    differences: Sequence["Difference"] = ()  # what a forecast has found, the weightiest first
+    differences: Sequence[Difference] = ()  # what a forecast has found, the weightiest first
+    spelled: str = ""  # what the plan calls the action, for a note if it is UNDECIDED
+
+    @property
+    def name(self) -> str:
+        """The address as text, which is how graphs and answers name the object."""
+        return address_text(self.address)
 
     @property
     def block(self) -> str:
         """The address without keys."""
-        return read_address(self.address).block
+        return self.address.block
 
     @property
     def kind(self) -> str:
         """The type of the resource, or "module" for a module that is not here."""
-        return read_address(self.address).kind
+        return self.address.kind
 
     @property
-    def secret_paths(self) -> tuple[Path, ...]:
-        """The paths of the values that must not be shown."""
-        return self.marks or tuple((name,) for name in sorted(self.secret))
+    def is_data(self) -> bool:
+        """Whether the object is the result of a data source."""
+        return self.address.resource.startswith("data.")
+
+    @property
+    def forcing_arguments(self) -> tuple[str, ...]:
+        """The arguments in which the paths begin that force a replacement."""
+        return tuple(sorted({path[0] for path in self.forced if path}))
+
+    @property
+    def secret_arguments(self) -> set[str]:
+        """The attributes that contain something sensitive."""
+        return {path[0] for path in self.marks if path}
 
 
 class Recorded(NamedTuple):
@@ -10163,29 +10633,205 @@ class Recorded(NamedTuple):
     attributes: Attributes = {}
 
 
+class PlanSource(NamedTuple):
+    """What the source of a plan has. The defaults describe a plan file of the real tools."""
+
+    has_values: bool = True  # the old and the new attributes of what changes
+    has_unchanged: bool = True  # the objects and attributes that stay as they are
+    has_state: bool = True  # all that each object depended on; else files give the direct part
+    has_drift: bool = True  # all that the refresh has found
+    has_old_reads: bool = True  # what the data sources returned the last time
+    has_mode: bool = True  # whether the plan was made with -destroy
+    has_files: bool = True  # the configuration as it is written
+    has_outline: bool = True  # at least its blocks, with their references
+    orders_replacements: bool = True  # whether a replacement creates first
+    orders_deletions: bool = True  # whether a deleted object had create_before_destroy
+    binds_real_tool: bool = True  # if a loop among its steps would stop the real tool
+    has_errored: bool = False  # planning stopped early
+    is_cut_off: bool = False  # a part of the text is missing
+
+
 class RealPlan(NamedTuple):
-    """A plan made by Terraform or OpenTofu, with everything needed to order its steps."""
+    """A plan or a forecast, with everything needed to order its steps."""
 
     changes: list[Planned]
-    objects: dict[str, Recorded]  # each object's metadata from the state, by address
-    files: ModuleTexts  # the configuration
-    targets: list[str]  # the addresses passed to -target
-    notes: list[str]  # warnings about information missing from the plan
-    is_shown: bool = False  # whether the plan was read from the output of show -json
+    source: PlanSource = PlanSource()
+    objects: dict[str, Recorded] = {}  # each object's metadata from the state, by address
+    files: ModuleTexts = {}  # the configuration, or its outline
+    targets: Sequence[str] = ()  # the addresses passed to -target
     drift: Sequence[Planned] = ()  # changes made outside Terraform, and changed data sources
     variables: Attributes = {}  # the values given for the root module's variables
     tool: Tool = ANY_TOOL
     is_destroy: bool = False  # whether the plan says that it was made with -destroy
     invocations: Sequence[Invocation] = ()
-    is_stateless: bool = False  # whether ``objects`` come from files, with direct dependencies only
     dormant: Sequence[Planned] = ()  # what comes and goes in blocks that a caller may switch on
+    remarks: Sequence[str] = ()  # notes that do not follow from the source
+
+
+def as_planned(value: Value) -> Value:
+    """Return a value as a plan has it. What only the state has stands as the text of its symbol."""
+    value = unmarked(value)
+    if isinstance(value, dict):
+        return dict(zip(value, map(as_planned, value.values())))
+    if isinstance(value, Unknown):
+        return LATER if is_late(value) or operation_of(value) == "new" else comparable_text(value)
+    return list(map(as_planned, value)) if isinstance(value, list) else value
 
 
 CUT_SHORT = "Planning stopped early with an error, so some changes may be missing."
+INCOMPLETE = 'The plan is incomplete: its changes do not add up to a "Plan:" line.'
 FLAG_UNKNOWN = ('The output of "show -json" does not say which removed objects had'
                 " create_before_destroy; this order assumes that none had it.")
+TEXT_LACKS = ("The text of a plan has neither the state nor the variables, so these come from the"
+              " files here. What a deleted block depended on is known only with -since.")
+STREAM_LACKS = 'The output of "plan -json" has no values, so it does not show what was edited.'
 NO_CONFIGURATION = ("This plan comes without its configuration, so dependencies and causes may be"
                     ' missing. Pass the complete output of "show -json".')
+LOCALS_UNKNOWN = (
+    'The output of "show -json" omits local values, dynamic blocks and lifecycle settings, so'
+    ' dependencies and causes may be missing. Pass the file written by "plan -out", or run'
+    " minigraph in the directory where the plan was made.")
+
+
+def notes_on(plan: RealPlan, of_order: bool = True, of_failure: bool = True) -> list[str]:
+    """Return what an answer has to say about the gaps in a plan.
+
+    A question that is not about the order, or reports a failure itself, can leave those notes out.
+    """
+    source = plan.source
+    deletes = any(change.action is Action.DELETE for change in plan.changes)
+    actions = [f"{change.name} ({change.spelled})" for change in plan.changes
+               if change.action is Action.UNDECIDED]
+    reasons = [f"{change.name} ({change.reason})" for change in plan.changes
+               if change.reason not in PLAN_REASONS + TOFU_REASONS]
+    newer = ("minigraph does not know the {} of {}, so this answer may be incomplete. A newer"
+             " minigraph may know it.")
+    notes = [
+        (of_order and deletes and not source.orders_deletions, FLAG_UNKNOWN),
+        (not source.has_unchanged, TEXT_LACKS),
+        (not source.has_values, STREAM_LACKS),
+        (of_failure and source.has_errored, CUT_SHORT),
+        (of_failure and source.is_cut_off, INCOMPLETE),
+        (not source.has_outline, NO_CONFIGURATION),
+        (bool(actions), newer.format("action", some(actions))),
+        (bool(reasons), newer.format("reason", some(reasons))),
+        (source.has_outline and not source.has_files, LOCALS_UNKNOWN)]
+    return [note for applies, note in notes if applies] + list(plan.remarks)
+
+
+# --- the habits of providers ----------------------------------------------------------
+# before {"tags": {}, "size": 1}, after {"tags": None, "size": 2}  ->  only the size differs
+
+ADDED_TAGS = {  # tags_all merges a resource's tags with its provider's default_tags
+    "tags_all": ("tags", ("default_tags", 0, "tags")),
+    "terraform_labels": ("labels", ("default_labels",))}
+
+
+def without_habits(change: Planned, drift: Planned | None, source: PlanSource) -> Planned:
+    """Return a change without the differences that only the habits of real providers make."""
+    if change.action is Action.NO_OP or not (change.before and change.after):
+        return change
+    before = dict(change.before)
+    # 1. After a default tag is edited, a refresh moves its old value into the object's own tags.
+    for name, (own, _) in ADDED_TAGS.items():
+        if drift and drift.before.get(name) and drift.before[name] == drift.after.get(name):
+            before[own] = drift.before.get(own)
+        elif not source.has_drift and as_map(before.get(own)):
+            added = as_map(change.after.get(name)).keys() - as_map(change.after.get(own))
+            before[own] = {key: tag for key, tag in before[own].items() if key not in added}
+    # 2. They store an unset argument as "", 0, false or [], but plan it as null.
+    forcing = change.forcing_arguments
+    evened = {name: was if name in forcing else evened_out(was, change.after.get(name))
+              for name, was in before.items()}
+    # 3. If nothing else would differ, then one of those differences is the reason for the change.
+    return change._replace(before=before if evened == change.after else evened)
+
+
+def evened_out(was: Value, becomes: Value) -> Value:
+    """Return an old value in which each empty part is spelled as the new value spells it."""
+    if was == becomes or not (was or becomes):
+        return becomes
+    if isinstance(was, dict) and isinstance(becomes, dict):
+        return {name: evened_out(item, becomes.get(name)) for name, item in was.items()
+                if item or name in becomes}
+    if isinstance(was, list) and isinstance(becomes, list):
+        if len(was) == len(becomes) == 1:
+            return [evened_out(was[0], becomes[0])]
+        new = {essence_of(item): item for item in becomes}
+        if all(map(as_map, was)) and len(was) == len(new) and new.keys() == essence_of(was):
+            return becomes  # providers sort lists of objects
+        return [new.get(essence_of(item), item) for item in was]
+    return was
+
+
+def essence_of(value: Value) -> Value:
+    """Return something hashable that leaves out order, types and empty parts, as providers may."""
+    value = unmarked(value)
+    if isinstance(value, dict):
+        parts = ((name, essence_of(item)) for name, item in value.items())
+        return frozenset(part for part in parts if part[1]) or ""
+    if isinstance(value, list):
+        return frozenset(map(essence_of, value)) or ""
+    return "true" if value is True else str(value or "")
+
+
+def understood(plan: RealPlan) -> RealPlan:
+    """Return a plan without the differences that mean nothing."""
+    drift = {change.address: change for change in plan.drift}
+    return plan._replace(changes=[without_habits(change, drift.get(change.address), plan.source)
+                                  for change in plan.changes])
+
+
+# --- plans of our own -----------------------------------------------------------------
+# Change("local_file.a", ..., "replace", ...)  ->  Planned(local_file.a, DELETE_THEN_CREATE, ...)
+
+OWN_ACTIONS = {"noop": Action.NO_OP, "create": Action.CREATE, "update": Action.UPDATE,
+               "delete": Action.DELETE, "replace": Action.DELETE_THEN_CREATE}
+
+
+def with_later_parts(value: Value) -> Value:
+    """Return a value of our planner as the record has it: without types, and unknown as LATER."""
+    if isinstance(value, Unknown):
+        return LATER
+    if isinstance(value, dict):
+        return {name: with_later_parts(item) for name, item in value.items()}
+    return list(map(with_later_parts, value)) if isinstance(value, list) else plain(value)
+
+
+def own_change(change: Change, host: str) -> Planned:
+    """Return the record of a change that minigraph has planned itself."""
+    action = OWN_ACTIONS[change.verb]
+    if action.replaces and change.create_before_destroy:
+        action = Action.CREATE_THEN_DELETE
+    before = with_later_parts(change.before or {})
+    after = with_later_parts(change.after or {})
+    hidden = hidden_names(change.type, change.before_sensitive + change.after_sensitive)
+    return Planned(
+        read_address(change.address), action, change.deposed,
+        provider=provider_address(change.type, host), before=before, after=after,
+        reason=change.action_reason, forced=tuple((name,) for name in change.forced),
+        marks=tuple((name,) for name in sorted(hidden & {*before, *after})))
+
+
+def own_record(plan: Plan) -> RealPlan:
+    """Return the record of a plan that minigraph has made itself."""
+    host = provider_host(plan.before_refresh)
+    changes = [] if plan.mode == "refresh-only" else plan.changes
+    objects = {address: Recorded(each.dependencies, each.create_before_destroy,
+                                 with_later_parts(each.attributes))
+               for address, each in plan.prior.objects.items()}
+    return understood(RealPlan(
+        [own_change(change, host) for change in changes], PlanSource(binds_real_tool=False),
+        objects, drift=[own_change(change, host) for change in plan.drift],
+        is_destroy=plan.mode == "destroy"))
+
+
+# --- plans as JSON --------------------------------------------------------------------
+# {"resource_changes": [{"address": "x.y", "change": {"actions": ["delete"]}}]}
+#   ->  RealPlan([Planned(x.y, Action.DELETE)], ...)
+
+JSON_SOURCE = PlanSource(has_old_reads=False, has_mode=False, has_files=False,
+                         orders_deletions=False)
 HOW_TO_PLAN = ("Use the text of a plan, a saved plan or its JSON form. These commands make them:\n"
                "  terraform plan -out=plan.out\n  terraform show -json plan.out > plan.json")
 NOT_PLANS = {  # files often mistaken for a plan, each with a regex that recognizes it
@@ -10228,16 +10874,13 @@ def plan_in(text: str, name: str) -> Document:
 
 def read_shown_plan(data: bytes, name: str) -> RealPlan:
     """Return the plan in the output of ``show -json``, or raise an error if it is anything else."""
-    text = decoded_text(data)
-    plan = plan_in(text, name)
+    plan = plan_in(decoded_text(data), name)
     version = str(plan.get("format_version"))
     if not version.startswith(("0.", "1.")):
         raise MinigraphError("Unsupported plan format", f"{name} has format {version}, but only 0"
                              ' and 1 are supported. Pass the file saved by "plan -out" instead.')
-    notes = [FLAG_UNKNOWN] if '"delete"' in text else []
-    if plan.get("errored"):
-        notes += [CUT_SHORT]
-    notes += [] if "configuration" in plan else [NO_CONFIGURATION]
+    source = JSON_SOURCE._replace(has_outline="configuration" in plan,
+                                  has_errored=bool(plan.get("errored")))
     try:
         changes = list(map(shown_change, plan.get("resource_changes") or ()))
         drift = list(map(shown_change, plan.get("resource_drift") or ()))
@@ -10249,78 +10892,10 @@ def read_shown_plan(data: bytes, name: str) -> RealPlan:
         if tool.version >= (1, 8) and "applyable" not in plan:  # only Terraform writes this key
             tool = tool._replace(name="OpenTofu")
         return understood(RealPlan(
-            changes, objects, files, [], notes, True, drift, variables, tool,
+            changes, source, objects, files, drift=drift, variables=variables, tool=tool,
             invocations=list(map(shown_invocation, plan.get("action_invocations") or ()))))
     except (LookupError, *DAMAGE) as error:
         raise MinigraphError("Incomplete plan", f"{name}: {damage(error)}. {HOW_TO_PLAN}") from None
-
-
-def understood(plan: RealPlan) -> RealPlan:
-    """Return a plan without differences that mean nothing, and note what we do not know."""
-    changes = [change._replace(action="no-op") if change.action == "open" else change
-               for change in plan.changes]
-    for what, known in (("action", KNOWN_ACTIONS), ("reason", PLAN_REASONS + TOFU_REASONS)):
-        strange = [f"{change.address} ({getattr(change, what)})" for change in changes
-                   if getattr(change, what) not in known]
-        if strange:
-            plan.notes.append(f"minigraph does not know the {what} of {some(strange)}, so this"
-                              " answer may be incomplete. A newer minigraph may know it.")
-    drift = {change.address: change for change in plan.drift}
-    return plan._replace(
-        changes=[without_habits(each, drift.get(each.address)) for each in changes])
-
-
-ADDED_TAGS = {  # tags_all merges a resource's tags with its provider's default_tags
-    "tags_all": ("tags", ("default_tags", 0, "tags")),
-    "terraform_labels": ("labels", ("default_labels",))}
-
-
-def without_habits(change: Planned, drift: Planned | None) -> Planned:
-    """Return a change without the differences that only the habits of real providers make.
-
-    They store an unset argument as "", 0, false or [], but plan it as null. And after a default
-    tag is edited, a refresh moves its old value into the object's own tags.
-    """
-    if change.action == "no-op" or not (change.before and change.after):
-        return change
-    before = dict(change.before)
-    for name, (own, _) in ADDED_TAGS.items():
-        if drift and drift.before.get(name) and drift.before[name] == drift.after.get(name):
-            before[own] = drift.before.get(own)
-        elif not change.provider and as_map(before.get(own)):  # a text does not show that drift
-            added = as_map(change.after.get(name)).keys() - as_map(change.after.get(own))
-            before[own] = {key: tag for key, tag in before[own].items() if key not in added}
-    evened = {name: was if name in change.forced else evened_out(was, change.after.get(name))
-              for name, was in before.items()}
-    return change._replace(before=before if evened == change.after else evened)
-
-
-def evened_out(was: Value, becomes: Value) -> Value:
-    """Return an old value in which each empty part is spelled as the new value spells it."""
-    if was == becomes or not (was or becomes):
-        return becomes
-    if isinstance(was, dict) and isinstance(becomes, dict):
-        return {name: evened_out(item, becomes.get(name)) for name, item in was.items()
-                if item or name in becomes}
-    if isinstance(was, list) and isinstance(becomes, list):
-        if len(was) == len(becomes) == 1:
-            return [evened_out(was[0], becomes[0])]
-        new = {essence_of(item): item for item in becomes}
-        if all(map(as_map, was)) and len(was) == len(new) and new.keys() == essence_of(was):
-            return becomes  # providers sort lists of objects
-        return [new.get(essence_of(item), item) for item in was]
-    return was
-
-
-def essence_of(value: Value) -> Value:
-    """Return something hashable that leaves out order, types and empty parts, as providers may."""
-    value = unmarked(value)
-    if isinstance(value, dict):
-        parts = ((name, essence_of(item)) for name, item in value.items())
-        return frozenset(part for part in parts if part[1]) or ""
-    if isinstance(value, list):
-        return frozenset(map(essence_of, value)) or ""
-    return "true" if value is True else str(value or "")
 
 
 def shown_invocation(item: Document) -> Invocation:
@@ -10407,15 +10982,19 @@ def whole_references(texts: Sequence[str]) -> list[str]:
 def shown_change(item: Document) -> Planned:
     """Return one planned change from its JSON."""
     change = item["change"]
-    marks = (*marked_paths(change.get("before_sensitive")),
-             *marked_paths(change.get("after_sensitive")))
+    spelled = ", ".join(change["actions"])
+    previous = item.get("previous_address")
     return Planned(
-        item["address"], ", ".join(change["actions"]), item.get("deposed", ""),
-        item.get("previous_address", ""), f'provider["{item.get("provider_name", "")}"]',
-        change.get("before") or {},
-        as_map(with_later(change.get("after"), change.get("after_unknown"))),
-        item.get("action_reason", ""), tuple(path[0] for path in change.get("replace_paths", ())),
-        frozenset(path[0] for path in marks if path), marks)
+        read_address(item["address"]), action_named(spelled), item.get("deposed", ""),
+        previous=read_address(previous) if previous else None,
+        provider=f'provider["{item.get("provider_name", "")}"]',
+        before=change.get("before") or {},
+        after=as_map(with_later(change.get("after"), change.get("after_unknown"))),
+        reason=item.get("action_reason", ""),
+        forced=tuple(map(tuple, change.get("replace_paths", ()))),
+        marks=(*marked_paths(change.get("before_sensitive")),
+               *marked_paths(change.get("after_sensitive"))),
+        spelled=spelled)
 
 
 def marked_paths(mask: Value, path: Path = ()) -> Iterator[Path]:
@@ -10448,8 +11027,8 @@ def shown_objects(plan: Document) -> dict[str, Recorded]:
         module = pending.pop()
         pending.extend(module.get("child_modules", ()))
         for item in module.get("resources", ()):
-            objects[item["address"]] = Recorded(tuple(item.get("depends_on", ())), False,
-                                                as_map(item.get("values")))
+            objects[address_text(read_address(item["address"]))] = Recorded(
+                tuple(item.get("depends_on", ())), attributes=as_map(item.get("values")))
     return objects
 
 
@@ -10482,15 +11061,16 @@ def read_plan_members(members: Mapping[str, bytes]) -> RealPlan:
         if folder.startswith("tfconfig/m-"):
             text = members[member].decode("utf-8", "replace")
             files.setdefault(folder[len("tfconfig/m-"):], {})[file] = text
-    notes = [CUT_SHORT] if (ERRORED, 1) in plan else []
     state = json.loads(members["tfstate"])
     drift = [read_change(content, tool) for number, content in plan if number == DRIFT]
     drift += data_read_anew(json.loads(members.get("tfstate-prev", b'{"resources": []}')), state)
     given = [dict(fields(content)) for number, content in plan if number == VARIABLES]
     variables = {item[1].decode(): unpack_value(dict(fields(item[2]))[1], 0)[0] for item in given}
     invocations = [read_invocation(content) for number, content in plan if number == INVOCATIONS]
-    return understood(RealPlan(changes, recorded_objects(state), files, targets, notes, False,
-                               drift, variables, tool, (PLAN_MODE, 1) in plan, invocations))
+    return understood(RealPlan(
+        changes, PlanSource(has_errored=(ERRORED, 1) in plan), recorded_objects(state), files,
+        targets, drift, variables, tool, is_destroy=(PLAN_MODE, 1) in plan,
+        invocations=invocations))
 
 
 def read_invocation(content: bytes) -> Invocation:
@@ -10515,7 +11095,8 @@ def data_read_anew(before: Document, after: Document) -> Iterator[Planned]:
         becomes = stored_attributes(item)
         if was != becomes:
             marks = [read_paths(each.get("sensitive_attributes")) for each in (old[address], item)]
-            yield Planned(address, "read", before=was, after=becomes, marks=sum(marks, ()))
+            yield Planned(read_address(address), Action.READ, before=was, after=becomes,
+                          marks=sum(marks, ()))
 
 
 def old_address(found: dict[int, Any]) -> str:
@@ -10534,12 +11115,12 @@ def read_change(content: bytes, tool: Tool) -> Planned:
     if ADDRESS not in found:
         found[ADDRESS] = old_address(found).encode()
     change = list(fields(found[CHANGE]))
-    action = tool.action_of(dict(change).get(ACTION, 0))
+    spelled = tool.action_of(dict(change).get(ACTION, 0))
     packed = [dict(fields(value))[1] for number, value in change if number == VALUES]
     values = [as_map(unpack_value(value, 0)[0]) for value in packed]
-    if action == "create":
+    if spelled == "create":
         values.insert(0, {})
-    if action == "no-op":
+    if spelled == "no-op":
         values *= 2
     address, deposed, previous, provider = (found.get(number, b"").decode() for number in (
         ADDRESS, DEPOSED_KEY, PREVIOUS_ADDRESS, PROVIDER))
@@ -10547,9 +11128,9 @@ def read_change(content: bytes, tool: Tool) -> Planned:
     forced = [packed_path(path) for number, path in fields(content) if number == FORCING_PATHS]
     marks = tuple(packed_path(path) for number, path in change if number in SENSITIVE_PATHS)
     before, after = [*values, {}, {}][:2]
-    return Planned(address, action, deposed, previous, provider, before, after, reason,
-                   tuple(path[0] for path in forced if path),
-                   frozenset(path[0] for path in marks if path), marks)
+    return Planned(read_address(address), action_named(spelled), deposed,
+                   read_address(previous) if previous else None, provider, before, after, reason,
+                   tuple(forced), marks, spelled=spelled)
 
 
 def packed_path(path: bytes) -> Path:
@@ -10649,72 +11230,41 @@ def recorded_objects(state: Document) -> dict[str, Recorded]:
 
 def destroying_all(state: Document) -> RealPlan:
     """Return the plan that destroys every object in a state file."""
-    changes = [Planned(address, "delete", item.get("deposed", ""), provider=provider)
+    changes = [Planned(read_address(address), Action.DELETE, item.get("deposed", ""),
+                       provider=provider)
                for address, item, provider in objects_in(state) if not is_data(address)]
-    return RealPlan(changes, recorded_objects(state), {}, [], [])
-
-
-def damaged(name: str, error: Exception) -> MinigraphError:
-    """Return the error for a plan file or an archive that cannot be read."""
-    return MinigraphError("The file is damaged", f"{name} cannot be read ({error}). Copy the"
-                          " file again in binary mode, or create it again.")
-
-
-def check_unpacked(size: int, name: str) -> None:
-    """Refuse a packed file whose content is larger than MAX_UNPACKED."""
-    if size > MAX_UNPACKED:
-        raise LimitReached("The packed file is too large", f"{name} unpacks to more than the limit"
-                           f" of {MAX_UNPACKED >> 20} MiB. Unpack a log yourself, and pass a plan"
-                           ' as the output of "show -json".')
-
-
-def members_of(data: bytes, name: str) -> dict[str, bytes]:
-    """Unpack zip or gzip data into {file name: contents}. Plain data gives {name: data}."""
-    import gzip
-    import io
-    import zipfile
-    try:
-        if data[:2] == b"\x1f\x8b":
-            with gzip.open(io.BytesIO(data)) as stream:
-                check_unpacked(stream.seek(MAX_UNPACKED + 1), name)  # this keeps nothing in memory
-            data = gzip.decompress(data)
-        if data[:2] == b"PK":
-            with zipfile.ZipFile(io.BytesIO(data)) as archive:
-                check_unpacked(sum(each.file_size for each in archive.infolist()), name)
-                return {each.filename: archive.open(each).read(each.file_size + 1)
-                        for each in archive.infolist()
-                        if not each.is_dir() and not each.filename.startswith("__MACOSX/")}
-    except LimitReached:
-        raise
-    except Exception as error:  # a damaged file can cause nearly any exception
-        raise damaged(name, error) from None
-    if data[257:262] == b"ustar":
-        raise MinigraphError("This is a tar archive", f"Unpack {name} first.")
-    return {name: data}
+    return RealPlan(changes, PlanSource(binds_real_tool=False), recorded_objects(state))
 
 
 # --- the text of a plan ---------------------------------------------------------------
-# "# aws_vpc.a must be replaced" and the lines below it  ->  Planned("aws_vpc.a", "delete, create")
+# "# aws_vpc.a must be replaced" and the lines below it  ->  Planned(aws_vpc.a, DELETE_THEN_CREATE)
+#
+# The reader takes what "plan" prints, with -json or without, and whatever a CI system has put
+# around it. It never returns a part of a plan as if it were the whole: the changes have to add up
+# to the "Plan:" line, or else the source says that it is cut off.
+#
+# The method has three steps. ``plan_lines`` takes off colors and prefixes. Each heading then begins
+# a change, whose body a ``PrintedBody`` reads. The lines that belong to no change are the
+# ``Surroundings``, which tell whether this is one whole plan.
 
-PLANNED_NAME = r'(?<!\S)((?:[^\s:"]|"(?:[^"\\\n]|\\.)*")+)'  # such as aws_vpc.a["two words"]
 PLAN_HEADING = lazy_pattern(
     rf"# {PLANNED_NAME}(?: \(deposed object (\w+)\))? ((?:will|must|has|is tainted,) .*)")
 # What the words of a heading and of the remarks below it mean (jsonformat/plan.go of both tools).
 # A later row wins.
 HEADING_ACTIONS = {
-    "be created": "create",
-    "be updated": "update",
-    "has changed": "update",
-    "has been changed": "update",
-    "will be destroyed": "delete",
-    "has been deleted": "delete",
-    "be read": "read",
-    "be replaced": "delete, create",
-    "+/- resource": "create, delete",
-    "no longer be managed": "forget",
-    "be removed from the": "forget",
-    "older instance will not": "forget, create",
-    "has moved to": "no-op"}
+    "be created": Action.CREATE,
+    "be updated": Action.UPDATE,
+    "has changed": Action.UPDATE,
+    "has been changed": Action.UPDATE,
+    "will be destroyed": Action.DELETE,
+    "has been deleted": Action.DELETE,
+    "be read": Action.READ,
+    "be replaced": Action.DELETE_THEN_CREATE,
+    "+/- resource": Action.CREATE_THEN_DELETE,
+    "no longer be managed": Action.FORGET,
+    "be removed from the": Action.FORGET,
+    "older instance will not": Action.FORGET_THEN_CREATE,
+    "has moved to": Action.NO_OP}
 HEADING_REASONS = {
     "is tainted": "replace_because_tainted",
     "as requested": "replace_by_request",
@@ -10725,55 +11275,17 @@ HEADING_REASONS = {
     "(because index": "delete_because_count_index",
     "(because key": "delete_because_each_key",
     "(because enabled": "delete_because_enabled_false"}
-PLAN_STRING = r'"(?:[^"\\]|\\.)*"'
 PLAN_LINE = lazy_pattern(  # the sign, the name of an argument or of a block, and the value
     rf"\s*(?:([-+~!]|-/\+|\+/-|<=)\s+)?(?:({PLAN_STRING}|[^\s\"=]+) += |({NAME}) (?=\{{))?(.*)")
-REACH = 1000  # how many characters of context to read on each side of a log event
+FORCES = "# forces replacement"
 NOT_SHOWN = "..."  # stands for what the text of a plan leaves out, because it does not change
-TEXT_LACKS = ("The text of a plan has neither the state nor the variables, so these come from the"
-              " files here. What a deleted block depended on is known only with -since.")
-STREAM_LACKS = 'The output of "plan -json" has no values, so it does not show what was edited.'
-INCOMPLETE = 'The plan is incomplete: its changes do not add up to a "Plan:" line.'
-# Matches ANSI color codes (even without the ESC character) and hidden CI markers. Each choice
-# begins with one fixed character, because then Python skips other text much faster.
-TERMINAL = (
-    r"\x1b\[[\d;?]*[A-Za-z]|\^\[\[[\d;?]*[A-Za-z]"
-    r"|\\\\{0,3}(?:u001[bB]|x1[bB]|033|e)\[[\d;?]*[A-Za-z]"
-    r"|\x1b[_\]][^\x07\x1b\r\n]*\x07?|\[\d\d?(?:;\d\d?)*m(?!\d)")
-
-
-def unit_lines(text: str) -> str:
-    """Convert the JSON log of Terragrunt to its usual form, with the unit's name in each line."""
-    def converted(line: "re.Match[str]") -> str:
-        with suppress(RecursionError, *DAMAGE):
-            found = json.loads(line[0])
-            start = f"{found['time']} [{found['working-dir']}] " if "working-dir" in found else ""
-            return "\n".join(start + part for part in found["msg"].splitlines())
-        return line[0]
-    return re.sub(r'\{"time":.*', converted, text) if '"working-dir"' in text else text
-
-
-def decoded_log(data: bytes, name: str) -> str:
-    """Decode a log in UTF-8, in UTF-16 (PowerShell) or in cp1252 (old Windows programs)."""
-    members = members_of(data, name)  # some CI systems zip their logs
-    if len(members) != 1:
-        raise MinigraphError(f"{name} holds {counted(len(members), 'file')}",
-                             f"Unpack this archive and pass a single log: {some([*members], 20)}."
-                             if members else "Name a file that holds the log of an apply.")
-    data, = members.values()
-    text = decoded_text(data).replace("\u00a0", " ")
-    if "\ufffd" in text and data.decode("utf-8", "ignore").isascii():
-        return data.decode("cp1252", "replace")  # the non-ASCII bytes are not UTF-8
-    return text
-
-
-def unescaped(text: str) -> str:
-    """Undo one level of escaping: CSV's doubled quotes or JSON's backslashes."""
-    if '[""' in text:
-        return text.replace('""', '"')
-    text = re.sub(r"(?<!\\)\\[nrt]", "\n", text)
-    return re.sub(r"\\(?:u([0-9a-fA-F]{4})|(.))",
-                  lambda sign: chr(int(sign[1], 16)) if sign[1] else sign[2], text)
+TEXT_SOURCE = PlanSource(has_unchanged=False, has_state=False, has_drift=False, has_old_reads=False,
+                         has_mode=False, binds_real_tool=False)  # the directory gives its files
+STREAM_SOURCE = TEXT_SOURCE._replace(has_values=False, orders_replacements=False)
+STREAM_ACTIONS = {  # the words of "plan -json" that differ from those of "show -json"
+    "replace": "delete, create", "remove": "forget", "noop": "no-op", "move": "no-op",
+    "import": "no-op"}
+STREAM_REASONS = {"requested": "request", "replace_triggered_by": "triggers"}
 
 
 def plan_lines(text: str) -> list[str]:
@@ -10797,147 +11309,260 @@ def printed_value(text: str) -> Value:
     return LATER if text == "(known after apply)" else text
 
 
-def printed_sides(lines: Iterator[str], is_list: bool, marks: Deps,
-                  argument: str = "") -> list[Value]:
-    """Read lines up to a closing bracket. Return the old and the new value, and that last line.
+def printed_address(text: str) -> Address:
+    """Return the address in a plan's text. A shell may have taken the quotes off its keys."""
+    address = read_address(text)
+    if str(address) == text:
+        return address
+    return read_address(re.sub(r'\[(?!\d+\]|")([^\]]*)\]',
+                               lambda key: key_text(key[1].strip('\\"')), text))
 
-    ``marks`` collects the arguments that force a replacement or hold a secret.
-    """
-    sides: list[Value] = [[], []] if is_list else [{}, {}]
-    blocks: set[str] = set()
-    values: list[Value]
-    for line in lines:
-        parts = PLAN_LINE.match(line)
-        assert parts
-        sign, key, block, text = parts.groups()
-        name = str(printed_value(key or block or ""))
-        end = ""
-        text = text.removesuffix(" # forces replacement").removesuffix(" # whitespace changes")
-        if text.startswith(("}", "]", ")")):
-            return [*sides, line]
-        if text[:1] in "#":
-            for side in sides if "hidden)" in text else ():  # so no position is taken for sure
-                for each in [side] if is_list else filter(None, map(side.get, blocks)):
-                    each.append(NOT_SHOWN)
-            continue
+
+class PrintedLine(NamedTuple):
+    """A line in the body of a change, such as '~ size = 1 -> 2 # forces replacement'."""
+
+    sign: str  # such as "+", "-" or "~"; it is empty if the line does not change
+    name: str  # of an argument or a block; an element of a list has none
+    is_argument: bool
+    is_block: bool
+    text: str  # what follows the name, without the remarks
+    column: int  # where the name or the element begins
+    forces: bool
+
+
+def printed_line(line: str) -> PrintedLine:
+    """Take a line in the body of a change apart."""
+    parts = PLAN_LINE.match(line)
+    assert parts  # every part of the pattern is optional
+    sign, key, block, text = parts.groups("")
+    return PrintedLine(
+        sign, str(printed_value(key or block)), is_argument=bool(key), is_block=bool(block),
+        text=text.removesuffix(f" {FORCES}").removesuffix(" # whitespace changes"),
+        column=parts.start(2 if key else 4), forces=line.endswith(FORCES))
+
+
+class PrintedValue(NamedTuple):
+    """Both sides of a value in a plan's text."""
+
+    was: Value
+    becomes: Value
+    end: str = ""  # the line that closes a value of several lines
+
+
+class PrintedBody:
+    """Reads the old and the new attributes of one change from the lines below its heading."""
+
+    def __init__(self, lines: Iterator[str]) -> None:
+        self.lines = lines
+        self.forced: set[Path] = set()  # these paths have names only, as a text shows no positions
+        self.secret: set[Path] = set()
+
+    def collection(self, is_list: bool, path: Path = ()) -> PrintedValue:
+        """Read the elements of a list, an object or a block, up to its closing bracket."""
+        was: Value = [] if is_list else {}
+        becomes: Value = [] if is_list else {}
+        blocks: set[str] = set()  # the names of the inner blocks so far
+        for text in self.lines:
+            line = printed_line(text)
+            # 1. A closing bracket ends the collection.
+            if line.text.startswith(("}", "]", ")")):
+                return PrintedValue(was, becomes, text)
+            # 2. "# (2 unchanged elements hidden)" leaves a gap, so no position is taken for sure.
+            if not line.text or line.text.startswith("#"):
+                for side in (was, becomes) if "hidden)" in line.text else ():
+                    mark_gap(side, blocks)
+                continue
+            inner = (*path, line.name) if line.name or not path else path
+            value = self.value(line, inner)
+            # 3. The remark may stand at either end of a value of several lines.
+            if line.forces or FORCES in value.end:
+                self.forced.add(inner)
+            # 4. "- tags = {} -> null" is no change: providers store an unset collection as empty.
+            elif line.sign == "-" and value.was in ({}, []) and value.becomes is None:
+                continue
+            # 5. A secret is not printed. If its line has a sign, then the two sides have to differ.
+            if line.text.startswith("(sensitive"):
+                self.secret.add((inner[0],))
+                other = f"{HIDDEN_VALUE} " if line.sign else HIDDEN_VALUE
+                value = PrintedValue(HIDDEN_VALUE, other)
+            # 6. "+" is only on the new side. "-" is only on the old one, unless it becomes unknown.
+            if line.sign != "+":
+                add_printed(was, line, value.was, blocks)
+            if line.sign != "-" or value.becomes is LATER:
+                add_printed(becomes, line, value.becomes, blocks)
+            if line.is_block:
+                blocks.add(line.name)
+        return PrintedValue(was, becomes)
+
+    def value(self, line: PrintedLine, path: Path) -> PrintedValue:
+        """Read the value that begins in a line, and the further lines that it takes."""
+        text = line.text
         if text.endswith(("{", "[", "(")):
-            *values, end = printed_sides(lines, text[-1] != "{", marks, argument or name)
-            values = [[*each, None][0] for each in values] if text[-1] == "(" else values
-            if " -> " in text:  # the value had another type
-                values[0] = printed_value(text.rpartition(" -> ")[0])
+            was, becomes, end = self.collection(not text.endswith("{"), path)
+            if text.endswith("("):  # jsonencode( ... ) holds a single value
+                was = next(iter(was), None)
+                becomes = next(iter(becomes), None)
+            if " -> " in text:  # the value had another type, as in: "a" -> [
+                was = printed_value(text.rpartition(" -> ")[0])
         elif text.startswith("<<"):
-            *values, end = printed_heredoc(lines, parts.start(2 if key else 4))
+            was, becomes, end = self.heredoc(line.column)
         else:
             both = re.fullmatch(rf"({PLAN_STRING}|[^\"]*) -> (.*?),?", text)
-            values = list(map(printed_value, both.groups() if both else [text.rstrip(",")] * 2))
+            old, new = both.groups() if both else (text.rstrip(","), text.rstrip(","))
+            return PrintedValue(printed_value(old), printed_value(new))
+        # The last line may give a simple new value, as in: ] -> (known after apply)
         if after := re.search(rf"-> ({PLAN_STRING}|\(known after apply\)|[\d.]+|true|false)", end):
-            values[1] = printed_value(after[1])
-        if "# forces replacement" in line[-20:] + end:
-            marks["forced"].add(argument or name)
-        elif sign == "-" and values in ([{}, None], [[], None]):
-            continue  # providers store an unset collection as an empty one
-        if text.startswith("(sensitive"):
-            marks["secret"].add(argument or name)
-            values = [HIDDEN_VALUE, f"{HIDDEN_VALUE} " if sign else HIDDEN_VALUE]
-        for side, value, absent in zip(sides, values, "+-"):
-            if sign == absent and not (sign == "-" and value is LATER):
-                continue
-            if is_list:
-                side.append(value)
-            elif block:
-                side[name] = [*(side.get(name, ()) if name in blocks else ()), value]
-            elif key and name not in blocks:
-                side[name] = value
-        blocks.update([name] if block else ())
-    return [*sides, ""]
+            becomes = printed_value(after[1])
+        return PrintedValue(was, becomes, end)
+
+    def heredoc(self, column: int) -> PrintedValue:
+        """Read the lines after <<-EOT. Their text begins four columns right of the name."""
+        was = []
+        becomes = []
+        line = ""
+        for line in self.lines:
+            margin = line[:column + 4]
+            if line[:column + 3].lstrip() == "EOT" or margin.lstrip().startswith("EOT "):
+                break
+            if margin.strip() != "+":
+                was.append(f"{line[len(margin):]}\n")
+            if margin.strip() != "-":
+                becomes.append(f"{line[len(margin):]}\n")
+        return PrintedValue("".join(was), "".join(becomes), line)
 
 
-def printed_heredoc(lines: Iterator[str], column: int) -> list[Value]:
-    """Read the lines after <<-EOT. Return the old and the new text, and the last line."""
-    found = []
-    line = ""
-    for line in lines:
-        if line[:column + 3].lstrip() == "EOT" or line[:column + 4].lstrip().startswith("EOT "):
-            break
-        found.append((line[:column + 4].strip(), line[column + 4:]))
-    return [*("".join(f"{text}\n" for sign, text in found if sign != absent) for absent in "+-"),
-            line]
+def mark_gap(side: Value, blocks: set[str]) -> None:
+    """Add NOT_SHOWN to a list, or to each list of inner blocks that an object has so far."""
+    for items in [side] if isinstance(side, list) else filter(None, map(side.get, blocks)):
+        items.append(NOT_SHOWN)
 
 
-def printed_change(heading: "re.Match[str]", lines: Iterator[str]) -> Planned:
+def add_printed(side: Value, line: PrintedLine, value: Value, blocks: set[str]) -> None:
+    """Add a value to one side of a collection, as an element, an inner block or an argument."""
+    if isinstance(side, list):
+        side.append(value)
+    elif line.is_block and line.name in blocks:
+        side.setdefault(line.name, []).append(value)
+    elif line.is_block:
+        side[line.name] = [value]
+    elif line.is_argument and line.name not in blocks:
+        side[line.name] = value
+
+
+def last_meaning(meanings: Mapping[str, Result], said: str, default: Result) -> Result:
+    """Return the meaning of the last words in a table that a heading or its remarks contain."""
+    unquoted = re.sub(PLAN_STRING, "", said)
+    return next((meanings[words] for words in reversed(list(meanings)) if words in unquoted),
+                default)
+
+
+def printed_change(heading: re.Match[str], lines: Iterator[str]) -> Planned:
     """Return the change that a heading begins."""
-    address, deposed, said = heading.groups("")
+    address, deposed, fate = heading.groups("")
+    said = fate  # with the remarks below the heading, and the line that opens the body
     for line in lines:
         said += "\n" + " ".join(line.split())
         if line.endswith(("{", "}")):
             break
-    marks: Deps = {"forced": set(), "secret": set()}
-    before, after, _ = printed_sides(lines if said[-1] == "{" else iter(()), False, marks)
-    told = {"action": "no-op"}
-    for field, meanings in (("action", HEADING_ACTIONS), ("reason", HEADING_REASONS)):
-        for words, meaning in meanings.items():
-            if words in re.sub(PLAN_STRING, "", said):
-                told[field] = meaning
+    body = PrintedBody(lines)
+    before, after, _ = body.collection(False) if said.endswith("{") else PrintedValue({}, {})
     previous = "".join(re.findall(r"\(moved from (.*)\)", said))
-    if said.startswith("has moved to "):
-        address, previous = heading[3][len("has moved to "):], address
-    return Planned(address, told["action"], deposed, previous, "", before, after,
-                   told.get("reason", ""), tuple(sorted(marks["forced"])),
-                   frozenset(marks["secret"]))
+    if fate.startswith("has moved to "):
+        address, previous = fate.removeprefix("has moved to "), address
+    return Planned(printed_address(address), last_meaning(HEADING_ACTIONS, said, Action.NO_OP),
+                   deposed, previous=printed_address(previous) if previous else None,
+                   before=before, after=after, reason=last_meaning(HEADING_REASONS, said, ""),
+                   forced=tuple(sorted(body.forced)), marks=tuple(sorted(body.secret)))
 
 
 def streamed_change(event: Document) -> Planned:
-    """Return the change in a line of "plan -json"."""
+    """Return the change in a line of "plan -json". Its reason is the end of an "action_reason"."""
     change = event["change"]
-    action = {"replace": "delete, create", "remove": "forget", "noop": "no-op", "move": "no-op",
-              "import": "no-op"}.get(change["action"], change["action"])
-    end = change.get("reason", "none").replace("requested", "request").replace(
-        "replace_triggered_by", "triggers")
-    return Planned(str(change["resource"]["addr"]), str(action),
-                   previous=str(change.get("previous_resource", {}).get("addr", "")),
-                   reason=next((each for each in PLAN_REASONS if each.endswith(end)), ""))
+    spelled = str(STREAM_ACTIONS.get(change["action"], change["action"]))
+    end = change.get("reason", "none")
+    end = STREAM_REASONS.get(end, end)
+    previous = change.get("previous_resource", {}).get("addr")
+    return Planned(read_address(str(change["resource"]["addr"])), action_named(spelled),
+                   previous=read_address(str(previous)) if previous else None,
+                   reason=next((each for each in PLAN_REASONS if each.endswith(end)), ""),
+                   spelled=spelled)
+
+
+class Surroundings:
+    """What the lines around the changes say about a printed plan."""
+
+    def __init__(self, text: str) -> None:
+        self.text = text
+        self.sums = set(re.findall(  # each "Plan:" line, as (to add, to change, to destroy)
+            r"Plan: (?:\d+ to import, )?(\d+) to add, (\d+) to change, (\d+) to d", text))
+        self.starts = re.findall(r"the following actions|No changes\. |\"operation\":\"plan", text)
+        self.says_no_changes = bool(re.search(r"No changes\. |without\s.{0,99}\s?changing", text))
+
+    def has_several_plans(self, changes: list[Planned], is_stream: bool) -> bool:
+        """Return whether the text holds the plans of several stacks or runs."""
+        # 1. Two "Plan:" lines differ.
+        if len(self.sums) > 1:
+            return True
+        # 2. A plan begins twice. That does no harm if each time it says the same: no changes.
+        if len(self.starts) > 1 and (changes or len(set(self.starts)) > 1):
+            return True
+        # 3. An object changes twice. A stream may do that, as it does not say which is deposed.
+        objects = {(each.address, each.deposed) for each in changes}
+        return len(objects) < len(changes) and not is_stream
+
+    def has_errored(self, changes: list[Planned]) -> bool:
+        """Return whether planning stopped with an error."""
+        if re.search(r"then encountered a problem|Planning failed|\"@level\":\"error", self.text):
+            return True
+        return not changes and bool(re.search(r"Error: .*\n[\s│]*on \S+ line", self.text))
+
+    def adds_up(self, changes: list[Planned]) -> bool:
+        """Return whether the changes are all that the plan has, by its own account."""
+        if not self.sums:
+            return self.says_no_changes and not changes
+        counts = Counter(word for each in changes for word in each.action.value.split(", "))
+        return self.sums == {(str(counts["create"]), str(counts["update"]), str(counts["delete"]))}
+
+    def refreshed(self) -> dict[str, Recorded]:
+        """Return the objects whose id a line of the refresh shows."""
+        found = re.findall(rf"{PLANNED_NAME}: Refreshing state... \[id=(.*)\]", self.text)
+        return {str(printed_address(address)): Recorded(attributes={"id": known})
+                for address, known in found}
 
 
 def read_plan_text(text: str, name: str) -> RealPlan | None:
     """Return the plan that "plan" has printed, with -json or without, or None if there is none."""
-    plan = RealPlan([], {}, {}, [], [TEXT_LACKS], tool=tool_of(text), is_stateless=True)
+    changes: list[Planned] = []
     drift: list[Planned] = []
+    others = []
+    is_stream = False
     lines = iter(plan_lines(text))
-    around = []
-    changes = plan.changes
-    for line in lines:
-        around.append(line)
+    for line in lines:  # ``printed_change`` takes the lines of a body from the same iterator
+        others.append(line)
         if '{"@level"' in line:
-            plan.notes[1:] = [STREAM_LACKS]
-            with suppress(LookupError, *DAMAGE):  # most lines are no changes
+            is_stream = True
+            with suppress(LookupError, *DAMAGE):  # a damaged line shows when the sum is checked
                 event = json.loads(line[line.index('{"@level"'):])
-                {"planned_change": changes,
-                 "resource_drift": drift}[event["type"]].append(streamed_change(event))
+                if event["type"] == "planned_change":
+                    changes.append(streamed_change(event))
+                elif event["type"] == "resource_drift":
+                    drift.append(streamed_change(event))
         elif (heading := PLAN_HEADING.search(line)) and "." in heading[1]:
             is_drift = heading[3].startswith(("has changed", "has been"))
             (drift if is_drift else changes).append(printed_change(heading, lines))
-    rest = "\n".join(around)
-    sums = set(re.findall(r"Plan: (?:\d+ to import, )?(\d+) to add, (\d+) to change, (\d+) to d",
-                          rest))
-    is_quiet = re.search(r"No changes\. |without\s.{0,99}\s?changing", rest)
-    starts = re.findall(r"the following actions|No changes\. |\"operation\":\"plan", rest)
-    if not (changes or drift or sums or is_quiet):
+    around = Surroundings("\n".join(others))
+    if not (changes or drift or around.sums or around.says_no_changes):
         return None
-    is_repeated = len({(each.address, each.deposed) for each in changes}) < len(changes)
-    if len(sums) > 1 or len(starts) > 1 and (changes or len({*starts}) > 1) or is_repeated and (
-            STREAM_LACKS not in plan.notes):  # a stream does not say which object is deposed
+    if around.has_several_plans(changes, is_stream):
         raise MinigraphError(f"{name} holds several plans", "Cut the text so that it has only one,"
                              " and ask in the directory of that stack.")
-    counts = tuple(str(sum(word in each.action for each in changes))
-                   for word in ("create", "update", "delete"))
-    if re.search(r"then encountered a problem|Planning failed|\"@level\":\"error", rest) or (
-            not changes and re.search(r"Error: .*\n[\s│]*on \S+ line", rest)):
-        plan.notes.append(CUT_SHORT)
-    elif sums != {counts} and (sums or changes or not is_quiet):
-        plan.notes.append(INCOMPLETE)
-    for address, known in re.findall(rf"{PLANNED_NAME}: Refreshing state... \[id=(.*)\]", rest):
-        plan.objects[address] = Recorded(attributes={"id": known})
-    return understood(plan._replace(drift=drift))
+    source = STREAM_SOURCE if is_stream else TEXT_SOURCE
+    if around.has_errored(changes):
+        source = source._replace(has_errored=True)
+    elif not around.adds_up(changes):
+        source = source._replace(is_cut_off=True)
+    return understood(RealPlan(changes, source, around.refreshed(), drift=drift,
+                               tool=tool_of(text)))
 
 
 def read_real_plan(data: bytes, name: str) -> RealPlan:
@@ -10949,8 +11574,8 @@ def read_real_plan(data: bytes, name: str) -> RealPlan:
     if len(members) == 1:
         text = decoded_log(data, name)
         is_json = re.search(r'"(planned_values|resource_changes)"\s*:', text)
-        return not is_json and read_plan_text(text, name) or read_shown_plan(
-            members.popitem()[1], name)
+        printed = None if is_json else read_plan_text(text, name)
+        return printed or read_shown_plan(members.popitem()[1], name)
     try:
         return read_plan_members(members)
     except Exception as error:
@@ -11029,8 +11654,8 @@ def single_instances(scope: Scope, block: Block) -> Deps:
 def real_graph(plan: RealPlan, config: PlannedConfig) -> StepGraph:
     """Build the graph of a plan's steps with ``apply_graph``. A loop of the real tool stays."""
     steps = real_steps(plan, config)
-    loose = {step.name: step for step in steps if step.change.action not in KNOWN_ACTIONS
-             or step.change.action == "forget" and not plan.tool.orders_forgetting}
+    unordered = [Action.UNDECIDED] + ([] if plan.tool.orders_forgetting else [Action.FORGET])
+    loose = {step.name: step for step in steps if step.change.action in unordered}
     steps = [step for step in steps if step.name not in loose]
     has_destroys = any(step.destroys for step in steps)
     needs = needs_of_objects(plan, steps if has_destroys else [], config.deps)
@@ -11041,7 +11666,7 @@ def real_graph(plan: RealPlan, config: PlannedConfig) -> StepGraph:
     graph.deps.update((name, set()) for name in loose)
     if find_cycle(graph.deps) and not has_real_loop(graph, plan):
         graph = break_loops(graph)
-    graph.notes.extend(plan.notes)
+    graph.notes.extend(notes_on(plan))
     return targeted(graph, plan.targets, configured) if plan.targets else graph
 
 
@@ -11051,11 +11676,11 @@ def has_real_loop(graph: StepGraph, plan: RealPlan) -> bool:
     It avoids loops that a destroy would close between two providers. And the JSON of a plan does
     not say in which direction the edges of a removed object go.
     """
-    for members in tangles(graph.deps) if plan.files else ():
+    for members in tangles(graph.deps) if plan.source.binds_real_tool else ():
         steps = [graph.steps[name] for name in members if name in graph.steps]
         for provider in {step.change.provider for step in steps}:
             unsure = {step.name for step in steps if step.change.provider != provider
-                      or plan.is_shown and step.change.action == "delete"}
+                      or step.change.action is Action.DELETE and not plan.source.orders_deletions}
             if any(len(graph.steps.keys() & loop) > 1
                    for loop in tangles(within(graph.deps, set(members) - unsure))):
                 return True
@@ -11089,7 +11714,7 @@ def action_steps(plan: RealPlan, config: PlannedConfig, configured: Deps) -> lis
             configured[name].add(trigger)
             for module in module_paths(trigger):
                 configured[module] = configured.get(module, set()) | {name}
-        steps.append(Step(name, name, change=Planned(each.address, "invoke")))
+        steps.append(Step(name, name, change=Planned(read_address(each.address), Action.INVOKE)))
     return steps
 
 
@@ -11130,26 +11755,25 @@ def real_steps(plan: RealPlan, config: PlannedConfig) -> list[Step]:
     """Return the steps of a plan. A replacement becomes two steps: a create and a destroy."""
     steps = []
     for change in plan.changes:
-        address = change.address
+        address = change.name
         action = change.action
-        if action == "no-op" or is_data(address) and action != "read":
+        if action is Action.NO_OP or change.is_data and action is not Action.READ:
+            continue
+        if action is Action.UNDECIDED:
+            steps.append(Step(f"{address} (unknown action)", address, change=change))
             continue
         recorded_name = re.sub(r'\["[^/"]*/', '["', change.provider)
         settings = config.settings.get(change.block, config.providers.get(recorded_name, ""))
-        provider = provider_source(change.provider)
-        if action not in KNOWN_ACTIONS:
-            steps.append(Step(f"{address} (unknown action)", address, change=change))
-            continue
-        if action not in ("delete", "forget"):
-            steps.append(Step(address, address, False, False, "", provider, settings, change))
-        if action in ("create", "read", "update"):
-            continue
-        late = action.startswith("create, ") or bool(change.deposed)  # destroy after create
-        if action in ("delete", "forget"):
-            late = late or plan.objects.get(address, Recorded()).create_before_destroy
-        forgets = "forget" in action
-        name = f"{address} (forget)" if forgets else destroy_node(address, change.deposed)
-        steps.append(Step(name, address, True, late, change.deposed, provider, settings, change))
+        step = Step(address, address, provider=provider_source(change.provider), settings=settings,
+                    change=change)
+        if not action.removes:
+            steps.append(step)
+        if action.destroys or action.forgets:
+            was_flagged = plan.objects.get(address, Recorded()).create_before_destroy
+            late = action.creates_first or bool(change.deposed) or action.removes and was_flagged
+            name = destroy_node(address, change.deposed)
+            steps.append(step._replace(name=f"{address} (forget)" if action.forgets else name,
+                                       destroys=True, late=late, deposed=change.deposed))
     return steps
 
 
@@ -11231,7 +11855,7 @@ def needs_of_objects(plan: RealPlan, steps: Sequence[Step], configured: Deps) ->
             f"{location.module}{need[len(home):]} (all)"
             if homes[need] == home else f"every {need}"
             for need in homes.keys() & listed}
-    return Needs("recorded", first, {**onward, **first} if plan.is_stateless else onward)
+    return Needs("recorded", first, onward if plan.source.has_state else {**onward, **first})
 
 
 def targeted(graph: StepGraph, targets: Sequence[str], configured: Deps) -> StepGraph:
@@ -11246,12 +11870,6 @@ def targeted(graph: StepGraph, targets: Sequence[str], configured: Deps) -> Step
         steps={name: step for name, step in graph.steps.items() if name in kept})
 
 
-def is_part(address: str, targets: Sequence[str]) -> bool:
-    """Return whether an address is a target, an instance of a target, or inside a target module."""
-    return any(address == target or address.startswith((f"{target}.", f"{target}["))
-               for target in targets)
-
-
 def rule_between(graph: StepGraph, name: str, other: str) -> str:
     """Return the rule that makes one step wait directly for another, or "" if none does."""
     def is_helper(node: str) -> bool:
@@ -11264,6 +11882,69 @@ def rule_between(graph: StepGraph, name: str, other: str) -> str:
     return ""
 
 
+# --- a state from the files -----------------------------------------------------------
+# A forecast and the text of a plan have no state, but the files tell what it would record.
+
+
+def created_first(deps: Deps, causes: Causes) -> set[str]:
+    """Return the blocks that have create_before_destroy or inherit it, as in ``effective_cbd``."""
+    asking = {prefix + block.address for prefix, scope in causes.scopes.items()
+              for block in scope.config.of_kind("resource")
+              if has_lifecycle_flag(block, "create_before_destroy")}
+    return asking | reachable(deps, *asking)
+
+
+def with_state_from_files(plan: RealPlan, old: Config, new: Config) -> RealPlan:
+    """Add what a state would record to a plan, from the old and the new files.
+
+    A state has what an object needed, and a refresh adds what it needs now. The files also tell
+    which replacements create first, if the source of the plan does not.
+    """
+    graphs = [shared_graph(old), shared_graph(new)]
+    changing = {each.block for each in plan.changes if each.action is not Action.NO_OP}
+    then, now = (contract(certain(*graph), changing) if changing else {} for graph in graphs)
+    was_first, is_first = (created_first(*graph) for graph in graphs)
+    changes = []
+    objects = {}
+    for change in plan.changes:
+        is_unordered = change.action.replaces and not plan.source.orders_replacements
+        if is_unordered and change.block in is_first:
+            change = change._replace(action=Action.CREATE_THEN_DELETE)
+        changes.append(change)
+        if change.action is not Action.CREATE:
+            former = (change.previous or change.address).block
+            objects[change.name] = Recorded((*then.get(former, ()), *now.get(change.block, ())),
+                                            former in was_first)
+    return plan._replace(changes=changes, objects=objects)
+
+
+def with_hidden_rest(change: Planned) -> Planned:
+    """Return a printed change in which a side is empty only if there is no object on that side."""
+    is_new = change.action in (Action.CREATE, Action.READ)
+    return change._replace(before={} if is_new else {**change.before, NOT_SHOWN: True},
+                           after={} if change.action.removes else {**change.after, NOT_SHOWN: True})
+
+
+def completed_text(plan: RealPlan, config: Config, old: Config | None) -> RealPlan:
+    """Add to the text of a plan what it leaves out: the objects that stay, and their state."""
+    listed = {each.name for each in plan.changes}
+    changes = list(plan.changes)
+    for names in instances_of(root_instance(config)).values():
+        for name in names if isinstance(names, list) else ():
+            if name not in listed and is_resource(name) and not is_data(name):
+                known = plan.objects.get(name, Recorded()).attributes
+                changes.append(Planned(read_address(name), Action.NO_OP, before=known, after=known))
+    deps, _ = shared_graph(config)
+    lacking = [each.name for each in plan.changes
+               if not each.action.removes and each.block not in deps]
+    if lacking:
+        plan = plan._replace(remarks=[
+            f"The files here lack {some(lacking, 3)}, so dependencies and causes are missing. Ask"
+            " in the directory of the plan, after init."])
+    plan = plan._replace(changes=list(map(with_hidden_rest, changes)))
+    return with_state_from_files(plan, old or config, config)
+
+
 # --- what is dangerous in a plan ------------------------------------------------------
 # Finds risky changes, such as a certificate that is destroyed while a listener still uses it.
 
@@ -11274,20 +11955,6 @@ PLACES = (  # attributes that scope a name: two objects in different regions can
     "namespace", "location", "region", "project", "zone", "zone_id", "resource_group_name",
     "vpc_id", "role", "user", "group", "cluster", "path", "parent", "type")
 OWN_WORDS = {*NAMES, "id", "arn", "tags", "tags_all", "labels"}  # an object's own names and tags
-DESTROYING = ("delete", "delete, create", "create, delete")
-
-
-class Finding(NamedTuple):
-    """Something that will or may go wrong."""
-
-    rule: str
-    level: str
-    address: str  # the resource that has the problem
-    needs: str  # the other resource that the message is about
-    message: str
-    fix: str
-    file: str = ""
-    line: int = 0
 
 
 class PlanReview(NamedTuple):
@@ -11300,9 +11967,9 @@ class PlanReview(NamedTuple):
     holders: dict[str, list[Planned]]  # maps each destroyed name or id to the objects that use it
     renamed: Collection[Address]  # ``Losses`` reports these
 
-    def users(self, change: Planned, *actions: str) -> list[Planned]:
+    def users(self, change: Planned, *actions: Action) -> list[Planned]:
         """Return the users of the changed object whose planned action is one of ``actions``."""
-        found = {user.address: user for text in identities(change.before)
+        found = {user.name: user for text in identities(change.before)
                  for user in self.holders[text] if user.action in actions}
         return [found[address] for address in sorted(found)]
 
@@ -11310,11 +11977,11 @@ class PlanReview(NamedTuple):
 def plan_findings(plan: RealPlan, graph: StepGraph, config: PlannedConfig,
                   renamed: Collection[Address] = ()) -> list[Finding]:
     """Return the dangers in a plan, rule by rule."""
-    gone = real_changes(plan, *DESTROYING)
+    gone = real_destructions(plan)
     holders: dict[str, list[Planned]] = {}
     for change in gone:
         holders.update((text, []) for text in identities(change.before))
-    for change in real_changes(plan, "update", "no-op"):
+    for change in real_changes(plan, Action.UPDATE, Action.NO_OP):
         for text in strings_in(change.before) & holders.keys():
             holders[text].append(change)
     providers = set(config.providers.values())
@@ -11337,12 +12004,17 @@ def one_a_block(findings: Iterable[Finding]) -> list[Finding]:
     return found
 
 
-def real_changes(plan: RealPlan, *actions: str) -> list[Planned]:
+def real_changes(plan: RealPlan, *actions: Action) -> list[Planned]:
     """Filter changes by action, omitting data sources, deposed objects and mere values."""
     return [change for change in plan.changes
-            if change.action in actions and not change.deposed and not is_data(change.address)
-            and not (change.doubt and change.action in DESTROYING)
+            if change.action in actions and not change.deposed and not change.is_data
+            and not (change.doubt and change.action.destroys)
             and "value" not in type_row(change.kind)]
+
+
+def real_destructions(plan: RealPlan) -> list[Planned]:
+    """Return the ``real_changes`` that delete or replace an object."""
+    return real_changes(plan, *(action for action in Action if action.destroys))
 
 
 def lost_with_provider(review: PlanReview) -> Iterator[Finding]:
@@ -11353,18 +12025,18 @@ def lost_with_provider(review: PlanReview) -> Iterator[Finding]:
     made.pop("", None)
     managed = {block for block in settings if not is_data(block)}
     rests_on = contract(review.config.deps, managed.union(made))
-    for change in real_changes(review.plan, *DESTROYING):
+    for change in real_destructions(review.plan):
         for node in made:
             if change.block not in rests_on[node]:
                 continue
-            before = reachable(review.graph.deps, destroy_node(change.address))
+            before = reachable(review.graph.deps, destroy_node(change.name))
             lost = [address for address in made[node] if destroy_node(address) not in before]
             if lost:
                 yield Finding(
-                    "lost-with-provider", "error", change.address, lost[0],
-                    f"{node} gets its settings from {change.address}. Once that resource is"
+                    "lost-with-provider", "error", change.name, lost[0],
+                    f"{node} gets its settings from {change.name}. Once that resource is"
                     f" destroyed, the provider can no longer manage {some(lost)}.",
-                    f"Apply twice: first remove what {node} manages, then change {change.address}.")
+                    f"Apply twice: first remove what {node} manages, then change {change.name}.")
 
 
 def exclusive_argument(kind: str) -> str:
@@ -11380,18 +12052,18 @@ def shared_alone(old: Planned, new: Planned) -> str:
 
 def removed_too_early(review: PlanReview) -> Iterator[Finding]:
     """Yield a finding for each object that is destroyed before its users stop using it."""
-    for change in real_changes(review.plan, "delete"):
-        users = [user.address for user in review.users(change, "update")
-                 if change.block in review.plan.objects.get(user.address, Recorded()).dependencies
+    for change in real_changes(review.plan, Action.DELETE):
+        users = [user.name for user in review.users(change, Action.UPDATE)
+                 if change.block in review.plan.objects.get(user.name, Recorded()).dependencies
                  and not identities(change.before) & strings_in(user.after)
-                 and destroy_node(change.address) in reachable(review.graph.deps, user.address)]
-        if users and read_address(change.address) not in review.renamed:
+                 and destroy_node(change.name) in reachable(review.graph.deps, user.name)]
+        if users and change.address not in review.renamed:
             yield Finding(
-                "removed-too-early", "warning", change.address, users[0],
-                f"{change.address} is destroyed before the update that makes {some(users)} stop"
+                "removed-too-early", "warning", change.name, users[0],
+                f"{change.name} is destroyed before the update that makes {some(users)} stop"
                 " using it. Most clouds refuse to destroy an object that is in use.",
                 f'Apply twice: first keep {change.block} and add "lifecycle {{'
-                f' create_before_destroy = true }}" to it, then remove {change.address}.')
+                f' create_before_destroy = true }}" to it, then remove {change.name}.')
 
 
 def gone_while_used(review: PlanReview) -> Iterator[Finding]:
@@ -11399,21 +12071,21 @@ def gone_while_used(review: PlanReview) -> Iterator[Finding]:
     found = []
     graph = review.graph
     needed_by = invert(graph.deps)
-    for change in real_changes(review.plan, "delete, create"):
-        users = [user for user in review.users(change, "update", "no-op")
+    for change in real_changes(review.plan, Action.DELETE_THEN_CREATE):
+        users = [user for user in review.users(change, Action.UPDATE, Action.NO_OP)
                  if change.block in review.direct.get(user.block, ())]
         if not users:
             continue
-        silent = [user.address for user in users if user.action == "no-op"]
-        names = silent + [user.address for user in users if user.action == "update"]
-        after = reachable(needed_by, destroy_node(change.address))
-        steps = len(after & reachable(graph.deps, change.address) & graph.steps.keys())
-        message = f"{change.address} is gone while in use by {some(names)}: it is destroyed first"
+        silent = [user.name for user in users if user.action is Action.NO_OP]
+        names = silent + [user.name for user in users if user.action is Action.UPDATE]
+        after = reachable(needed_by, destroy_node(change.name))
+        steps = len(after & reachable(graph.deps, change.name) & graph.steps.keys())
+        message = f"{change.name} is gone while in use by {some(names)}: it is destroyed first"
         message += f" and recreated {steps} other steps later" if steps > 1 else ", then recreated"
         if silent:
             message += f". The plan's text does not mention {some(silent)}"
         found.append((not silent, -steps, Finding(
-            "gone-while-used", "warning", change.address, names[0], f"{message}.",
+            "gone-while-used", "warning", change.name, names[0], f"{message}.",
             create_first(review, change))))
     return (finding for _, _, finding in sorted(found))
 
@@ -11442,7 +12114,7 @@ def who_asks(config: PlannedConfig, block: str) -> str:
 
 def name_taken(review: PlanReview) -> Iterator[Finding]:
     """Report replacements that are created while the old object still has the same name."""
-    for change in real_changes(review.plan, "create, delete"):
+    for change in real_changes(review.plan, Action.CREATE_THEN_DELETE):
         name = clashing_name(change)
         if name:
             asking = who_asks(review.config, change.block)
@@ -11458,8 +12130,8 @@ def name_taken(review: PlanReview) -> Iterator[Finding]:
                 result = "That fails, because the name has to be unique."
             yield Finding(
                 "name-taken", "warning" if because or is_file or is_unique else "note",
-                change.address, change.address,
-                f'The new {change.address} is created while the old one is still named {name}'
+                change.name, change.name,
+                f'The new {change.name} is created while the old one is still named {name}'
                 f"{because}. {result}",
                 "Change the name too, for example with name_prefix, or remove create_before_destroy"
                 f" from {asking or change.block}.")
@@ -11467,29 +12139,29 @@ def name_taken(review: PlanReview) -> Iterator[Finding]:
 
 def order_lost(review: PlanReview) -> Iterator[Finding]:
     """Report objects that may be destroyed before their dependents because of a ``moved`` block."""
-    for change in real_changes(review.plan, *DESTROYING):
-        old = without_keys(change.previous)
+    for change in real_destructions(review.plan):
+        old = (change.previous or change.address).block
         users = []
-        for user in real_changes(review.plan, "delete") if old not in ("", change.block) else ():
-            known = review.plan.objects.get(user.address, Recorded()).dependencies
+        for user in real_changes(review.plan, Action.DELETE) if old != change.block else ():
+            known = review.plan.objects.get(user.name, Recorded()).dependencies
             if old in known and change.block not in known:
-                users.append(user.address)
+                users.append(user.name)
         if users:
             yield Finding(
-                "order-lost", "warning", change.address, users[0],
-                f"{change.address} can be destroyed before {some(users)}. In the state, dependents"
-                f" of {change.address} still refer to its old address, {change.previous}.",
+                "order-lost", "warning", change.name, users[0],
+                f"{change.name} can be destroyed before {some(users)}. In the state, dependents"
+                f" of {change.name} still refer to its old address, {change.previous}.",
                 "Apply twice: first only the moved block, then the other changes.")
 
 
 def prevented_changes(plan: RealPlan, config: PlannedConfig) -> Iterator[Finding]:
     """Report each change that prevent_destroy will stop."""
     for change in plan.changes:
-        if change.action in DESTROYING and not (change.doubt or change.deposed) and (
+        if change.action.destroys and not (change.doubt or change.deposed) and (
                 has_lifecycle_flag(config.causes.block_of(change.block), "prevent_destroy")):
-            verb = "destroyed" if change.action == "delete" else "replaced"
-            yield Finding("prevent-destroy", "error", change.address, "",
-                          f"{change.address} would be {verb}, so prevent_destroy stops the plan.",
+            verb = "destroyed" if change.action is Action.DELETE else "replaced"
+            yield Finding("prevent-destroy", "error", change.name, "",
+                          f"{change.name} would be {verb}, so prevent_destroy stops the plan.",
                           "Undo the edit, or take prevent_destroy out of the block if you mean it.")
 
 
@@ -11505,35 +12177,11 @@ def strings_in(attributes: Attributes) -> set[str]:
     return {text for _, text in texts_in(others)}
 
 
-def texts_in(value: Value) -> Iterator[tuple[str, str]]:
-    """Yield (key, string) for each nested string. For {"a": False}, yield ("a", "a = false")."""
-    pending = [("", value)]
-    while pending:
-        argument, value = pending.pop()
-        if isinstance(value, str):
-            yield argument, value
-        elif isinstance(value, dict):
-            pending.extend(value.items())
-        elif isinstance(value, list):
-            pending.extend((argument, item) for item in value)
-        elif value is False:
-            yield argument, f"{argument} = false"
-
-
 def with_metadata(attributes: Attributes) -> Attributes:
     """Return the known attributes, with those of the block in which Kubernetes keeps the name."""
     found = {**attributes, **settings_of(attributes, "metadata")} if isinstance(
         attributes.get("metadata"), list) else attributes
     return {name: value for name, value in found.items() if value is not LATER}
-
-
-def named_after(kind: str, arguments: Iterable[str]) -> list[str]:
-    """Return the arguments named after the type, such as node_group_name for aws_eks_node_group.
-
-    That they hold the object's name is a guess. It leads to advice, but to no forecast change.
-    """
-    return [name for name in arguments if re.search("_(name|id|identifier)$", name)
-            and f"_{kind}".endswith(f"_{name.rpartition('_')[0]}")]
 
 
 def same_name(kind: str, before: Attributes, after: Attributes) -> str:
@@ -11552,117 +12200,13 @@ def clashing_name(change: Planned) -> str:
     """Return, ready to print, the name that an object shares with its replacement, or ""."""
     name = same_name(change.kind, change.before, change.after)
     is_secret = any(name in leaves_of(written_part(change.before, path)[0])
-                    for path in change.secret_paths)
+                    for path in change.marks)
     return name and shown_text(Sensitive(name) if is_secret else name, most=200)
-
-
-# --- moved blocks ---------------------------------------------------------------------
-# moved { from = x.a, to = x.b }  ->  Move.of(x.a[0]) is x.b[0]
-
-
-class Move(NamedTuple):
-    """A moved block. ``home`` names the modules around it, and its addresses begin there."""
-
-    home: tuple[str, ...]
-    old: Address
-    new: Address
-
-    def of(self, address: Address) -> Address | None:
-        """Return where the block moves an object, or None if it does not apply to it."""
-        home, old, new = self
-        start = len(home)
-        end = len(home + old.names)
-        if address.names[:end] != home + old.names:
-            return None
-        if old.key is None and new.key is None:  # without keys, it moves all instances
-            old, new = (side.with_key(address.keys[end - 1]) for side in (old, new))
-        fits = all(key in (SOME_KEY, other) for key, other in zip(address.keys[start:], old.keys))
-        return address.part(0, start).joined(new).joined(address.part(end)) if fits else None
-
-
-def moves_in(config: Config, kind: str = "moved") -> dict[Move, Block]:
-    """Return the moved blocks of all modules. A "removed" block counts as a move to itself."""
-    found = {}
-    for scope in scopes_in(config):
-        for block in scope.config.of_kind(kind):
-            old, new = (read_address(str(block.body.get(name, block.body.get("from"))))
-                        for name in ("from", "to"))
-            found[Move(tuple(modules_around(f"{scope.prefix}x")), old, new)] = block
-    return found
-
-
-def removed_blocks(config: Config) -> dict[str, Body]:
-    """Map what each removed block names to the settings in its lifecycle."""
-    return {".".join(move.home + move.old.names): settings_of(block.body, "lifecycle")
-            for move, block in moves_in(config, "removed").items()}
-
-
-# Moves by the names in their old address, and by its last key. SOME_KEY stands for all keys.
-MoveIndex = dict[tuple[tuple[str, ...], Value], list[Move]]
-
-
-def indexed_moves(config: Config) -> MoveIndex:
-    """Return the moved blocks of all modules in a form in which one is found quickly."""
-    found: MoveIndex = {}
-    for move in moves_in(config):
-        for key in (move.old.key, SOME_KEY):
-            found.setdefault((move.home + move.old.names, key), []).append(move)
-    return found
-
-
-def moved_address(address: Address, moves: MoveIndex) -> Address:
-    """Return where a chain of moved blocks takes an object. The most specific one goes first."""
-    done = set()
-    while moves and (move := next((
-            each for level in reversed(address.inwards()) for key in (level.key, None)
-            for each in moves.get((level.names, key), ())
-            if each not in done and each.of(address)), None)):
-        address = move.of(address) or address
-        done.add(move)
-    return address
-
-
-def moved_block(node: str, moves: MoveIndex) -> str:
-    """Return the name that a node of the graph has after the moves."""
-    name, space, rest = node.partition(" ")
-    names = read_address(name).names
-    return moved_address(Address(names, (SOME_KEY,) * len(names)), moves).block + space + rest
-
-
-def kept_as(root: ModuleInstance, address: Address,
-            implied: Sequence[str] = ()) -> Address | None:
-    """Return the address at which a configuration may still have an object, or None.
-
-    Blocks of the ``implied`` kinds move between index 0 and no index without a moved block.
-    """
-    module: ModuleInstance | None = root
-    kept = list(address.keys)
-    for at, (name, key) in enumerate(zip(*address)):
-        if not module:
-            break
-        block = module.config.blocks.get(name)
-        if not block:
-            return None
-        form = next((form for word, form in (("count", int), ("for_each", str))
-                     if word in block.body), type(None))
-        moves = block.kind in implied or implied and "enabled" in repetition_of(block)
-        if moves and key in (None, 0) and form is not str:
-            key = kept[at] = 0 if form is int else None
-        keys = module.instances(block)
-        is_open = isinstance(keys, Unknown)
-        if key is SOME_KEY:
-            if form is not str or not keys:
-                return None
-        elif not isinstance(key, form) or not is_open and key not in keys:
-            return None
-        module = module.child(block, key)
-    return Address(address.names, tuple(kept))
 
 
 # --- what a change destroys -----------------------------------------------------------
 # aws_s3_bucket.a is now called aws_s3_bucket.b  ->  Move(old=aws_s3_bucket.a, new=aws_s3_bucket.b)
 
-Located = tuple[Spot, Finding]
 HAPPENED = {"replace_because_tainted": "is tainted",
             "replace_by_request": "was named with -replace"}
 
@@ -11825,8 +12369,8 @@ class Losses:
     def __init__(self, plan: RealPlan, root: ModuleInstance, old: ModuleInstance | None) -> None:
         self.root = root
         self.old = old
-        self.changes = {read_address(each.address): each for each in [*plan.dormant, *plan.changes]
-                        if not (each.deposed or is_data(each.address))}
+        self.changes = {each.address: each for each in [*plan.dormant, *plan.changes]
+                        if not (each.deposed or each.is_data)}
         written: Deps = {}  # the arguments that any block of a type sets; others are the provider's
         for scope in scopes_in(root.config):
             for block in scope.config.of_kind("resource", "module"):
@@ -11845,10 +12389,11 @@ class Losses:
                         for name, value in arguments.items()}, arguments)
         intended = list(removed_blocks(root.config))
         self.gone = {address: self.before[address] for address, change in self.changes.items()
-                     if change.action == "delete" and change.before and change.doubt != MAY_HAPPEN
+                     if change.action is Action.DELETE and change.before
+                     and change.doubt != MAY_HAPPEN
                      and not is_part(address.block, intended)}
         self.replaced = {address: change for address, change in self.changes.items()
-                         if change.action in DESTROYING[1:] and change.before and not change.doubt}
+                         if change.action.replaces and change.before and not change.doubt}
         pairs = renamed_objects(self.gone, {address: each for address, each in self.after.items()
                                             if address not in self.before})
         # No moved block keeps an object that would be replaced because one that it names is lost.
@@ -11933,7 +12478,7 @@ class Losses:
             block = f"\nremoved {{\n  from = {address.block}\n  lifecycle {{ destroy = %s }}\n}}"
             accept = f"If you mean it and have a backup, add to the root module:{block % 'true'}"
             keep = f"To keep the object, add to the root module:{block % 'false'}"
-            if former and without_keys(former) != address.block:
+            if former and former.block != address.block:
                 accept = f"First check the moved block that takes {former} there.\n{accept}"
         label = str(self.before[address].label or "")
         for each in imports:
@@ -11947,87 +12492,107 @@ class Losses:
 
 def replacement_reason(change: Planned) -> str:
     """Return what replaces an object, as the end of a sentence with "because"."""
-    if change.forced:
-        return f"a change of {some(sorted(set(change.forced)))} forces that"
+    if change.forcing_arguments:
+        return f"a change of {some(change.forcing_arguments)} forces that"
     if change.reason in HAPPENED:
         return f"it {HAPPENED[change.reason]}"
     return "it has replace_triggered_by" if change.reason == "replace_by_triggers" else (
         "the provider cannot update it")
 
 
-def shell_word(text: str) -> str:
-    """Return a text in a form that a shell reads as one word and leaves as it is."""
-    import shlex
-    return shlex.quote(text)
-
-
-def nearest_spot(root: ModuleInstance, address: Address,
-                 old: ModuleInstance | None = None) -> Spot:
-    """Return the place of an object's block, or of the nearest module call in the user's files.
-
-    A deleted block has no line any more, so it gets only the file that held it in ``old``.
-    """
-    spots = [each.block.spot for level in address.inwards() if (each := term_of(root, level))]
-    gone = outermost_gone(root, address)
-    if old and gone and (former := term_of(old, gone)):
-        spots.append(Spot(former.block.spot.file, -1))
-    return own_spot([*reversed(spots), Spot(next(iter(root.config.sources), ""), -1)])
-
-
-def own_spot(spots: Sequence[Spot]) -> Spot:
-    """Return the first of some places that is not in a downloaded module."""
-    return min(spots, key=is_downloaded)
-
-
-def is_downloaded(spot: Spot) -> bool:
-    """Return whether a place is in a module that init has fetched, where nobody should edit."""
-    return ".terraform" in spot.file.split(os.sep)
-
-
 # --- what a plan changes --------------------------------------------------------------
 # tags {"a": 1, "b": 2} become {"a": 1, "b": 3}  ->  Lead(the term of tags.b, was=2, becomes=3)
+#
+# This section and the next three search for causes. They take a plan and its configuration, and
+# perhaps the old configuration, and return the edits that explain the plan. An edit is named as
+# sure only if there is evidence for it. Otherwise it is a suspect, and the sentence says "may".
+#
+# The method is a walk backwards over the references that also make the edges of the graph:
+# 1. ``what_changed`` makes a Lead of each difference that the plan shows in an object.
+# 2. ``behind_lead`` takes a Lead one step back, until it ends in an Edit or in another object.
+# 3. ``WayBack`` keeps all those steps as a graph.
+# 4. ``explain`` chooses the edits to name, and ``edit_sentence`` puts each into words.
 
 CHANGED_OUTSIDE = "was changed outside of Terraform and is set back"
 RETURNED, DOUBTED = "has a different result than before", "may have a different result than before"
-BLOCK_GONE = ("delete_because_no_resource_config", "delete_because_no_module",
-              "delete_because_no_move_target")
-OUTCOMES = {"update": "updates", "create": "adds", "delete": "removes", "forget": "forgets",
-            "read": "reads"}  # the other known actions are replacements
+BLOCK_DELETED = "delete_because_no_resource_config"
+BLOCK_GONE = (BLOCK_DELETED, "delete_because_no_module", "delete_because_no_move_target")
+OUTCOMES = {  # the other actions put a new object in the place of an old one
+    Action.UPDATE: "updates", Action.CREATE: "adds", Action.DELETE: "removes",
+    Action.FORGET: "forgets", Action.READ: "reads", Action.UNDECIDED: "affects"}
 ORDER = {"replaces": "is replaced", "removes": "is destroyed", "updates": "is updated",
          "adds": "is new", "forgets": "is forgotten", "reads": "is read during apply",
          "affects": "gets an action that minigraph does not know"}
-# How sure a cause is: git shows it, the plan says it, the new value leads to it, or it may be one.
-SETTLED, RECORDED, TRACED, SUSPECTED = range(4)
+# The rank of a cause says how sure it is. A lower one is surer.
+SETTLED = 0  # the two revisions differ there
+RECORDED = 1  # the plan itself says so
+TRACED = 2  # the new value leads there
+SUSPECTED = 3  # it is one of several places that would do
 UNSEEN = Unknown()  # an old value that the plan does not show
 
 
 class Lead(NamedTuple):
-    """A value that has changed, or may have, on the way from an object back to an edit."""
+    """A value that has changed, or may have, on the way from an object back to an edit.
+
+    With an old revision, each lead has a twin of the rank SETTLED, which compares the files.
+    """
 
     term: Term
     was: Value
     becomes: Value
     rank: int = TRACED
     start: Any = None  # the Lead of the argument in which the plan shows the change
+    previous: Any = None  # the Lead one step nearer to that argument
     is_indirect: bool = False  # whether a reference lies on the way
     is_secret: bool = False
     is_keys: bool = False  # whether ``was`` and ``becomes`` are only the keys of the value
 
-    def to(self, term: Term, *values: Value) -> "Lead":
+    def to(self, term: Term, *values: Value) -> Lead:
         """Return the lead one step further back, with its old and new value if they differ."""
         was, becomes = values or (self.was, self.becomes)
-        return Lead(term, was, becomes, self.rank, self.start or self,
-                    self.is_indirect or self.term.node.kind == "reference",
-                    self.is_secret, self.is_keys and not values)
+        return Lead(term, was, becomes, self.rank, self.start or self, self,
+                    is_indirect=self.is_indirect or self.term.node.kind == "reference",
+                    is_secret=self.is_secret, is_keys=self.is_keys and not values)
 
     @property
     def sounds_secret(self) -> bool:
         """Whether the argument that changes has a name like "token", so its values are hidden."""
         return SECRET_NAME.search(str((self.start or self).term.steps)) is not None
 
-    def suspect(self, term: Term) -> "Lead":
+    def suspect(self, term: Term) -> Lead:
         """Return the lead to an input of which the plan shows neither the old nor the new value."""
-        return self.to(term, UNSEEN, UNSEEN)._replace(rank=SUSPECTED)
+        return self.to(term, UNSEEN, UNSEEN).doubted()
+
+    def doubted(self) -> Lead:
+        """Return the same lead as a mere suspect."""
+        return self._replace(rank=SUSPECTED)
+
+
+class LoopWatch:
+    """Notices a value that names a part of itself, as in locals { a = local.a.b }.
+
+    A walk would ask for a.b, then for a.b.b, and never meet the same term twice. But it does meet
+    the same reference again, each time with more steps. Only then is it worth looking back.
+    """
+
+    def __init__(self) -> None:
+        self.most_steps: dict[Path, int] = {}
+
+    def closes_loop(self, lead: Lead) -> bool:
+        """Return whether a lead has come back to a reference that lies on its own way."""
+        if lead.term.node.kind != "reference":
+            return False
+        place = lead.term._replace(steps=()).identity
+        steps = len(lead.term.steps)
+        if steps <= self.most_steps.setdefault(place, steps):
+            return False
+        earlier = lead.previous
+        while earlier:
+            if earlier.term._replace(steps=()).identity == place:
+                return True
+            earlier = earlier.previous
+        self.most_steps[place] = steps
+        return False
 
 
 class Edit(NamedTuple):
@@ -12053,7 +12618,7 @@ UNEXPLAINED = Edit("Neither the plan nor the configuration", "shows why")
 
 def outcome_of(change: Planned) -> str:
     """Return what a plan does to an object, as a key of ORDER."""
-    return OUTCOMES.get(change.action, "replaces" if change.action in KNOWN_ACTIONS else "affects")
+    return OUTCOMES.get(change.action, "replaces")
 
 
 def fate_text(change: Planned) -> str:
@@ -12062,16 +12627,23 @@ def fate_text(change: Planned) -> str:
     return f"may be {text.partition(' ')[2]}" if change.doubt else text
 
 
-def instance_keys(changes: Iterable[Planned]) -> KeysOfBlocks:
-    """Map each block and module call to its instance keys before and after the plan."""
-    found: KeysOfBlocks = {}
+class InstanceKeys(NamedTuple):
+    """The keys that a block or a module call has before and after a plan."""
+
+    before: set[Value]
+    after: set[Value]
+
+
+def instance_keys(changes: Iterable[Planned]) -> dict[Address, InstanceKeys]:
+    """Return the keys of each block and module call, by its address without the last key."""
+    found: dict[Address, InstanceKeys] = {}
     for change in changes:
-        for level in read_address(change.address).inwards():
-            before, after = found.setdefault(level.with_key(None), (set(), set()))
-            if change.action != "create":
-                before.add(level.key)
-            if change.action not in ("delete", "forget"):
-                after.add(level.key)
+        for level in change.address.inwards():
+            keys = found.setdefault(level.with_key(None), InstanceKeys(set(), set()))
+            if change.action is not Action.CREATE:
+                keys.before.add(level.key)
+            if not change.action.removes:
+                keys.after.add(level.key)
     return found
 
 
@@ -12080,78 +12652,103 @@ class PlanFacts:
 
     def __init__(self, plan: RealPlan, config: PlannedConfig, old: Config | None = None) -> None:
         self.plan = plan
-        self.drift = {change.address: change for change in plan.drift}
-        self.objects = {change.address: change for change in plan.drift if is_data(change.address)}
-        self.objects.update((each.address, each) for each in plan.changes if not each.deposed)
+        self.drift = {change.name: change for change in plan.drift}
+        # A data source with another result is listed as drift, but it is a cause like any change.
+        self.objects = {change.name: change for change in plan.drift if change.is_data}
+        self.objects.update((each.name, each) for each in plan.changes if not each.deposed)
         self.keys = instance_keys(self.objects.values())
         self.blocks = grouped(self.objects.values(), lambda change: change.block)
-        self.root = self.evaluator(config.causes.config, "after")
-        self.old = self.evaluator(old, "before") if old else None
+        self.root = self.evaluator(config.causes.config, lambda change: change.after)
+        self.old = self.evaluator(old, lambda change: change.before) if old else None
         self.losses = Losses(plan, self.root, self.old)
         self.renamed = {}  # the former name of each new block or module call
         for former, address in self.losses.renamed.items():
             gone = outermost_gone(self.root, former)
-            new = [level.block for level in address.inwards()
-                   if not self.keys.get(level.with_key(None), [()])[0]]
+            new = [level for level in address.inwards() if not self.keys_of(level).before]
             if gone and new:
-                self.renamed[new[0]] = gone.block
+                self.renamed[new[0].block] = gone.block
 
-    def evaluator(self, config: Config, side: str) -> ModuleInstance:
-        """Return an evaluator that sees the objects as they are "before" or "after" the plan."""
+    def evaluator(self, config: Config, side: Callable[[Planned], Attributes]) -> ModuleInstance:
+        """Return an evaluator that sees the objects as they are on one side of the plan."""
         from copy import copy
         inputs = copy(config.inputs)
         inputs.objects = {**{name: each.attributes for name, each in self.plan.objects.items()},
-                          **{name: getattr(each, side) for name, each in self.objects.items()}}
+                          **{name: side(each) for name, each in self.objects.items()}}
         root = ModuleInstance(config, inputs)
         root.work.steps += STEPS_FOR_AN_OBJECT * len(self.objects)
         return root
 
+    def keys_of(self, level: Address) -> InstanceKeys:
+        """Return the keys of the block or the module call that an address belongs to."""
+        return self.keys.get(level.with_key(None)) or InstanceKeys(set(), set())
+
+    @cached_for_one_command
+    def sorted_keys(self, level: Address) -> list[list[Value]]:
+        """Return the same keys as two lists, which all instances of the block share."""
+        return [sorted(side, key=key_text) for side in self.keys[level]]
+
     @cached_property
     def secrets(self) -> set[str]:
         """The sensitive texts. Providers copy some of them into attributes without a mark."""
-        values = [written_part(side, path) for change in self.objects.values()
-                  for path in change.secret_paths for side in (change.before, change.after)]
-        values += [(module.value_of(block), ()) for root in filter(None, (self.root, self.old))
-                   for module in root.inwards() for block in module.config.of_kind("variable")
-                   if is_set(block, "sensitive")
-                   or block.name.endswith(("password", "secret", "token"))]
+        # 1. The plan marks them.
+        values = []
+        for change in self.objects.values():
+            for path, side in product(change.marks, (change.before, change.after)):
+                value, rest = written_part(side, path)
+                if not rest:
+                    values.append(value)
+        # 2. A variable holds them that is sensitive, or that we guess to be so from its name.
+        for root in filter(None, (self.root, self.old)):
+            values += [module.value_of(block) for module in root.inwards()
+                       for block in module.config.of_kind("variable")
+                       if is_set(block, "sensitive")
+                       or block.name.endswith(("password", "secret", "token"))]
+        found = {text for text in leaves_of(values) if isinstance(text, str) and len(text) > 4}
+        # 3. They stand as in { name = "DB_PASSWORD", value = ... }, or in the login of a URL.
         sides = [[each.before, each.after] for each in self.objects.values()]
         entries = secret_entries(sides) + re.findall(r"://[^/:\s]+:([^/\s@]+)@", str(sides))
-        return {text for value, rest in values if not rest for text in leaves_of(value)
-                if isinstance(text, str) and len(text) > 4}.union(map(str, leaves_of(entries)))
+        return found.union(map(str, leaves_of(entries)))
+
+    def unchanged_arguments(self, changes: list[Planned]) -> Iterator[Term]:
+        """Yield the arguments of a block that the plan shows to be the same as before."""
+        change = changes[0]
+        body = term_of(self.root, change.address) if change.before and change.after else None
+        if not body:
+            return
+        written = body.block.body
+        for name in written.keys() - ignored_arguments(written):
+            # Where a source leaves out what stays, an argument that it does not show has stayed.
+            is_left_out = not self.plan.source.has_unchanged and name not in META_ARGUMENTS
+            was = change.before.get(name, is_left_out)
+            if was and was == change.after.get(name, is_left_out):
+                yield body.member(name)
+        if "count" in written and all(each.before and each.after for each in changes):
+            yield body.member("count")
 
     @cached_property
     def unchanged(self) -> set[Path]:
         """The named values that cannot have changed, because an unchanged argument uses them."""
-        pending = []
-        for changes in self.blocks.values():
-            change = changes[0]
-            body = term_of(self.root, change.address) if change.before and change.after else None
-            if not body:
-                continue
-            for name in body.block.body.keys() - ignored_arguments(body.block.body):
-                hidden = name not in META_ARGUMENTS and change.before.get(NOT_SHOWN)
-                was, becomes = (side.get(name, hidden) for side in (change.before, change.after))
-                if was and was == becomes:
-                    pending.append(body.member(name))
-            if "count" in body.block.body and all(each.before and each.after for each in changes):
-                pending.append(body.member("count"))
+        pending = [Lead(term, UNSEEN, UNSEEN) for changes in self.blocks.values()
+                   for term in self.unchanged_arguments(changes)]
         found: set[Path] = set()
-        for term in pending:  # the list grows in the loop
+        watch = LoopWatch()
+        for lead in pending:  # the list grows in the loop
+            term = lead.term
             kind = term.node.kind
+            behind = []
+            # 1. An unchanged reference names an unchanged value.
             if kind == "reference" and term.node.value.root in ("var", "local", "module"):
-                pending += [each for each in definitions_of(term) if value_key(each) not in found]
-                found.update(map(value_key, definitions_of(term)))
+                named = [] if watch.closes_loop(lead) else definitions_of(term)
+                behind = [each for each in named if value_key(each) not in found]
+                found.update(map(value_key, behind))
+            # 2. An unchanged string, list or object has unchanged parts. A function may hide one.
             elif kind in ("template", "written") and not isinstance(term.node.value, NestedBlocks):
-                pending += sources_of(term).inputs
+                behind = sources_of(term).inputs
+            # 3. An unchanged "count = var.on ? 1 : 0" has an unchanged condition.
             elif kind == "conditional" and term.path == ("count",):
-                pending += sources_of(term).choosers
+                behind = sources_of(term).choosers
+            pending += map(lead.to, behind)
         return found
-
-    @cached_for_one_command
-    def sorted_keys(self, level: Address) -> list[list[Value]]:
-        """Return the keys of a block's instances before and after the plan."""
-        return [sorted(side, key=key_text) for side in self.keys[level]]
 
     def stays(self, term: Term) -> bool:
         """Return whether a value, or one that contains it, is known not to have changed."""
@@ -12173,47 +12770,64 @@ def differences(was: Value, becomes: Value, path: Path = (),
         return
     old = was
     new = becomes
-    if isinstance(was, str) and isinstance(becomes, str) and was.lstrip()[:1] in ("[", "{"):
+    if isinstance(was, str) and isinstance(becomes, str) and was.lstrip().startswith(("[", "{")):
         with suppress(ValueError):
             new = json.loads(becomes)
             old = evened_out(json.loads(was), new)
     if old == new:
         return
-    if path in whole or (old is was) != (new is becomes):
+    is_half_decoded = (old is was) != (new is becomes)
+    if path in whole or is_half_decoded:
         yield path, was, becomes
     elif isinstance(old, dict) and isinstance(new, dict):
         for name in {**old, **new}:
             yield from differences(old.get(name), new.get(name), (*path, name), whole)
-    elif all(isinstance(side, list) and len(side) == 1 and as_map(side[0]) for side in (old, new)):
+    elif is_single_block(old) and is_single_block(new):
         yield from differences(old[0], new[0], (*path, 0), whole)
     else:
         yield path, old, new
 
 
+def is_single_block(value: Value) -> bool:
+    """Return whether a value is a list of one object, which is how a plan has an inner block."""
+    return isinstance(value, list) and len(value) == 1 and bool(as_map(value[0]))
+
+
 def what_changed(facts: PlanFacts, change: Planned) -> list[list[Behind]]:
     """Return the possible causes of each thing that changes in an object."""
-    address = change.address
-    drift = facts.drift.get(change.address)
-    body = term_of(facts.root, address)
+    name = change.name
+    drift = facts.drift.get(name)
+    body = term_of(facts.root, change.address)
+    # 1. The plan gives a reason that needs no edit: the object is tainted, asked for, or gone.
     if change.reason in HAPPENED:
-        return [[Edit(address, HAPPENED[change.reason])]]
-    if drift and drift.action == "delete":
-        return [[Edit(address, "was removed outside of Terraform")]]
-    if not body or change.action in ("create", "delete", "forget"):
+        return [[Edit(name, HAPPENED[change.reason])]]
+    if drift and drift.action is Action.DELETE:
+        return [[Edit(name, "was removed outside of Terraform")]]
+    # 2. An object comes or goes because of its block, or of a count or for_each.
+    if not body or change.action is Action.CREATE or change.action.removes:
         return [changed_instances(facts, change)]
     found: list[list[Behind]] = []
+    # 3. Any entry of replace_triggered_by may have set the replacement off.
     if change.reason == "replace_by_triggers":
-        found.append([
-            Lead(term_at(body.module, body.block, use.path, body.key).part(
-                Expression("reference", use.reference)), UNSEEN, LATER)
-            for use in body.module.config.uses[body.block.address]
-            if "replace_triggered_by" in use.path
-        ] or [edit_in(body, address, "has replace_triggered_by")])
+        found.append(trigger_leads(body) or [edit_in(body, name, "has replace_triggered_by")])
+    # 4. A data source waits for any change in what it needs.
     if change.reason == "read_because_dependency_pending":
         found.append([Delay(*each) for each in body.module.waits_of(body.block)])
+    # 5. Each changed argument has a cause of its own.
     found += ([each] for each in changed_arguments(facts, change, body))
+    # 6. A data source that is asked the same and answers differently is a cause itself.
     if not found and change is drift:
-        return [[edit_in(body, address, RETURNED)]]
+        return [[edit_in(body, name, RETURNED)]]
+    return found
+
+
+def trigger_leads(body: Term) -> list[Behind]:
+    """Return a lead for each reference in the replace_triggered_by of a block."""
+    found: list[Behind] = []
+    for use in body.module.config.uses[body.block.address]:
+        if "replace_triggered_by" in use.path:
+            entry = term_at(body.module, body.block, use.path, body.key)
+            found.append(Lead(entry.part(Expression("reference", use.reference)), UNSEEN, LATER))
     return found
 
 
@@ -12222,37 +12836,53 @@ def edit_in(body: Term, name: str, what: str, rank: int = RECORDED) -> Edit:
     return Edit(name, what, Lead(body, UNSEEN, UNSEEN), rank)
 
 
+def is_own_tag(change: Planned, path: Path) -> bool:
+    """Return whether a path leads to tags_all as a whole, or to a tag in it that "tags" has too."""
+    if path[0] not in ADDED_TAGS:
+        return False
+    own, _ = ADDED_TAGS[path[0]]
+    sides = change.before, change.after
+    return len(path) == 1 or any(path[1] in as_map(side.get(own)) for side in sides)
+
+
 def changed_arguments(facts: PlanFacts, change: Planned, body: Term) -> list[Behind]:
     """Return a lead for each changed part of an argument, or else what the provider changes."""
-    written = body.block.body
-    marks = change.secret_paths
-    names = argument_names(written)
-    skipped = ignored_paths(written).union(zip(META_ARGUMENTS))
-    drift = None if is_data(change.address) else facts.drift.get(change.address)
+    written = argument_names(body.block.body)
+    skipped = ignored_paths(body.block.body) | {(name,) for name in META_ARGUMENTS}
+    drift = None if change.is_data else facts.drift.get(change.name)
+    marks = change.marks
     found: list[Behind] = []
-    unwritten: list[Behind] = []
+    side_effects: list[Behind] = []
     for path, was, becomes in differences(change.before, change.after, (), set(marks) - {()}):
         name = path[0]
         lead = Lead(body._replace(steps=path), was, becomes if change.before else LATER,
                     is_secret=any(path[:len(mark)] == mark[:len(path)] for mark in marks))
-        own, default = ADDED_TAGS.get(name, ("", ()))
-        is_own_tag = own and (len(path) <= 1 or any(
-            path[1] in as_map(side.get(own)) for side in (change.before, change.after)))
-        if is_under(path, skipped) or is_own_tag or not change.before and is_known(becomes):
+        # 1. What is ignored is no cause, and a tag counts only once.
+        if is_under(path, skipped) or is_own_tag(change, path):
             continue
+        # 2. A data source that is read late has no old values, so only its unknowns tell anything.
+        if not change.before and is_known(becomes):
+            continue
+        # 3. The plan undoes what somebody did by hand.
         if drift and is_set_back(change, drift, path):
             found.append(Edit(lead_name(lead), CHANGED_OUTSIDE, lead))
-        elif own and (provider := provider_term(body)):
-            found.append(lead._replace(term=provider._replace(steps=default + path[1:])))
-        elif name in names:
+        # 4. Any other tag in tags_all comes from the provider block.
+        elif name in ADDED_TAGS and (provider := provider_term(body)):
+            _, defaults = ADDED_TAGS[name]
+            found.append(lead._replace(term=provider._replace(steps=defaults + path[1:])))
+        # 5. An argument that the block sets is followed back.
+        elif name in written:
             found.append(lead)
-        elif is_known(becomes) and not is_data(change.address):
+        # 6. One that it does not set is a cause if it forces the change, or has been taken out.
+        elif is_known(becomes) and not change.is_data:
             former = facts.old and term_of(facts.old, change.address)
             is_removed = name in argument_names(former.block.body) if former else not becomes
             what = "is no longer set" if is_removed else "gets another value from the provider"
-            is_cause = name in change.forced or change.action == "update" and is_removed
-            (found if is_cause else unwritten).append(edit_in(body, f"{body.name}.{name}", what))
-    return found if found or change.reason == "replace_by_triggers" else unwritten
+            is_cause = name in change.forcing_arguments or (
+                change.action is Action.UPDATE and is_removed)
+            (found if is_cause else side_effects).append(edit_in(body, f"{body.name}.{name}", what))
+    # 7. What else the provider changes is named only if nothing explains the change.
+    return found if found or change.reason == "replace_by_triggers" else side_effects
 
 
 def is_set_back(change: Planned, drift: Planned, path: Path) -> bool:
@@ -12264,60 +12894,67 @@ def is_set_back(change: Planned, drift: Planned, path: Path) -> bool:
     return bool(stored == planned != found)
 
 
-def provider_term(body: Term) -> Term | None:
-    """Return the body of the provider block that a resource uses."""
-    name = provider_of(body.block)
-    for module in body.module.outwards():
-        if f"provider.{name}" in module.config.blocks:
-            return term_at(module, module.config.blocks[f"provider.{name}"], ())
-        name = handed_over(module.call).get(name, name) if module.call else name
-    return None
-
-
 def changed_instances(facts: PlanFacts, change: Planned) -> list[Behind]:
     """Return the reasons why an object is added or removed, such as a changed count."""
-    address = read_address(change.address)
+    address = change.address
     if gone := outermost_gone(facts.root, address):
-        if change.reason not in BLOCK_GONE and change.action != "forget":
-            return []  # the plan was made from another configuration
-        if address in facts.losses.renamed:  # both halves of a rename have the same cause
+        # 1. If the plan does not know that the block is gone, it was made from other files.
+        if change.reason not in BLOCK_GONE and change.action is not Action.FORGET:
+            return []
+        # 2. Both halves of a rename have the same cause.
+        if address in facts.losses.renamed:
             return [str(facts.losses.renamed[address])]
         return [Edit(gone.block, "is no longer in the configuration")]
-    side = 0 if change.action == "create" else 1
-    # Blame the outermost module of which a whole instance comes or goes. What is inside it may
-    # have been switched on or off too.
     found: list[Behind] = []
     for level in address.inwards():
         whole = level.with_key(None)
-        if level.key not in facts.keys[whole][side] and (body := term_of(facts.root, whole)):
-            causes = changed_keys(facts, whole, body)
-            is_new = facts.old and not term_of(facts.old, whole) or whole.block in facts.renamed
-            if not found and (is_new or all(facts.keys[whole])):
-                return causes
-            found += causes
+        keys = facts.keys[whole]
+        other_side = keys.before if change.action is Action.CREATE else keys.after
+        body = None if level.key in other_side else term_of(facts.root, whole)
+        if not body:
+            continue
+        causes = changed_keys(facts, whole, body)
+        is_new = facts.old and not term_of(facts.old, whole) or whole.block in facts.renamed
+        # 3. The outermost level that comes or goes is to blame alone if it is new, or if it has
+        #    objects on both sides, which shows that its own keys have changed.
+        if not found and (is_new or keys.before and keys.after):
+            return causes
+        # 4. Otherwise, a module may seem to come or go because all that is in it was switched.
+        found += causes
     return found
+
+
+def repetition_by(key: Value) -> str:
+    """Return the argument that makes such a key: "count", "for_each", or "" for no key."""
+    if key is None:
+        return ""
+    return "count" if isinstance(key, int) else "for_each"
 
 
 def changed_keys(facts: PlanFacts, level: Address, body: Term) -> list[Behind]:
     """Return why a block or a module call has other instances than before."""
     before, after = facts.sorted_keys(level)
-    forms = {int: "count", str: "for_each", Unknown: "for_each"}
-    old, new = (forms.get(type(keys[0]), "") if keys else None for keys in (before, after))
-    if before and after and old != new:
+    # 1. The keys are of another kind, as when [0] becomes ["a"].
+    if before and after and repetition_by(before[0]) != repetition_by(after[0]):
+        old = repetition_by(before[0])
+        new = repetition_by(after[0])
         form = f"now has {new}" if new else f"no longer has {old}"
         if old and new:
             form += f" instead of {old}"
         return [edit_in(body, body.name, f"{form}; to keep the object, write a moved block")]
+    # 2. The block is an old one under another name.
     if level.block in facts.renamed and not before:
         return [edit_in(body, body.name, f"is new, and looks like {facts.renamed[level.block]},"
                         " which is destroyed; to keep its objects, write a moved block")]
+    # 3. The old revision lacks the block.
     if facts.old and not before and not term_of(facts.old, level):
         return [edit_in(body, body.name, "is new", SETTLED)]
-    path = repetition_of(body.block)
     found: list[Behind] = []
+    # 4. Without that revision, a block that had no objects may be new, or may have been off.
     if not before and not facts.old:
         found.append(edit_in(body, body.name, "is new", SUSPECTED))
-    if path:
+    # 5. The keys show the old and the new value of its count, for_each or enabled.
+    if path := repetition_of(body.block):
         values: Document = {"count": (len(before), len(after)), "for_each": (before, after),
                             "enabled": (bool(before), bool(after))}
         was, becomes = values[path[-1]]
@@ -12338,36 +12975,44 @@ def lead_name(lead: Lead) -> str:
 # name = local.app was "shop" and becomes "bank"  ->  local.app was "shop"
 
 OWN_KEYS = ("count.index", "each.key")  # these cannot change within an object
-IMPURE = ("timestamp", "plantimestamp", "uuid", "bcrypt")
 
 
 def behind_lead(facts: PlanFacts, lead: Lead) -> list[Behind]:
     """Take one step back from a changed value: to its inputs, to an object, or to an edit."""
     term = lead.term
-    node = lead.term.node
+    node = term.node
     named = declared(term.module.config, node.value) if node.kind == "reference" else None
-    if is_set(term.block, "sensitive") or term.calls("sensitive") or named and (
-            is_set(named, "sensitive")):
+    # 1. Whatever lies behind a sensitive value is a secret too.
+    if term.calls("sensitive") or any(is_set(each, "sensitive") for each in (term.block, named)
+                                      if each):
         lead = lead._replace(is_secret=True)
+    # 2. If the two revisions differ here, or have the same value, the way ends.
     if lead.rank == SETTLED and (settled := compared_with_old(facts, lead)) is not None:
         return settled
+    # 3. A reference to a resource leads to that object's change.
     if named and named.kind in RESOURCES and node.value.whole[0] not in term.bound:
         return changed_objects(facts, lead, named) or edit_at(lead, by_default=True)
+    # 4. A function such as timestamp() needs no edit to change.
     if node.kind == "call" and node.value in IMPURE:
         return [edit_in(term, lead_name(lead), f"calls {node.value}(), which returns something"
                         " else every time")]
+    # 5. The blocks that a dynamic block makes are the elements of a list.
     if node.kind == "written" and term.steps and "dynamic" in as_map(node.value):
         blocks, choosers = made_blocks(term)
         if choosers:
             return changed_elements(lead, blocks, choosers, term.steps[1:])
     sources = sources_of(term)
+    behind = sources.inputs + sources.choosers
+    # 6. The comparison of the revisions goes on into all inputs.
     if lead.rank == SETTLED:
-        return list(map(lead.to, sources.inputs + sources.choosers))
+        return list(map(lead.to, behind))
+    # 7. A value that is unknown until apply comes from an input that is unknown too.
     if lead.becomes is LATER:
-        return [lead.to(each) for each in sources.inputs + sources.choosers
-                if sources.is_copy or unknowns_in(each.value)]
+        return [lead.to(each) for each in behind if sources.is_copy or unknowns_in(each.value)]
+    # 8. Otherwise the values have to tell. An input that is known to stay is out of the question.
     found = copied_from(lead, sources) if sources.is_copy else computed_from(lead, sources)
     found = [each for each in found if not (isinstance(each, Lead) and all_stay(facts, each.term))]
+    # 9. If no input is left, then this very expression was edited.
     return found or edit_at(lead, by_default=bool(sources.inputs) or node.kind == "reference")
 
 
@@ -12385,12 +13030,17 @@ def is_argument(term: Term) -> bool:
 
 
 def edit_at(lead: Lead, by_default: bool = False) -> list[Behind]:
-    """Return the edit of a lead's own place. A mere suspect is not blamed ``by_default``."""
+    """Return the edit of a lead's own place. ``by_default`` means that nothing else was found."""
     term = lead.term
-    is_providers = term.block.kind in RESOURCES and term.node.kind == "written" and (
-        term.steps and lead.becomes)
-    if lead.becomes is LATER or lead.rank == SETTLED or is_providers or (
-            by_default and lead.rank == SUSPECTED):
+    # 1. No edit is written as "unknown", and a comparison of the revisions has found none here.
+    if lead.becomes is LATER or lead.rank == SETTLED:
+        return []
+    # 2. A new value in a part that the block does not write is the provider's.
+    is_unwritten = term.block.kind in RESOURCES and term.node.kind == "written" and term.steps
+    if is_unwritten and lead.becomes:
+        return []
+    # 3. A mere suspect is not blamed for want of anything better.
+    if by_default and lead.rank == SUSPECTED:
         return []
     return [Edit(lead_name(lead), "", lead, lead.rank)]
 
@@ -12398,36 +13048,50 @@ def edit_at(lead: Lead, by_default: bool = False) -> list[Behind]:
 def changed_objects(facts: PlanFacts, lead: Lead, block: Block) -> list[Behind]:
     """Return the changed objects, or arguments of objects, that a reference names."""
     module = lead.term.module
+    named = instances_named(lead.term, block)
     found: list[Behind] = []
-    for key, steps in instances_named(lead.term, block):
-        address = module.address_of(block, key)
+    for key, steps in named:
         body = term_at(module, block, (), key)
-        change = facts.objects.get(address)
-        if not change and block.kind == "data" and (  # these plans lack the old result
-                facts.plan.is_shown or TEXT_LACKS in facts.plan.notes):
+        change = facts.objects.get(module.address_of(block, key))
+        if change and change.action is not Action.NO_OP:
+            found += changed_attribute(facts, lead, change, body._replace(steps=steps))
+        elif not change and block.kind == "data" and not facts.plan.source.has_old_reads:
+            # It may answer differently, or it may be asked something else.
             found.append(edit_in(body, body.name, DOUBTED, SUSPECTED))
             found.append(lead.to(body) if lead.rank == SETTLED else lead.suspect(body))
-        if not change or change.action == "no-op":
-            continue
-        was, becomes = (written_part(side, steps)[0] for side in (change.before, change.after))
-        if steps and was is change.before and becomes is change.after and NOT_SHOWN in was:
-            continue
-        if not (steps and change.before and change.after):
-            found.append(address)
-        elif was != becomes and steps[0] in block.body:
-            found += [each._replace(rank=min(each.rank, lead.rank)) if isinstance(each, Lead)
-                      else each
-                      for each in changed_arguments(facts, change, body)
-                      if argument_of(each) == steps[0]]
-        elif was != becomes:
-            is_result = block.kind == "data" and not changed_arguments(facts, change, body)
-            name = lead_name(Lead(body._replace(steps=steps), was, becomes))
-            found.append(edit_in(body, body.name if lead.is_secret else name, RETURNED)
-                         if is_result and is_known(becomes) else address)
-    before, after = facts.keys.get(read_address(module.address_of(block)), (set(), set()))
-    if len(instances_named(lead.term, block)) == len(after):  # it names those that are gone too
+    before, after = facts.keys_of(read_address(module.address_of(block)))
+    if len(named) == len(after):  # a reference to all instances names those that are gone too
         found += sorted(module.address_of(block, key) for key in before - after)
     return found
+
+
+def changed_attribute(facts: PlanFacts, lead: Lead, change: Planned, part: Term) -> list[Behind]:
+    """Return why the part of a changed object that a reference names is different, if it is."""
+    steps = part.steps
+    body = part._replace(steps=())
+    was, _ = written_part(change.before, steps)
+    becomes, _ = written_part(change.after, steps)
+    # 1. Where a source leaves out what stays, an attribute that it does not show has stayed.
+    is_absent = bool(steps) and was is change.before and becomes is change.after
+    if is_absent and change.before and not facts.plan.source.has_unchanged:
+        return []
+    # 2. The reference names the whole object, or one that comes or goes.
+    if not (steps and change.before and change.after):
+        return [change.name]
+    if was == becomes:
+        return []
+    # 3. It names an argument, so only the causes of that argument count.
+    if steps[0] in body.block.body:
+        causes = [each for each in changed_arguments(facts, change, body)
+                  if argument_of(each) == steps[0]]
+        return [each._replace(rank=min(each.rank, lead.rank)) if isinstance(each, Lead) else each
+                for each in causes]
+    # 4. It names the result of a data source that was asked the same as before.
+    if change.is_data and is_known(becomes) and not changed_arguments(facts, change, body):
+        name = body.name if lead.is_secret else lead_name(Lead(part, was, becomes))
+        return [edit_in(body, name, RETURNED)]
+    # 5. It names a computed attribute, which any change of the object may renew.
+    return [change.name]
 
 
 def argument_of(cause: Behind) -> str:
@@ -12439,40 +13103,67 @@ def argument_of(cause: Behind) -> str:
 
 
 def copied_from(lead: Lead, sources: Sources) -> list[Behind]:
-    """Follow a value that was passed on. If the old one is still there, the choice has changed."""
-    term = lead.term
+    """Follow a value that was passed on as it is, as in var.big ? "large" : "small".
+
+    Either the value that is chosen was edited, or the choice itself has changed. The old value
+    tells which: if it still stands among the alternatives, then it was the choice.
+    """
     (source,) = sources.inputs
     choosers = sources.choosers
     if choosers and choosers[0].node.text in OWN_KEYS:
         choosers = []
-    onward = lead.to(source)
-    suspects: list[Behind] = [lead.suspect(each)
-                              for each in choosers if each.node.kind != "literal"]
+    edited = lead.to(source)
+    choices = [lead.suspect(each) for each in choosers if each.node.kind != "literal"]
+    # 1. Without the old value, both are possible.
     if lead.was is UNSEEN:
-        return [onward, *suspects]
-    others = []
+        return [edited, *choices]
+    if lead.term.node.kind == "conditional":  # a condition can only have been the opposite
+        (condition,) = sources.choosers
+        holds = unmarked(condition.value)
+        choices = [lead.to(condition, not holds, holds)]
+    others = alternatives(lead, source, bool(choosers))
+    is_literal = source.node.kind == "literal"
+    # 2. The old value is an alternative, so the choice has changed. An empty one proves that only
+    #    beside a literal, because any other expression may have been empty itself.
+    if essence_of(lead.was) in others:
+        if lead.was or is_literal:
+            return list(choices)
+    # 3. There is nothing to choose, so the value was edited.
+    elif not choosers:
+        return [edited]
+    # 4. No alternative has the old value, so the chosen one was edited. That is in doubt if it is
+    #    now empty, or if it is a lone literal, like the default in lookup(): a key may have gone.
+    elif lead.becomes and (others or not is_literal):
+        return [edited]
+    return [each.doubted() for each in (edited, *choices)]
+
+
+def alternatives(lead: Lead, source: Term, is_chosen: bool) -> AbstractSet[Value]:
+    """Return the ``essence_of`` each value that an expression could have given for ``source``."""
+    term = lead.term
+    # 1. a ? b : c could have given either result.
     if term.node.kind == "conditional":
-        others = [term.part(each, *term.steps) for each in term.node.parts[1:]]
-        holds = unmarked(choosers[0].value)
-        suspects = [lead.to(choosers[0], not holds, holds)]
-    elif choosers and len(source.steps) > len(term.steps):
-        others = elements_beside(source._replace(steps=()), term.steps)
-    elif term.node.kind == "reference" and term.node.text.endswith("]") and not source.steps:
-        others = elements_beside(term_at(source.module, source.block, source.path[:-1]), ())
-    if any(essence_of(compared_part(lead, each)) == essence_of(lead.was) for each in others):
-        if lead.was or source.node.kind == "literal":
-            return suspects
-    elif not choosers or others and lead.becomes or (
-            source.node.kind != "literal" and lead.becomes):
-        return [onward]
-    return [each._replace(rank=SUSPECTED) for each in [onward, *suspects] if isinstance(each, Lead)]
+        results = [term.part(each, *term.steps) for each in term.node.parts[1:]]
+        return {essence_of(compared_part(lead, each)) for each in results}
+    # 2. table[var.key] could have given any element of the table.
+    if is_chosen and len(source.steps) > len(term.steps):
+        return essences_in(lead, source._replace(steps=()), term.steps)
+    # 3. So could table["a"], if somebody has edited the key.
+    if term.node.kind == "reference" and term.node.text.endswith("]") and not source.steps:
+        return essences_in(lead, term_at(source.module, source.block, source.path[:-1]), ())
+    return set()
 
 
-def elements_beside(table: Term, steps: Path) -> list[Term]:
-    """Return the elements of a table that could have been chosen instead."""
-    value = unmarked(table.value)
-    keys = value if isinstance(value, dict) else range(len(value) if isinstance(value, list) else 0)
-    return [table._replace(steps=(key, *steps)) for key in islice(keys, MOST_ROUNDS)]
+def essences_in(lead: Lead, table: Term, steps: Path) -> AbstractSet[Value]:
+    """Return the ``essence_of`` a part of each element. All instances of a block share the set."""
+    known = table.module.work.values
+    name = "essences", table.identity, steps, lead.is_keys
+    if name not in known:
+        value = unmarked(table.value)
+        keys: Iterable[Value] = range(len(value)) if isinstance(value, list) else as_map(value)
+        known[name] = {essence_of(compared_part(lead, table._replace(steps=(key, *steps))))
+                       for key in keys}
+    return cast("set[Value]", known[name])
 
 
 def compared_part(lead: Lead, term: Term) -> Value:
@@ -12481,37 +13172,57 @@ def compared_part(lead: Lead, term: Term) -> Value:
     return list(value) if lead.is_keys and isinstance(value, dict) else value
 
 
+def is_constant_collection(node: Expression) -> bool:
+    """Return whether a list or an object has no reference, call or inner block of its own."""
+    return not isinstance(node.value, NestedBlocks) and not any(
+        each.kind in ("reference", "call") for each in nodes_in(node))
+
+
 def computed_from(lead: Lead, sources: Sources) -> list[Behind]:
     """Return the inputs whose change shows in a result, or else all of them as suspects."""
     term = lead.term
-    (inputs, _, choosers) = sources
-    kind = term.node.kind
-    if kind in ("written", "tuple", "object") and not choosers:
-        if lead.is_keys and isinstance(unmarked(term.value), dict) or not any(
-                node.kind in ("reference", "call") for node in nodes_in(term.node)) and (
-                not isinstance(term.node.value, NestedBlocks)):
+    node = term.node
+    inputs, _, choosers = sources
+    is_whole = not term.steps
+    # 1. The keys of a written object, and all of a constant, can only be edited where they stand.
+    if node.kind in ("written", "tuple", "object") and not choosers:
+        if lead.is_keys and isinstance(unmarked(term.value), dict) or is_constant_collection(node):
             return edit_at(lead)
-    if kind in ("written", "tuple", "for") and not lead.is_keys and not term.steps and all(
-            isinstance(side, list) for side in (lead.was, lead.becomes)):
+    # 2. Of a list, the elements that differ are followed.
+    is_list = isinstance(lead.was, list) and isinstance(lead.becomes, list)
+    if node.kind in ("written", "tuple", "for") and is_list and is_whole and not lead.is_keys:
         return changed_elements(lead, inputs, choosers)
-    if kind == "operator" and term.node.value in ("!", "&&", "||") and type(lead.was) is bool:
-        now = lead.becomes != (term.node.value == "!")
-        flipped = [lead.to(each, not now, now) for each in inputs
-                   if unmarked(each.value) is not (not now)]
-        return [each._replace(rank=SUSPECTED) if len(flipped) > 1 else each for each in flipped]
-    if term.calls(UNSHOWN) and len(inputs) == 1 and not term.steps and (
-            not isinstance(unmarked(inputs[0].value), str) or inputs[0].value == lead.becomes):
-        return [lead.to(inputs[0])]
-    if kind == "template" and isinstance(lead.was, str) and not term.steps:
-        if len(inputs) < MOST_ROUNDS and (found := changed_holes(lead, inputs)) is not None:
+    # 3. A condition has flipped with one of the operands that now agree with it.
+    if node.kind == "operator" and node.value in ("!", "&&", "||") and type(lead.was) is bool:
+        return flipped_operands(lead, inputs)
+    # 4. An outline hides the expression. We take it for a copy of its only input, unless that is
+    #    another string than the result.
+    if term.calls(UNSHOWN) and len(inputs) == 1 and is_whole:
+        value = inputs[0].value
+        if not isinstance(unmarked(value), str) or value == lead.becomes:
+            return [lead.to(inputs[0])]
+    # 5. The old string shows which hole of a template has changed.
+    if node.kind == "template" and isinstance(lead.was, str) and is_whole:
+        if (found := changed_holes(lead, inputs)) is not None:
             return found
     inputs = [each for each in inputs + choosers if each.node.kind != "literal"]
-    if found := changed_lists(lead, inputs):
+    # 6. What is new in a list comes from an input that holds it, as in concat(a, b).
+    if is_list and (found := changed_lists(lead, inputs)):
         return found
-    if term.calls("merge") and term.steps:  # a key is gone, and any argument may have had it
-        return [lead.to(each)._replace(rank=SUSPECTED) for each in inputs]
-    return [*map(lead.suspect, inputs), *read_files_of(lead, SUSPECTED),
-            *(edit_at(lead._replace(rank=SUSPECTED)) if inputs else ())]
+    # 7. A key has gone from a merge(), and any argument may have had it.
+    if term.calls("merge") and not is_whole:
+        return [lead.to(each).doubted() for each in inputs]
+    # 8. Otherwise each input is a suspect, and so are a file that is read and the expression.
+    itself = edit_at(lead.doubted()) if inputs else []
+    return [*map(lead.suspect, inputs), *read_files_of(lead, SUSPECTED), *itself]
+
+
+def flipped_operands(lead: Lead, operands: list[Term]) -> list[Behind]:
+    """Return the operands of !, && or || that can have flipped it. Of two, neither is sure."""
+    now = bool(lead.becomes != (lead.term.node.value == "!"))
+    was = not now
+    flipped = [lead.to(each, was, now) for each in operands if unmarked(each.value) is not was]
+    return [each.doubted() if len(flipped) > 1 else each for each in flipped]
 
 
 def read_files_of(lead: Lead, rank: int) -> list[Behind]:
@@ -12526,39 +13237,60 @@ def read_files_of(lead: Lead, rank: int) -> list[Behind]:
 
 
 def changed_lists(lead: Lead, inputs: list[Term]) -> list[Behind]:
-    """Return the inputs that hold what is new in a list."""
-    was = lead.was
-    becomes = lead.becomes
-    if not (isinstance(was, list) and isinstance(becomes, list)):
-        return []
-    added = set(map(essence_of, becomes)) - set(map(essence_of, was))
-    values = [(each, compared_part(lead, each)) for each in inputs]
-    return [lead.to(each) if essence_of(value) == essence_of(becomes)
-            else lead.to(each, UNSEEN, value)._replace(is_keys=lead.is_keys)
-            for each, value in values if isinstance(value, list) and (
-                added.intersection(map(essence_of, value))
-                or value and essence_of(value) == essence_of(becomes))]
+    """Return the inputs that hold what is new in a list, or that are the whole new list."""
+    added = set(map(essence_of, lead.becomes)) - set(map(essence_of, lead.was))
+    whole = essence_of(lead.becomes)
+    found: list[Behind] = []
+    for each in inputs:
+        value = compared_part(lead, each)
+        if not (isinstance(value, list) and value):
+            continue
+        if essence_of(value) == whole:
+            found.append(lead.to(each))
+        elif added.intersection(map(essence_of, value)):
+            found.append(lead.to(each, UNSEEN, value)._replace(is_keys=lead.is_keys))
+    return found
+
+
+def pieces_that_fit(pieces: list[str], text: str) -> int:
+    """Return how many partly known pieces, from the first one on, can begin a text."""
+    low = 0
+    high = len(pieces)
+    while low < high:  # binary search
+        middle = (low + high + 1) // 2
+        if may_be_same("".join(pieces[:middle]) + WILDCARD, text):
+            low = middle
+        else:
+            high = middle - 1
+    return low
 
 
 def changed_holes(lead: Lead, parts: list[Term]) -> list[Behind] | None:
     """Lay a template over its old result. Return the one input that is enough to explain it.
 
+    If "${a}-${b}" was "x-y" and is now "x-z", then only a wildcard for b gives the old result.
     The list is empty if no inputs could make the template give that result. None means doubt.
     """
-    def around(*holes: str) -> str:
-        return "".join(WILDCARD if each.node.text in holes else name_pattern(each.value)
-                       for each in parts)
-    inputs = {each.node.text: each for each in parts
-              if each.node.kind != "literal" and each.node.text not in OWN_KEYS}
-    if not may_be_same(around(*inputs), lead.was):
+    names = [each.node.text for each in parts]
+    pieces = [name_pattern(each.value) for each in parts]
+
+    def with_wildcards(holes: Collection[str]) -> str:
+        return "".join(WILDCARD if name in holes else piece for name, piece in zip(names, pieces))
+    inputs = {name: each for name, each in zip(names, parts)
+              if each.node.kind != "literal" and name not in OWN_KEYS}
+    if not may_be_same(with_wildcards(inputs), lead.was):
         return []
-    fitting = [text for text in inputs if may_be_same(around(text), lead.was)]
-    if len(fitting) != 1:
+    # All that stands before the changed hole has to fit already, and so has all that is behind it.
+    from_start = pieces_that_fit(pieces, lead.was)
+    from_end = pieces_that_fit([piece[::-1] for piece in reversed(pieces)], lead.was[::-1])
+    possible = inputs.keys() & names[:from_start + 1] & set(names[-from_end - 1:])
+    fitting = (name for name in possible if may_be_same(with_wildcards({name}), lead.was))
+    name = next(fitting, None)
+    if name is None or next(fitting, None) is not None:
         return None
-    hole = inputs[fitting[0]]
-    (start, *middle, end) = around(*fitting).split(WILDCARD)
+    start, *middle, end = with_wildcards({name}).split(WILDCARD)
     old = UNSEEN if middle else lead.was.removeprefix(start).removesuffix(end)
-    return [lead.to(hole, old, hole.value)]
+    return [lead.to(inputs[name], old, inputs[name].value)]
 
 
 def made_blocks(body: Term) -> tuple[list[Term], list[Term]]:
@@ -12588,97 +13320,169 @@ def made_blocks(body: Term) -> tuple[list[Term], list[Term]]:
 
 def changed_elements(lead: Lead, members: list[Term], choosers: list[Term],
                      steps: Path = ()) -> list[Behind]:
-    """Follow the elements of a list that differ. A plan may list them in another order."""
+    """Follow the elements of a list that differ. A plan may list them in another order.
+
+    ``members`` are the expressions of the elements, and ``choosers`` decide which there are.
+    ``steps`` may lead into one element, and then they begin with its position.
+    """
+    # 1. If there are no values to compare, or only one element to mean, all are followed.
     if lead.rank == SETTLED or lead.becomes is LATER or steps and len(members) == 1:
-        return [lead.to(each) for each in [*(each._replace(steps=steps[1:]) for each in members),
-                                           *(choosers if not steps else ())]]
+        inside = [each._replace(steps=steps[1:]) for each in members]
+        return list(map(lead.to, inside if steps else inside + choosers))
     was, becomes = (side if isinstance(side, list) else [] for side in (lead.was, lead.becomes))
     old, new = ({essence_of(item): item for item in side} for side in (was, becomes))
     gone = [old[key] for key in old if key not in new]
     came = [new[key] for key in new if key not in old]
-    if not members or not came or len(came) != len(gone) or len(came) > MOST_ROUNDS:
-        late: list[Behind] = [lead.to(each, UNSEEN, LATER)
-                              for each in members if not is_known(came)]
-        is_resized = len(was) != len(becomes) and not choosers
-        if choosers and not was:
-            late.append(edit_in(lead.term, lead_name(lead), "may be new", SUSPECTED))
-        return [*map(lead.suspect, choosers), *(edit_at(lead) if is_resized else late)]
-    values = [each.value for each in members]
+    # 2. If as many came as went, each new element is taken for an edit of the most similar one.
+    if members and came and len(came) == len(gone):
+        return edited_elements(lead, members, gone, came)
+    # 3. A list that nothing chooses from gets another length only where it is written.
+    if len(was) != len(becomes) and not choosers:
+        return edit_at(lead)
+    # 4. Otherwise what chooses the elements is suspect, and so is each unknown element.
+    found: list[Behind] = list(map(lead.suspect, choosers))
+    if not is_known(came):
+        found += [lead.to(each, UNSEEN, LATER) for each in members]
+    if choosers and not was:
+        found.append(edit_in(lead.term, lead_name(lead), "may be new", SUSPECTED))
+    return found
+
+
+def edited_elements(lead: Lead, members: list[Term], gone: list[Value],
+                    came: list[Value]) -> list[Behind]:
+    """Pair each new element with an old one and with its expression, and follow what differs."""
+    expressions = Lookalikes([each.value for each in members])
+    formers = Lookalikes(gone)
     found: list[Behind] = []
     for item in came:
-        member = members[most_alike(item, values)]
-        for path, before, after in differences(gone.pop(most_alike(item, gone)), item):
+        member = members[expressions.nearest(item)]
+        position = formers.nearest(item)
+        formers.remove(position)
+        for path, before, after in differences(gone[position], item):
             if before or after:
                 found.append(lead.to(member._replace(steps=path), before, after))
     return found
 
 
-def most_alike(value: Value, others: list[Value]) -> int:
-    """Return the position of the value among ``others`` that has most in common with this one."""
-    def parts(item: Value) -> frozenset[Value]:
-        essence = essence_of(item)
+class Lookalikes:
+    """Finds the value in a list that has most in common with another, without trying each."""
+
+    def __init__(self, values: list[Value]) -> None:
+        self.parts = dict(enumerate(map(self.parts_of, values)))
+        self.holders: dict[Value, dict[int, None]] = {}  # the positions that have a part, in order
+        for position, parts in self.parts.items():
+            for part in parts:
+                self.holders.setdefault(part, {})[position] = None
+
+    @staticmethod
+    def parts_of(value: Value) -> frozenset[Value]:
+        """Return the entries of an object or a list. Any other value is its own only part."""
+        essence = essence_of(value)
         return essence if isinstance(essence, frozenset) else frozenset([essence])
-    own = parts(value)
-    return max(range(len(others)), key=lambda at: len(own & parts(others[at])))
+
+    def nearest(self, value: Value) -> int:
+        """Return the position of the value that shares most parts. Of equals, the first wins.
+
+        The holders of the rarest part are tried first. Whatever has not been met after n parts
+        lacks those n, so the search ends when the other parts could not make up for that.
+        """
+        own = self.parts_of(value)
+        groups = sorted(filter(None, map(self.holders.get, own)), key=len)
+        best = (0, -next(iter(self.parts)))  # (shared parts, minus the position)
+        for number, group in enumerate(groups):
+            most = len(groups) - number
+            if best[0] > most:
+                break
+            for position in group:
+                shared = len(own & self.parts[position])
+                best = max(best, (shared, -position))
+                if shared == most >= best[0]:  # a later holder could at most be as good
+                    break
+        return -best[1]
+
+    def remove(self, position: int) -> None:
+        """Take a value out, once it has been paired."""
+        for part in self.parts.pop(position):
+            del self.holders[part][position]
+
+
+def former_module(facts: PlanFacts, module: ModuleInstance) -> ModuleInstance | None:
+    """Return the same instance of a module in the old revision, or None if that lacks it."""
+    former = facts.old
+    for each in reversed(list(module.outwards())):
+        if former and each.call:
+            call = former.config.blocks.get(each.call.address)
+            former = former.child(call, each.key) if call else None
+    return former
 
 
 def compared_with_old(facts: PlanFacts, lead: Lead) -> list[Behind] | None:
     """Return the edits that git shows at a lead's place, or None if we have to look further."""
     term = lead.term
-    module = facts.old
-    for each in reversed(list(term.module.outwards())):
-        if module and each.call:
-            call = module.config.blocks.get(each.call.address)
-            module = module.child(call, each.key) if call else None
+    module = former_module(facts, term.module)
     block = module.config.blocks.get(term.block.address) if module else None
+    # 1. A new block has no edits. What now refers to it has.
     if not module or not block:
         return []
+    # 2. A file that the expression reads has another content.
     if files := read_files_of(lead, SETTLED):
-        name = Expression("call", "file", term.node.parts[:1])
-        texts = [term.part(name)._replace(module=each).value for each in (module, term.module)]
+        content = term.part(Expression("call", "file", (term.node.parts[0],)))
+        texts = [content._replace(module=module).value, content.value]
         if is_known(texts) and texts[0] != texts[1]:
             return files
+    # 3. Only whole arguments are compared, as an operand has no place of its own in the old file.
     if not is_argument(term):
         return None
-    path = term.path + term.steps
-    old = variable_term(module, block, path[len(term.path[:1]):]) if block.kind == "variable" else (
-        term_at(module, block, path, term.key))
-    if term.node.kind == "given" and not term.module.inputs.variables[term.name[len("var."):]].file:
-        return []  # it comes from the command line, of which git knows nothing
-    return edits_between(lead, old)
+    # 4. Git knows nothing of a value from the command line.
+    if term.node.kind == "given" and not term.module.inputs.variables[term.block.name].file:
+        return []
+    if block.kind == "variable":  # its value may have come from somewhere else than now
+        return edits_between(lead, variable_term(module, block, term.path[1:] + term.steps))
+    return edits_between(lead, term_at(module, block, term.path + term.steps, term.key))
+
+
+def has_same_form(term: Term, old: Term) -> bool:
+    """Return whether the same is written in two revisions, so that only an input can differ."""
+    node = term.node
+    if node.kind == old.node.kind == "written" and not (term.steps or old.steps):
+        has_same_keys = as_map(node.value).keys() == as_map(old.node.value).keys()
+        return has_same_keys and len(node.value) == len(old.node.value)
+    if node.kind == "given" or term.block.kind != old.block.kind:
+        return False
+    return tree_outline(node) == tree_outline(old.node)
 
 
 def edits_between(lead: Lead, old: Term) -> list[Behind] | None:
     """Compare what is written for a value in two revisions. None means that it reads the same."""
     term = lead.term
-    node = lead.term.node
-    if node.kind == "written" and term.steps:
-        if term.steps[0] is SOME_KEY or not written_part(node.value, term.steps[:1])[1]:
+    if term.node.kind == "written" and term.steps:
+        # 1. A part that is written is compared when the walk gets there.
+        if term.steps[0] is SOME_KEY or not written_part(term.node.value, (term.steps[0],))[1]:
             return None
-        if old.node.kind == "written" and old.steps:  # neither has it, but a dynamic block may
+        # 2. A part that neither revision writes may come from a dynamic block.
+        if old.node.kind == "written" and old.steps:
             return None
     was = old.value
     becomes = term.value
+    # 3. An edit that gives the same value explains nothing.
     if not unknowns_in([was, becomes]) and was == becomes:
         return []
-    if node.kind == old.node.kind == "written" and not (term.steps or old.steps):
-        if len(node.value) == len(old.node.value) and {*as_map(node.value)} == {
-                *as_map(old.node.value)}:
-            return None
-    elif node.kind != "given" and tree_outline(node) == tree_outline(old.node) and (
-            term.block.kind == old.block.kind):
+    if has_same_form(term, old):
         return None
+    # 4. A variable has fallen back to its default, so the edit is in the call of its module.
     if term.block.kind == "variable" and old.block.kind == "module" and term.module.parent:
         call = term_at(term.module.parent, term.module.call or old.block, ())
         what = "now gets its default" if old.path[0] in call.block.body else "is no longer set"
         return [edit_in(call, f"{call.name}.{old.path[0]}", what, SETTLED)]
-    found = []
+    # 5. Each part that differs is an edit, at the innermost place of this argument that writes it.
+    found: list[Behind] = []
     for path, before, after in list(differences(was, becomes)) or [((), was, becomes)]:
         inner = term._replace(steps=term.steps + path)
         while inner.steps and inner.node.kind != "reference" and sources_of(inner).is_copy:
             inner = sources_of(inner).inputs[0]
-        found.append(lead.to(inner, before, after))
-    return [Edit(lead_name(each), "", each, SETTLED) for each in found]
+        edited = lead.to(inner, before, after)
+        found.append(Edit(lead_name(edited), "", edited, SETTLED))
+    return found
 
 
 def tree_outline(tree: Expression) -> list[Value]:
@@ -12692,50 +13496,58 @@ def tree_outline(tree: Expression) -> list[Value]:
 
 
 class WayBack:
-    """The graph that leads from each change in a plan back to the edits that caused it."""
+    """The graph that leads from each change in a plan back to the edits that caused it.
+
+    It has three kinds of node. An object is named by its address. A head, such as "x.y <- 0", is
+    one of the things that change in an object, and each head needs an explanation of its own. A
+    cause, such as "#0000012", is a Lead, a Delay or an Edit. Causes are numbered in the order in
+    which they are found, so a lower one is nearer to the change.
+    """
 
     def __init__(self, plan: RealPlan, config: PlannedConfig, old: Config | None = None) -> None:
         self.facts = PlanFacts(plan, config, old)
         self.config = config
         self.objects = self.facts.objects
-        self.deps = {}
+        self.deps: Deps = {}
         self.nodes: dict[str, Behind] = {}
         self.names: dict[Any, str] = {}  # the node of each cause, by what identifies the cause
         self.edits: dict[str, list[Edit]] = {}  # the ways on which each edit was reached
-        self.heads: dict[str, str] = {}  # maps the node of each change to its object's address
+        self.heads: dict[str, str] = {}  # maps each head to its object's address
         self.pending: list[str] = []
         if not whole_cause(self):
-            for address, change in self.objects.items():
-                if change.action != "no-op":
-                    self.add_object(address, change)
+            for change in self.objects.values():
+                if change.action is not Action.NO_OP:
+                    self.add_object(change)
+        watch = LoopWatch()
         for node in self.pending:  # the list grows in the loop
             cause = self.nodes[node]
-            # The steps behind a reference grow without end if a value names a part of itself.
-            if isinstance(cause, Lead) and not (
-                    len(cause.term.steps) > 10 and cause.term.node.kind == "reference"):
+            if isinstance(cause, Lead) and not watch.closes_loop(cause):
                 self.deps[node] = set(map(self.node_of, behind_lead(self.facts, cause)))
             elif isinstance(cause, Delay):
-                target = without_keys(cause.module.prefix) + cause.use.reference.target
-                self.deps[node] = {
-                    change.address for block in reachable(config.deps, target) | {target}
-                    for change in self.facts.blocks.get(block, ())
-                    if change.action not in ("no-op", "read")}
+                self.deps[node] = self.awaited(cause)
 
-    def add_object(self, address: str, change: Planned) -> None:
+    def awaited(self, delay: Delay) -> set[str]:
+        """Return the changed objects that a reference makes a data source wait for."""
+        target = without_keys(delay.module.prefix) + delay.use.reference.target
+        return {change.name for block in reachable(self.config.deps, target) | {target}
+                for change in self.facts.blocks.get(block, ())
+                if change.action not in (Action.NO_OP, Action.READ)}
+
+    def add_object(self, change: Planned) -> None:
         """Add the changes of an object. If some force a replacement, only those affect others."""
-        self.deps[address] = set()
-        forcing = set()
+        every: set[str] = set()
+        forcing: set[str] = set()
         for number, causes in enumerate(what_changed(self.facts, change) or [[]]):
-            head = f"{address} <- {number}"
+            head = f"{change.name} <- {number}"
             if self.facts.old:
                 causes += [each._replace(rank=SETTLED) for each in causes if isinstance(each, Lead)]
             self.deps[head] = set(map(self.node_of, causes))
-            self.deps[address] |= self.deps[head]
-            if any(argument_of(each) in change.forced for each in causes):
+            every |= self.deps[head]
+            if any(argument_of(each) in change.forcing_arguments for each in causes):
                 forcing |= self.deps[head]
-            if not is_data(address):
-                self.heads[head] = address
-        self.deps[address] = forcing or self.deps[address]
+            if not change.is_data:  # a read is explained only as the cause of something else
+                self.heads[head] = change.name
+        self.deps[change.name] = forcing or every
 
     def node_of(self, cause: Behind) -> str:
         """Return the node of a cause, and add it if it is new."""
@@ -12771,90 +13583,154 @@ def whole_cause(way: WayBack) -> Edit | None:
     """Return the cause of a plan that creates or destroys everything, or else None."""
     plan = way.facts.plan
     changes = [each for each in plan.changes
-               if not module_of(each.address)[1].startswith(("data.", "ephemeral."))]
+               if not each.address.resource.startswith(("data.", "ephemeral."))]
+    # 1. The plan says that it destroys.
     if plan.is_destroy:
         return Edit("the plan", "was made with -destroy")
-    if len(changes) > 1 and all(map(is_data, plan.objects)) and not plan.drift and all(
-            each.action == "create" for each in changes):
+    # 2. It creates several objects, and there has never been one.
+    is_empty = all(map(is_data, plan.objects)) and not plan.drift
+    if is_empty and len(changes) > 1 and all(each.action is Action.CREATE for each in changes):
         return Edit("the stack", "has no objects yet")
-    if (plan.is_shown or TEXT_LACKS in plan.notes) and changes and all(
-            each.action == "delete" and not each.reason for each in changes):
+    # 3. Its source does not tell its mode, but any other plan would give a reason for a deletion.
+    if changes and not plan.source.has_mode and all(
+            each.action is Action.DELETE and not each.reason for each in changes):
         return Edit("the plan", "destroys every object and gives no reason, as with -destroy")
     return None
 
 
 def doubt_of(edit: Edit) -> int:
-    """Rank a suspect from 0 (likely) upwards: people edit their own values most often."""
+    """Rank a suspect from 0 (likely) upwards. This is a guess, and only chooses among suspects.
+
+    People edit a value more often than an expression, and their root module more often than others.
+    """
     if not edit.lead:
         return 0
     term = edit.lead.term
-    is_value = term.node.kind in ("literal", "given", "written", "invalid") and (
-        is_argument(term) or bool(term.within) or term.block.kind == "variable")
-    return (2 if term.module.parent else 0) + (0 if is_value and edit.what != DOUBTED else 1)
+    is_plain = term.node.kind in ("literal", "given", "written", "invalid")
+    has_name = is_argument(term) or bool(term.within) or term.block.kind == "variable"
+    is_value = is_plain and has_name and edit.what != DOUBTED
+    return (2 if term.module.parent else 0) + (0 if is_value else 1)
 
 
 def is_edit_of_key(edit: Edit, change: Planned) -> bool:
     """Return whether an edit adds or removes the very key of an object that comes or goes."""
-    return change.action in ("create", "delete") and any(
-        type(key) is str and edit.name.endswith(steps_text((key,)))
-        for key in read_address(change.address).keys)
+    return change.action in (Action.CREATE, Action.DELETE) and any(
+        type(key) is str and edit.name.endswith(steps_text((key,))) for key in change.address.keys)
+
+
+class EditChoice:
+    """Chooses the edits that explain a plan. Its methods are the steps of ``explain``."""
+
+    def __init__(self, way: WayBack) -> None:
+        self.way = way
+        self.edits = {node: found[0] for node, found in way.edits.items()}
+        self.reached = contract(way.deps, [*way.heads, *self.edits])  # the edits behind each head
+        self.explains: Deps = {}  # the heads that each chosen edit explains
+        self.suspects: Deps = {}  # the heads that each suspect could explain
+        self.covering: dict[Path, str] = {}  # a chosen edit at each place, or inside that place
+
+    def sort_by_evidence(self) -> None:
+        """Give each head to its surest edits. A head that has none goes to all its suspects."""
+        for head in self.way.heads:
+            ranks = {node: self.edits[node].rank for node in self.reached[head]}
+            best = min(ranks.values(), default=SUSPECTED)
+            # What the plan records holds beside any edit. But the revisions overrule a trace, and
+            # all evidence overrules a suspect.
+            worst = {SETTLED: RECORDED, RECORDED: TRACED}.get(best, best)
+            chosen = self.suspects if best == SUSPECTED else self.explains
+            for node, rank in ranks.items():
+                if rank <= worst:
+                    chosen.setdefault(node, set()).add(head)
+
+    def join_inner_edits(self) -> None:
+        """Count an edit of var.a.b as one of var.a, if that was edited as a whole too."""
+        for node in sorted(self.explains, key=lambda node: (self.edits[node].rank, node)):
+            edit = self.edits[node]
+            spot, name = edit_place(edit)
+            places = [(spot, name[:end.start()]) for end in re.finditer(r"[.\[]|\Z", name)]
+            around = [self.way.names.get((place, edit.rank), "") for place in places]
+            outer = next(each for each in around if each == node or self.stands_for_parts(each))
+            self.explains[outer] = self.explains.pop(node) | self.explains.get(outer, set())
+            for place in places:
+                self.covering.setdefault(place, outer)
+
+    def stands_for_parts(self, node: str) -> bool:
+        """Return whether a node is a chosen edit of a whole value, and not only of its keys."""
+        if node not in self.explains:
+            return False
+        lead = self.edits[node].lead
+        return not (lead and lead.is_keys)
+
+    def confirm_suspects(self) -> None:
+        """Give the heads of a suspect to a chosen edit at the same place."""
+        for node, heads in self.suspects.items():
+            chosen = self.covering.get(edit_place(self.edits[node]), "")
+            if chosen in self.explains:
+                self.explains[chosen].update(heads)
+
+    def cover_the_rest(self) -> None:
+        """Choose suspects for the heads that are left, by a greedy set cover.
+
+        The heap has each suspect with the number of heads that it could explain when it was last
+        counted. That number only falls, so one that is still right at the top is the largest.
+        """
+        left = set(self.way.heads).difference(*self.explains.values())
+        heap = sorted((-len(heads), doubt_of(self.edits[node]), node)
+                      for node, heads in self.suspects.items())
+        while heap:
+            count, doubt, node = heappop(heap)
+            heads = self.suspects[node] & left
+            if len(heads) == -count:
+                self.edits[node] = self.edits[node]._replace(rivals=self.rivals(node, heads))
+                self.explains[node] = heads
+                left -= heads
+            elif heads:
+                heappush(heap, (-len(heads), doubt, node))
+
+    def rivals(self, node: str, heads: set[str]) -> tuple[Edit, ...]:
+        """Return the other suspects that would explain the same heads, and are no less likely."""
+        doubt = doubt_of(self.edits[node])
+        return tuple(self.edits[each] for each in sorted(self.reached[min(heads)] - {node})
+                     if heads <= self.suspects[each] and doubt_of(self.edits[each]) <= doubt)
+
+    def objects_by_edit(self) -> list[tuple[Edit, set[str]]]:
+        """Return each chosen edit with its objects. The edit of a key has that object to itself."""
+        way = self.way
+        found = [(self.edits[node], {way.heads[head] for head in self.explains[node]})
+                 for node in sorted(self.explains)]
+        own = [{name for name in names if is_edit_of_key(edit, way.objects[name])}
+               for edit, names in found]
+        claimed = set().union(*own)
+        return [(edit, names - claimed | kept) for (edit, names), kept in zip(found, own)]
 
 
 def explain(way: WayBack) -> list[tuple[Edit, list[Planned]]]:
-    """Return a few edits that explain the whole plan, each with the changes that it explains.
+    """Return a few edits that explain the whole plan, each with the changes that it explains."""
+    # 1. A plan that creates or destroys everything has one cause.
+    if whole := whole_cause(way):
+        return [(whole, [change for _, change in sorted(way.objects.items())
+                         if change.action is not Action.NO_OP and not change.is_data])]
+    choice = EditChoice(way)
+    # 2. Every edit for which there is evidence is named.
+    choice.sort_by_evidence()
+    # 3. An edit inside another one is not named again.
+    choice.join_inner_edits()
+    # 4. A suspect that is a sure edit for another change needs no line of its own.
+    choice.confirm_suspects()
+    # 5. Of the other suspects, as few as possible are named.
+    choice.cover_the_rest()
+    found = choice.objects_by_edit()
+    # 6. What no edit explains is named as that.
+    unexplained = set(way.heads.values()).difference(*(names for _, names in found))
+    found.append((UNEXPLAINED, unexplained))
+    return [(edit, [way.objects[name] for name in sorted(names)])
+            for edit, names in sorted(found, key=lambda cause: -len(cause[1])) if names]
 
-    Every edit that a change leads to is named. For changes that have only suspects, this is a
-    greedy set cover: it picks the suspect that explains the most of those that remain.
-    """
-    whole = whole_cause(way)
-    if whole:
-        return [(whole, [change for address, change in sorted(way.objects.items())
-                         if change.action != "no-op" and not is_data(address)])]
-    edits = {node: found[0] for node, found in way.edits.items()}
-    reached = contract(way.deps, [*way.heads, *edits])
-    explains: Deps = {}
-    suspects: Deps = {}
-    for head in way.heads:
-        best = min((edits[node].rank for node in reached[head]), default=SUSPECTED)
-        most = {SETTLED: RECORDED, RECORDED: TRACED}.get(best, best)
-        for node in reached[head]:
-            if edits[node].rank <= most:
-                (suspects if best == SUSPECTED else explains).setdefault(node, set()).add(head)
-    sure: dict[Path, str] = {}  # the edits that are sure, by their place and each place around it
-    for node in sorted(explains, key=lambda node: (edits[node].rank, node)):
-        spot, name = edit_place(edits[node])
-        places = [(spot, name[:end.start()]) for end in re.finditer(r"[.\[]|\Z", name)]
-        outer = next(each for place in places
-                     if (each := way.names.get((place, edits[node].rank), "")) in explains
-                     and (each == node or not getattr(edits[each].lead, "is_keys", False)))
-        explains[outer] = explains.pop(node) | explains.get(outer, set())
-        for place in places:
-            sure.setdefault(place, outer)
-    for node, heads in suspects.items():
-        explains.get(sure.get(edit_place(edits[node]), ""), set()).update(heads)
-    left = set(way.heads).difference(*explains.values())
-    ahead = sorted((-len(heads), doubt_of(edits[node]), node) for node, heads in suspects.items())
-    while ahead:
-        count, doubt, node = heappop(ahead)
-        heads = suspects[node] & left
-        if len(heads) == -count:
-            edits[node] = edits[node]._replace(rivals=tuple(
-                edits[each] for each in sorted(reached[min(heads)] - {node})
-                if heads <= suspects[each] and doubt_of(edits[each]) <= doubt))
-            explains[node] = heads
-            left -= heads
-        elif heads:
-            heappush(ahead, (-len(heads), doubt, node))
-    found = [(edits[node], {way.heads[head] for head in explains[node]})
-             for node in sorted(explains)]
-    own = [{address for address in addresses if is_edit_of_key(edit, way.objects[address])}
-           for edit, addresses in found]
-    claimed = set().union(*own)
-    for (_, addresses), kept in zip(found, own):
-        addresses -= claimed - kept
-    found.append((UNEXPLAINED, set(way.heads.values()).difference(*(each for _, each in found))))
-    return [(edit, [way.objects[address] for address in sorted(addresses)])
-            for edit, addresses in sorted(found, key=lambda cause: -len(cause[1])) if addresses]
+
+# --- causes in words ------------------------------------------------------------------
+# Edit("var.cidr", ...)  ->  'var.cidr: "10.0.0.0/16" is now "10.1.0.0/16" (prod.tfvars:3)'
+
+MOST_SUSPECTS = 4  # a sentence names this many, and counts the rest
 
 
 def shown_values(was: Value, becomes: Value) -> list[str]:
@@ -12879,11 +13755,14 @@ def has_secret_values(way: WayBack, lead: Lead) -> bool:
     """Return whether any part of the old or the new value of a lead must not be shown."""
     term = lead.term
     sides = [lead.was, lead.becomes]
-    name = steps_text(term.path + term.within + term.steps) if (
-        term.block.kind in ("module", *RESOURCES)) else module_of(lead_name(lead))[1]
-    return holds_secret(sides) or any(HIDDEN_VALUE in shown_text(side, name) for side in sides) or (
-        any(secret == text or len(secret) > 4 and secret in text
-            for text in map(str, leaves_of(sides)) for secret in way.facts.secrets))
+    if term.block.kind in ("module", *RESOURCES):  # the name of the block says nothing of a value
+        name = steps_text(term.path + term.within + term.steps)
+    else:
+        name = module_of(lead_name(lead))[1]
+    if holds_secret(sides) or any(HIDDEN_VALUE in shown_text(side, name) for side in sides):
+        return True
+    return any(secret == text or len(secret) > 4 and secret in text
+               for text in map(str, leaves_of(sides)) for secret in way.facts.secrets)
 
 
 def old_and_new(way: WayBack, lead: Lead, is_secret: bool, sign: str = "") -> str:
@@ -12912,74 +13791,92 @@ def place_of_edit(edit: Edit) -> str:
     return term.place
 
 
-def edit_sentence(way: WayBack, edit: Edit, changed: str = ":") -> str:
-    """Return what was edited and where, and as much of its values as there is evidence for.
+def at_its_place(edit: Edit, text: str) -> str:
+    """Return a text about an edit, followed by its file and line if it has them."""
+    place = place_of_edit(edit)
+    return f"{text} ({place})" if place else text
 
-    A plan shows the old value of an argument, but not its old expression. So only git can tell
-    that a variable had this value. Without git, we speak of the argument.
-    """
-    def placed_text(each: Edit, text: str) -> str:
-        return f"{text} ({place_of_edit(each)})".removesuffix(" ()")
+
+def edit_sentence(way: WayBack, edit: Edit, changed: str = ":") -> str:
+    """Return what was edited and where, and as much of its values as there is evidence for."""
+    # 1. Of a change by hand, the plan has both values.
     if edit.lead and edit.what == CHANGED_OUTSIDE:
         values = old_and_new(way, edit.lead, edit.lead.is_secret)
-        return placed_text(edit, f"{edit.name} {edit.what}: {values}")
+        return at_its_place(edit, f"{edit.name} {edit.what}: {values}")
+    # 2. A suspect, or a cause such as "is new", has no values of its own.
     if edit.what or edit.rank == SUSPECTED or not edit.lead:
-        texts = [placed_text(each, f"{each.name} {each.what or 'may have been edited'}")
-                 for each in (edit, *edit.rivals)]
-        more = f", or one of {len(texts) - 4} more" if len(texts) > 4 else ""
-        told = ", or ".join(texts[:4]) + more
-        lead = edit.lead
-        if lead and lead.start and not edit.what and type(lead.start.was) is str and (
-                not lead.is_secret):
-            is_secret = any(HIDDEN_VALUE in shown_text(each.lead.term.value, each.name)
-                            for each in (edit, *edit.rivals) if each.lead)
-            return (f"{lead_name(lead.start)}{changed} {old_and_new(way, lead.start, is_secret)},"
-                    f" so {told}")
-        return told
+        return sentence_without_values(way, edit, changed)
+    # 3. Of the ways that lead to the edit, we tell the one that can show most.
     leads = [each.lead for each in way.edits[way.names[edit_place(edit), edit.rank]] if each.lead]
     lead = min(leads, key=lambda each: (each.is_secret, each.sounds_secret, each.was is UNSEEN))
+    # 4. But if another way has this very value as a secret, then it is one.
     is_secret = lead.is_secret or any(
         each.is_secret and (edit.rank == SETTLED or (each.start or each).was == each.was)
         for each in leads)
+    # 5. The old value belongs to the edit if git shows it, or if the edit is in the argument.
     if edit.rank == SETTLED or not lead.is_indirect:
-        return placed_text(edit, f"{edit.name}{changed} {old_and_new(way, lead, is_secret)}")
+        return at_its_place(edit, f"{edit.name}{changed} {old_and_new(way, lead, is_secret)}")
+    # 6. A plan has the old value of an argument, but not its old expression. So it cannot prove
+    #    that a variable had this value, and we speak of the argument.
     is_secret = is_secret or has_secret_values(way, lead)
-    start = lead.start._replace(start=lead.start, is_secret=True) if lead.is_secret and (
-        not lead.start.is_secret) else lead.start
-    return placed_text(edit, f"{lead_name(start)}{changed} {old_and_new(way, start, is_secret)},"
-                       f" from {edit.name}")
+    start = lead.start
+    if lead.is_secret and not start.is_secret:  # its name must not give the keys of a secret away
+        start = start._replace(start=start, is_secret=True)
+    values = old_and_new(way, start, is_secret)
+    return at_its_place(edit, f"{lead_name(start)}{changed} {values}, from {edit.name}")
+
+
+def sentence_without_values(way: WayBack, edit: Edit, changed: str) -> str:
+    """Return a cause with its rivals. Suspects follow the string that has led to them."""
+    every = edit, *edit.rivals
+    told = ", or ".join(at_its_place(each, f"{each.name} {each.what or 'may have been edited'}")
+                        for each in every[:MOST_SUSPECTS])
+    if len(every) > MOST_SUSPECTS:
+        told += f", or one of {len(every) - MOST_SUSPECTS} more"
+    lead = edit.lead
+    if edit.what or not lead or lead.is_secret or not lead.start or type(lead.start.was) is not str:
+        return told
+    is_secret = any(HIDDEN_VALUE in shown_text(each.lead.term.value, each.name)
+                    for each in every if each.lead)
+    return f"{lead_name(lead.start)}{changed} {old_and_new(way, lead.start, is_secret)}, so {told}"
 
 
 def explanation(way: WayBack) -> list[Document]:
     """Return the causes of a plan. Those that replace or update many objects come first."""
     found = []
-    for edit, objects in explain(way):
-        outcomes = {outcome: [each.address for each in objects if outcome_of(each) == outcome]
+    for edit, changes in explain(way):
+        outcomes = {outcome: [each.name for each in changes if outcome_of(each) == outcome]
                     for outcome in ORDER}
+        unsure = [each.name for each in changes if each.doubt]
         found.append({"cause": edit.name, "place": place_of_edit(edit),
-                      "text": edit_sentence(way, edit), **present(
-                          **outcomes, not_sure=[each.address for each in objects if each.doubt])})
+                      "text": edit_sentence(way, edit), **present(**outcomes, not_sure=unsure)})
     return sorted(found, key=lambda cause: {"replaces", "updates"}.isdisjoint(cause))
+
+
+def edit_behind(way: WayBack, change: Planned) -> tuple[Edit, str] | None:
+    """Return an edit that ``explain`` names and a change leads to, and its node on that way."""
+    ends = sorted(reachable(way.deps, change.name) & way.edits.keys())
+    for edit, _ in sorted(explain(way), key=lambda cause: change not in cause[1]):
+        for node in ends:
+            reached = way.edits[node][0]
+            if edit_place(edit) == edit_place(reached) or is_part(edit.name, [reached.name]):
+                return edit, node
+    return None
 
 
 def chain_of(way: WayBack, address: str, config: Config) -> tuple[list[str], str]:
     """Trace a change back to the edit that caused it. Return the steps and a summary sentence."""
     change = way.objects[address]
     state = fate_text(change)
-    whole = whole_cause(way)
-    if whole:
+    if whole := whole_cause(way):
         return [], f"{address} {state} because {edit_sentence(way, whole)}."
-    ends = sorted(reachable(way.deps, address) & way.edits.keys())
-    explained = sorted(explain(way), key=lambda cause: change not in cause[1])
-    found = next(((edit, node) for edit, _ in explained for node in ends
-                  if edit_place(edit) == edit_place(way.edits[node][0])
-                  or is_part(edit.name, [way.edits[node][0].name])), None)
+    found = edit_behind(way, change)
     if not found:
         return [], f"{address} changes, and neither the plan nor the configuration shows why."
+    edit, end = found
     lines = []
     late = ""
-    subject = ""
-    (edit, end) = found
+    subject = ""  # the object that the next reference belongs to, with what happens to it
     for node in shortest_path(way.deps, address, end):
         cause = way.nodes.get(node)
         if node in way.objects:
@@ -13000,7 +13897,7 @@ def chain_of(way: WayBack, address: str, config: Config) -> tuple[list[str], str
     lines.append(edit_sentence(way, edit))
     because = edit_sentence(way, edit, " changed:")
     if edit.name == address:
-        if edit.lead and edit.what and change.action == "create":
+        if edit.lead and edit.what and change.action is Action.CREATE:
             return lines, f"{because}."  # avoid saying "x is new because it is new"
         because = because.replace(address, "it", 1)
     return lines, f"{address} {state} because {because}{late}."
@@ -13008,7 +13905,9 @@ def chain_of(way: WayBack, address: str, config: Config) -> tuple[list[str], str
 
 def order_asked(change: Planned, planned: PlannedConfig, config: Config) -> list[str]:
     """If an object inherits create_before_destroy, explain from where and suggest a fix."""
-    asking = who_asks(planned, change.block) if change.action == "create, delete" else ""
+    if change.action is not Action.CREATE_THEN_DELETE:
+        return []
+    asking = who_asks(planned, change.block)
     block = planned.causes.block_of(asking)
     name = clashing_name(change)
     if not block or asking == change.block:
@@ -13041,27 +13940,135 @@ def late_reads(way: WayBack) -> Iterator[Finding]:
                     f"In {where}, replace depends_on with a reference in an argument.")
 
 
+def change_findings(way: WayBack, imports: Sequence[Block] = ()) -> list[Located]:
+    """Return what is dangerous in a plan or a forecast, each with its place."""
+    facts = way.facts
+    config = way.config
+    found = []
+    plan = facts.plan
+    dangers = one_a_block([*prevented_changes(plan, config), *late_reads(way)])
+    if real_destructions(plan):
+        dangers += plan_findings(plan, real_graph(plan, config), config, facts.losses.renamed)
+    for finding in dangers:
+        block = config.causes.block_of(without_keys(finding.address))
+        if block and is_downloaded(block.spot) and finding.rule in ("gone-while-used", "name-taken",
+                                                                    "removed-too-early"):
+            finding = finding._replace(fix="Only the module's authors can change its lifecycle."
+                                       " Apply in two steps, or at a time when a gap does no harm.")
+        # A deleted block cannot have a comment, so a check that has to pass points at its user.
+        spot = nearest_spot(facts.root, read_address(finding.address if block else finding.needs))
+        found.append((spot if block or facts.old else Spot(""), finding))
+    if whole_cause(way) and plan.source.has_state:  # whoever destroys everything means to lose it
+        return found
+    return [*found, *facts.losses.findings(imports)]
+
+
+# --- changes as answers list them -----------------------------------------------------
+# Planned(x.y, DELETE_THEN_CREATE)  ->  ToldChange("x.y", "replace", cause="size 1 -> 2 (a.tf:4)")
+
+TOLD_ACTIONS = {"adds": "create", "updates": "update", "replaces": "replace", "removes": "delete"}
+
+
+class AskedChange(NamedTuple):
+    """A plan or a forecast, with its configuration and the one before it, if -since names that."""
+
+    plan: RealPlan
+    planned: PlannedConfig
+    old: Config | None
+
+    @property
+    def config(self) -> Config:
+        """The root module after the change."""
+        return self.planned.causes.config
+
+
+class ToldChange(NamedTuple):
+    """What happens to an object, as the answers list it."""
+
+    address: str
+    action: str  # "create", "update", "replace" or "delete"
+    sure: bool
+    forced_by: tuple[str, ...]
+    cause: str
+    stack: str
+    var_file: str
+
+
+def told_changes(way: WayBack, stack: str = ".", var_file: str = "") -> list[ToldChange]:
+    """Return the changes of the managed objects in a plan or a forecast, each with its cause."""
+    causes: dict[str, list[Edit]] = {}
+    for edit, changes in explain(way):
+        for change in changes:
+            causes.setdefault(change.name, []).append(edit)
+    return [ToldChange(name, TOLD_ACTIONS[outcome_of(change)], not change.doubt,
+                       change.forcing_arguments, cause_of_change(way, change, causes[name]), stack,
+                       var_file)
+            for name, change in sorted(way.objects.items())
+            if name in causes and outcome_of(change) in TOLD_ACTIONS]
+
+
+def cause_of_change(way: WayBack, change: Planned, edits: list[Edit]) -> str:
+    """Return a few words on why an object changes: storage_encrypted false -> true (a.tf:4)."""
+    facts = way.facts
+    body = term_of(facts.root, change.address)
+    # 1. An object without a block is told by where that block was.
+    if not body:
+        if facts.old and not facts.root.config.sources:
+            return "its stack or file of variables is removed"
+        file = facts.old and nearest_spot(facts.root, change.address, facts.old).file
+        return f"no longer in {file or 'the configuration'}"
+    # 2. A compared object is told by its weightiest difference.
+    if change.differences:
+        return cause_of_difference(way, change, body, edits)
+    # 3. Any other is told by its first edit, unless that only says that a new object is new.
+    is_obvious = change.action is Action.CREATE and edits[0].what
+    return "" if is_obvious or edits[0] is UNEXPLAINED else edit_sentence(way, edits[0])
+
+
+def cause_of_difference(way: WayBack, change: Planned, body: Term, edits: list[Edit]) -> str:
+    """Return the argument that decides a change, with its values and the place of its edit."""
+    _, path, was, becomes = change.differences[0]
+    argument = path[0]
+    is_secret = argument in change.secret_arguments
+    name = without_credentials(steps_text((argument,) if is_secret else path)).lstrip(".")
+    if argument == "replace_triggered_by":
+        return f"{name} names {becomes}"
+    for each in unknowns_in(becomes):
+        if each.origin.resource or each is becomes and operation_of(each) in ("new", "id"):
+            return f"{name} comes from {each.origin.name}"
+    if len(edits) > 1:  # take the edit that is behind this very argument
+        starts = [node for node in way.deps[change.name]
+                  if argument_of(way.nodes.get(node, "")) == argument]
+        behind = sorted(reachable(way.deps, *starts) & way.edits.keys())
+        edits = sorted((way.edits[node][0] for node in behind), key=lambda each: each.rank)
+    is_secret |= any(has_secret_values(way, each.lead) for each in edits if each.lead)
+    lead = Lead(body._replace(steps=path), as_planned(was), as_planned(becomes))
+    place = edits and place_of_edit(edits[0]) or place_of_edit(Edit("", "", lead))
+    return f"{name} {old_and_new(way, lead, is_secret, '->')} ({place})"
+
+
+# === FORECAST =========================================================================
+# Makes the record of a plan from two revisions of a stack, and says what that leaves open.
+# Other parts use only these names:
+#   the forecast:  Forecast, FORECAST_SOURCE
+#   what is open:  blind_spots, PLAN_SETTLES
+
+
 # --- how two values differ ------------------------------------------------------------
 # encrypted was false and becomes true  ->  Difference(REPLACES, ("encrypted",), False, True)
+#
+# The comparison takes the old and the new arguments of an object, either of which may be partly
+# unknown. It says SAME or DIFFERS only where that can be proved, and else MAY_DIFFER.
+#
+# The method has three layers. ``how_different`` compares two values and knows no provider.
+# ``ArgumentRules.level_of`` adds what the provider takes to be the same, such as a default.
+# ``ArgumentRules.weight_of`` then looks up whether such a difference replaces the object.
 
-SAME, MAY_DIFFER, DIFFERS, MAY_REPLACE, REPLACES = range(5)
+SAME, MAY_DIFFER, DIFFERS = 0, 1, 2  # the level of a difference
+MAY_REPLACE, REPLACES = 3, 4  # its weight is its level, or one of these
 # These operations give another result for other inputs.
 TELLING_APART = ("jsonencode", "yamlencode", "base64encode", "base64gzip", "md5", "sha1", "sha256",
                  "toset", "tolist", "data.aws_iam_policy_document")
-
-
-class Difference(NamedTuple):
-    """A part of an object's arguments that changes, or may."""
-
-    weight: int  # from MAY_DIFFER to REPLACES
-    path: Path
-    was: Value = None
-    becomes: Value = None
-
-
-def is_late(value: Value) -> bool:
-    """Return whether any part of a value is sure to be unknown until apply."""
-    return any(each.origin.resource for each in unknowns_in(value))
 
 
 def without_common(was: list[Value], becomes: list[Value]) -> list[list[tuple[int, Value]]]:
@@ -13072,54 +14079,88 @@ def without_common(was: list[Value], becomes: list[Value]) -> list[list[tuple[in
 
 
 def is_distinct_list(value: Value) -> bool:
-    """Return whether a value is a data source's list in which no element stands twice."""
+    """Return whether a value comes from a data source's list in which no element stands twice."""
+    while operation_of(value) in ("slice", "sort", "reverse", "distinct", "tolist", "toset"):
+        value = value.recipe[1]
     distinct = type_row(operation_of(value)).get("distinct", ())
     return bool(distinct) and value.recipe[1] in distinct
 
 
 def how_different(was: Value, becomes: Value) -> int:
     """Return SAME or DIFFERS if that can be proved of two values, and otherwise MAY_DIFFER."""
+    # 1. Values are the same if they are made in the same way from the same things.
     if value_symbol(was) == value_symbol(becomes):
         return SAME
-    was, becomes = sides = [unmarked(was), unmarked(becomes)]
+    was = unmarked(was)
+    becomes = unmarked(becomes)
+    sides = was, becomes
+    # 2. A plan takes a value that is unknown until apply for a changed one.
     if is_late(becomes):
         return DIFFERS
+    # 3. Two objects differ as much as their most different entry.
     if isinstance(was, dict) and isinstance(becomes, dict):
         return max(how_different(was.get(key), becomes.get(key)) for key in {**was, **becomes})
     if isinstance(was, list) and isinstance(becomes, list):
-        gone, came = ([item for _, item in side] for side in without_common(was, becomes))
-        return DIFFERS if len(gone) != len(came) else max(
-            map(how_different, gone, came), default=MAY_DIFFER)  # it may be a set
-    if None in sides:
-        return DIFFERS if all(getattr(side, "not_null", True) for side in sides) else MAY_DIFFER
-    operation = operation_of(was)
-    if operation == operation_of(becomes):
-        if operation in TELLING_APART:
-            return how_different(list(was.recipe), list(becomes.recipe))
-        if operation == "template" and len(was.recipe) == len(becomes.recipe) and [
-                *filter(None, map(how_different, was.recipe, becomes.recipe))] == [DIFFERS]:
-            return DIFFERS
-        if operation in ("id", "index") and is_known([was.recipe[2], becomes.recipe[2]]) and (
-                operation == "id" or is_distinct_list(was.recipe[1])):
-            # Two objects of one type have two ids, and no zone stands twice in a list of zones.
-            return MAY_DIFFER if how_different(was.recipe[1], becomes.recipe[1]) else DIFFERS
+        return how_lists_differ(was, becomes)
+    # 4. Null differs from anything, except from an unknown value that may be null too.
+    if was is None or becomes is None:
+        may_be_null = any(isinstance(side, Unknown) and not side.not_null for side in sides)
+        return MAY_DIFFER if may_be_null else DIFFERS
+    # 5. Two results of one operation can be told apart by its inputs.
+    if operation_of(was) == operation_of(becomes):
+        if (level := how_results_differ(was, becomes)) is not None:
+            return level
+    # 6. A collection beside something else proves nothing, as a provider may convert it.
     if not all(type(side) in TYPES or isinstance(side, Unknown) for side in sides):
         return MAY_DIFFER
+    # 7. The rest is compared as text, so 1 and "1" are the same.
     return how_texts_differ(*(comparable_text(side) if isinstance(side, Unknown)
                               else convert(side, STRING) for side in sides))
 
 
+def how_lists_differ(was: list[Value], becomes: list[Value]) -> int:
+    """Compare two lists that are not the same. Their order proves nothing, as they may be sets."""
+    gone, came = ([item for _, item in side] for side in without_common(was, becomes))
+    if len(gone) != len(came):
+        return DIFFERS
+    return max(map(how_different, gone, came), default=MAY_DIFFER)
+
+
+def how_results_differ(was: Value, becomes: Value) -> int | None:
+    """Compare two unknown results of the same operation, or return None if that tells nothing."""
+    operation = operation_of(was)
+    # 1. md5(a) and md5(b) differ just as a and b do.
+    if operation in TELLING_APART:
+        return how_different(list(was.recipe), list(becomes.recipe))
+    # 2. "${a}-x" differs from "${b}-x" if a and b do. Two changed pieces could cancel out.
+    if operation == "template" and len(was.recipe) == len(becomes.recipe):
+        changed = [level for level in map(how_different, was.recipe, becomes.recipe) if level]
+        return DIFFERS if changed == [DIFFERS] else None
+    if operation not in ("id", "index"):
+        return None
+    _, old_whole, old_key = was.recipe
+    _, new_whole, new_key = becomes.recipe
+    # 3. Two objects of one type have two ids, and no zone stands twice in a list of zones.
+    if (operation == "id" or is_distinct_list(old_whole)) and is_known([old_key, new_key]):
+        return DIFFERS if how_different(old_whole, new_whole) == SAME else MAY_DIFFER
+    return None
+
+
 def how_texts_differ(was: str, becomes: str) -> int:
-    """Compare partly known texts. A provider may ignore case, spaces or a last dot."""
+    """Compare two texts, in which a SYMBOL stands for each unknown piece."""
     if was == becomes:
         return SAME
+    # 1. "app" and "arn:aws:iam::1:role/app" may name the same object.
     short, long = sorted([was, becomes], key=len)
     if long.startswith(("arn:", "projects/", "https:")) and long.endswith(f"/{short}"):
-        return MAY_DIFFER  # both may name the same object
+        return MAY_DIFFER
+    # 2. A provider may ignore case, spaces, and a last dot or slash.
     sides = [re.findall(rf"{SYMBOL}|\S", text.lower().rstrip("./")) for text in (was, becomes)]
+    # 3. What both have at their start and at their end cancels out, unknown pieces too.
     for _ in ("start", "end"):
         shared = len(os.path.commonprefix(sides))
         sides = [side[shared:][::-1] for side in sides]
+    # 4. They differ if no values of the other unknown pieces can make the rest equal.
     patterns = (re.sub(SYMBOL, WILDCARD, "".join(side)) for side in sides)
     return MAY_DIFFER if may_be_same(*patterns) else DIFFERS
 
@@ -13137,6 +14178,11 @@ def dotted_names(path: Path) -> str:
     return ".".join(step for step in path if isinstance(step, str))
 
 
+def is_block_list(value: Value) -> bool:
+    """Return whether a value is a list of objects, as the inner blocks of one type are."""
+    return isinstance(value, list) and all(isinstance(item, dict) for item in value)
+
+
 class ArgumentRules(NamedTuple):
     """Judges the edited arguments of one object by the row of its type."""
 
@@ -13144,102 +14190,137 @@ class ArgumentRules(NamedTuple):
     ignored: set[Path]
     arguments: Document  # the new values
 
+    @property
+    def row(self) -> TypeRow:
+        """What the table of types says."""
+        return type_row(self.kind)
+
     def field(self, name: str, path: Path) -> list[str]:
         """Return what follows "=" in each word of a field that covers a path."""
         dotted = dotted_names(path)
-        words = (word.partition("=") for word in type_row(self.kind).get(name, ()))
+        words = (word.partition("=") for word in self.row.get(name, ()))
         return [value for start, _, value in words if is_part(dotted, [start])]
 
     def differences(self, path: Path, was: Value, becomes: Value) -> Iterator[Difference]:
         """Yield the smallest parts of a value that change, or may."""
-        if path in self.ignored or value_symbol(was) == value_symbol(becomes) or (
-                becomes is None and dotted_names(path) in type_row(self.kind).get("kept", ())):
+        # 1. Nothing changes if the value is the same, is ignored, or is now left to the cloud.
+        is_left_to_cloud = becomes is None and dotted_names(path) in self.row.get("kept", ())
+        if path in self.ignored or is_left_to_cloud or value_symbol(was) == value_symbol(becomes):
             return
         sides = [side for side in (was, becomes) if side is not None]
-        is_exact = path and self.kind in ("terraform_data", "module") and not any(
-            each[:len(path)] == path for each in self.ignored)
-        if is_exact:  # it has no schema, so even 1 and "1" differ
+        has_schema = self.kind not in ("terraform_data", "module")
+        has_ignored_part = any(each[:len(path)] == path for each in self.ignored)
+        # 2. Without a schema, an argument is compared as a whole, and even 1 and "1" differ.
+        if path and not (has_schema or has_ignored_part):
             level = DIFFERS if is_known(sides) else how_different(was, becomes)
+        # 3. An object is compared entry by entry. Only a type with rules is known not to mind
+        #    whether an inner one is empty or is not there.
         elif all(isinstance(side, dict) for side in sides):
-            level = MAY_DIFFER if len(path) > 1 and not (has_rules(self.kind) or any(sides)) else SAME
+            is_empty_entry = len(path) > 1 and not any(sides)
+            level = MAY_DIFFER if is_empty_entry and not has_rules(self.kind) else SAME
             was = was or {}
             becomes = becomes or {}
             for name in {**becomes, **was}:
                 yield from self.differences((*path, name), was.get(name), becomes.get(name))
-        elif all(isinstance(side, list) for side in sides) and all(
-                isinstance(item, dict) for side in sides for item in side):
+        # 4. Of inner blocks, those that only one side has are paired in their order.
+        elif all(map(is_block_list, sides)):
             gone, came = without_common(was or [], becomes or [])
             for (_, old), (at, new) in itertools.zip_longest(gone, came, fillvalue=(0, None)):
                 yield from self.differences((*path, at), old, new)
-            is_reordered = was and not (gone or came or self.field("sets", path))
-            level = MAY_DIFFER if is_reordered or {} in dict(gone + came).values() else SAME
-            if len(gone) != len(came) and was and becomes:
-                level = DIFFERS
+            level = self.level_of_blocks(path, was or [], becomes or [])
         else:
             level = self.level_of(path, was, becomes)
-        if level:
+        if level != SAME:
             yield Difference(self.weight_of(level, path, was, becomes), path, was, becomes)
 
+    def level_of_blocks(self, path: Path, was: list[Value], becomes: list[Value]) -> int:
+        """Return how two lists of inner blocks differ, apart from the arguments in them."""
+        gone, came = without_common(was, becomes)
+        if was and becomes and len(gone) != len(came):
+            return DIFFERS
+        is_reordered = was and not (gone or came or self.field("sets", path))
+        has_empty_block = {} in dict(gone + came).values()  # one that no other takes the place of
+        return MAY_DIFFER if is_reordered or has_empty_block else SAME
+
+    def has_known_default(self, path: Path, is_empty: bool) -> bool:
+        """Return whether we know what the provider makes of an argument that is left out."""
+        is_in_block = len(path) > 1 and isinstance(path[-2], int)
+        # 1. An entry of a map is there or not, but a provider may drop an empty one.
+        if len(path) > 1 and not is_in_block:
+            return not is_empty
+        # 2. The cloud chooses the value, or the table has no defaults for the type.
+        if self.field("kept", path) or not has_rules(self.kind):
+            return False
+        # 3. Inside a block, the table has the defaults only of what forces a replacement.
+        return not is_in_block or bool(self.field("always", path))
+
     def level_of(self, path: Path, was: Value, becomes: Value) -> int:
-        """Return ``how_different`` two values are, once the provider has filled in defaults."""
+        """Return ``how_different`` two values are to the provider."""
+        # 1. An argument that only one side sets is compared with its default.
         if was is None or becomes is None:
             value = becomes if was is None else was
-            for default in self.field("defaults", path):
-                return how_different(default, value)
+            if defaults := self.field("defaults", path):
+                return how_different(defaults[0], value)
             is_empty = value in ("", 0, "false", [], {})
-            is_open = not has_rules(self.kind) or bool(self.field("kept", path))
-            if len(path) > 1 and isinstance(path[-2], int):
-                is_open |= not self.field("always", path)
-            elif len(path) > 1:  # a provider may drop an empty entry of a map
-                is_open = is_empty
-            if is_open and not is_late(value):
+            if not self.has_known_default(path, is_empty) and not is_late(value):
                 return MAY_DIFFER
-            if is_empty and not (value == "" and "strict" in type_row(self.kind)):
+            if is_empty and not (value == "" and "strict" in self.row):
                 return SAME
-        if isinstance(was, list) and isinstance(becomes, list) and self.field("sets", path) and (
-                not any(without_common(was, becomes))):
-            return SAME
-        if path[-1] in type_row(self.kind).get("json", ()):
+        # 2. The order of a set does not count.
+        if isinstance(was, list) and isinstance(becomes, list) and self.field("sets", path):
+            if not any(without_common(was, becomes)):
+                return SAME
+        # 3. Neither does the layout of a JSON document.
+        if path[-1] in self.row.get("json", ()):
             was = document_in(was)
             becomes = document_in(becomes)
         level = how_different(was, becomes)
-        if self.field("caseless", path) and level == MAY_DIFFER and is_known([was, becomes]):
-            return SAME  # only case and spaces differ, as in "West Europe" and "westeurope"
-        is_literal = "literal" in type_row(self.kind) and is_known([was, becomes])
-        return DIFFERS if level and is_literal else level  # no cloud tidies up their values
+        # 4. Of known values that differ only in spelling, the row may tell what the provider does.
+        if level == MAY_DIFFER and is_known([was, becomes]):
+            if self.field("caseless", path):
+                return SAME
+            if "literal" in self.row:
+                return DIFFERS
+        return level
 
-    def weight_of(self, level: int, path: Path, was: Value, becomes: Value) -> int:
-        """Return what a difference does to the object."""
-        row = type_row(self.kind)
-        forces = bool(self.field("always", path))
-        for flag in self.field("when", path):
-            if not is_known(self.arguments.get(flag)):
-                return MAY_REPLACE
-            forces = self.arguments.get(flag) in (True, "true")
+    def forces(self, path: Path, was: Value, becomes: Value) -> bool | None:
+        """Return whether a change of an argument replaces the object, or None if that is open."""
+        is_all_known = is_known([was, becomes])
+        # 1. A number that may grow in place: 20 -> 10 replaces, and 20 -> 30 does not.
         if self.field("shrinks", path):
             if not f"{was}{becomes}".isdecimal():
-                return MAY_REPLACE
-            forces = int(becomes or 0) < int(was or 0)
-            if not forces:
-                return level
-        for text in self.field("across", path):
-            if not is_known([was, becomes]):
-                return MAY_REPLACE
-            forces = (text in str(was)) != (text in str(becomes))
-        start = f"{dotted_names(path)}."
-        hides_more = not is_known([was, becomes]) and any(
-            word.startswith(start) for name in ("always", "sometimes", "shrinks")
-            for word in row.get(name, ()))
-        if self.field("sometimes", path) or path[0] == "provider" or hides_more and not forces:
-            return MAY_REPLACE
-        if forces:
-            return REPLACES if level == DIFFERS else MAY_REPLACE
-        return level if has_rules(self.kind) else MAY_DIFFER
+                return None
+            if int(becomes or 0) >= int(was or 0):
+                return False
+        # 2. The rule depends on something that the table does not say.
+        if self.field("sometimes", path) or path[0] == "provider":
+            return None
+        # 3. A change between two families of values, as from "gp2" to "aurora".
+        if texts := self.field("across", path):
+            return (texts[-1] in str(was)) != (texts[-1] in str(becomes)) if is_all_known else None
+        # 4. A change while a flag is set, as of the data in an immutable secret.
+        if flags := self.field("when", path):
+            flag = self.arguments.get(flags[-1])
+            return flag in (True, "true") if is_known(flag) else None
+        if self.field("always", path) or self.field("shrinks", path):
+            return True
+        # 5. An unknown block may hide a part that forces.
+        inside = f"{dotted_names(path)}."
+        has_forcing_part = any(word.startswith(inside)
+                               for name in ("always", "sometimes", "shrinks")
+                               for word in self.row.get(name, ()))
+        return None if has_forcing_part and not is_all_known else False
+
+    def weight_of(self, level: int, path: Path, was: Value, becomes: Value) -> int:
+        """Return what a difference does to the object. Only a sure one replaces it for sure."""
+        forces = self.forces(path, was, becomes)
+        if forces is False:
+            return level if has_rules(self.kind) else MAY_DIFFER
+        return REPLACES if forces and level == DIFFERS else MAY_REPLACE
 
 
-# --- the forecast ---------------------------------------------------------------------
-# This is the planner of the lesson, with the old revision in place of the state. An argument that
-# forces a replacement makes the object's attributes unknown, and those force more.
+# --- values on both sides of a forecast -----------------------------------------------
+# aws_vpc.a.id  ->  one symbol in both revisions, unless aws_vpc.a is replaced in between
 
 
 def highest_count(count: Value) -> int:
@@ -13247,6 +14328,13 @@ def highest_count(count: Value) -> int:
     if operation_of(count) == "?":
         return max(map(highest_count, count.recipe[2:]))
     return min(count, MAX_INSTANCES) if type(count) is int else 0
+
+
+def reshaping_parts(variable: Block) -> list[str]:
+    """Return the parts of a variable's type that change a given value: defaults and sets."""
+    return [node.parts[-1].text for node in nodes_in(type_tree(variable))
+            if node.value == "optional" and len(node.parts) > 1
+            or node.value == "set" and node.parts]
 
 
 class ForecastInstance(ModuleInstance):
@@ -13260,6 +14348,11 @@ class ForecastInstance(ModuleInstance):
     def forecast(self) -> "Forecast":
         """The forecast that this belongs to. A root module is told, and the others inherit it."""
         return cast(ForecastInstance, self.parent).forecast
+
+    @property
+    def is_new_side(self) -> bool:
+        """Whether this module belongs to the new revision."""
+        return self.inputs is self.forecast.new.inputs
 
     @cached_property
     def regions(self) -> Document:
@@ -13282,16 +14375,17 @@ class ForecastInstance(ModuleInstance):
 
     def bound_in(self, block: Block, key: Value) -> Bound:
         """Return ``each`` and ``count``. An object keeps its key, even one that we do not know."""
-        if key == 0 and isinstance(count := self.instances(block), Unknown) and (
-                not highest_count(count)):
+        # Under a count of which nothing is known, index 0 stands for every index.
+        count = self.instances(block) if key == 0 else None
+        if isinstance(count, Unknown) and not highest_count(count):
             return {"count": {"index": Unknown(NUMERIC, Origin("count.index"))}}
         bound = super().bound_in(block, key)
         if key is not SOME_KEY:
             return bound
-        each = bound["each"]
-        same = Unknown(STRING, Origin("each.key"))
-        return {"each": {"key": same,
-                         "value": same if each["value"] is each["key"] else each["value"]}}
+        own_key = Unknown(STRING, Origin("each.key"))
+        is_over_set = bound["each"]["value"] is bound["each"]["key"]
+        return {"each": {"key": own_key,
+                         "value": own_key if is_over_set else bound["each"]["value"]}}
 
     def value_or_symbol(self, written: Value, bound: Bound) -> Value:
         """Return a value. One that fails here, say for want of a file, can still be compared."""
@@ -13309,84 +14403,108 @@ class ForecastInstance(ModuleInstance):
 
     def variable(self, block: Block) -> Value:
         """Return the value of a variable, or a symbol if we cannot convert it to its type."""
-        with suppress(InvalidValue, NotComputed):
+        try:
             value = super().variable(block)
-            # Defaults and sets change the value that is given, so its symbol has to show them.
-            defaults = [node.parts[-1].text for node in nodes_in(type_tree(block))
-                        if len(node.parts) > 1 and node.value == "optional"
-                        or node.parts and node.value == "set"] if (
-                isinstance(value, Unknown) and not self.parent) else []
-            return value.but(recipe=("defaults", value, defaults)) if defaults else value
-        plain = block._replace(body={**block.body, "type": "any"})
-        return in_doubt(unknown_from("convert", [super().variable(plain)]))
+        except (InvalidValue, NotComputed):
+            untyped = block._replace(body={**block.body, "type": "any"})
+            return in_doubt(unknown_from("convert", [super().variable(untyped)]))
+        # An edit of the type can change what the root module is given, so its symbol shows that.
+        if isinstance(value, Unknown) and not self.parent and (parts := reshaping_parts(block)):
+            return value.but(recipe=("defaults", value, parts))
+        return value
 
     def block_value(self, block: Block) -> Value:
         """Return a block's value. The symbol of a whole object changes with what it holds."""
-        def signs(keys: list[Value]) -> list[Value]:
-            if block.kind != "module":
-                return [[self.attribute(block, key, "id"),
-                         not is_open and self.arguments(block, key)]
-                        for key in keys]
-            inner = self.config.modules.get(block.address)
-            names = [each.name for each in inner.of_kind("output")] if inner else ["id"]
-            return [self.output(block, key, name) for key in keys for name in sorted(names)]
         value = super().block_value(block)
-        is_open = operation_of(value) == "instances"
-        if block.kind in ("module", *RESOURCES):
-            for key, each in zip(self.keys_of(block), unknowns_in(value)):
-                each.recipe = ("object", *each.recipe[1:2],
-                               partial(signs, self.keys_of(block) if is_open else [key]))
+        if block.kind not in ("module", *RESOURCES):
+            return value
+        keys = self.keys_of(block)
+        if operation_of(value) == "instances":  # one unknown value stands for all of them
+            value.recipe = ("object", value.recipe[1], partial(self.signs, block, keys, False))
+            return value
+        for key, each in zip(keys, unknowns_in(value)):
+            each.recipe = ("object", partial(self.signs, block, [key], True))
         return value
+
+    def signs(self, block: Block, keys: list[Value], has_known_keys: bool) -> list[Value]:
+        """Return what shows a change of whole objects: outputs, or else ids and arguments."""
+        if block.kind != "module":
+            return [[self.attribute(block, key, "id"),
+                     has_known_keys and self.arguments(block, key)]
+                    for key in keys]
+        inner = self.config.modules.get(block.address)
+        names = [each.name for each in inner.of_kind("output")] if inner else ["id"]
+        return [self.output(block, key, name) for key in keys for name in sorted(names)]
 
     def body_values(self, body: Body, bound: Bound) -> Document:
         """Return the arguments in the body of a block, with a list for each type of inner block."""
-        found = {name: [self.body_values(each, bound) for each in written]
-                 if isinstance(written, NestedBlocks) else self.value_or_symbol(written, bound)
-                 for name, written in body.items() if name != "dynamic"}
+        found: Document = {}
+        for name, written in body.items():
+            if name == "dynamic":
+                continue
+            if isinstance(written, NestedBlocks):
+                found[name] = [self.body_values(each, bound) for each in written]
+            else:
+                found[name] = self.value_or_symbol(written, bound)
         for (name,), settings, _ in nested_blocks(body, "dynamic", 1):
-            marked = self.value_or_symbol(settings.get("for_each"), bound)
-            items = unmarked(marked)
-            iterator = bare_text(settings.get("iterator", name))
-            is_listed = isinstance(items, COLLECTIONS)
-            pairs = pairs_of(items) if is_listed else [(UNKNOWN, unknown_from("each", [items]))]
-            blocks: list[Value] = [self.body_values(settings_of(settings, "content"), {
-                **bound, iterator: as_sensitive(each) if marked is not items else each})
-                for each in ({"key": key, "value": item} for key, item in pairs)]
-            if not is_listed:
-                blocks = [in_doubt(unknown_from("dynamic", [items, blocks]))]
-            found[name] = (found[name] if type(found.get(name)) is list else []) + blocks or None
+            others = found[name] if type(found.get(name)) is list else []
+            found[name] = others + self.dynamic_blocks(name, settings, bound) or None
         return found
+
+    def dynamic_blocks(self, name: str, settings: Body, bound: Bound) -> list[Value]:
+        """Return the blocks that a dynamic block makes, or one symbol if they are not known."""
+        marked = self.value_or_symbol(settings.get("for_each"), bound)
+        items = unmarked(marked)
+        iterator = bare_text(settings.get("iterator", name))
+
+        def content(key: Value, item: Value) -> Document:
+            each: Value = {"key": key, "value": item}
+            if marked is not items:
+                each = as_sensitive(each)
+            return self.body_values(settings_of(settings, "content"), {**bound, iterator: each})
+        if isinstance(items, COLLECTIONS):
+            return [content(key, item) for key, item in pairs_of(items)]
+        typical = content(UNKNOWN, unknown_from("each", [items]))
+        return [in_doubt(unknown_from("dynamic", [items, [typical]]))]
 
     def arguments(self, block: Block, key: Value) -> Document:
         """Return the arguments of an object, and what its provider's settings add to them."""
-        def compute() -> Document:
-            found = self.body_values({name: written for name, written in block.body.items()
-                                      if name not in META_ARGUMENTS}, self.bound_in(block, key))
-            old_name, new_name = type_row(block.type).get("renamed", ("", ""))
-            if old_name in found and (old_name,) not in ignored_paths(block.body):
-                found[new_name] = found.pop(old_name)
-            if block.kind == "module":
-                passed = handed_over(block).values()
-                *_, root = self.outwards()
-                found["the region"] = {
-                    name: region for name, region in cast(ForecastInstance, root).regions.items()
-                    if region and (name in passed if passed else "." not in name)}
-            provider = block.kind in RESOURCES and provider_term(term_at(self, block, (), key))
-            if provider:
-                settings = cast(ForecastInstance, provider.module).arguments(provider.block, None)
-                found["provider"] = [*map(settings.get, ("region", "project", "subscription_id"))]
-                for name, (own, path) in ADDED_TAGS.items():
-                    tags, rest = written_part(settings, path)
-                    if not rest and "tagged" in type_row(block.type):
-                        found[name] = {**tags, **dict.fromkeys(as_map(found.get(own)))} if (
-                            isinstance(tags, dict)) else tags
+        return as_map(self.remembered(f"{block.address}{key_text(key)}'s body",
+                                      self.computed_arguments, block, key))
+
+    def computed_arguments(self, block: Block, key: Value) -> Document:
+        """Compute what ``arguments`` returns."""
+        own = {name: written for name, written in block.body.items() if name not in META_ARGUMENTS}
+        found = self.body_values(own, self.bound_in(block, key))
+        # 1. An argument with two names is compared under the new one.
+        old_name, new_name = type_row(block.type).get("renamed", ("", ""))
+        if old_name in found and (old_name,) not in ignored_paths(block.body):
+            found[new_name] = found.pop(old_name)
+        # 2. A module gets the regions of the providers that it is passed, or that it inherits.
+        if block.kind == "module":
+            passed = handed_over(block).values()
+            *_, root = self.outwards()
+            found["the region"] = {
+                name: region for name, region in cast(ForecastInstance, root).regions.items()
+                if region and (name in passed if passed else "." not in name)}
+        provider = block.kind in RESOURCES and provider_term(term_at(self, block, (), key))
+        if not provider:
             return found
-        return as_map(self.remembered(f"{block.address}{key_text(key)}'s body", compute))
+        # 3. A resource gets the place where its provider works.
+        settings = arguments_of(provider)
+        found["provider"] = [settings.get(name)
+                             for name in ("region", "project", "subscription_id")]
+        # 4. It also gets the provider's default tags, except those that it sets itself.
+        for name, (own_tags, path) in ADDED_TAGS.items():
+            tags, rest = written_part(settings, path)
+            if not rest and "tagged" in type_row(block.type):
+                overridden = dict.fromkeys(as_map(found.get(own_tags)))
+                found[name] = {**tags, **overridden} if isinstance(tags, dict) else tags
+        return found
 
     def output(self, call: Block, key: Value, name: str) -> Value:
         """Return an output. Those of a module that cannot be compared are taken to stay."""
-        is_new = self.inputs is self.forecast.new.inputs
-        former = is_new and self.forecast.former(self.address(call, key))
+        former = self.is_new_side and self.forecast.former(self.address(call, key))
         if former:
             return former.module.output(former.block, former.key, name)
         return super().output(call, key, name)
@@ -13405,63 +14523,126 @@ class ForecastInstance(ModuleInstance):
 
     def planned_attribute(self, block: Block, key: Value, name: str) -> Value:
         """Return an attribute as the state has it, or on the new side as the plan will."""
-        forecast = self.forecast
         address = self.address(block, key)
         row = type_row(address.kind)
-        is_new = self.inputs is forecast.new.inputs
-        change = Planned("", "no-op")
+        change = Planned(address, Action.NO_OP)  # on the old side, every object stays
         former = None
-        if is_new:
-            forecast.asked.setdefault(address, set()).add(name)
-            change = forecast.change(address)
-            former = forecast.former(address)
-        stays = change.action == "no-op" or (
-            change.action == "update" and name not in row.get("renews", ()))
+        if self.is_new_side:
+            self.forecast.asked.setdefault(address, set()).add(name)
+            change = self.forecast.change(address)
+            former = self.forecast.former(address)
+        survives_update = change.action is Action.UPDATE and name not in row.get("renews", ())
+        stays = change.action is Action.NO_OP or survives_update
+        # 1. What the change leaves alone has the value that the old revision gave it.
         if former and stays and all(each.path[0] != name for each in change.differences):
             return former.module.attribute(former.block, former.key, name)
         arguments = self.arguments(block, key)
-        # What is ignored may have drifted, unless no cloud holds it.
+        # 2. An ignored argument need not be what is written. On the old side it is, if the object
+        #    is a mere value, because no cloud can have changed that.
         is_ignored = stays and name in ignored_arguments(block.body) and (
-            is_new or "value" not in row)
-        if address.kind == "terraform_data" and name != "id" and not is_ignored and (
-                stays or name != "output" or unmarked(arguments.get("input")) is None):
-            return arguments.get("input" if name == "output" else name)
+            self.is_new_side or "value" not in row)
+        # 3. terraform_data has no provider to add anything. Its output is its input, but a new
+        #    output is unknown until apply.
+        if address.kind == "terraform_data" and name != "id" and not is_ignored:
+            if name != "output":
+                return arguments.get(name)
+            if stays or unmarked(arguments.get("input")) is None:
+                return arguments.get("input")
+        # 4. The id of an object that stays may be one of its arguments, as a bucket's is.
         source = row["id"][0] if stays and name == "id" and "id" in row else name
         value = arguments.get(source)
-        is_block = source not in block.body or isinstance(block.body[source], NestedBlocks)
-        if not (unmarked(value) is None or is_block or is_ignored):
+        is_argument = source in block.body and not isinstance(block.body[source], NestedBlocks)
+        # 5. An argument that is set has the value that is written.
+        if is_argument and unmarked(value) is not None and not is_ignored:
             return LooseList(value) if type(value) is list else value
-        symbol = self.stored(block, key, source)
-        if not stays or is_ignored and former and not is_block:
-            full = f"{address.kind}.{name}"
-            is_sure = not (stays or change.doubt or is_block and value
-                           or may_be_planned(address.kind, name)
-                           or name in row.get("always", ()) and name not in row.get("kept", ())
-                           or any(each.startswith(f"{name}=") for each in row.get("defaults", ())))
-            is_sure &= (has_rules(address.kind) or block.kind == "data"
-                        or is_surely_computed(address.kind, name))
-            symbol = unknown_because(
-                f"{address}.{name}", "is unknown until apply", str(address) if is_sure else "")
-            symbol.recipe = ("new", symbol.origin.name)
-            symbol.not_null = full == "terraform_data.id"
-        if is_block and isinstance(value, list) and len(value) == 1:  # as in metadata[0].name
-            inner = as_map(value[0])
-            one = LazyObject(symbol.origin.name,
-                             lambda step: inner.get(step) or follow(symbol, (0, step)))
-            one.recipe = ("block", symbol, value)
-            return [one]
+        # 6. Anything else is a symbol. It is a new one if the object is new, or if only a part of
+        #    an edited argument is ignored.
+        if not stays:
+            is_block = not is_argument and bool(value)
+            symbol = new_attribute(address, name, not is_block and is_surely_unknown(change, name))
+        elif is_ignored and former and is_argument:
+            symbol = new_attribute(address, name, False)
+        else:
+            symbol = self.stored(block, key, source)
+        # 7. A single inner block has what is written in it, as in metadata[0].name.
+        if not is_argument and isinstance(value, list) and len(value) == 1:
+            return [partly_written(symbol, value)]
         return symbol
+
+
+def is_surely_unknown(change: Planned, name: str) -> bool:
+    """Return whether an attribute that a new object does not set is unknown in the plan."""
+    row = type_row(change.kind)
+    # 1. The change itself is in doubt.
+    if change.doubt:
+        return False
+    # 2. The provider fills it in while it plans, as it does for a region.
+    if may_be_planned(change.kind, name):
+        return False
+    # 3. It is an argument that stays null, because the cloud does not choose a value for it.
+    if name in row.get("always", ()) and name not in row.get("kept", ()):
+        return False
+    # 4. It is an argument with a default.
+    if any(word.startswith(f"{name}=") for word in row.get("defaults", ())):
+        return False
+    # 5. Without rules we cannot tell 3 and 4, so only attributes such as the id are sure.
+    return has_rules(change.kind) or change.is_data or is_surely_computed(change.kind, name)
+
+
+def new_attribute(address: Address, name: str, is_sure: bool) -> Unknown:
+    """Return the symbol of an attribute that is unknown until apply, or only may be."""
+    full = f"{address}.{name}"
+    symbol = unknown_because(full, "is unknown until apply", str(address) if is_sure else "")
+    symbol.recipe = ("new", full)
+    symbol.not_null = (address.kind, name) == ("terraform_data", "id")
+    return symbol
+
+
+def partly_written(symbol: Unknown, blocks: list[Value]) -> LazyObject:
+    """Return a single inner block. What is not written in it is a part of ``symbol``."""
+    written = as_map(blocks[0])
+    found = LazyObject(symbol.origin.name,
+                       lambda name: written.get(name) or follow(symbol, (0, name)))
+    found.recipe = ("block", symbol, blocks)
+    return found
+
+
+def arguments_of(body: Term) -> Document:
+    """Return the values of the arguments of an object in a forecast."""
+    return cast(ForecastInstance, body.module).arguments(body.block, body.key)
+
+
+# --- the forecast ---------------------------------------------------------------------
+# Forecast(old, new, ...).plan()  ->  RealPlan([Planned(aws_vpc.a, DELETE_THEN_CREATE)], ...)
+#
+# A forecast takes two revisions of a stack and returns the plan of the new one, on the assumption
+# that the old one is what was applied. It needs no state and no provider. A change that it cannot
+# prove has a ``doubt``.
+#
+# This is the planner of the lesson, with the old revision in place of the state:
+# 1. Find the blocks that are edited or need one that is. The others are never evaluated.
+# 2. List the old objects, and follow the moved blocks to where each one will be.
+# 3. For each new object, compare its arguments with those of the old one. A reference asks for
+#    the change of its target first, so the unknowns of a replacement flow on and force more.
+# 4. Each old object that has no place any more is removed.
+
+FORECAST_SOURCE = PlanSource(has_state=False, orders_replacements=False, binds_real_tool=False)
+CHANGING = (Action.UPDATE, Action.DELETE_THEN_CREATE)  # what happens to an object that is edited
+TRIGGERED = ("replace_triggered_by",)  # the path of the Difference that such an entry makes
 
 
 def bodies_of(root: ModuleInstance, block: str) -> dict[Address, Term]:
     """Return the body of each instance of a block, in all instances of its module."""
     modules = [root]
-    found = []
+    found: list[Term] = []
     for name in read_address(block).names:
-        found = [term_at(module, inner, (), key) for module in modules
-                 for inner in [module.config.blocks[name]] for key in module.keys_of(inner)]
-        if len(found) > MAX_INSTANCES:
-            raise LimitReached("Too many instances", f"The limit is {MAX_INSTANCES:,} instances.")
+        found = []
+        for module in modules:
+            inner = module.config.blocks[name]
+            found += [term_at(module, inner, (), key) for key in module.keys_of(inner)]
+            if len(found) > MAX_INSTANCES:
+                raise LimitReached("Too many instances",
+                                   f"The limit is {MAX_INSTANCES:,} instances.")
         modules = [child for each in found if (child := each.module.child(each.block, each.key))]
     return {cast(ForecastInstance, each.module).address(each.block, each.key): each
             for each in found}
@@ -13474,26 +14655,52 @@ def open_switches(body: Term) -> list[Unknown]:
     return [each for each in found if isinstance(each, Unknown)]
 
 
-def written_forms(causes: Causes, root: ModuleInstance) -> dict[str, str]:
+def written_forms(root: ModuleInstance) -> dict[str, str]:
     """Map each node to a text that changes with all that is written for it."""
+    _, causes = shared_graph(root.config)
     found: dict[str, str] = {}
     providers = [each.body for each in root.config.of_kind("provider")]
     for prefix, scope in causes.scopes.items():
+        # 1. Every block depends on the calls around it: their count, providers, source and so on.
         call = scope.call.body if scope.call else {}
         around = [found.get(f"{scope.parent.prefix}(call)") if scope.parent else "",
-                  list(map(call.get, (*CALL_SETTINGS, "source", "version")))]
+                  [call.get(name) for name in (*CALL_SETTINGS, "source", "version")]]
         found[f"{prefix}(call)"] = shared = digest(ascii(around).encode())
         for address, block in scope.config.blocks.items():
+            # 2. A variable depends on what it is given.
             given = call.get(address.removeprefix("var."), ())
             if block.kind == "variable" and not scope.call:
                 given = value_symbol(root.value_of(block))
-            elif block.kind in RESOURCES:  # a provider without references is no node of the graph
+            # 3. A resource depends on its provider, which is no node if it has no references.
+            elif block.kind in RESOURCES:
                 home, provider = provider_block(scope, provider_of(block))
                 given = provider and home.config.blocks[provider].body
+            # 4. A module that is not here may use any provider.
             elif prefix + address in causes.missing:
                 given = providers
             found[prefix + address] = f"{shared} {block.body} {given!r}"
     return found
+
+
+def edited_nodes(old: ModuleInstance, new: ModuleInstance, has_new_data: bool) -> set[str]:
+    """Return the nodes that are written differently, or that may read a changed data file."""
+    then = written_forms(old)
+    now = written_forms(new)
+    edited = {node for node in {**then, **now} if then.get(node) != now.get(node)}
+    if has_new_data:
+        edited.update(node for node, text in now.items() if FILE_CALL.search(text))
+    return edited
+
+
+def blocks_with_objects(config: Config) -> list[str]:
+    """Return the resources and data sources of a stack, and the modules that are not here."""
+    deps, causes = shared_graph(config)
+    return [node for node in sorted(deps) if is_resource(node) or node in causes.missing]
+
+
+def without_first_index(address: Address) -> Address:
+    """Return an address without any [0], which an object can get or lose without a moved block."""
+    return Address(address.names, tuple(key or None for key in address.keys))
 
 
 class Forecast:
@@ -13503,37 +14710,38 @@ class Forecast:
                  has_new_data: bool = True) -> None:
         self.tool = tool
         self.moves = indexed_moves(new)
-        self.broken: list[Origin] = []  # the data files that cannot be decoded
-        self.old, self.new = roots = list(map(ForecastInstance, (old, new), inputs))
-        self.new.work.steps += self.old.work.steps
-        self.old.work = self.new.work
-        self.old.forecast = self
-        self.new.forecast = self
-        self.graphs = [shared_graph(old), shared_graph(new)]
-        then, now = (written_forms(causes, root) for root, (_, causes) in zip(roots, self.graphs))
-        old_blocks, self.blocks = (
-            [node for node in sorted(deps) if is_resource(node) or node in causes.missing]
-            for deps, causes in self.graphs)
-        # Only what is edited, or needs something that is, can change. The rest is not evaluated.
-        edited = {node for node in {**then, **now} if then.get(node) != now.get(node)
-                  or has_new_data and FILE_CALL.search(now[node])}
-        self.asked: dict[Address, set[str]] = {}  # the attributes that something refers to
-        self.objects = {address: body for block in old_blocks if edited or self.moves
-                        for address, body in bodies_of(self.old, block).items()
-                        if body.block.kind in ("resource", "module")}
-        self.moved = {}
-        for start in self.objects:
-            end = moved_address(start, self.moves)
-            if end in self.objects and moved_address(end, self.moves) == end:
-                end = start  # the real tools do not move an object onto another one
-            self.moved[start] = end
-            edited.update((start.block, end.block) if end != start else ())
-        self.arrivals = grouped(self.moved, lambda start: without_first_index(self.moved[start]))
-        self.open_blocks = {(end.block, SOME_KEY in end.keys) for end in self.moved.values()}
-        self.affected = edited.union(*(reachable(invert(deps), *edited) for deps, _ in self.graphs))
-        self.switched_off = {*filterfalse(is_data, old_blocks)} & edited - {
-            start.block for start in self.objects}
         self.imports = {read_address(str(each.body.get("to"))) for each in new.of_kind("import")}
+        self.broken: list[Origin] = []  # the data files that cannot be decoded
+        self.asked: dict[Address, set[str]] = {}  # the attributes that something refers to
+        self.old, self.new = map(ForecastInstance, (old, new), inputs)
+        self.old.forecast = self.new.forecast = self
+        self.new.work.steps += self.old.work.steps
+        self.old.work = self.new.work  # a value of one side may wait for one of the other
+        self.blocks = blocks_with_objects(new)
+        old_blocks = blocks_with_objects(old)
+        edited = edited_nodes(self.old, self.new, has_new_data)
+        self.objects = {  # the body of each old object
+            address: body for block in old_blocks if edited or self.moves
+            for address, body in bodies_of(self.old, block).items()
+            if body.block.kind in ("resource", "module")}
+        self.moved = {start: self.destination(start) for start in self.objects}
+        for start, end in self.moved.items():
+            if end != start:
+                edited |= {start.block, end.block}
+        self.arrivals = grouped(self.moved, lambda start: without_first_index(self.moved[start]))
+        # Each block that old objects end in, with whether their keys are unknown.
+        self.old_keys = {(end.block, SOME_KEY in end.keys) for end in self.moved.values()}
+        self.affected = edited.union(*(reachable(invert(shared_graph(config)[0]), *edited)
+                                       for config in (old, new)))
+        running = {start.block for start in self.objects}
+        self.switched_off = {block for block in edited.intersection(old_blocks) - running
+                             if not is_data(block)}
+
+    def destination(self, start: Address) -> Address:
+        """Return where the moved blocks take an old object. It is never moved onto another one."""
+        end = moved_address(start, self.moves)
+        is_taken = end in self.objects and moved_address(end, self.moves) == end
+        return start if is_taken else end
 
     def kept(self, start: Address) -> Address | None:
         """Return where the new configuration may still have an old object, or None."""
@@ -13552,9 +14760,9 @@ class Forecast:
         """Return what happens to an object of the new configuration, without its attributes."""
         found = address.block in self.affected and self.new.remembered(
             f"the change of {address}", self.decided, address)
-        return found if isinstance(found, Planned) else Planned(str(address), "no-op")
+        return found if isinstance(found, Planned) else Planned(address, Action.NO_OP)
 
-    def certainty(self, nodes: Iterable[str], *actions: str) -> int:
+    def certainty(self, nodes: Iterable[str], *actions: Action) -> int:
         """Return how sure it is that an object of these blocks gets one of the actions."""
         def of_block(block: str) -> int:
             return max((MAY_DIFFER if each.doubt else DIFFERS
@@ -13564,103 +14772,128 @@ class Forecast:
                  for node in sorted(self.affected.intersection(nodes)) if is_resource(node))
         return max((each for each in found if isinstance(each, int)), default=SAME)
 
-    def decided(self, address: Address) -> Planned | None:
-        """Compute what ``change`` returns. None means that nothing happens."""
+    def decided(self, address: Address) -> Planned:
+        """Compute what ``change`` returns."""
         body = term_of(self.new, address)
-        former = self.former(address)
-        name = str(address)
         assert body
         self.new.work.steps += STEPS_FOR_AN_OBJECT
-        doubt = MAY_EXIST if open_switches(body) else ""
-        if body.block.kind not in ("resource", "module"):
-            return self.delayed_read(name, body, doubt) if body.block.kind == "data" else None
-        if not former:
-            is_imported = address in self.imports or address.block in self.new.imported and any(
-                each.block == address.block and SOME_KEY in each.keys + address.keys
-                for each in self.imports)
-            if is_imported or any(map(self.former, address.inwards())) or (
-                    body.block.kind == "module" and kept_as(self.old, address)):
-                return None  # it exists already, or one side lacks the files of its module
-            is_open = (address.block, SOME_KEY not in address.keys) in self.open_blocks
-            return Planned(name, "create", doubt=MAY_HAPPEN if is_open else doubt)
-        was, becomes = (wholly_unmarked(arguments_of(each)) for each in (former, body))
-        aliases = [provider_of(each.block).partition(".")[2] for each in (former, body)]
-        # Another alias may stand for another account, which the files do not tell.
-        if len({*aliases}) > 1 and former.module.prefix == body.module.prefix:
-            was["provider"], becomes["provider"] = (each or "default" for each in aliases)
-        elif None in (was.get("provider"), becomes.get("provider")):  # it is configured elsewhere
-            was["provider"] = becomes["provider"] = None
-        is_converted = former.block.type != address.kind
-        rules = ArgumentRules("" if is_converted else address.kind, ignored_paths(body.block.body),
-                              becomes)
+        if body.block.kind == "data":
+            change = self.delayed_read(address, body)
+        elif body.block.kind not in ("resource", "module"):
+            change = Planned(address, Action.NO_OP)
+        elif former := self.former(address):
+            change = self.compared(address, former, body)
+        else:
+            change = self.created(address, body)
+        # Under a count or for_each that is not known, a sure change needs the object to exist.
+        if open_switches(body) and change.action is not Action.NO_OP and not change.doubt:
+            return change._replace(doubt=MAY_EXIST)
+        return change
+
+    def is_imported(self, address: Address) -> bool:
+        """Return whether an import block names an object, or may, as a key is not known."""
+        return address in self.imports or address.block in self.new.imported and any(
+            each.block == address.block and SOME_KEY in each.keys + address.keys
+            for each in self.imports)
+
+    def created(self, address: Address, body: Term) -> Planned:
+        """Return what happens to an object that the old revision does not have."""
+        # 1. An imported object exists already.
+        if self.is_imported(address):
+            return Planned(address, Action.NO_OP)
+        # 2. Nothing is new in a module whose files only one side has; ``blind_spots`` names it.
+        is_in_old_module = any(map(self.former, address.inwards()))
+        if is_in_old_module or body.block.kind == "module" and kept_as(self.old, address):
+            return Planned(address, Action.NO_OP)
+        # 3. If only one side knows the keys of the block, this may be one of its old objects.
+        may_be_old = (address.block, SOME_KEY not in address.keys) in self.old_keys
+        return Planned(address, Action.CREATE, doubt=MAY_HAPPEN if may_be_old else "")
+
+    def compared(self, address: Address, former: Term, body: Term) -> Planned:
+        """Return what happens to an object that both revisions have."""
+        was, becomes = comparable_arguments(former, body)
+        # 1. If a moved block converts the object to another type, no rules hold.
+        kind = address.kind if former.block.type == address.kind else ""
+        rules = ArgumentRules(kind, ignored_paths(body.block.body), becomes)
         found = sorted([*rules.differences((), was, becomes), *self.triggers(body, former)],
                        key=lambda each: -each.weight)
         if not found:
-            return None
+            return Planned(address, Action.NO_OP)
+        # 2. The weightiest difference decides.
         weight = found[0].weight
-        if weight == DIFFERS and any(each.origin.name[:-2] in IMPURE
-                                     for each in unknowns_in(becomes)):
-            weight = MAY_DIFFER  # such a value differs in every plan, which may replace the object
-        change = Planned(name, "update", differences=found,
-                         doubt=doubt if weight in (DIFFERS, REPLACES) else MAY_HAPPEN)
+        # 3. But timestamp() differs in every plan, which may replace the object, edited or not.
+        is_restless = any(each.origin.name.removesuffix("()") in IMPURE
+                          for each in unknowns_in(becomes))
+        is_sure = weight == REPLACES or weight == DIFFERS and not is_restless
+        change = Planned(address, Action.UPDATE, differences=found,
+                         doubt="" if is_sure else MAY_HAPPEN)
         if weight < MAY_REPLACE:
             return change
-        forced = {each.path[0] for each in found if each.weight == weight}
-        return change._replace(
-            action="delete, create", forced=tuple(sorted(forced - {"replace_triggered_by"})),
-            reason="replace_by_triggers" if "replace_triggered_by" in forced else "")
+        forced = [each.path for each in found if each.weight == weight]
+        return change._replace(action=Action.DELETE_THEN_CREATE,
+                               forced=tuple(path for path in forced if path != TRIGGERED),
+                               reason="replace_by_triggers" if TRIGGERED in forced else "")
 
-    def delayed_read(self, name: str, body: Term, doubt: str) -> Planned | None:
-        """Return the step that reads a data source, if that has to wait for a change."""
+    def delayed_read(self, address: Address, body: Term) -> Planned:
+        """Return whether a data source is read during the apply, because it has to wait."""
+        # 1. It waits if one of its arguments is unknown until apply.
         if is_late(arguments_of(body)):
-            return Planned(name, "read", doubt=doubt)
+            return Planned(address, Action.READ)
+        # 2. It waits for a change of a resource that it names, or of anything in a depends_on.
+        deps, _ = shared_graph(self.new.config)
         nodes = {without_keys(module.prefix) + use.reference.target
                  for module, use in body.module.waits_of(body.block)}
-        deps = self.graphs[1][0]
         nodes |= reachable(deps, *(node for node in nodes if not is_resource(node)))
-        level = self.certainty(nodes & deps.keys(), "create", "update", "delete, create", "read")
-        return Planned(name, "read", reason="read_because_dependency_pending",
-                       doubt=doubt if level == DIFFERS else MAY_HAPPEN) if level else None
+        level = self.certainty(nodes & deps.keys(), Action.CREATE, Action.READ, *CHANGING)
+        if level == SAME:
+            return Planned(address, Action.NO_OP)
+        return Planned(address, Action.READ, reason="read_because_dependency_pending",
+                       doubt="" if level == DIFFERS else MAY_HAPPEN)
 
     def triggers(self, body: Term, former: Term) -> Iterator[Difference]:
-        """Yield what each entry of replace_triggered_by does. A new object sets off nothing."""
+        """Yield what each entry of replace_triggered_by does."""
+        deps, _ = shared_graph(self.new.config)
         listed = settings_of(body.block.body, "lifecycle").get("replace_triggered_by")
         for written in listed if isinstance(listed, list) else ():
             tree = address_tree(str(written))
             becomes = body.part(tree).value
-            nodes = self.graphs[1][0].keys() & {
-                without_keys(body.module.prefix) + each.target for each in references_in(tree)}
-            level = self.certainty(nodes, "update", "delete, create")
+            nodes = {without_keys(body.module.prefix) + each.target for each in references_in(tree)}
+            # 1. A block triggers if any of its objects is updated or replaced. A new one does not.
+            level = self.certainty(nodes & deps.keys(), *CHANGING)
+            # 2. One instance triggers only by its own change.
             if isinstance(becomes, LazyObject):
-                change = self.change(read_address(becomes.origin.name))
-                level = level if change.action in ("update", "delete, create") else SAME
-            elif read_address(tree.text).resource.count(".") > 1:  # it names an attribute
+                if self.change(read_address(becomes.origin.name)).action not in CHANGING:
+                    level = SAME
+            # 3. An attribute triggers only if its value differs too.
+            elif read_address(tree.text).resource.count(".") > 1:
                 level = min(level, how_different(former.part(tree).value, becomes))
-            if level:
-                yield Difference(REPLACES if level == DIFFERS else MAY_REPLACE,
-                                 ("replace_triggered_by",), None, tree.text)
+            if level != SAME:
+                yield Difference(REPLACES if level == DIFFERS else MAY_REPLACE, TRIGGERED, None,
+                                 tree.text)
 
-    def with_attributes(self, change: Planned, former: Term | None,
-                        body: Term | None) -> Planned:
+    def with_attributes(self, change: Planned, former: Term | None, body: Term | None) -> Planned:
         """Return a change with the old and the new attributes, in the form that a real plan has."""
-        address = read_address(change.address)
-        names = self.asked.get(address, set())
-        is_affected = address.block in self.affected
-        if is_affected and address.kind != "module":
+        # 1. Every object gets the attributes that something refers to.
+        names = self.asked.get(change.address, set())
+        # 2. One that may change gets its arguments too, and what others may know it by.
+        is_affected = change.block in self.affected
+        if is_affected and change.kind != "module":
             names = names | {"id", "arn"}
-        was, becomes = sides = [{
-            **{name: each.module.attribute(each.block, each.key, name) for name in sorted(names)},
-            **{name: value for name, value in (arguments_of(each) if is_affected else {}).items()
-               if unmarked(value) is not None}} if each else {} for each in (former, body)]
-        if was and body and body.block.kind != "data":  # leave out the edits that change nothing
+        was = attributes_of(former, names, is_affected) if former else {}
+        becomes = attributes_of(body, names, is_affected) if body else {}
+        listed = type_row(change.kind).get("secret", ())
+        secret = {name for side in (was, becomes) for name, value in side.items()
+                  if name in listed or holds_secret(value)}
+        # 3. An edit that means nothing to the provider leaves the old value in place.
+        if was and body and not change.is_data:
             changed = {each.path[0] for each in change.differences}
-            becomes = {**was, **{name: becomes.get(name)
-                                 for name in sorted(changed | names - body.block.body.keys())}}
-        return change._replace(
-            previous=former.module.address_of(former.block, former.key) if former else "",
-            before=as_planned(was), after=as_planned(becomes),
-            secret=frozenset(name for side in sides for name in side if holds_secret(side[name])
-                             or name in type_row(address.kind).get("secret", ())))
+            computed = names - body.block.body.keys()
+            becomes = {**was, **{name: becomes.get(name) for name in sorted(changed | computed)}}
+        previous = former and cast(ForecastInstance, former.module).address(former.block,
+                                                                            former.key)
+        return change._replace(previous=previous or None, before=as_planned(was),
+                               after=as_planned(becomes),
+                               marks=tuple((name,) for name in sorted(secret)))
 
     def removals(self) -> Iterator[Planned]:
         """Yield a change for each old object that has no place any more, or may have none."""
@@ -13671,116 +14904,164 @@ class Forecast:
         for start, former in self.objects.items():
             if start.block not in self.affected:
                 continue
-            kept = self.kept(start)
+            if kept := self.kept(start):
+                if self.may_lose_key(start, kept):
+                    change = Planned(kept, Action.DELETE, doubt=MAY_HAPPEN)
+                    yield self.with_attributes(change, former, None)
+                continue
             end = self.moved[start]
-            then = open_switches(former)
-            body = term_of(self.new, kept or end)
-            now = open_switches(body) if body else []
-            if not kept:
-                is_forgotten = is_part(end.block, forgotten) or body and (
-                    settings_of(body.block.body, "lifecycle").get("destroy") is False)
-                doubt = MAY_EXIST if then else ""
-                # A missing module may have held nothing else, and Terragrunt may still generate it.
-                if end.block in emptied or self.new.config.incomplete and (
-                        former.block.spot.file in self.old.inputs.generated):
-                    doubt = MAY_HAPPEN
-                yield self.with_attributes(Planned(
-                    str(end), "forget" if is_forgotten else "delete",
-                    reason="" if body else BLOCK_GONE[0], doubt=doubt), former, None)
-            elif body and (now or SOME_KEY in start.keys) and (
-                    value_symbol(then) != value_symbol(now)):
-                yield self.with_attributes(Planned(str(kept), "delete", doubt=MAY_HAPPEN), former,
-                                           None)
+            body = term_of(self.new, end)
+            # 1. A removed block, or destroy = false in the lifecycle, keeps the object itself.
+            lifecycle = settings_of(body.block.body, "lifecycle") if body else {}
+            is_forgotten = is_part(end.block, forgotten) or lifecycle.get("destroy") is False
+            # 2. Under a count or for_each that was not known, there may be no such object.
+            doubt = MAY_EXIST if open_switches(former) else ""
+            # 3. A missing module may have held nothing but what is taken out of it, and Terragrunt
+            #    may still generate a block in a way that we cannot compute.
+            was_generated = former.block.spot.file in self.old.inputs.generated
+            if end.block in emptied or was_generated and self.new.config.incomplete:
+                doubt = MAY_HAPPEN
+            change = Planned(end, Action.FORGET if is_forgotten else Action.DELETE, doubt=doubt,
+                             reason="" if body else BLOCK_DELETED)
+            yield self.with_attributes(change, former, None)
+
+    def may_lose_key(self, start: Address, kept: Address) -> bool:
+        """Return whether an unknown count or for_each has changed, so that an object may go."""
+        body = term_of(self.new, kept)
+        if not body:
+            return False
+        then = open_switches(self.objects[start])
+        now = open_switches(body)
+        is_open = bool(now) or SOME_KEY in start.keys
+        return is_open and value_symbol(then) != value_symbol(now)
 
     def plan(self) -> RealPlan:
         """Return the forecast as the record that a real plan is read into."""
         bodies = {address: body for block in self.blocks if self.affected
                   for address, body in bodies_of(self.new, block).items()
                   if body.block.kind in ("resource", "module") or block in self.affected}
+        decided = list(map(self.change, bodies))  # only after all of these is ``asked`` complete
         changes = {}
         drift = []
-        for (address, body), change in zip(bodies.items(), list(map(self.change, bodies))):
-            is_read = body.block.kind == "data" and change.action == "no-op"
-            if address.block in self.affected or address in self.asked:
-                change = self.with_attributes(
-                    change, term_of(self.old, address) if is_read else self.former(address), body)
-            if not is_read:
-                changes[change.address] = change
-            elif change.before != change.after:
-                drift.append(change._replace(action="read"))
+        for change, (address, body) in zip(decided, bodies.items()):
+            # A real plan has a data source that is read at once only as drift, if it differs.
+            if change.is_data and change.action is Action.NO_OP:
+                change = self.with_attributes(change, term_of(self.old, address), body)
+                if change.before != change.after:
+                    drift.append(change._replace(action=Action.READ))
+            elif address.block in self.affected or address in self.asked:
+                changes[address] = self.with_attributes(change, self.former(address), body)
+            else:
+                changes[address] = change
         changes.update((each.address, each) for each in self.removals())
-        return with_state_from_files(RealPlan(list(changes.values()), {}, {}, [], [], drift=drift,
-                                              tool=self.tool), self.graphs, True)
+        plan = RealPlan(list(changes.values()), FORECAST_SOURCE, drift=drift, tool=self.tool)
+        return with_state_from_files(plan, self.old.config, self.new.config)
 
 
-def arguments_of(body: Term) -> Document:
-    """Return the values of the arguments of an object in a forecast."""
-    return cast(ForecastInstance, body.module).arguments(body.block, body.key)
+def comparable_arguments(former: Term, body: Term) -> tuple[Document, Document]:
+    """Return the old and the new arguments of an object, with where its provider works."""
+    was, becomes = (wholly_unmarked(arguments_of(each)) for each in (former, body))
+    old_alias, new_alias = (provider_of(each.block).partition(".")[2] for each in (former, body))
+    # 1. Another alias may stand for another account, which the files do not tell.
+    if old_alias != new_alias and former.module.prefix == body.module.prefix:
+        was["provider"] = old_alias or "default"
+        becomes["provider"] = new_alias or "default"
+    # 2. A provider that one side configures elsewhere cannot be compared.
+    elif None in (was.get("provider"), becomes.get("provider")):
+        was["provider"] = becomes["provider"] = None
+    return was, becomes
 
 
-def without_first_index(address: Address) -> Address:
-    """Return an address without any [0], which an object can get or lose without a moved block."""
-    return Address(address.names, tuple(key or None for key in address.keys))
+def attributes_of(body: Term, names: Iterable[str], with_arguments: bool) -> Document:
+    """Return some attributes of an object in a forecast, and perhaps the arguments that it sets."""
+    found = {name: body.module.attribute(body.block, body.key, name) for name in sorted(names)}
+    if with_arguments:
+        found.update((name, value) for name, value in arguments_of(body).items()
+                     if unmarked(value) is not None)
+    return found
 
 
-def created_first(deps: Deps, causes: Causes) -> set[str]:
-    """Return the blocks that have create_before_destroy or inherit it, as in ``effective_cbd``."""
-    asking = {prefix + block.address for prefix, scope in causes.scopes.items()
-              for block in scope.config.of_kind("resource")
-              if has_lifecycle_flag(block, "create_before_destroy")}
-    return asking | reachable(deps, *asking)
+# --- what a forecast leaves open ------------------------------------------------------
+# module "db" gets another version  ->  BlindSpot("module.db", "Its source or version has ...")
+
+PLAN_SETTLES = 'Make a real plan, and pass it to "minigraph review -plan".'
+OTHER_RELEASE = "Its source or version has changed, and the files of both are not here."
 
 
-def with_state_from_files(plan: RealPlan, graphs: Sequence[tuple[Deps, Causes]],
-                          lacks_order: bool) -> RealPlan:
-    """Add what a state would record to a plan, from the graphs of the old and the new files.
+class BlindSpot(NamedTuple):
+    """Something that a forecast leaves open, and what would settle it."""
 
-    A state has what an object needed, and a refresh adds what it needs now. If the plan
-    ``lacks_order``, the files also tell which replacements create first.
-    """
-    changing = {each.block for each in plan.changes if each.action != "no-op"}
-    then, now = (contract(certain(*graph), changing) if changing else {} for graph in graphs)
-    was_first, is_first = (created_first(*graph) for graph in graphs)
-    objects = {}
-    for at, change in enumerate(plan.changes):
-        former = without_keys(change.previous or change.address)
-        if lacks_order and change.action == "delete, create" and change.block in is_first:
-            plan.changes[at] = change._replace(action="create, delete")
-        if change.action != "create":
-            objects[change.address] = Recorded((*then.get(former, ()), *now.get(change.block, ())),
-                                               former in was_first)
-    return plan._replace(objects=objects, is_stateless=True)
+    address: str
+    reason: str
+    fix: str = PLAN_SETTLES
 
 
-def completed_text(plan: RealPlan, config: Config, old: Config | None) -> RealPlan:
-    """Add to the text of a plan what it leaves out: the objects that stay, and their state."""
-    listed = {each.address for each in plan.changes}
-    rest = {NOT_SHOWN: True}
-    changes = plan.changes + [
-        Planned(address, "no-op", before=known, after=known)
-        for found in instances_of(root_instance(config)).values() if isinstance(found, list)
-        for address in found for known in [plan.objects.get(address, Recorded()).attributes]
-        if address not in listed and is_resource(address) and not is_data(address)]
-    graphs = list(map(shared_graph, (old or config, config)))
-    lacking = [each.address for each in plan.changes
-               if each.action not in ("delete", "forget") and each.block not in graphs[1][0]]
-    if lacking:
-        plan.notes.append(f"The files here lack {some(lacking, 3)}, so dependencies and causes are"
-                          " missing. Ask in the directory of the plan, after init.")
-    return with_state_from_files(plan._replace(changes=[each._replace(
-        before={} if each.action in ("create", "read") else {**each.before, **rest},
-        after={} if each.action in ("delete", "forget") else {**each.after, **rest})
-        for each in changes]), graphs, STREAM_LACKS in plan.notes)
+def blind_spots(forecast: Forecast, plan: RealPlan, lock: Body) -> Iterator[BlindSpot]:
+    """Yield all that a forecast leaves open. ``lock`` is the content of the stack's lock file."""
+    old, then = shared_graph(forecast.old.config)
+    new, now = shared_graph(forecast.new.config)
+    # 1. Only one side has the files of a module.
+    for node in sorted(old):
+        call = moved_block(node, forecast.moves) if forecast.moves else node
+        if call in new and (node in then.missing) != (call in now.missing):
+            yield BlindSpot(call, OTHER_RELEASE)
+    # 2. An object moves out of sight.
+    for start, end in forecast.moved.items():
+        is_hidden = start != end and now.missing.keys() & module_paths(end.block)
+        if is_hidden and start.block not in then.missing:
+            yield BlindSpot(start.block, "It is moved into a module whose files are not here.")
+    # 3. A value has reached a limit, or a data file is broken. After one limit, more follow.
+    limit = next((each.origin for each in forecast.new.work.values.values()
+                  if operation_of(each) == "limit"), None)
+    for origin in filter(None, [limit, *forecast.broken]):
+        yield BlindSpot("", f"It needs {origin.told}.")
+    locked = {each.labels[0].rpartition("/")[2]: str(each.body.get("version"))
+              for each in nested_blocks(lock, "provider", 1)}
+    for change in plan.changes:
+        # 4. The rules are those of another major release than the stack uses.
+        provider = change.kind.partition("_")[0]
+        for known in type_row(change.kind).get("version", ()) if change.differences else ():
+            if locked.get(provider, known).partition(".")[0] != known.partition(".")[0]:
+                yield BlindSpot(f"provider.{provider}",
+                                f"The lock file has version {locked[provider]}, but the forecast"
+                                f" follows the rules of {known}.")
+        # 5. The change itself is open.
+        if spot := open_change(forecast, change):
+            yield spot
 
 
-def as_planned(value: Value) -> Value:
-    """Return a value as a plan has it. What only the state has stands as the text of its symbol."""
-    value = unmarked(value)
-    if isinstance(value, dict):
-        return dict(zip(value, map(as_planned, value.values())))
-    if isinstance(value, Unknown):
-        return LATER if is_late(value) or operation_of(value) == "new" else comparable_text(value)
-    return list(map(as_planned, value)) if isinstance(value, list) else value
+def open_change(forecast: Forecast, change: Planned) -> BlindSpot | None:
+    """Return what is not known about one change, if it may matter."""
+    block = change.block
+    names = sorted({each.path[0] for each in change.differences})
+    if change.kind == "module" and {"source", "version"}.intersection(names):
+        return BlindSpot(block, OTHER_RELEASE)
+    if change.kind == "module" and names:
+        return BlindSpot(block, f"It gets another value for {some(names)}, but its files are not"
+                         " here.",
+                         'Fetch them with "terraform get" or "git submodule update --init".')
+    if change.action is Action.DELETE and change.doubt == MAY_HAPPEN:
+        body = term_of(forecast.new, change.address)
+        switches = open_switches(body) if body else []
+        needs = f" That needs {switches[0].origin.told}." if switches else ""
+        return BlindSpot(block, "It may be destroyed, because the files do not tell which of its"
+                         f" objects stay.{needs}")
+    if change.action.replaces and change.doubt and holds_data(change.kind):
+        return BlindSpot(block, "It holds data and may be replaced, because of"
+                         f" {some(change.forcing_arguments or names)}.")
+    if change.action is Action.UPDATE and not has_rules(change.kind):
+        return BlindSpot(block,
+                         f"minigraph does not know whether a change of {some(names)} replaces"
+                         " this type.")
+    return None
+
+
+# === RACES ============================================================================
+# Finds what may run too early, and all else that "review" says of a configuration as it stands.
+# Other parts use only these names:
+#   a review:      review_config, merged_reviews, reviewed_root, reading_errors
+#   its findings:  LEVELS, alike, finding_from, from_outside
+#   missing order: Survey, gaps, BY_NAME, depends_on, reference_to
 
 
 # --- hidden dependencies --------------------------------------------------------------
@@ -14588,7 +15869,7 @@ def together(one: Found, other: Found) -> bool:
     return alias_of(one) == alias_of(other) or account_of(one) == account_of(other) != {}
 
 
-# --- findings -------------------------------------------------------------------------
+# --- findings on the order ------------------------------------------------------------
 # Turn missing dependencies, loops and needless depends_on entries into findings, each with a fix.
 
 IMPLIED = "implied"  # the level of advice that other advice covers; it is never shown
@@ -15066,28 +16347,6 @@ def review_config(config: Config, losses: Sequence[Located] = (),
                     len(causes.missing), sum(map(is_data, survey.uses)))
 
 
-def change_findings(way: WayBack, imports: Sequence[Block] = ()) -> list[Located]:
-    """Return what is dangerous in a plan or a forecast, each with its place."""
-    facts = way.facts
-    config = way.config
-    found = []
-    plan = facts.plan
-    dangers = one_a_block([*prevented_changes(plan, config), *late_reads(way)])
-    if real_changes(plan, *DESTROYING):
-        dangers += plan_findings(plan, real_graph(plan, config), config, facts.losses.renamed)
-    for finding in dangers:
-        block = config.causes.block_of(without_keys(finding.address))
-        if block and is_downloaded(block.spot) and finding.rule in ("gone-while-used", "name-taken",
-                                                                    "removed-too-early"):
-            finding = finding._replace(fix="Only the module's authors can change its lifecycle."
-                                       " Apply in two steps, or at a time when a gap does no harm.")
-        # A deleted block cannot have a comment, so a check that has to pass points at its user.
-        spot = nearest_spot(facts.root, read_address(finding.address if block else finding.needs))
-        found.append((spot if block or facts.old else Spot(""), finding))
-    return found if whole_cause(way) and not plan.is_stateless else [
-        *found, *facts.losses.findings(imports)]
-
-
 def finding_from(item: Diagnostic, rule: str) -> Finding:
     """Return an error as a finding, because JSON and SARIF have to show it too."""
     place = item.place or Place(".", 0)
@@ -15135,6 +16394,15 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
     return Reviewed(order, sum(each.checked for each in modules.values()),
                     list(dict.fromkeys(problems)), sum(each.missing for each in modules.values()),
                     sum(each.data_sources for each in modules.values()))
+
+
+# === STACKS ===========================================================================
+# Finds the stacks in a directory or in a commit, orders them, and compares two revisions.
+# Other parts use only these names:
+#   revisions:     git, commit_of, GitDisk, WORK_TREE, INDEX
+#   loading:       Snapshot, load_stack, module_of_unit, is_unreadable, validation_errors
+#   their order:   stacks_below, stack_order, problems_between, EXCLUDED
+#   a change:      Comparison, order_change, OrderChange, Told, new_findings, new_errors
 
 
 # --- Terragrunt units -----------------------------------------------------------------
@@ -15761,8 +17029,8 @@ class GitDisk(Disk):
                    for name in self.folders.get(place, ())}}
 
 
-# --- the order of many stacks ---------------------------------------------------------
-# app reads the state of vpc  ->  StackOrder({"app": {"vpc"}, "vpc": set()}, causes, ...)
+# --- where a state is kept ------------------------------------------------------------
+# backend "s3" { bucket = "b", key = "vpc" }  ->  Backend(("s3", "b", "vpc"), "env:/")
 
 # A state is identified by its backend type and location: ("s3", "my-bucket", "vpc.tfstate").
 # An unknown piece of a name is written as WILDCARD.
@@ -15781,26 +17049,6 @@ STATE_NAMES = {
     "remote": ("organization", "workspaces"),
     "s3": ("bucket", "key")}
 READERS = ("data.terraform_remote_state.", "data.tfe_outputs.")
-SAMPLES = lazy_pattern(r"(^|/)(examples?|tests|\.[^/]+)(/|$)")  # only a unit is a stack in there
-# A module in a matching directory counts as a test or shared code, unless it has a backend. Outside
-# of a LIBRARY of modules, a provider block makes it a stack too.
-NO_STACK = lazy_pattern(r"(modules?|(^|/)test)(/|$)")
-LIBRARY = lazy_pattern(r"(modules|(^|/)module)(/|$)")
-ELSEWHERE = "These stacks read a state that no stack here writes, so edges may be missing"
-UNDETERMINED = "These stacks have a dependency that cannot be determined from the files"
-LIKELY = "These edges are likely, but the files do not prove them"
-EXCLUDED = "These stacks are left out, because Terragrunt excludes them"
-DANGLING = "These stacks name a dependency that is no unit here"
-
-
-class StackOrder(NamedTuple):
-    """The order of several stacks. A stack is a directory that is applied on its own."""
-
-    deps: Deps
-    causes: Causes
-    files: Config  # source texts and errors, used to show the file and line of each cause
-    notes: dict[str, list[str]]  # notes for the user, as lines grouped by heading
-    snapshot: "Snapshot"
 
 
 def state_name(kind: Value, settings: Value, directory: str) -> StateName:
@@ -15883,6 +17131,46 @@ def states_read(module: ModuleInstance, block: Block, directory: str) -> Iterato
         yield Need(state, cause, not isinstance(instances, Unknown) and not module.doubt())
 
 
+def telling_words(name: str) -> set[str]:
+    """Return the words in the name of a state that can tell one stack from another."""
+    return set(re.findall(r"[^\W_]+", name)) - {"terraform", "tfstate", "state", "env"}
+
+
+# --- snapshots ------------------------------------------------------------------------
+# Snapshot("live").stacks  ->  {"/repo/live/app": "/repo/live/app", "/repo/live/vpc": "/repo/vpc"}
+
+# The names of directories are a guess at what they hold. So an answer lists what they leave out.
+SAMPLES = lazy_pattern(r"(^|/)(examples?|tests|\.[^/]+)(/|$)")  # only a unit is a stack in there
+# A module in a matching directory counts as a test or shared code, unless it has a backend. Outside
+# of a LIBRARY of modules, a provider block makes it a stack too.
+NO_STACK = lazy_pattern(r"(modules?|(^|/)test)(/|$)")
+LIBRARY = lazy_pattern(r"(modules|(^|/)module)(/|$)")
+ELSEWHERE = "These stacks read a state that no stack here writes, so edges may be missing"
+UNDETERMINED = "These stacks have a dependency that cannot be determined from the files"
+LIKELY = "These edges are likely, but the files do not prove them"
+EXCLUDED = "These stacks are left out, because Terragrunt excludes them"
+DANGLING = "These stacks name a dependency that is no unit here"
+
+
+def load_stack(directory: str, options: VariableOptions = (), unit: Unit | None = None,
+               disk: Disk = DISK, newer: Config | None = None) -> Config:
+    """Return the configuration in a directory, with its inputs and what ``unit`` adds to it."""
+    inputs = unit.inputs(options) if unit else Inputs(directory, "", disk).add_usual(options)
+    if newer and isinstance(disk, GitDisk):  # both revisions see the same .terraform
+        inputs.installed = newer.inputs.releases
+    config = load_config(directory or ".", inputs=inputs)
+    if unit and (unit.unread or not unit.module or unit.uncomputed):
+        config.incomplete = True
+    return config
+
+
+def module_of_unit(directory: str, unit: Unit | None) -> str:
+    """Return the directory of a Terragrunt unit's local source module, or "" if there is none."""
+    if not unit or unit.module in ("", unit.directory):
+        return ""
+    return path_in(directory, os.path.relpath(unit.module, unit.directory))
+
+
 class Snapshot:
     """The stacks in and below a directory, as the work tree, the index or a commit has them."""
 
@@ -15892,11 +17180,12 @@ class Snapshot:
         self.options = options
         self.disk = disk
         self.top = os.path.realpath(directory)
-        self.files = Config({})
-        self.configs: dict[str, Config] = {}  # the blocks of each directory, without references
+        self.outline = Loader(self.top, Inputs(self.top, "", disk), shown=self.folder_name,
+                              is_outline=True)
+        self.files = Config(self.outline.sources)  # the texts and the errors of all that was read
+        self.files.problems = self.outline.problems
         self.settings: dict[str, list[str]] = {}  # .tfvars files of a directory and its subfolders
         self.samples: list[str] = []  # what looks like a stack, but has the name of something else
-        self.reading: set[str] = set()  # directories whose expressions may name other files
         self.directories: list[str] = []  # all that have configuration files
         self.called: set[str] = set()  # those of them that serve as a module
         self.units: dict[str, Unit] = {}
@@ -16010,36 +17299,22 @@ class Snapshot:
             os.path.relpath(path, self.top))
         return inside.replace(os.sep, "/").replace(f"{GENERATED}/", "")
 
+    def folder_name(self, place: str) -> str:
+        """Return what stands before the name of a file in a directory, which is "" at the top."""
+        return "" if place in ("", self.top) else self.name(place)
+
     def config_in(self, directory: str) -> Config:
-        """Return the blocks of a directory."""
-        if directory not in self.configs:
-            config = self.configs[directory] = Config(self.files.sources)
-            config.directory, shown = directory, self.name(directory or self.top)
-            texts = read_directory(self.disk, directory, config, shown) if directory else {}
-            declare_files(config, texts, "" if shown == "." else shown)
-            sources = "".join(str(call.body.get("source")) for call in config.of_kind("module"))
-            text = "".join(texts.values())
-            leads_outside = text.count("../") > sources.count("../")
-            if FILE_CALL.search(text) or "path." in text or leads_outside:
-                self.reading.add(directory)
-            self.files.problems += config.problems
-        return self.configs[directory]
+        """Return the outline of the module in a directory. For "", that has no blocks."""
+        return self.outline.module(directory)
 
     def modules_in(self, root: Config) -> list[Config]:
         """Return a module and all local modules that it calls, at any depth."""
+        self.outline.follow_calls(root)
         found = [root]
         for config in found:  # the list grows in the loop
-            for call in config.of_kind("module") if not config.modules else ():
-                place = local_source(ModuleInstance(config, self.no_inputs), call)
-                config.modules[call.address] = self.config_in(place) if place else None
             found += [child for child in dict.fromkeys(config.modules.values())
                       if child and child not in found]
         return found
-
-    @cached_property
-    def no_inputs(self) -> Inputs:
-        """The inputs with which the source of a module is computed: defaults only."""
-        return Inputs(self.top, "", self.disk)
 
     def applied(self, plain: list[str], patterns: set[str]) -> dict[str, str]:
         """Find the stacks: Terragrunt units, modules with a backend, and modules nobody calls."""
@@ -16055,7 +17330,7 @@ class Snapshot:
         self.called = {*found.values(), *(child.directory for place in plain
                                           for child in self.modules_in(self.config_in(place))[1:])}
         for place in sorted({*plain} - {self.top, *found, *found.values(), *patterns, *parents}):
-            config = self.configs[place]
+            config = self.config_in(place)
             name = self.name(place)
             is_free = self.is_working(place) and not (place in self.called or LIBRARY.search(name))
             if backend_block(config) or is_free and (
@@ -16073,6 +17348,7 @@ class Snapshot:
         config = self.config_in(self.units[stack].module or stack)
         whole = Config(self.files.sources)
         whole.directory = config.directory
+        whole.own_text = config.own_text + self.config_in(stack).own_text
         whole.incomplete = config.incomplete
         for part in (config, self.config_in(stack)):
             whole.blocks.update(part.blocks)
@@ -16236,9 +17512,18 @@ class Snapshot:
                       or len(self.settings.get(stack, ())) > 1)
 
 
-def telling_words(name: str) -> set[str]:
-    """Return the words in the name of a state that can tell one stack from another."""
-    return set(re.findall(r"[^\W_]+", name)) - {"terraform", "tfstate", "state", "env"}
+# --- the order of many stacks ---------------------------------------------------------
+# app reads the state of vpc  ->  StackOrder({"app": {"vpc"}, "vpc": set()}, causes, ...)
+
+
+class StackOrder(NamedTuple):
+    """The order of several stacks. A stack is a directory that is applied on its own."""
+
+    deps: Deps
+    causes: Causes
+    files: Config  # source texts and errors, used to show the file and line of each cause
+    notes: dict[str, list[str]]  # notes for the user, as lines grouped by heading
+    snapshot: "Snapshot"
 
 
 def stacks_below(directory: str, options: VariableOptions = ()) -> StackOrder | None:
@@ -16289,25 +17574,6 @@ def problems_between(order: StackOrder, known: AbstractSet[Edge] = frozenset()) 
         from_outside(item, order.snapshot.directory)
         for item in placed(order.files.problems, order.files.sources)
         if item.spot and ".hcl" in item.spot.file]
-
-
-def load_stack(directory: str, options: VariableOptions = (), unit: Unit | None = None,
-               disk: Disk = DISK, newer: Config | None = None) -> Config:
-    """Return the configuration in a directory, with its inputs and what ``unit`` adds to it."""
-    inputs = unit.inputs(options) if unit else Inputs(directory, "", disk).add_usual(options)
-    if newer and isinstance(disk, GitDisk):  # both revisions see the same .terraform
-        inputs.installed = newer.inputs.releases
-    config = load_config(directory or ".", inputs=inputs)
-    if unit and (unit.unread or not unit.module or unit.uncomputed):
-        config.incomplete = True
-    return config
-
-
-def module_of_unit(directory: str, unit: Unit | None) -> str:
-    """Return the directory of a Terragrunt unit's local source module, or "" if there is none."""
-    if not unit or unit.module in ("", unit.directory):
-        return ""
-    return path_in(directory, os.path.relpath(unit.module, unit.directory))
 
 
 # --- two revisions --------------------------------------------------------------------
@@ -16465,7 +17731,7 @@ def touched_stacks(tree: Snapshot, changed: Sequence[str]) -> dict[str, list[Tou
                 modules += [tree.config_in(path_in(module, scope.config.directory))
                             for scope in scopes_in(tree.load(stack))]
         homes[stack] = [stack, *(each.directory for each in modules)]
-    owners = {*tree.configs, *tree.units}
+    owners = {*tree.outline.known, *tree.units}
     owned: dict[str, list[str]] = {}  # the changed files of each module or unit, and its folders
     for path in changed:
         place = path  # a submodule of git is listed as a directory
@@ -16521,6 +17787,15 @@ def module_touches(disk: Disk, place: str, owned: dict[str, list[str]], changed:
             around = os.path.dirname(around)
 
 
+@cached_for_one_command
+def may_name_files(config: Config) -> bool:
+    """Return False for a module that calls no function on files and has no path but its sources."""
+    text = config.own_text
+    sources = "".join(str(call.body.get("source")) for call in config.of_kind("module"))
+    leads_outside = text.count("../") > sources.count("../")
+    return leads_outside or "path." in text or bool(FILE_CALL.search(text))
+
+
 def read_touches(tree: Snapshot, stack: str, changed: set[str],
                  others: list[str]) -> Iterator[Touch]:
     """Yield the changed files that a stack includes or reads. ``others`` are not configuration."""
@@ -16546,7 +17821,7 @@ def read_touches(tree: Snapshot, stack: str, changed: set[str],
     config = tree.config_of(stack)
     modules = tree.modules_in(config) if any(map(is_data_file, others)) else []
     if modules and (tree.settings.get(stack)
-                    or any(each.directory in tree.reading for each in modules)):
+                    or any(map(may_name_files, modules))):
         root = ModuleInstance(config, tree.given_inputs(stack))
         for name in root.inputs.unchosen + list(root.inputs.sources):
             patterns.update(paths_named(
@@ -16618,10 +17893,8 @@ def path_pattern(directory: str, name: str) -> str:
     return path if WILDCARD in path else os.path.realpath(path)
 
 
-# --- comparing two snapshots ----------------------------------------------------------
+# --- one stack in two revisions -------------------------------------------------------
 # prod.tfvars has changed  ->  a StackPair for its stack, with a forecast for that file of variables
-
-PLAN_SETTLES = 'Make a real plan, and pass it to "minigraph review -plan".'
 
 
 class NotCompared(NamedTuple):
@@ -16633,79 +17906,14 @@ class NotCompared(NamedTuple):
     fix: str = PLAN_SETTLES
 
 
-class ToldChange(NamedTuple):
-    """What happens to an object, as the answers list it."""
-
-    address: str
-    action: str  # "create", "update", "replace" or "delete"
-    sure: bool
-    forced_by: tuple[str, ...]
-    cause: str
-    stack: str
-    var_file: str
-
-
-def told_changes(way: WayBack, stack: str = ".", var_file: str = "") -> list[ToldChange]:
-    """Return the changes of the managed objects in a plan or a forecast, each with its cause."""
-    words = {"adds": "create", "updates": "update", "replaces": "replace", "removes": "delete"}
-    causes: dict[str, list[Edit]] = {}
-    for edit, changes in explain(way):
-        for change in changes:
-            causes.setdefault(change.address, []).append(edit)
-    return [ToldChange(address, words[outcome_of(change)], not change.doubt, change.forced,
-                       cause_of_change(way, change, causes[address]), stack, var_file)
-            for address, change in sorted(way.objects.items())
-            if address in causes and outcome_of(change) in words]
-
-
-def cause_of_change(way: WayBack, change: Planned, edits: list[Edit]) -> str:
-    """Return a few words on why an object changes: storage_encrypted false -> true (a.tf:4)."""
-    facts = way.facts
-    body = term_of(facts.root, change.address)
-    if not body:
-        file = facts.old and nearest_spot(facts.root, read_address(change.address), facts.old).file
-        is_whole = facts.old and not facts.root.config.sources
-        return "its stack or file of variables is removed" if is_whole else (
-            f"no longer in {file or 'the configuration'}")
-    if not change.differences:
-        is_plain = edits[0] is UNEXPLAINED or change.action == "create" and edits[0].what
-        return "" if is_plain else edit_sentence(way, edits[0])
-    _, path, was, becomes = change.differences[0]
-    is_secret = path[0] in change.secret
-    name = without_credentials(steps_text(path[:1] if is_secret else path)).lstrip(".")
-    if name == "replace_triggered_by":
-        return f"{name} names {becomes}"
-    for each in unknowns_in(becomes):
-        if each.origin.resource or each is becomes and operation_of(each) in ("new", "id"):
-            return f"{name} comes from {each.origin.name}"
-    lead = Lead(body._replace(steps=path), as_planned(was), as_planned(becomes))
-    if len(edits) > 1:  # take the edit that is behind this very argument
-        starts = [node for node in way.deps[change.address]
-                  if argument_of(way.nodes.get(node, "")) == path[0]]
-        edits = sorted((way.edits[node][0] for node in sorted(reachable(way.deps, *starts))
-                        if node in way.edits), key=lambda each: each.rank)
-    is_secret |= any(has_secret_values(way, each.lead) for each in edits if each.lead)
-    place = edits and place_of_edit(edits[0]) or place_of_edit(Edit("", "", lead))
-    return f"{name} {old_and_new(way, lead, is_secret, '->')} ({place})"
-
-
-class AskedChange(NamedTuple):
-    """A plan or a forecast, with its configuration and the one before it, if -since names that."""
-
-    plan: RealPlan
-    planned: PlannedConfig
-    old: Config | None
-
-    @property
-    def config(self) -> Config:
-        """The root module after the change."""
-        return self.planned.causes.config
-
-
 class StackPair:
-    """A stack before and after a change. ``former`` is its old directory, or "" if it is new."""
+    """A stack before and after a change. ``former`` is its old directory, or "" if it is new.
 
-    def __init__(self, change: "Comparison", stack: str, former: str, is_removed: bool) -> None:
+    It makes a forecast for each set of inputs with which the stack may be run. Whatever it cannot
+    compare is in ``not_compared``.
+    """
+
+    def __init__(self, change: Comparison, stack: str, former: str, is_removed: bool) -> None:
         self.change = change
         self.stack = stack
         self.former = former
@@ -16721,6 +17929,7 @@ class StackPair:
         try:
             self.old, self.new = self.loaded()
             if self.can_compare():
+                self.note_other_settings()
                 self.add_forecasts()
         except ConfigError as error:  # a limit is reached, or an old -var-file is broken
             self.leave_out("", f"{error}")
@@ -16733,22 +17942,21 @@ class StackPair:
     def loaded(self, var_file: str = "") -> tuple[Config, Config]:
         """Return both sides. One that lacks the stack or the file of variables has no blocks."""
         new = old = self.nothing
-        change = self.change
         errors = []
-        is_for_both = var_file in ("", os.devnull)
+        is_for_both = var_file in ("", NO_FILE)
         try:
             if not self.is_removed and (is_for_both or var_file in self.new.inputs.unchosen):
-                new = change.new.load(self.stack, var_file)
+                new = self.change.new.load(self.stack, var_file)
         except LimitReached:
             raise
         except ConfigError as error:
             errors = error.diagnostics
         if self.former and (is_for_both or var_file in self.old.inputs.unchosen):
-            old = change.old.load(self.former, var_file, new)
+            old = self.change.old.load(self.former, var_file, new)
         elif not self.old.inputs.unchosen:  # the first such file takes over what was there
             old = self.old
-        self.errors += errors
-        if errors:
+        if errors:  # they count as the change's own only now that the old side has been read
+            self.errors += errors
             raise ConfigError(errors)
         for problem in old.inputs.problems:
             self.leave_out(var_file, "The old revision has variables that cannot be read:"
@@ -16758,133 +17966,175 @@ class StackPair:
         return old, new
 
     def can_compare(self) -> bool:
-        """Return whether both sides can be read, and note what keeps them from being alike."""
-        change = self.change
-        for side, config, unit in (("new", self.new, change.new.units.get(self.stack)),
-                                   ("old", self.old, change.old.units.get(self.former))):
+        """Return whether both sides can be read, and note what is missing of them."""
+        for side, config, unit in (("new", self.new, self.change.new.units.get(self.stack)),
+                                   ("old", self.old, self.change.old.units.get(self.former))):
+            # 1. A unit whose module is remote has nothing to compare.
             if unit and not unit.module:
                 what = "It is removed, and its" if self.is_removed else "Its"
                 self.leave_out("", f"{what} module is not here.",
                                'Run "terragrunt plan", and pass that to "minigraph review -plan".')
                 return False
-            if is_unreadable(config) or unit and not all(
-                    file.settings.problem is None for file in unit.files):
+            # 2. A file that cannot be read may hold any block.
+            if is_unreadable(config) or unit and any(file.settings.problem for file in unit.files):
                 self.leave_out("", f"The {side} revision has a file that cannot be read.")
                 return False
-            if unit and (config.inputs.others or config.incomplete) and any(
-                    path.endswith(".hcl") or path in unit.asked for path in self.files):
-                self.leave_out("", "Some of its inputs or generated files are not known.")
-        if self.old.sources and self.new.sources and (
-                {*change.old.backends_of(self.former, "")}
-                - {*change.new.backends_of(self.stack, "")}):
-            self.leave_out("", "Its backend has changed, so it may get another state.",
-                           'Take the state along with "terraform init -migrate-state".')
-        for name in sorted(self.old.inputs.chosen - {"-var", os.devnull}):
+            # 3. What is not known of a unit matters only if the change is in Terragrunt's files.
+            if unit and (config.inputs.others or config.incomplete):
+                if any(path.endswith(".hcl") or path in unit.asked for path in self.files):
+                    self.leave_out("", "Some of its inputs or generated files are not known.")
+        return True
+
+    def note_other_settings(self) -> None:
+        """Note what the two sides are run with differently, apart from their own files."""
+        change = self.change
+        if self.old.sources and self.new.sources:
+            then = set(change.old.backends_of(self.former, ""))
+            if not then.issubset(change.new.backends_of(self.stack, "")):
+                self.leave_out("", "Its backend has changed, so it may get another state.",
+                               'Take the state along with "terraform init -migrate-state".')
+        for name in sorted(self.old.inputs.chosen - {"-var", NO_FILE}):
             if not change.old.disk.exists(os.path.join(self.former, name)):
                 self.leave_out(os.path.basename(name), "The old revision lacks this file, so its"
                                " present values count for both.")
-        return True
+
+    def variables_in(self, name: str) -> set[str]:
+        """Return the variables that a file sets on either side. A broken one has a nameless one."""
+        found = set()
+        path = self.path_of(name)
+        for side in (self.old, self.new):
+            if side.inputs.disk.exists(path):
+                settings = read_settings(side.inputs.disk, path)
+                found |= {key for key in settings.body if f"var.{key}" in side.blocks}
+                if settings.problem:
+                    found.add("")
+        return found
+
+    def path_of(self, name: str) -> str:
+        """Return where a file of variables is, or was if the change has removed it."""
+        side = self.new if name in self.new.inputs.unchosen else self.old
+        return path_in(side.inputs.directory, name)
 
     def add_forecasts(self) -> None:
         """Make a forecast for each file of variables with which the stack may be run."""
-        sides = self.old, self.new
-        paths = {name: path_in(side.inputs.directory, name)
-                 for side in sides for name in side.inputs.unchosen}
-        keys = {name: {key for side in sides if side.inputs.disk.exists(path)
-                       for found in [read_settings(side.inputs.disk, path)]
-                       for key in ["", *found.body] if found.problem or f"var.{key}" in side.blocks}
-                for name, path in paths.items()}
-        names = sorted(filter(keys.get, keys))  # the others have settings of a backend
-        is_local = self.files and self.files <= {*paths.values()}  # so the others change nothing
-        self.read.update(map(paths.__getitem__, names))
-        came = [name for name in names if self.former and name not in self.old.inputs.unchosen]
-        for name in [name for name in names if not is_local or paths[name] in self.files]:
-            layers = [other for other in names if keys[name].isdisjoint(keys[other])]
-            if layers and paths[name] in self.files:
-                self.leave_out(name, f"It was tried alone, but it may be used with {layers[0]}.",
-                               "Choose the files with -var-file.")
-            is_gone = name not in self.new.inputs.unchosen
-            if came and is_gone:
-                self.leave_out(name, f"It is gone, and was not compared with the new {came[0]}.")
-            try:
-                self.add_forecast(name, *self.loaded(name),
-                                  bool(came) and (is_gone or not self.old.inputs.unchosen))
-            except ConfigError as error:
-                self.leave_out(name, f"{error}")
-        if not names:
-            self.add_forecast("", *sides)
-        elif not is_local:  # it may be run without any of them too
-            old, new = self.loaded(os.devnull)
-            lacking = self.old.inputs.variables.keys() - old.inputs.variables.keys()
-            if old.sources and all("default" in old.blocks[f"var.{name}"].body
-                                   for name in lacking if f"var.{name}" in old.blocks):
-                self.add_forecast("", old, new)
+        unchosen = sorted({*self.old.inputs.unchosen, *self.new.inputs.unchosen})
+        # 1. A file counts if it sets a variable. The others have the settings of a backend.
+        variables = {name: found for name in unchosen if (found := self.variables_in(name))}
+        self.read.update(map(self.path_of, variables))
+        # 2. A stack without such files is compared once.
+        if not variables:
+            self.add_forecast("", self.old, self.new)
+            return
+        # 3. If the change is only in such files, then nothing changes with the others.
+        is_only_in_files = bool(self.files) and self.files <= set(map(self.path_of, unchosen))
+        for name in variables:
+            if not is_only_in_files or self.path_of(name) in self.files:
+                self.add_forecast_with(name, variables)
+        if is_only_in_files:
+            return
+        # 4. The stack may be run without any of them too, if all that they set has a default.
+        old, new = self.loaded(NO_FILE)
+        unset = self.old.inputs.variables.keys() - old.inputs.variables.keys()
+        needed = [block for block in old.of_kind("variable")
+                  if block.name in unset and "default" not in block.body]
+        if old.sources and not needed:
+            self.add_forecast("", old, new)
+
+    def add_forecast_with(self, name: str, variables: Deps) -> None:
+        """Make the forecast for one file. ``variables`` has what each of the files sets."""
+        # 1. Two files that set different variables may be meant to be used together.
+        layers = [other for other in variables if variables[name].isdisjoint(variables[other])]
+        if layers and self.path_of(name) in self.files:
+            self.leave_out(name, f"It was tried alone, but it may be used with {layers[0]}.",
+                           "Choose the files with -var-file.")
+        # 2. A file that goes while another comes may have been renamed.
+        came = [other
+                for other in variables if self.former and other not in self.old.inputs.unchosen]
+        is_gone = name not in self.new.inputs.unchosen
+        if came and is_gone:
+            self.leave_out(name, f"It is gone, and was not compared with the new {came[0]}.")
+        # 3. Then the files do not tell which state it has, and neither do they for a first file.
+        is_guess = bool(came) and (is_gone or not self.old.inputs.unchosen)
+        try:
+            self.add_forecast(name, *self.loaded(name), is_guess)
+        except ConfigError as error:
+            self.leave_out(name, f"{error}")
 
     def add_forecast(self, var_file: str, old: Config, new: Config, is_guess: bool = False) -> None:
-        """Make the forecast for one set of inputs.
-
-        With ``is_guess``, the files do not tell which state these inputs belong to, so only the
-        deletion of a block is sure.
-        """
+        """Make the forecast for one set of inputs. ``is_guess`` says that its state is unsure."""
         inputs = new.inputs
         own = {os.path.abspath(os.path.join(inputs.files.directory, name))
                for name in (*new.sources, *old.sources)}
         data = self.files - own
         lock = read_settings(inputs.disk, os.path.join(inputs.directory, ".terraform.lock.hcl"))
-        tool = tool_of(lock.text)
-        forecast = Forecast(old, new, (old.inputs, inputs), tool, bool(data))
+        forecast = Forecast(old, new, (old.inputs, inputs), tool_of(lock.text), bool(data))
         plan = forecast.plan()
-        if self.former not in ("", self.change.in_old(self.stack)) and (
-                WILDCARD in self.change.new.backends_of(self.stack, "")[0].state):
+        # 1. A stack that has moved keeps its state only if its backend says so.
+        has_moved = self.former not in ("", self.change.in_old(self.stack))
+        if has_moved and WILDCARD in self.change.new.backends_of(self.stack, "")[0].state:
             is_guess = True
             self.leave_out("", f"It was compared with {self.change.old.name(self.former)}, but the"
                            " files do not tell whether it has the same state.")
+        # 2. Whichever state it is, a block that is deleted loses its objects. The rest is a "may".
         if is_guess:
-            plan.changes[:] = [each if new.sources and each.reason == BLOCK_GONE[0]
-                               else each._replace(doubt=MAY_HAPPEN) for each in plan.changes]
-        self.outputs.update(
-            block.name for block in old.of_kind("output") if block.address in forecast.affected
-            and value_symbol(forecast.old.value_of(block)) != value_symbol(
-                forecast.new.value_of(new.blocks[block.address])
-                if block.address in new.blocks else None))
-        has_values = any(each.source for each in old.inputs.variables.values())
+            plan = plan._replace(changes=[each if new.sources and each.reason == BLOCK_DELETED
+                                          else each._replace(doubt=MAY_HAPPEN)
+                                          for each in plan.changes])
+        self.outputs.update(changed_outputs(forecast))
+        # 3. A run without a file of variables adds only what no run with one has shown.
         if self.forecasts and not var_file:
-            # Only what no file shows is news. And nothing says that anyone runs the bare defaults.
-            shown = {(each.address if has_values else each.block, each.action)
-                     for other in self.forecasts.values() for each in other.plan.changes
-                     if self.old.inputs.unchosen or not each.doubt}
-            is_used = has_values or not self.old.inputs.unchosen
-            plan.changes[:] = [
-                each if is_used else each._replace(doubt=MAY_HAPPEN) for each in plan.changes
-                if shown.isdisjoint([(each.block, each.action), (each.address, each.action)])]
-        elif not (has_values or backend_block(old) or any(old.of_kind("provider"))
-                  or os.path.exists(os.path.join(self.stack, "terraform.tfstate"))) and any(
-                repetition_of(block) for scope in scopes_in(old)
-                for block in scope.config.blocks.values()):
-            # A module's callers choose its values, so the blocks that are off by default count too.
-            blocks = {each.block for each in plan.changes}
-            every = Forecast(old, new, [reviewed_root(side, True).inputs for side in (old, new)],
-                             tool, bool(data)).plan()
-            plan = plan._replace(dormant=[each for each in every.changes if each.block not in blocks
-                                          and each.action in ("create", "delete")])
-        self.forecasts[var_file] = AskedChange(plan, planned_configuration(new, tool), old)
+            plan = plan._replace(changes=self.news_without_file(plan, old))
+        # 4. A module's callers choose its values, so the blocks that are off by default count too.
+        elif self.is_for_callers(old):
+            plan = plan._replace(dormant=dormant_changes(forecast, plan, bool(data)))
+        self.forecasts[var_file] = AskedChange(plan, planned_configuration(new, plan.tool), old)
         for side in (old, new):
             self.read.update(map(side.inputs.disk.real, side.inputs.files.asked))
         self.note_unseen_inputs(forecast, data)
-        for address, reason, fix in blind_spots(forecast, plan, lock.body):
-            self.leave_out(address, reason, fix)
+        for spot in blind_spots(forecast, plan, lock.body):
+            self.leave_out(*spot)
+
+    def news_without_file(self, plan: RealPlan, old: Config) -> list[Planned]:
+        """Return the changes of a run without a file of variables that the other runs lack."""
+        had_files = bool(self.old.inputs.unchosen)
+        # With values of its own, it is an environment like the others, and each object counts.
+        is_environment = has_given_values(old)
+        shown = {(each.name if is_environment else each.block, each.action)
+                 for other in self.forecasts.values() for each in other.plan.changes
+                 if had_files or not each.doubt}
+        news = [each for each in plan.changes
+                if shown.isdisjoint([(each.block, each.action), (each.name, each.action)])]
+        if is_environment or not had_files:
+            return news
+        return [each._replace(doubt=MAY_HAPPEN) for each in news]  # perhaps nobody runs it so
+
+    def is_for_callers(self, old: Config) -> bool:
+        """Return whether this looks like a module for others to call, and has blocks to switch."""
+        is_run_here = (has_given_values(old) or backend_block(old) or any(old.of_kind("provider"))
+                       or os.path.exists(os.path.join(self.stack, "terraform.tfstate")))
+        return not is_run_here and any(repetition_of(block) for scope in scopes_in(old)
+                                       for block in scope.config.blocks.values())
+
+    def may_read_unseen(self, forecast: Forecast) -> bool:
+        """Return whether something may read a file without our knowing which."""
+        unit = self.change.old.units.get(self.former)
+        if forecast.new.work.has_missed_file or unit and unit.work.has_missed_file:
+            return True
+        # These two are guesses from names, and they can only add a doubt: a data source such as
+        # archive_file, and a module that is not here and gets something like a path.
+        if re.search(r"data\.(\w+_file|external)\.", " ".join(forecast.blocks)):
+            return True
+        _, causes = shared_graph(forecast.new.config)
+        return any(re.search(r"path\b|_(dir|file|folder)", str(call.body))
+                   for call in map(causes.block_of, causes.missing) if call)
 
     def note_unseen_inputs(self, forecast: Forecast, data: set[str]) -> None:
         """Name the changed data files and the environment that a forecast could not see."""
         unread = sorted(filter(is_data_file, data - self.read))
-        unit = self.change.old.units.get(self.former)
-        causes = forecast.graphs[1][1]
-        if unread and (forecast.new.work.has_missed_file or unit and unit.work.has_missed_file
-                       or re.search(r"data\.(\w+_file|external)\.", " ".join(forecast.blocks))
-                       or any(re.search(r"path\b|_(dir|file|folder)", str(call.body))
-                              for call in map(causes.block_of, causes.missing) if call)):
+        if unread and self.may_read_unseen(forecast):
             self.leave_out("", f"It may read {some([*map(self.change.new.name, unread)], 2)} in a"
                            " way that minigraph cannot follow.")
+        unit = self.change.old.units.get(self.former)
         newer = self.change.new.units.get(self.stack)
         if unit and newer and (unset := sorted(newer.unset - unit.unset)):
             self.leave_out("", f"It now reads {some(unset)}, which is not set here.",
@@ -16905,116 +18155,109 @@ class StackPair:
         return [each for name, way in self.ways.items()
                 for each in told_changes(way, self.name, name)]
 
+    def imports_elsewhere(self) -> list[Block]:
+        """Return the import blocks of other directories, which may take over what goes here."""
+        change = self.change
+        places = {*change.new.outline.known, *map(os.path.dirname, change.changed)}
+        return [block for place in sorted(places - {self.new.inputs.files.directory})
+                for block in change.new.config_in(place).others if block.kind == "import"]
+
+    def dangers(self) -> list[Located]:
+        """Return the findings on what the forecasts do. One that several have stands once."""
+        found = {}
+        is_in_module = self.directory != self.change.new.shown(self.stack)
+        for name, way in self.ways.items():
+            # What is removed as a whole has no place for a comment or a block that would accept it.
+            if not way.facts.root.config.sources:
+                continue
+            where = f" This is in {self.name}." if is_in_module else ""
+            if name:
+                where += f" This is with -var-file={name}."
+            imports = self.imports_elsewhere() if way.facts.losses.gone else []
+            for spot, each in change_findings(way, imports):
+                each = each._replace(message=each.message + where)
+                found[each.rule, each.address, each.fix] = spot, each
+        return list(found.values())
+
+    def predecessor(self) -> Config:
+        """Return the old files whose problems are not the fault of this change."""
+        if self.former:
+            return self.old
+        # A new unit may run an old module, and a stack may have been moved to a new state.
+        module = self.change.in_old(self.new.inputs.files.directory)
+        return self.change.old.load(self.change.models.get(self.stack, module), "", self.new)
+
     @cached_property
     def review(self) -> Reviewed:
         """The findings and the errors that the change brings."""
-        change = self.change
         new = self.new
-        losses = {}
-        for name, way in self.ways.items():
-            where = f" This is in {self.name}." if self.directory != change.new.shown(
-                self.stack) else ""
-            where += name and f" This is with -var-file={name}."
-            places = {*change.new.configs, *map(os.path.dirname, change.changed)}
-            imports = [block for place in sorted(places - {new.inputs.files.directory})
-                       if way.facts.losses.gone for block in change.new.config_in(place).others
-                       if block.kind == "import"]
-            # What is removed as a whole has no place for a comment or a block that would accept it.
-            is_there = way.facts.root.config.sources
-            for spot, each in change_findings(way, imports) if is_there else ():
-                losses[each.rule, each.address, each.fix] = spot, each._replace(
-                    message=each.message + where)
-        result = review_config(new, [*losses.values(), *references_lost(self.old, new)], self.old)
+        result = review_config(new, [*self.dangers(), *references_lost(self.old, new)], self.old)
         findings = result.findings
         errors = validation_errors(new)
         if findings or errors:
-            # A new unit may run an old module, and a stack may have been moved to a new state.
-            old = self.old if self.former else change.old.load(change.models.get(
-                self.stack, change.in_old(new.inputs.files.directory)), "", new)
+            old = self.predecessor()
             findings = new_findings(findings, review_config(old).findings, new)
             errors = new_errors(errors, validation_errors(old))
-            if is_unreadable(old):  # it hides its other problems, so they may all be old
+            if is_unreadable(old):  # it hides its other problems, so only a new line has new ones
                 findings = []
-                errors = [each for each in errors if each.place and each.place.source not in (
-                    old.sources.get(each.place.file, ""))]
+                errors = [each for each in errors if each.place
+                          and each.place.source not in old.sources.get(each.place.file, "")]
         errors = list(dict.fromkeys(self.errors + errors))
-        return result._replace(problems=errors, findings=findings + [
-            finding_from(each, "invalid") for each in errors])
+        findings = findings + [finding_from(each, "invalid") for each in errors]
+        return result._replace(problems=errors, findings=findings)
 
 
-def blind_spots(forecast: Forecast, plan: RealPlan, lock: Body) -> Iterator[tuple[str, str, str]]:
-    """Yield (address, reason, what would help) for all that a forecast leaves open."""
-    (old, then), (new, now) = forecast.graphs
-    other_version = "Its source or version has changed, and the files of both are not here."
-    for node in sorted(old):
-        call = moved_block(node, forecast.moves) if forecast.moves else node
-        if call in new and (node in then.missing) != (call in now.missing):
-            yield call, other_version, PLAN_SETTLES
-    for start, end in forecast.moved.items():
-        if start != end and start.block not in then.missing and (
-                now.missing.keys() & module_paths(end.block)):
-            yield start.block, "It is moved into a module whose files are not here.", PLAN_SETTLES
-    limits = [each.origin for each in forecast.new.work.values.values()
-              if operation_of(each) == "limit"]
-    for origin in limits[:1] + forecast.broken:
-        yield "", f"It needs {origin.told}.", PLAN_SETTLES
-    versions = {each.labels[0].rpartition("/")[2]: str(each.body.get("version"))
-                for each in nested_blocks(lock, "provider", 1)}
-    for change in plan.changes:
-        kind = change.kind
-        block = change.block
-        names = sorted({each.path[0] for each in change.differences})
-        provider = kind.partition("_")[0]
-        if names:
-            for known in type_row(kind).get("version", ()):
-                if versions.get(provider, known).split(".")[0] != known.split(".")[0]:
-                    yield f"provider.{provider}", (
-                        f"The lock file has version {versions[provider]}, but the forecast follows"
-                        f" the rules of {known}."), PLAN_SETTLES
-        if kind == "module" and {"source", "version"}.intersection(names):
-            yield block, other_version, PLAN_SETTLES
-        elif kind == "module" and names:
-            yield block, f"It gets another value for {some(names)}, but its files are not here.", (
-                'Fetch them with "terraform get" or "git submodule update --init".')
-        elif change.action == "delete" and change.doubt == MAY_HAPPEN:
-            body = term_of(forecast.new, change.address)
-            needs = [f" That needs {each.origin.told}."
-                     for each in (open_switches(body) if body else ())]
-            yield block, ("It may be destroyed, because the files do not tell which of its objects"
-                          f" stay.{''.join(needs[:1])}"), PLAN_SETTLES
-        elif change.action in DESTROYING[1:] and change.doubt and holds_data(kind):
-            yield block, ("It holds data and may be replaced, because of"
-                          f" {some(change.forced or names)}."), PLAN_SETTLES
-        elif change.action == "update" and not has_rules(kind):
-            yield block, (f"minigraph does not know whether a change of {some(names)} replaces"
-                          " this type."), PLAN_SETTLES
+def has_given_values(config: Config) -> bool:
+    """Return whether a stack gets any variable from a file, an option or the environment."""
+    return any(each.source for each in config.inputs.variables.values())
+
+
+def changed_outputs(forecast: Forecast) -> Iterator[str]:
+    """Yield the names of the old outputs that get another value, or are gone."""
+    for block in forecast.old.config.of_kind("output"):
+        if block.address in forecast.affected:
+            successor = forecast.new.config.blocks.get(block.address)
+            was = value_symbol(forecast.old.value_of(block))
+            if was != value_symbol(forecast.new.value_of(successor) if successor else None):
+                yield block.name
+
+
+def dormant_changes(forecast: Forecast, plan: RealPlan, has_new_data: bool) -> list[Planned]:
+    """Return what else would come and go if the variables of a module could have any value."""
+    old = forecast.old.config
+    new = forecast.new.config
+    inputs = [reviewed_root(side, True).inputs for side in (old, new)]
+    every = Forecast(old, new, inputs, forecast.tool, has_new_data).plan()
+    running = {each.block for each in plan.changes}
+    return [each for each in every.changes
+            if each.block not in running and each.action in (Action.CREATE, Action.DELETE)]
+
+
+# --- comparing two snapshots ----------------------------------------------------------
+# Comparison(main, the work tree).pairs  ->  {"/repo/live/shop": StackPair(...)}
+#
+# A comparison takes two snapshots, and pairs each stack that the change touches with what it was
+# before. Each changed file ends in a pair that has read it, or else in ``not_compared``.
+#
+# The method:
+# 1. List the files that differ, and find the new stacks that they touch.
+# 2. Find the old stacks that are gone, and the new directories that look like them.
+# 3. Pair each touched stack with the old one that has its state. Only these stacks are loaded.
 
 
 class Comparison:
-    """Pairs the stacks of two snapshots. Only those that the change touches are loaded."""
+    """Pairs the stacks of two snapshots."""
 
     def __init__(self, old: Snapshot, new: Snapshot) -> None:
         self.old = old
         self.new = new
         self.changed = self.differing_files()
         self.touches = touched_stacks(new, self.changed) if self.changed else {}
-        self.removed = []
+        self.removed: list[str] = []
         settings = list(filter(SETTINGS_FILES.search, self.changed))
-        places = set(map(os.path.dirname, settings))
-        self.models = self.moved_directories(places)
-        # Finding all the old stacks takes time, and they can differ only in these cases.
-        if any(path.endswith(UNITS) for path in settings) or any(
-                place not in new.stacks and (place not in new.called or old.unit_in(
-                    self.in_old(place))) or GENERATED in place for place in {*places, *self.touches}
-                ) or any(not new.disk.exists(path) for path in settings):
-            for former in old.stacks:
-                stack = new.top + former[len(old.top):]
-                own = [Touch(path, "its own file") for path in settings
-                       if stack not in new.stacks and os.path.dirname(path) == stack]
-                if own and new.has_files(stack) and stack not in new.called:
-                    new.stacks[stack], self.touches[stack] = stack, own  # it has been emptied
-                elif own or stack not in new.stacks and not configuration_files(stack, new.disk):
-                    self.removed.append(stack)
+        self.models = self.moved_directories(set(map(os.path.dirname, settings)))
+        if self.may_lose_stacks(settings):  # finding all the old stacks takes time
+            self.find_removed(settings)
 
     def in_old(self, path: str) -> str:
         """Return what a path of the new snapshot is in the old one."""
@@ -17035,8 +18278,44 @@ class Comparison:
         same = filecmp.cmpfiles(old.top, new.top, names, shallow=False)[0]
         return [os.path.join(new.top, name) for name in sorted(names.difference(same))]
 
+    def may_lose_stacks(self, settings: list[str]) -> bool:
+        """Return whether the changed configuration and settings can have removed a stack."""
+        new = self.new
+        # 1. A file is deleted, or one that generates units has changed.
+        if any(path.endswith(UNITS) or not new.disk.exists(path) for path in settings):
+            return True
+        for place in {*map(os.path.dirname, settings), *self.touches}:
+            # 2. The change reaches a generated unit.
+            if GENERATED in place:
+                return True
+            # 3. It is in a directory that is no stack now, unless that is only a called module.
+            is_only_module = place in new.called and not self.old.unit_in(self.in_old(place))
+            if place not in new.stacks and not is_only_module:
+                return True
+        return False
+
+    def find_removed(self, settings: list[str]) -> None:
+        """Look at each old stack that is none now."""
+        new = self.new
+        for former in self.old.stacks:
+            stack = new.top + former[len(self.old.top):]
+            if stack in new.stacks:
+                continue
+            own = [Touch(path, "its own file")
+                   for path in settings if os.path.dirname(path) == stack]
+            # 1. If files are left that nobody calls, it has been emptied, and an apply destroys.
+            if own and new.has_files(stack) and stack not in new.called:
+                new.stacks[stack] = stack
+                self.touches[stack] = own
+            # 2. Otherwise it is removed, unless its files are untouched and still there.
+            elif own or not configuration_files(stack, new.disk):
+                self.removed.append(stack)
+
     def moved_directories(self, places: set[str]) -> dict[str, str]:
-        """Map each new directory to one that is gone and had most of the same words."""
+        """Map each new directory to one that is gone and had most of the same words.
+
+        This is a guess. It makes a pair only if the backends agree too; see ``former``.
+        """
         def words(side: Snapshot, place: str) -> set[str]:
             unit = side.unit_in(place)
             return set(f"{side.text_in(place)} {unit.own.settings.text if unit else ''}".split())
@@ -17057,9 +18336,11 @@ class Comparison:
 
     def former(self, stack: str) -> str:
         """Return the old directory of a stack, or "" if the stack is new."""
+        # 1. A directory that looks like one that is gone, and has the same backend, has moved.
         model = self.models.get(stack)
-        if model and {*self.old.backends_of(model, "")} & {*self.new.backends_of(stack, "")}:
+        if model and set(self.old.backends_of(model, "")) & set(self.new.backends_of(stack, "")):
             return model
+        # 2. Any other stack is what its directory was.
         return self.in_old(stack) if self.old.has_files(self.in_old(stack)) else ""
 
     @cached_property
@@ -17071,12 +18352,11 @@ class Comparison:
     @cached_property
     def pairs(self) -> dict[str, StackPair]:
         """The touched and the removed stacks, by their directory."""
-        # A stack does not read a file of variables from afar, unless the command line says so.
         formers = {stack: self.former(stack) for stack, touches in sorted(self.touches.items())
-                   if any(each.is_sure or ".tfvars" not in each.file
-                          or is_inside(stack, os.path.dirname(each.file)) for each in touches)}
-        formers.update({stack: self.in_old(stack) for stack in self.removed
-                        if self.in_old(stack) not in formers.values()})
+                   if not all(is_from_afar(touch, stack) for touch in touches)}
+        taken_over = set(formers.values())
+        formers.update((stack, self.in_old(stack)) for stack in self.removed
+                       if self.in_old(stack) not in taken_over)
         return {stack: StackPair(self, stack, former, stack in self.removed)
                 for stack, former in formers.items()}
 
@@ -17090,50 +18370,72 @@ class Comparison:
     def unused_files(self) -> list[str]:
         """Return the changed configuration and variable files that no stack here has read."""
         used = set()
-        homes = set(self.removed)
+        homes = set(self.removed)  # the directories of the modules that were loaded
         for pair in self.pairs.values():
             used |= pair.read | {path for path in pair.files if not CHOSEN_FILES.search(path)}
-            homes.update(path_in(side.inputs.files.directory, place)
-                         for side in (pair.old, pair.new)
-                         for place in map(os.path.dirname, side.sources))
-        return [path for path in self.changed if path not in used and not (
-            is_data_file(path) or path.endswith(".lock.hcl")
-            or not CHOSEN_FILES.search(path)
-            and homes & {*map(os.path.dirname, (path, self.in_old(path)))})]
+            homes.update(path_in(side.inputs.files.directory, os.path.dirname(name))
+                         for side in (pair.old, pair.new) for name in side.sources)
+        found = []
+        for path in self.changed:
+            places = {os.path.dirname(path), os.path.dirname(self.in_old(path))}
+            is_loaded = not CHOSEN_FILES.search(path) and not homes.isdisjoint(places)
+            if not (path in used or is_loaded or is_data_file(path) or path.endswith(".lock.hcl")):
+                found.append(path)
+        return found
 
     def not_compared(self, skipped: Collection[str] = ()) -> list[NotCompared]:
         """Return all that was not compared. The caller takes care of the ``skipped`` files."""
-        new = self.new
         found = [each for pair in self.pairs.values() for each in pair.not_compared]
-        for path in sorted(set().union(*(pair.files for pair in self.pairs.values()))):
+        found += [*self.missing_submodules(), *self.unbound_files(skipped), *self.read_outputs(),
+                  *self.possible_stacks()]
+        return list(dict.fromkeys(found))
+
+    def missing_submodules(self) -> Iterator[NotCompared]:
+        """Yield each changed submodule of git whose old files we do not have."""
+        for path in sorted({path for pair in self.pairs.values() for path in pair.files}):
             if isinstance(self.old.disk, GitDisk) and self.old.disk.mode(path) == SUBMODULE:
-                found.append(NotCompared(
-                    ".", new.name(path), "The old commit of this submodule is not here.",
-                    'Fetch it with "git submodule update --init", without a depth.'))
+                yield NotCompared(".", self.new.name(path),
+                                  "The old commit of this submodule is not here.",
+                                  'Fetch it with "git submodule update --init", without a depth.')
+
+    def unbound_files(self, skipped: Collection[str]) -> Iterator[NotCompared]:
+        """Yield each changed file of variables, and each changed module, that no stack has read."""
+        reason = "It has changed, but no stack here is known to use it."
         for path in sorted(set(self.unused_files()).difference(skipped)):
-            fix = "Choose it with -var-file. If it sets up a backend, check that by hand."
-            if not CHOSEN_FILES.search(path):
-                path = os.path.dirname(path)
-                fix = "Ask there, or above the stacks that use it."
-            found.append(NotCompared(".", new.name(path),
-                                     "It has changed, but no stack here is known to use it.", fix))
+            if CHOSEN_FILES.search(path):
+                yield NotCompared(".", self.new.name(path), reason,
+                                  "Choose it with -var-file. If it"
+                                  " sets up a backend, check that by hand.")
+            else:
+                yield NotCompared(".", self.new.name(os.path.dirname(path)), reason,
+                                  "Ask there, or above the stacks that use it.")
+
+    def read_outputs(self) -> Iterator[NotCompared]:
+        """Yield each stack whose outputs change while other stacks depend on it."""
         for pair in self.pairs.values():
-            if readers := pair.outputs and invert(stack_order(new).deps).get(pair.name):
-                found.append(NotCompared(
+            if readers := pair.outputs and invert(stack_order(self.new).deps).get(pair.name):
+                yield NotCompared(
                     pair.name, "", f"Its output {some(sorted(pair.outputs))} gets another value,"
-                    f" which may change {some(sorted(readers))}.", "Plan there after this apply."))
+                    f" which may change {some(sorted(readers))}.", "Plan there after this apply.")
+
+    def possible_stacks(self) -> Iterator[NotCompared]:
+        """Yield the directories that we do not take for stacks, though they may be changed ones."""
+        new = self.new
+        # 1. A called module with a provider block may be applied on its own too.
+        for place in sorted(set(map(os.path.dirname,
+                                    self.changed)) & new.called - new.stacks.keys()):
+            is_library = new.units or LIBRARY.search(place)
+            if not is_library and any(self.old.config_in(self.in_old(place)).of_kind("provider")):
+                yield NotCompared(".", new.name(place), "It was compared as a module, but it has a"
+                                  " provider, as a stack would.", "Ask there.")
+        # 2. What was left out as an example or a test may read a changed data file.
         names = {os.path.basename(path) for path in self.changed
                  if is_data_file(path) and not DOCUMENTS.search(path)}
-        for place in sorted({*map(os.path.dirname, self.changed)} & new.called - new.stacks.keys()):
-            if not (new.units or LIBRARY.search(place)) and any(
-                    self.old.config_in(self.in_old(place)).of_kind("provider")):
-                found.append(NotCompared(".", new.name(place), "It was compared as a module, but"
-                                         " it has a provider, as a stack would.", "Ask there."))
-        for place in sorted({*new.directories} - new.called - new.stacks.keys()) if names else ():
+        for place in sorted(set(new.directories) - new.called - new.stacks.keys()) if names else ():
             if not names.isdisjoint(re.findall(r'[/"]([^/"\s]+)"', new.text_in(place))):
-                found.append(NotCompared(".", new.name(place), "It names a file that has changed,"
-                                         " but it is not a stack from here.", "Ask there."))
-        return list(dict.fromkeys(found))
+                yield NotCompared(".", new.name(place),
+                                  "It names a file that has changed, but it is"
+                                  " not a stack from here.", "Ask there.")
 
     def problems(self) -> list[Diagnostic]:
         """Return the problems between the stacks that the old revision did not have."""
@@ -17145,6 +18447,20 @@ class Comparison:
                  for node, need in loop_edges(then.deps)}
         return new_errors(problems_between(stack_order(self.new), known),
                           problems_between(then, loop_edges(then.deps)))
+
+
+def is_from_afar(touch: Touch, stack: str) -> bool:
+    """Return whether a file of variables lies elsewhere, so only -var-file would bring it in."""
+    is_above = is_inside(stack, os.path.dirname(touch.file))
+    return ".tfvars" in touch.file and not (touch.is_sure or is_above)
+
+
+# === LOGS =============================================================================
+# Reads the log of an apply, and works out what decided its time or what a failure has left.
+# Other parts use only these names:
+#   reading:       logged_applies, Timed, ROUNDING
+#   answers:       timings_of, starts_of, predicted_times, ending_of
+#   durations:     elapsed_text, length_text, seconds_number
 
 
 # --- the log of an apply --------------------------------------------------------------
@@ -17912,10 +19228,6 @@ def races_lost(step: Timed, steps: Timeline, skipped: Collection[str],
 # --- states and plans as JSON ---------------------------------------------------------
 # Change("local_file.a", ..., "create", ...)  ->  {"address": "local_file.a", "change": {...}, ...}
 
-ACTIONS = {
-    "noop": ["no-op"], "create": ["create"], "update": ["update"], "delete": ["delete"],
-    "replace": ["delete", "create"]}
-
 
 def known_part(value: Value) -> Value:
     """Strip the unknown parts of a value: drop them from objects, and make them null in lists."""
@@ -17937,14 +19249,6 @@ def unknown_part(value: Value, inside: bool = False) -> Value:
     if isinstance(value, list):
         return [unknown_part(item, True) for item in value]
     return isinstance(value, Unknown)
-
-
-def hidden_names(type_name: str, paths: Iterable[Path]) -> set[str]:
-    """Return the names of the attributes to hide. If "input" is hidden, so is its copy "output"."""
-    names = {str(path[0]) for path in paths}
-    if type_name in SCHEMAS:
-        names |= SCHEMAS[type_name].sensitive
-    return names | {"output"} if "input" in names else names
 
 
 def sensitive_part(type_name: str, attributes: Attributes | None,
@@ -18041,7 +19345,7 @@ def planned_values(plan: Plan, host: str) -> Document:
 
 def change_form(change: Change, host: str) -> Document:
     """Return one entry of resource_changes or resource_drift."""
-    actions = ACTIONS[change.verb]
+    actions = OWN_ACTIONS[change.verb].value.split(", ")
     return {
         **object_head(change.address, provider_address(change.type, host)),
         **present(deposed=change.deposed),
@@ -18063,7 +19367,7 @@ def is_hidden(output: OutputChange) -> bool:
 def output_change_form(change: OutputChange) -> Document:
     """Return one entry of output_changes."""
     return {
-        "actions": ACTIONS[change.verb], "before": plain(change.before),
+        "actions": [OWN_ACTIONS[change.verb].value], "before": plain(change.before),
         "after": known_part(change.after), "after_unknown": unknown_part(change.after),
         "before_sensitive": is_hidden(change), "after_sensitive": is_hidden(change)}
 
@@ -18563,10 +19867,11 @@ def step_action(step: Step) -> str:
     """Return a step's action: "create", "update", "destroy", "invoke" or "unknown"."""
     if step.destroys:
         return "destroy"
-    action = step.change.verb if isinstance(step.change, Change) else step.change.action
-    if action in ("update", "invoke"):
-        return str(action)
-    return "create" if action in (*KNOWN_ACTIONS, "replace") else "unknown"
+    is_own = isinstance(step.change, Change)
+    action = OWN_ACTIONS[step.change.verb] if is_own else step.change.action
+    if action is Action.UNDECIDED:
+        return "unknown"
+    return action.value if action in (Action.UPDATE, Action.INVOKE) else "create"
 
 
 def graph_document(drawn: Drawn) -> Document:
@@ -18891,7 +20196,7 @@ def steps_pictured(stack: str, way: WayBack) -> Iterator[str]:
     if way.facts.losses.replaced:
         graph = real_graph(way.facts.plan, way.config)
         names = sorted((name for name, step in graph.steps.items() if not step.change.doubt),
-                       key=lambda name: graph.steps[name].change.action not in DESTROYING[1:])
+                       key=lambda name: not graph.steps[name].change.action.replaces)
         deps = reduced_around(contract(graph.deps, names[:MOST_STEPS_DRAWN]))
         yield (f"\n{len(deps)} of {len(graph.steps)} steps in {stack}:\n\n"
                f"```mermaid\n{render_mermaid(Drawn(deps))}```\n")
@@ -20265,24 +21570,16 @@ def steps_of_plan(context: Setting) -> StepGraph:
     return graph
 
 
-LOCALS_UNKNOWN = (
-    'The output of "show -json" omits local values, dynamic blocks and lifecycle settings, so'
-    ' dependencies and causes may be missing. Pass the file written by "plan -out", or run'
-    " minigraph in the directory where the plan was made.")
-
-
-def planned_config(context: Setting, plan: RealPlan) -> Config:
-    """Return a plan's configuration. JSON plans omit locals, so prefer matching files on disk."""
+def with_configuration(context: Setting, plan: RealPlan) -> tuple[RealPlan, Config]:
+    """Return a plan and its configuration. Of an outline, take the files here if they match it."""
     inputs = planned_inputs(plan, context.directory)
     shown = load_config("", plan.files, inputs)
-    if not plan.is_shown:
-        return shown
+    if plan.source.has_files:
+        return plan, shown
     shown.sources.clear()  # we generated these sources from the JSON, so never quote them
     here = load_config(context.directory, inputs=inputs)
     if not same_blocks(here, shown):
-        if NO_CONFIGURATION not in plan.notes:
-            plan.notes.append(LOCALS_UNKNOWN)
-        return shown
+        return plan, shown
     pending = [(here, shown)]
     while pending:
         ours, theirs = pending.pop()
@@ -20292,7 +21589,7 @@ def planned_config(context: Setting, plan: RealPlan) -> Config:
                 pending.append((found, known))
             else:
                 ours.modules[call] = known
-    return here
+    return plan._replace(source=plan.source._replace(has_files=True)), here
 
 
 def same_blocks(*configs: Config) -> bool:
@@ -20316,19 +21613,21 @@ def read_planned(context: Setting) -> AskedChange:
     old = None
     if is_own_plan(context.path(name)):
         own = load_plan(context, name)
-        plan = read_shown_plan(compact_json(plan_document(own)).encode(), name)._replace(notes=[])
+        plan = own_record(own)
         config = own.stack.config
     else:
         plan = read_real_plan(piped_or_saved(context, name), "The input" if name == "-" else name)
-        config = configuration(in_module(context)) if plan.is_stateless else (
-            planned_config(context, plan))
+        if plan.source.has_unchanged:
+            plan, config = with_configuration(context, plan)
+        else:
+            config = configuration(in_module(context))
     if since:
         files = {each.source for each in config.inputs.variables.values() if each.file}
         change = context.comparison(since, WORK_TREE, [
             ("var-file", each) for each in sorted(files)
             if VARIABLE_FILE.fullmatch(each) and not READ_ALWAYS.fullmatch(each)])
         old = change.old.load(change.former(change.new.top) or change.old.top, "", config)
-    if plan.is_stateless:
+    if not plan.source.has_unchanged:
         plan = completed_text(plan, config, old)
     return AskedChange(plan, planned_configuration(config, plan.tool), old)
 
@@ -20349,17 +21648,17 @@ def forecast_here(context: Setting) -> AskedChange:
     if errors or cycle and not cycle_error(pair.old, *shared_graph(pair.old)):
         raise cycle or ConfigError(errors)
     sizes = Counter(name for name, found in pair.forecasts.items()
-                    for each in found.plan.changes if each.action != "no-op")
+                    for each in found.plan.changes if each.action is not Action.NO_OP)
     name = max(pair.forecasts, key=sizes.__getitem__, default="")
     notes = [f"This is a forecast, if {since} is what was applied."]
     if name or len(sizes) > 1:
         notes.append(f"It is for {name or 'the default values'}. Choose a file with -var-file.")
     notes += [f"Not compared: {left_out_text(each)}" for each in change.not_compared()]
     plan, planned, old = pair.forecasts.get(name) or (
-        RealPlan([], {}, {}, [], []), planned_configuration(pair.new), None)
+        RealPlan([], FORECAST_SOURCE), planned_configuration(pair.new), None)
     if any(each.doubt for each in plan.changes):
         notes.append("Only a real plan can tell whether what is marked with (?) will happen.")
-    return AskedChange(plan._replace(notes=notes), planned, old)
+    return AskedChange(plan._replace(remarks=notes), planned, old)
 
 
 def missing_note(missing: Collection[str]) -> str:
@@ -21117,9 +22416,9 @@ def plan_failures(plan: RealPlan, loops: list[Diagnostic],
     for loop in loops:
         edges, _, advice = loop.detail.partition("\n\n")
         yield Finding("loop", "error", loop.address, "", f"{loop.summary}. {edges}", advice)
-    if INCOMPLETE in plan.notes:
+    if plan.source.is_cut_off:
         yield Finding("failed-plan", "error", "", "", INCOMPLETE, "Pass its whole text.")
-    if CUT_SHORT in plan.notes:
+    if plan.source.has_errored:
         planned = {change.block for change in plan.changes}
         causes = [each for each in others
                   if each.rule == "unknown-until-apply" and each.address not in planned]
@@ -21141,8 +22440,7 @@ def review_plan(context: Setting) -> ReviewAnswer:
     found = result.findings
     if old:
         found = new_findings(found, review_config(old).findings, change.config)
-    context.view.remarks(note for note in plan.notes
-                         if note not in (CUT_SHORT, INCOMPLETE, FLAG_UNKNOWN))
+    context.view.remarks(notes_on(plan, of_order=False, of_failure=False))
     found = sorted([*plan_failures(plan, step_loops(real_graph(plan, planned), planned), found),
                     *found], key=lambda each: (each.rule != "data-loss", LEVELS.index(each.level)))
     if context.options["format"] == "sarif":
@@ -21487,7 +22785,7 @@ def why_changed(context: Setting) -> Document:
     """Explain all the changes in a plan, or only those for the name on the command line."""
     change = plan, planned, old = asked_change(context)
     config = change.config
-    context.view.remarks((note for note in plan.notes if note != FLAG_UNKNOWN), "\n")
+    context.view.remarks(notes_on(plan, of_order=False), "\n")
     if old and not old.sources and context.options["plan"]:
         raise ConfigError(f"{context.options['since']} has no configuration in this directory",
                           "Run this command in the directory where the plan was made.")
@@ -21499,11 +22797,11 @@ def why_changed(context: Setting) -> Document:
     except ConfigError:  # the argument is not a resource; it may name a variable or a step
         named = set()
     asked = [way.objects[address] for address in sorted(named)
-             if way.objects[address].action != "no-op"]
+             if way.objects[address].action is not Action.NO_OP]
     if not asked:
         return present(causes=[cause for cause in explanation(way)
                                if cause["cause"].startswith(context.arguments[0])])
-    chain, sentence = chain_of(way, asked[0].address, config)
+    chain, sentence = chain_of(way, asked[0].name, config)
     return {"because": chain, "sentence": sentence, "order": order_asked(asked[0], planned, config)}
 
 

@@ -62,6 +62,15 @@ def drawn(graph: dict[str, set[str]]) -> str:
     return ", ".join(f"{node}>{' '.join(sorted(found))}" for node, found in sorted(graph.items()) if found)
 
 
+def planned_change(address: str, action: str, deposed: str = "", forced: str = "", secret: str = "", previous: str = "",
+                   **more: Any) -> main.Planned:
+    """Return the record of a change from texts. ``forced`` and ``secret`` list the names of arguments."""
+    more.setdefault("marks", tuple((name,) for name in secret.split()))
+    return main.Planned(main.read_address(address), main.action_named(action), deposed,
+                        main.read_address(previous) if previous else None,
+                        forced=tuple((name,) for name in forced.split()), spelled=action, **more)
+
+
 class Ran(NamedTuple):
     """How one command ended."""
 

@@ -7,7 +7,7 @@ import textwrap
 from typing import Callable
 
 import random_expressions
-from stacks import Edited, block
+from native import Edited, block
 from support import run
 
 ARROW = "  ->  "

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Put small faults into the functions of VALUE and ASK, and print those that no spec notices.
+"""Put small faults into the functions that answer questions, and print those that no spec notices.
 
     python3 code/tools/mutate.py [COUNT] [--seed N] [--only NAME] [--measured FILE]
 
@@ -187,7 +187,7 @@ def main() -> int:
         line
         for rule in "=-"
         for name, lines in covered.banners(source, rule)
-        if name in (options.only or ("VALUE", "ASK"))
+        if name in (options.only or ("VALUE", "PLANS", "FORECAST", "RACES", "STACKS", "LOGS"))
         for line in lines
     }
     found = [

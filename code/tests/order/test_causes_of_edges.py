@@ -3,7 +3,7 @@ from __future__ import annotations
 
 import unittest
 
-from stacks import SHORT, Stacks, plain
+from native import SHORT, Stacks, plain
 from support import FIXTURES
 
 import main

@@ -4,7 +4,7 @@ from __future__ import annotations
 import random
 import unittest
 
-from stacks import Stacks, drawing, nodes, plain
+from native import Stacks, drawing, nodes, plain
 from support import deps, drawn, write
 
 import main

@@ -4,7 +4,7 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from stacks import Stacks
+from native import Stacks
 
 import main
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 import json
 import os
 
-from stacks import Stacks
+from native import Stacks
 from support import write
 
 CLUSTER = """

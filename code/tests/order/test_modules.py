@@ -6,7 +6,7 @@ import os
 import unittest
 import unittest.mock
 
-from stacks import Stacks, drawing, nodes, plain
+from native import Stacks, drawing, nodes, plain
 import main
 
 TWO = plain("p q") + """

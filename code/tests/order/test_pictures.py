@@ -8,7 +8,7 @@ import shutil
 import subprocess
 import unittest
 
-from stacks import drawing
+from native import drawing
 from support import FIXTURES, InStack, Ran, deps, drawn, write
 from .test_cycles_and_waves import random_graphs
 

@@ -8,7 +8,7 @@ import shutil
 import unittest
 import unittest.mock
 
-from stacks import Stacks, plain
+from native import Stacks, plain
 from support import FIXTURES, write
 
 

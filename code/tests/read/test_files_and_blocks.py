@@ -6,7 +6,7 @@ import unittest
 from decimal import Decimal
 from typing import Any
 
-from stacks import Stacks, drawing, nodes, plain
+from native import Stacks, drawing, nodes, plain
 from support import config, data, write
 
 import main

@@ -113,13 +113,13 @@ class PlansOfOtherReleases(unittest.TestCase):
 
     def test_terraform_1_0_has_addresses_in_parts(self) -> None:
         parts = field(1, b"module.m") + field(3, b"a_b") + field(4, b"c") + field(5, b"k")
-        self.assertEqual(self.planned(parts, 1).address, 'module.m.a_b.c["k"]')
-        self.assertEqual(self.planned(field(2, 1) + field(3, b"a_b") + field(4, b"c") + field(6, 7), 2).address, "data.a_b.c[7]")
+        self.assertEqual(self.planned(parts, 1).name, 'module.m.a_b.c["k"]')
+        self.assertEqual(self.planned(field(2, 1) + field(3, b"a_b") + field(4, b"c") + field(6, 7), 2).name, "data.a_b.c[7]")
 
     def test_opentofu_opens_what_terraform_forgets(self) -> None:
-        self.assertEqual(self.planned(field(13, b"a_b.c"), 9).action, "create, forget")
-        self.assertEqual(self.planned(field(13, b"a_b.c"), 9, "tofu").action, "no-op")
-        self.assertEqual(self.planned(field(13, b"a_b.c"), 10, "tofu").action, "forget, create")
+        self.assertEqual(self.planned(field(13, b"a_b.c"), 9).action.value, "create, forget")
+        self.assertEqual(self.planned(field(13, b"a_b.c"), 9, "tofu").action.value, "no-op")
+        self.assertEqual(self.planned(field(13, b"a_b.c"), 10, "tofu").action.value, "forget, create")
 
 
 class States(InStack):

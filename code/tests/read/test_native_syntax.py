@@ -2,7 +2,7 @@
 from __future__ import annotations
 
 
-from stacks import Stacks, drawing, nodes, plain
+from native import Stacks, drawing, nodes, plain
 
 import main
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 import unittest
 from typing import Any
 
-from stacks import Stacks, plain
+from native import Stacks, plain
 
 import main
 

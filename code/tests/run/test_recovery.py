@@ -5,7 +5,7 @@ import json
 import os
 from unittest import mock
 
-from stacks import block
+from native import block
 from support import main
 from tables import Specs
 

@@ -5,7 +5,7 @@ import json
 import re
 from unittest import mock
 
-from stacks import Committed, block
+from native import Committed, block
 from support import FIXTURES, main, run
 
 

@@ -8,7 +8,7 @@ import re
 import signal
 from unittest import mock
 
-from stacks import block
+from native import block
 from support import main
 from tables import Specs
 

@@ -5,7 +5,7 @@ import json
 import unittest
 from unittest import mock
 
-from stacks import Edited, Stacks, block
+from native import Edited, Stacks, block
 from support import main
 
 

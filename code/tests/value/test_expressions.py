@@ -5,7 +5,7 @@ import os
 import random
 
 import random_expressions
-from stacks import Stacks
+from native import Stacks
 
 import main
 

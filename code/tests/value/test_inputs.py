@@ -4,7 +4,7 @@ from __future__ import annotations
 import os
 import re
 
-from stacks import block
+from native import block
 from tables import Specs
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 import json
 import os
 
-from stacks import Stacks, drawing
+from native import Stacks, drawing
 
 CHAIN = """variable "n" {
   type    = number

@@ -4,7 +4,7 @@ from __future__ import annotations
 import os
 from unittest import mock
 
-from stacks import block
+from native import block
 from tables import Values
 
 

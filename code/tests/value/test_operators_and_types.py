@@ -1,7 +1,7 @@
 """Operators, conversions and loops. Results but "open" are those of OpenTofu 1.11.5."""
 from __future__ import annotations
 
-from stacks import block
+from native import block
 from tables import Values
 
 

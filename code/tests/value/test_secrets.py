@@ -3,7 +3,7 @@ from __future__ import annotations
 
 import random
 
-from stacks import Stacks
+from native import Stacks
 from support import run
 
 FORMS = ["@", '"${@}"', 'format("%s", @)', "[@][0]", "keys({ (@) = 1 })[0]", "try(@, 1)", "(true ? @ : 1)", "one(toset([@]))",

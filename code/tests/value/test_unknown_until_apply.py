@@ -3,7 +3,7 @@ from __future__ import annotations
 
 import json
 
-from stacks import Stacks
+from native import Stacks
 
 
 class ReviewFindsIt(Stacks):

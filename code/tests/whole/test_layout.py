@@ -119,6 +119,24 @@ class OneDirection(unittest.TestCase):
         self.assertEqual(["main", "command"], functions[-2:])
 
 
+def part_at(line: int) -> str:
+    """Return the part that a line of the file stands in, "" above the first."""
+    return max(((at, name) for kind, name, at in BANNERS if kind == "part" and at <= line), default=(0, ""))[1]
+
+
+class Rooms(unittest.TestCase):
+
+    def test_each_of_the_five_programs_lists_the_names_that_others_use(self) -> None:
+        parts = {name: part_at(at) for at, name in STARTS}
+        home = {name: parts.get(section) for name, section in defined().items()}
+        for part in ("PLANS", "FORECAST", "RACES", "STACKS", "LOGS"):
+            head = re.search(rf"# === {part} =+\n(?:#.*\n)*?# Other parts use only these names:\n((?:#.*\n)+)", SOURCE)
+            listed = set(re.findall(r"\w+", re.sub(r"#   [\w ]+:", "", head[1])))
+            used = {name for node in TREE.body if part_at(node.lineno) != part
+                    for name in names_used(node) if home.get(name) == part}
+            self.assertEqual(listed, used, part)
+
+
 class OneFile(unittest.TestCase):
 
     def test_only_the_standard_library_is_imported(self) -> None:

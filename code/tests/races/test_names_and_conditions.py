@@ -4,7 +4,7 @@ from __future__ import annotations
 import json
 from unittest import mock
 
-from stacks import block
+from native import block
 from support import main
 from tables import Specs
 

@@ -1,7 +1,7 @@
 """What a forecast knows of values that only the state has. «OLD¦NEW» marks an edit."""
 from __future__ import annotations
 
-from stacks import block
+from native import block
 from tables import Specs
 
 OPEN = block('variable "x"') + block('variable "y"')

@@ -5,7 +5,7 @@ import json
 import os
 from unittest import mock
 
-from stacks import Committed, block
+from native import Committed, block
 from tables import Specs
 
 VPC = block('variable "cidr"', 'default = "a"') + block("aws_vpc.v", "cidr_block = var.cidr")

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 import re
 
-from stacks import block
+from native import block
 from tables import Specs
 
 

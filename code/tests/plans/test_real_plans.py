@@ -7,10 +7,10 @@ import unittest
 import zipfile
 from typing import Any, Optional
 
-from support import RECORDED, drawn
+from support import RECORDED, drawn, planned_change
 
 import main
-from main import Finding, MinigraphError, Planned, PlannedConfig, RealPlan, Recorded, StepGraph
+from main import Finding, MinigraphError, PlannedConfig, RealPlan, Recorded, StepGraph
 
 PLANS = RECORDED / "plans"
 
@@ -36,10 +36,10 @@ def plan_of(changes: dict[str, str], recorded: Optional[dict[str, str]] = None, 
     for name, action in changes.items():
         address, _, deposed = name.partition(":")
         kind = address.rpartition("module.")[2].split(".")[-2].partition("_")[0]
-        found.append(Planned(address, action, deposed, provider=f'provider["registry.terraform.io/hashicorp/{kind}"]'))
+        found.append(planned_change(address, action, deposed, provider=f'provider["registry.terraform.io/hashicorp/{kind}"]'))
     objects = {address: Recorded(tuple(needs.lstrip("^").split()), needs.startswith("^"))
                for address, needs in (recorded or {}).items()}
-    return RealPlan(found, objects, {}, targets.split(), [])
+    return RealPlan(found, main.PlanSource(binds_real_tool=False), objects, targets=targets.split())
 
 
 def steps_only(graph: StepGraph) -> dict[str, Any]:
@@ -57,16 +57,17 @@ class PlanFiles(unittest.TestCase):
 
     def test_a_plan_file_holds_changes_state_and_configuration(self) -> None:
         plan = fixture("certificate.plan")
-        change = next(change for change in plan.changes if change.address == "terraform_data.certificate")
-        self.assertEqual(("create, delete", "a", main.LATER), (change.action, change.before["input"], change.after["id"]))
+        change = next(change for change in plan.changes if change.name == "terraform_data.certificate")
+        self.assertEqual((main.Action.CREATE_THEN_DELETE, "a", main.LATER),
+                         (change.action, change.before["input"], change.after["id"]))
         moved = next(change for change in plan.changes if change.previous)
-        self.assertEqual(("terraform_data.summary", "terraform_data.report"), (moved.address, moved.previous))
+        self.assertEqual(("terraform_data.summary", "terraform_data.report"), (moved.name, str(moved.previous)))
         recorded = plan.objects["terraform_data.certificate"]
         self.assertTrue(recorded.create_before_destroy)
         self.assertEqual(["main.tf"], list(plan.files["pool"]))
 
     def test_the_json_of_it_says_the_same_changes(self) -> None:
-        packed, shown = ({(change.address, change.action): (change.before, change.after) for change in plan.changes}
+        packed, shown = ({(change.name, change.action): (change.before, change.after) for change in plan.changes}
                          for plan in (fixture("certificate.plan"), fixture("certificate.json")))
         self.assertEqual(packed.keys(), shown.keys())
         self.assertEqual([before for before, _ in packed.values()], [shown[key][0] for key in packed])
@@ -218,7 +219,7 @@ def findings(plan: RealPlan, text: str, **values: dict[str, Any]) -> list[Findin
     """Return the findings in a plan; ``values`` has attributes before and after by the name of the resource."""
     changes = []
     for change in plan.changes:
-        before, after = values.get(change.address.rpartition(".")[2], ({}, {}))
+        before, after = values.get(change.name.rpartition(".")[2], ({}, {}))
         changes.append(change._replace(before=before, after=after))
     plan, config = plan._replace(changes=changes), config_of(text)
     return [finding for _, finding in main.change_findings(main.WayBack(plan, config))]
@@ -302,7 +303,7 @@ resource "aws_task" "t" {
 
     def test_an_order_that_a_move_lost(self) -> None:
         plan = plan_of({"aws_net.new": "delete, create", "aws_vm.v": "delete"}, {"aws_vm.v": "aws_net.old", "aws_net.new": ""})
-        plan.changes[0] = plan.changes[0]._replace(previous="aws_net.old")
+        plan.changes[0] = plan.changes[0]._replace(previous=main.read_address("aws_net.old"))
         found = findings(plan, 'resource "aws_net" "new" {}')
         self.assertEqual([("order-lost", "aws_net.new", "aws_vm.v")], [item[:1] + item[2:4] for item in found])
 

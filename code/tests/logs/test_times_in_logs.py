@@ -6,7 +6,7 @@ import json
 import re
 from unittest import mock
 
-from stacks import block
+from native import block
 from tables import Specs
 
 WORDS = {r"(\w)\+": r"x_y.\1: Creating...", r"(\w)=(\d+)": r"x_y.\1: Creation complete after \2s",

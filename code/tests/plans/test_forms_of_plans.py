@@ -8,7 +8,7 @@ import re
 import tarfile
 import zipfile
 
-from stacks import block, drawing
+from native import block, drawing
 from support import write, main
 from tables import Specs, planned, resource
 

@@ -5,7 +5,7 @@ import json
 import re
 import shutil
 
-from stacks import block, drawing
+from native import block, drawing
 from support import run
 from tables import Specs
 

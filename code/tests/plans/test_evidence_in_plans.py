@@ -3,7 +3,7 @@ from __future__ import annotations
 
 import json
 
-from stacks import block
+from native import block
 from tables import Specs, planned, resource
 
 VARIABLES = "".join(block(f'variable "{name}"', f'default = "{name}"') for name in "pq")

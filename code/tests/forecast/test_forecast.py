@@ -5,7 +5,7 @@ import json
 import re
 import unittest
 
-from stacks import Committed, Edited, block
+from native import Committed, Edited, block
 from support import CODE, FIXTURES, main
 
 ACCOUNT, ZONES = "data.aws_caller_identity.me.account_id", "data.aws_availability_zones.all.names"

@@ -7,7 +7,7 @@ import re
 import unittest
 from unittest import mock
 
-from stacks import Committed, block
+from native import Committed, block
 from support import FIXTURES, main
 
 TEXT = (FIXTURES / "teams" / "plan.txt").read_text()  # printed by OpenTofu 1.11.5
@@ -39,14 +39,20 @@ class WhatItSays(unittest.TestCase):
             "will be imported": ("no-op", ""),
         }.items():
             change, = read(printed(f'x.y["a b"] {words}')).changes
-            self.assertEqual(('x.y["a b"]', *told), (change.address, change.action, change.reason))
+            self.assertEqual(('x.y["a b"]', *told), (change.name, change.action.value, change.reason))
 
     def test_moves_deposed_objects_and_drift_are_told_apart(self):
         plan = read(printed("x.d has been deleted") + printed("x.a has moved to x.b")
                     + printed("x.c must be replaced\n  # (moved from x.e)", sign="+/-")
                     + printed("x.c (deposed object 1f) will be destroyed"))
         self.assertEqual([("x.d", "delete", "", ""), ("x.b", "no-op", "", "x.a"), ("x.c", "create, delete", "", "x.e"),
-                          ("x.c", "delete", "1f", "")], [each[:4] for each in [*plan.drift, *plan.changes]])
+                          ("x.c", "delete", "1f", "")],
+                         [(each.name, each.action.value, each.deposed, str(each.previous or ""))
+                          for each in [*plan.drift, *plan.changes]])
+
+    def test_a_key_that_has_lost_its_quotes_is_still_told_from_the_others(self):
+        plan = read(printed("x.a[alice] will be destroyed") + printed("x.a[bob] will be destroyed"))
+        self.assertEqual(['x.a["alice"]', 'x.a["bob"]'], [each.name for each in plan.changes])
 
     def test_the_lines_give_old_and_new_values(self):
         change, = read(printed(
@@ -56,7 +62,7 @@ class WhatItSays(unittest.TestCase):
             "  )", "~ text = <<-EOT", "    - old", "      - kept", "      # x.z will be destroyed", "  EOT",
             "~ disk {", "  ~ key = (sensitive value) # forces replacement", "  }")).changes
         kept = "- kept\n# x.z will be destroyed\n"
-        self.assertEqual((("disk", "ips", "name"), {"disk"}), (change.forced, change.secret))
+        self.assertEqual((("disk", "ips", "name"), {"disk"}), (change.forcing_arguments, change.secret_arguments))
         self.assertEqual([(("name",), "a -> b", "c"), (("gone",), 1, None), (("list",), ["..."], ["...", "x"]),
                           (("ips",), [1], main.LATER), (("policy", "a b"), None, True), (("text",), f"old\n{kept}", kept)],
                          [*main.differences(change.before, change.after)][:-1])
@@ -68,7 +74,7 @@ class WhatItSays(unittest.TestCase):
                 "".join(f"\x1b[90m10:00:00.{at}\x1b[0m STDOUT [teams] tofu: {line}" for at, line in enumerate(lines)),
                 "```diff\n" + re.sub(r"(?m)^( {1,14})([-+~]) ", r"\2\1 ", TEXT).replace("\n~", "\n!") + "```\n" + lines[-1],
                 TEXT.replace("\n", "\r\n").encode("utf-16")):
-            self.assertEqual((read(TEXT).changes, [main.TEXT_LACKS]), (read(form).changes, read(form).notes))
+            self.assertEqual((read(TEXT).changes, [main.TEXT_LACKS]), (read(form).changes, main.notes_on(read(form))))
 
 
 class TheQuestions(Committed):

@@ -1,7 +1,7 @@
 """What a forecast says of a change is true of that very object, and leads to something to act on."""
 from __future__ import annotations
 
-from stacks import Edited, block
+from native import Edited, block
 
 
 def moved(old, new):

@@ -7,7 +7,7 @@ import random
 import shutil
 from unittest import mock
 
-from stacks import Committed, Edited, block
+from native import Committed, Edited, block
 from support import main, run
 
 BUCKET = block("aws_s3_bucket.logs", 'bucket = "logs"')

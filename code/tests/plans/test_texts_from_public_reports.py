@@ -3,7 +3,7 @@ from __future__ import annotations
 
 import json
 
-from stacks import Stacks, block
+from native import Stacks, block
 
 
 def replaced(address, *lines):

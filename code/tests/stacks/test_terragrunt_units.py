@@ -5,7 +5,7 @@ import json
 import os
 from unittest import mock
 
-from stacks import block, drawing
+from native import block, drawing
 from support import run
 from tables import Specs
 

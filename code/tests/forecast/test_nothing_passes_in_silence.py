@@ -1,8 +1,8 @@
 """An edit that can destroy something is forecast or named as not compared, and a guess is never sure."""
 from __future__ import annotations
 
-from ask.test_sentences_of_a_forecast import moved
-from stacks import Edited, block
+from forecast.test_sentences_of_a_forecast import moved
+from native import Edited, block
 
 
 def database(*lines):

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 import json
 
-from stacks import Committed, block
+from native import Committed, block
 from tables import Specs
 
 LOCALS = """\

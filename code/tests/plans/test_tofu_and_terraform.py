@@ -4,10 +4,11 @@ from __future__ import annotations
 import json
 import unittest
 
-from stacks import Stacks
+from native import Stacks
+from support import planned_change
 
 import main
-from main import Planned, RealPlan, Recorded, Tool
+from main import RealPlan, Recorded, Tool
 
 TOFU, TERRAFORM = Tool("OpenTofu", (1, 11, 5)), Tool("Terraform", (1, 15, 5))
 PAIR = 'resource "x_y" "a" {}\nresource "x_y" "b" { v = x_y.a.id }\n'
@@ -16,7 +17,7 @@ PAIR = 'resource "x_y" "a" {}\nresource "x_y" "b" { v = x_y.a.id }\n'
 def planned(text, changes, tool, objects=None, **more):
     """Return the steps of a plan and its configuration. The module ./m holds PAIR."""
     texts = {"": {"main.tf": text}, "m": {"main.tf": PAIR}}
-    plan = main.understood(RealPlan(changes, objects or {}, texts, [], [], tool=tool, **more))
+    plan = main.understood(RealPlan(changes, objects=objects or {}, files=texts, tool=tool, **more))
     config = main.planned_configuration(main.load_config("", texts), tool)
     return main.real_graph(plan, config), config
 
@@ -29,28 +30,28 @@ def waits(*given, **more):
 class APlanKnowsItsTool(unittest.TestCase):
 
     def test_opentofu_runs_the_instances_of_a_module_apart(self):
-        changes = [Planned(f"module.m[{key}].x_y.{name}", "create") for key in (0, 1) for name in "ab"]
+        changes = [planned_change(f"module.m[{key}].x_y.{name}", "create") for key in (0, 1) for name in "ab"]
         found = [waits('module "m" {\n source = "./m"\n count = 2\n}', changes, tool)["module.m[0].x_y.b"]
                  for tool in (TOFU, TERRAFORM)]
         self.assertEqual([{"module.m[0].x_y.a"}, {"module.m[0].x_y.a", "module.m[1].x_y.a"}], found)
 
     def test_only_terraform_orders_forgetting(self):
-        changes, objects = [Planned("x_y.a", "delete"), Planned("x_y.b", "forget")], {"x_y.b": Recorded(("x_y.a",))}
+        changes, objects = [planned_change("x_y.a", "delete"), planned_change("x_y.b", "forget")], {"x_y.b": Recorded(("x_y.a",))}
         self.assertEqual([set(), {"x_y.b (forget)"}],
                          [waits("", changes, tool, objects)["x_y.a (destroy)"] for tool in (TOFU, TERRAFORM)])
 
     def test_an_action_is_a_step_before_or_after_its_trigger(self):
         runs = [main.Invocation((0, 0), f"action.x_y.{name}", "x_y.a", name == "first") for name in ("first", "last")]
         self.assertEqual([["action.x_y.first"], ["x_y.a"], ["action.x_y.last"]],
-                         main.waves(waits(PAIR, [Planned("x_y.a", "create")], TERRAFORM, invocations=runs)))
+                         main.waves(waits(PAIR, [planned_change("x_y.a", "create")], TERRAFORM, invocations=runs)))
 
     def test_an_action_that_we_do_not_know_is_not_taken_for_another(self):
-        graph = planned(PAIR, [Planned("x_y.a", TERRAFORM.action_of(10))], TERRAFORM)[0]
+        graph = planned(PAIR, [planned_change("x_y.a", TERRAFORM.action_of(10))], TERRAFORM)[0]
         self.assertEqual(["x_y.a (unknown action)"], [*graph.steps])
         self.assertIn("does not know the action of x_y.a (number 10)", graph.notes[0])
 
     def test_a_loop_of_the_real_tool_stays_with_the_reason_for_each_edge(self):
-        changes = [Planned(f"x_y.{name}", "delete, create") for name in "ab"]
+        changes = [planned_change(f"x_y.{name}", "delete, create") for name in "ab"]
         loop, = main.step_loops(*planned(PAIR, changes, TOFU, {"x_y.a": Recorded(("x_y.b",)), "x_y.b": Recorded(("x_y.a",))}))
         self.assertIn("x_y.b needs x_y.a (main.tf:2)", loop.detail)
         self.assertIn("the state records that x_y.a needs x_y.b", loop.detail)

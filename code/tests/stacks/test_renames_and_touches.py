@@ -4,7 +4,7 @@ from __future__ import annotations
 import json
 import os
 
-from stacks import Committed
+from native import Committed
 
 BUCKET = 'resource "aws_s3_bucket" "logs" { bucket = "logs" }\n'
 CALL = 'module "a" { source = "./m" }\n'

@@ -5,7 +5,7 @@ import json
 import unittest
 from typing import Any, Optional
 
-from support import InStack
+from support import InStack, planned_change
 
 import main
 from main import Planned, RealPlan
@@ -31,7 +31,7 @@ resource "cloud_host" "b" {
 def change(address: str, action: str, before: dict[str, Any], after: dict[str, Any], forced: str = "",
            **more: Any) -> Planned:
     """Return a planned change; "force" names the arguments that force a replacement."""
-    return Planned(address, action, before=before, after=after, forced=tuple(forced.split()), **more)
+    return planned_change(address, action, before=before, after=after, forced=forced, **more)
 
 
 def way_of(text: str, changes: list[Planned], modules: Optional[dict[str, str]] = None,
@@ -39,7 +39,7 @@ def way_of(text: str, changes: list[Planned], modules: Optional[dict[str, str]] 
     """Return the way back from the changes of a plan with this main.tf, and its configuration."""
     texts = {"": {"main.tf": text}, **{name: {"main.tf": held} for name, held in (modules or {}).items()}}
     config = main.load_config("", texts)
-    plan = RealPlan(changes, {}, texts, [], [], drift=drift, **more)
+    plan = RealPlan(changes, files=texts, drift=drift, **more)
     before = main.load_config("", {**texts, "": {"main.tf": old}}) if old else None
     return main.WayBack(main.understood(plan), main.planned_configuration(config), before), config
 
@@ -108,14 +108,14 @@ class TheFewestEditsExplainAPlan(unittest.TestCase):
         changes = [change(f"module.{name}.x_y.z", "update", {"size": 1}, {"size": 2}) for name in "pq"]
         config = main.load_config("", {"": {"main.tf": text}, "p": {"main.tf": 'resource "x_y" "z" { size = 2 }'}})
         config.modules["module.q"] = config.modules["module.p"]
-        way = main.WayBack(RealPlan(changes, {}, {"": {}}, [], []), main.planned_configuration(config))
+        way = main.WayBack(RealPlan(changes), main.planned_configuration(config))
         self.assertEqual([len(objects) for _, objects in main.explain(way)], [2])
 
     def test_a_sensitive_value_is_never_shown(self) -> None:
         text = ('variable "word" { default = "hunter2" }\nlocals { pass = "hunter2" }\n'
                 'resource "x_y" "z" {\n  login = var.word\n  note = var.word\n  code = local.pass\n}')
         secret = change("x_y.z", "update", {"login": "abc", "note": "abc", "code": "abc"},
-                        dict.fromkeys(("login", "note", "code"), "hunter2"), secret=frozenset({"login", "code"}))
+                        dict.fromkeys(("login", "note", "code"), "hunter2"), secret="login code")
         found = causes(text, secret)
         self.assertIn("another sensitive value, from var.word (main.tf:1)", found)
         self.assertNotIn("hunter2", found)
@@ -125,7 +125,7 @@ class TheFewestEditsExplainAPlan(unittest.TestCase):
         text = ('variable "env" { default = "prod" }\nresource "x_y" "secrets" {\n  user = "db-${var.env}"\n'
                 '  url = "x://${var.env}"\n  token_ttl = var.env\n}')
         moved = change("x_y.secrets", "update", {"user": "db-dev", "url": "x://dev", "token_ttl": "dev"},
-                       {"user": "db-prod", "url": "x://prod", "token_ttl": "prod"}, secret=frozenset({"url"}))
+                       {"user": "db-prod", "url": "x://prod", "token_ttl": "prod"}, secret="url")
         self.assertEqual(causes(text, moved),
                          'x_y.secrets.user: "db-dev" is now "db-prod", from var.env (main.tf:1)\n  updates 1: x_y.secrets')
 
@@ -464,7 +464,7 @@ class SecretsFromOutsideAreNotShown(unittest.TestCase):
     def test_a_sensitive_attribute_that_drifted(self) -> None:
         ours, theirs = {"pin": "S1"}, {"pin": "S2"}
         for body in ("", 'pin = "S1"'):
-            found = causes(f'resource "x_y" "a" {{ {body} }}', change("x_y.a", "update", theirs, ours, secret=frozenset(ours)),
+            found = causes(f'resource "x_y" "a" {{ {body} }}', change("x_y.a", "update", theirs, ours, secret=" ".join(ours)),
                            drift=[change("x_y.a", "update", ours, theirs)])
             self.assertIn("is set back: another sensitive value", found)
 

@@ -5,7 +5,7 @@ import json
 import os
 import shutil
 
-from stacks import Stacks, drawing
+from native import Stacks, drawing
 from support import FIXTURES, InStack, run, write
 import main
 
