@@ -7527,6 +7527,10 @@ def check_output(config: Config, use: Use) -> Diagnostic | None:
 # --- moved blocks ---------------------------------------------------------------------
 # moved { from = x.a, to = x.b }  ->  Move.of(x.a[0]) is x.b[0]
 
+# The names of a block or a module, and the key of one instance, or SOME_KEY for all of them.
+MoveEnd = tuple[tuple[str, ...], Value]
+OPEN_KEY = Unknown()  # lists the objects whose key is not known, which any key may select
+
 
 class Move(NamedTuple):
     """A moved block. ``home`` names the modules around it, and its addresses begin there."""
@@ -7542,10 +7546,26 @@ class Move(NamedTuple):
         end = len(home + old.names)
         if address.names[:end] != home + old.names:
             return None
-        if old.key is None and new.key is None:  # without keys, it moves all instances
+        if self.is_whole:
             old, new = (side.with_key(address.keys[end - 1]) for side in (old, new))
         fits = all(key in (SOME_KEY, other) for key, other in zip(address.keys[start:], old.keys))
         return address.part(0, start).joined(new).joined(address.part(end)) if fits else None
+
+    @property
+    def is_whole(self) -> bool:
+        """Whether the block moves all instances, because neither address ends in a key."""
+        return self.old.key is None and self.new.key is None
+
+    def end(self, address: Address) -> MoveEnd:
+        """Return what one of the two addresses selects."""
+        return self.home + address.names, SOME_KEY if self.is_whole else address.key
+
+    @property
+    def unit(self) -> str:
+        """What moves as one piece or not at all, as a key of ``pieces_with``."""
+        if self.old.kind == "module":
+            return "module"
+        return "block" if self.is_whole else "object"
 
 
 def moves_in(config: Config, kind: str = "moved") -> dict[Move, Block]:
@@ -7565,8 +7585,7 @@ def removed_blocks(config: Config) -> dict[str, Body]:
             for move, block in moves_in(config, "removed").items()}
 
 
-# Moves by the names in their old address, and by its last key. SOME_KEY stands for all keys.
-MoveIndex = dict[tuple[tuple[str, ...], Value], list[Move]]
+MoveIndex = dict[MoveEnd, list[Move]]  # the moves by their old address
 
 
 def indexed_moves(config: Config) -> MoveIndex:
@@ -7597,34 +7616,149 @@ def moved_block(node: str, moves: MoveIndex) -> str:
     return moved_address(Address(names, (SOME_KEY,) * len(names)), moves).block + space + rest
 
 
-def kept_as(root: ModuleInstance, address: Address,
-            implied: Sequence[str] = ()) -> Address | None:
-    """Return the address at which a configuration may still have an object, or None.
+def key_type(block: Block) -> type:
+    """Return the type of a block's keys: int under count, str under for_each, or that of None."""
+    if "count" in block.body:
+        return int
+    return str if "for_each" in block.body else type(None)
 
-    Blocks of the ``implied`` kinds move between index 0 and no index without a moved block.
-    """
+
+def may_have(root: ModuleInstance, address: Address) -> bool:
+    """Return whether a configuration has an object, or may, as some keys or files are not known."""
     module: ModuleInstance | None = root
-    kept = list(address.keys)
-    for at, (name, key) in enumerate(zip(*address)):
+    for name, key in zip(*address):
         if not module:
             break
         block = module.config.blocks.get(name)
         if not block:
-            return None
-        form = next((form for word, form in (("count", int), ("for_each", str))
-                     if word in block.body), type(None))
-        moves = block.kind in implied or implied and "enabled" in repetition_of(block)
-        if moves and key in (None, 0) and form is not str:
-            key = kept[at] = 0 if form is int else None
+            return False
         keys = module.instances(block)
-        is_open = isinstance(keys, Unknown)
         if key is SOME_KEY:
-            if form is not str or not keys:
-                return None
-        elif not isinstance(key, form) or not is_open and key not in keys:
-            return None
+            if key_type(block) is not str or not keys:
+                return False
+        elif not isinstance(key, key_type(block)) or isinstance(keys, dict) and key not in keys:
+            return False
         module = module.child(block, key)
-    return Address(address.names, tuple(kept))
+    return True
+
+
+def implied_moves(config: Config, objects: Iterable[Address], kinds: Collection[str]) -> list[Move]:
+    """Return the moves between index 0 and no index that blocks of some kinds make by themselves.
+
+    As in ImpliedMoveStatements of the real tools, a block makes none if a moved block names it.
+    """
+    _, causes = shared_graph(config)
+    named = set()
+    for move in moves_in(config):
+        for side in (move.old, move.new):
+            named.add(move.home + side.names)
+            if side.kind != "module":  # to OpenTofu, a resource's address names its module too
+                named.add(move.home + side.names[:-1])
+    levels = {(address.names[:size], key): None for address in objects
+              for size, key in enumerate(address.keys, 1) if key in (None, 0)}
+    found = []
+    for names, key in levels:
+        block = causes.block_of(".".join(names))
+        if not block or names in named or key_type(block) is str or isinstance(key,
+                                                                               key_type(block)):
+            continue
+        if block.kind in kinds or "enabled" in repetition_of(block):  # only OpenTofu has "enabled"
+            old = Address((block.address,), (key,))
+            found.append(Move(names[:-1], old, old.with_key(0 if key is None else None)))
+    return found
+
+
+def in_running_order(moves: list[Move]) -> list[Move]:
+    """Sort moves as the real tools do (statementDependsOn in move_execute.go).
+
+    1. A move waits for one that brings objects to its old address, or to a module around either
+       of its addresses.
+    2. A move of a module waits for those that begin or end inside it. That does not hold if it only
+       changes the key and they are written in the module, since they fit it with any key.
+    """
+    names = {move: str(number) for number, move in enumerate(moves)}
+    leaving = grouped(moves, lambda move: move.end(move.old))
+    arriving = grouped(moves, lambda move: move.end(move.new))
+    keys: dict[tuple[str, ...], set[Value]] = {}
+    for end_names, key in [*leaving, *arriving]:
+        keys.setdefault(end_names, set()).add(key)
+
+    def ends_around(move: Move, side: Address) -> Iterator[MoveEnd]:
+        for size in range(1, len(move.home) + 1):
+            yield from ((move.home[:size], key) for key in keys.get(move.home[:size], ()))
+        for level in side.inwards():
+            if level != side:
+                yield move.home + level.names, level.key
+            if level != side or not move.is_whole:
+                yield move.home + level.names, SOME_KEY
+    deps: Deps = {name: set() for name in names.values()}
+    for move, name in names.items():
+        around = [*ends_around(move, move.old), *ends_around(move, move.new)]
+        deps[name].update(names[other] for end in [move.end(move.old), *around]
+                          for other in arriving.get(end, ()))
+        for outer in (other for end in around for other in leaving.get(end, ())):
+            if outer.old.names != outer.new.names or len(outer.home) >= len(move.home):
+                deps[names[outer]].add(name)
+    return [moves[number] for members in components(deps) for number in sorted(map(int, members))]
+
+
+def pieces_with(address: Address) -> dict[str, Address]:
+    """Return the pieces that an object can be moved with. A missing module is one piece."""
+    return {"object": address, "block": address.with_key(None),
+            "module": address if address.kind == "module" else address.part(0, -1)}
+
+
+class MovingState:
+    """Carries moves out on the objects of a state, as ApplyMoves of the real tools does."""
+
+    def __init__(self, objects: Iterable[Address]) -> None:
+        self.starts: dict[Address, Address] = {}  # where the object at each address has come from
+        self.inside: dict[MoveEnd, dict[Address, None]] = {}  # the objects that an end may select
+        self.taken: Counter[tuple[str, Address]] = Counter()  # the objects in each piece
+        for address in objects:
+            self.add(address, address)
+
+    @staticmethod
+    def ends_of(address: Address) -> list[MoveEnd]:
+        """Return the ends under which an object is listed."""
+        return [(level.names, key) for level in address.inwards()
+                for key in (SOME_KEY, OPEN_KEY if level.key is SOME_KEY else level.key)]
+
+    def add(self, address: Address, start: Address) -> None:
+        """Put an object at an address."""
+        self.starts[address] = start
+        self.taken.update(pieces_with(address).items())
+        for end in self.ends_of(address):
+            self.inside.setdefault(end, {})[address] = None
+
+    def remove(self, address: Address) -> Address:
+        """Take an object away from an address, and return where it has come from."""
+        self.taken.subtract(pieces_with(address).items())
+        for end in self.ends_of(address):
+            del self.inside[end][address]
+        return self.starts.pop(address)
+
+    def carry_out(self, move: Move) -> None:
+        """Move each object, block or instance of a module, unless its new place has any object."""
+        names, key = move.end(move.old)
+        selected = {**self.inside.get((names, key), {}), **self.inside.get((names, OPEN_KEY), {})}
+        targets = {address: target for address in selected if (target := move.of(address))}
+        for unit in grouped(targets, lambda address: pieces_with(address)[move.unit]).values():
+            if not self.taken[move.unit, pieces_with(targets[unit[0]])[move.unit]]:
+                for address in unit:
+                    self.add(targets[address], self.remove(address))
+
+
+def destinations(config: Config, objects: Collection[Address],
+                 implied: Collection[str]) -> dict[Address, Address]:
+    """Return where each object of a state ends. The ``implied`` kinds move by themselves."""
+    moves = [*moves_in(config), *implied_moves(config, objects, implied)]
+    if not moves:
+        return dict(zip(objects, objects))
+    state = MovingState(objects)
+    for move in in_running_order(moves):
+        state.carry_out(move)
+    return {start: end for end, start in state.starts.items()}
 
 
 # --- findings and their places --------------------------------------------------------
@@ -12313,7 +12447,7 @@ def fewest_moves(root: ModuleInstance, pairs: dict[Address, Address],
     def is_right(move: Move) -> bool:
         taken = move._replace(old=move.new, new=move.old)
         return not any(map(taken.of, under.get((move.new.resource, move.new.key), ()))) and all(
-            pairs[each] == target if each in pairs else not kept_as(root, each)
+            pairs[each] == target if each in pairs else not may_have(root, each)
             for each in under[move.old.resource, move.old.key] if (target := move.of(each)))
     for old, new in pairs.items():
         *general, single = possible_moves(root, old, new)
@@ -12327,7 +12461,7 @@ def possible_moves(root: ModuleInstance, old: Address, new: Address) -> Iterator
     for cut in reversed(range(depth)):
         source = old.part(0, -cut or None)
         target = new.part(0, -cut or None)
-        if cut and (old.part(-cut) != new.part(-cut) or kept_as(root, source)):
+        if cut and (old.part(-cut) != new.part(-cut) or may_have(root, source)):
             continue
         shared = max(size for size in range(depth - cut) if old.part(0, size) == new.part(0, size))
         home = term_of(root, target.part(0, shared + 1))
@@ -14698,11 +14832,6 @@ def blocks_with_objects(config: Config) -> list[str]:
     return [node for node in sorted(deps) if is_resource(node) or node in causes.missing]
 
 
-def without_first_index(address: Address) -> Address:
-    """Return an address without any [0], which an object can get or lose without a moved block."""
-    return Address(address.names, tuple(key or None for key in address.keys))
-
-
 class Forecast:
     """What a plan of the new configuration will do, if the old one is what was applied."""
 
@@ -14720,15 +14849,17 @@ class Forecast:
         self.blocks = blocks_with_objects(new)
         old_blocks = blocks_with_objects(old)
         edited = edited_nodes(self.old, self.new, has_new_data)
-        self.objects = {  # the body of each old object
-            address: body for block in old_blocks if edited or self.moves
-            for address, body in bodies_of(self.old, block).items()
-            if body.block.kind in ("resource", "module")}
-        self.moved = {start: self.destination(start) for start in self.objects}
+        stored = {address: body for block in old_blocks if edited or self.moves
+                  for address, body in bodies_of(self.old, block).items()
+                  if body.block.kind != "ephemeral"}
+        self.objects = {address: body for address, body in stored.items()
+                        if body.block.kind in ("resource", "module")}
+        ends = destinations(new, stored, tool.moves_by_itself)  # a data source can block a move too
+        self.moved = {start: ends[start] for start in self.objects}
         for start, end in self.moved.items():
             if end != start:
                 edited |= {start.block, end.block}
-        self.arrivals = grouped(self.moved, lambda start: without_first_index(self.moved[start]))
+        self.arrivals = {end: self.objects[start] for start, end in self.moved.items()}
         # Each block that old objects end in, with whether their keys are unknown.
         self.old_keys = {(end.block, SOME_KEY in end.keys) for end in self.moved.values()}
         self.affected = edited.union(*(reachable(invert(shared_graph(config)[0]), *edited)
@@ -14737,24 +14868,9 @@ class Forecast:
         self.switched_off = {block for block in edited.intersection(old_blocks) - running
                              if not is_data(block)}
 
-    def destination(self, start: Address) -> Address:
-        """Return where the moved blocks take an old object. It is never moved onto another one."""
-        end = moved_address(start, self.moves)
-        is_taken = end in self.objects and moved_address(end, self.moves) == end
-        return start if is_taken else end
-
-    def kept(self, start: Address) -> Address | None:
-        """Return where the new configuration may still have an old object, or None."""
-        end = self.moved[start]
-        implied = self.tool.moves_by_itself if end.part(-1) == start.part(-1) else ()
-        return kept_as(self.new, end, implied)
-
-    @cached_for_one_command
     def former(self, address: Address) -> Term | None:
         """Return the body of the old object that will have an address, or None."""
-        return next((self.objects[start]
-                     for start in self.arrivals.get(without_first_index(address), ())
-                     if self.kept(start) == address), None)
+        return self.arrivals.get(address)
 
     def change(self, address: Address) -> Planned:
         """Return what happens to an object of the new configuration, without its attributes."""
@@ -14803,7 +14919,7 @@ class Forecast:
             return Planned(address, Action.NO_OP)
         # 2. Nothing is new in a module whose files only one side has; ``blind_spots`` names it.
         is_in_old_module = any(map(self.former, address.inwards()))
-        if is_in_old_module or body.block.kind == "module" and kept_as(self.old, address):
+        if is_in_old_module or body.block.kind == "module" and may_have(self.old, address):
             return Planned(address, Action.NO_OP)
         # 3. If only one side knows the keys of the block, this may be one of its old objects.
         may_be_old = (address.block, SOME_KEY not in address.keys) in self.old_keys
@@ -14904,12 +15020,12 @@ class Forecast:
         for start, former in self.objects.items():
             if start.block not in self.affected:
                 continue
-            if kept := self.kept(start):
-                if self.may_lose_key(start, kept):
-                    change = Planned(kept, Action.DELETE, doubt=MAY_HAPPEN)
+            end = self.moved[start]
+            if may_have(self.new, end):
+                if self.may_lose_key(start, end):
+                    change = Planned(end, Action.DELETE, doubt=MAY_HAPPEN)
                     yield self.with_attributes(change, former, None)
                 continue
-            end = self.moved[start]
             body = term_of(self.new, end)
             # 1. A removed block, or destroy = false in the lifecycle, keeps the object itself.
             lifecycle = settings_of(body.block.body, "lifecycle") if body else {}
