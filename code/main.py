@@ -3223,10 +3223,11 @@ def pattern_matches(pattern: str, text: str) -> "list[re.Match[str]]":
     ways <<= outline.count(")") if "|" in outline else 0
     if re.search(r"\(.*[*+?{|].*\)[*+{]", outline):
         ways = (2 + repeats + outline.count("|")) ** min(len(text), 64)
-    if (ways > MAX_BACKTRACKING or "(?" in pieces or re.search(r"[*+?}]\+|\{,", outline)
-            or "\v" in text or re.search(r"\\[0-9ZuUN]", pattern)
-            or "i" in flags and not text.isascii()
-            or any(piece.startswith("(?") and piece.endswith(")") for piece in pieces[1:])):
+    has_late_flags = any(piece.startswith("(?") and piece.endswith(")") for piece in pieces[1:])
+    has_other_syntax = (has_late_flags or "(?" in pieces or re.search(r"[*+?}]\+|\{,", outline)
+                        or re.search(r"\\[0-9ZuUN]", pattern))
+    has_other_classes = "\v" in text or "i" in flags and not text.isascii()
+    if ways > MAX_BACKTRACKING or has_other_syntax or has_other_classes:
         raise NotComputed
     for number, piece in enumerate(pieces):
         if piece == r"\z" or piece == "$" and "m" not in flags:
@@ -3911,8 +3912,8 @@ FILE_FUNCTIONS = {  # the first argument of each of these is a path
     *(f"file{form}" for form in CHECKSUMS),
     "mark_as_read", "read_terragrunt_config", "read_tfvars_file", "sops_decrypt_file"}
 # This finds a call of one of them without parsing. It may also match inside a string or a comment,
-# so it only chooses what is worth a closer look.
-FILE_CALL = lazy_pattern(rf"(?:{'|'.join(sorted(FILE_FUNCTIONS))})\s*(?:\(|/\*)")
+# so it only chooses what is worth a closer look. The text may be a repr(), with escaped blanks.
+FILE_CALL = lazy_pattern(rf"(?:{'|'.join(sorted(FILE_FUNCTIONS))})(?:\s|\\[nrt])*(?:[(#]|/[*/])")
 IMPURE = ("timestamp", "plantimestamp", "uuid", "bcrypt")  # these give another result each time
 CASTS = {"tostring": STRING, "tonumber": NUMERIC, "tobool": BOOL, "tolist": ANY_LIST,
          "toset": ANY_SET, "tomap": ANY_MAP}
@@ -4977,6 +4978,7 @@ def given_value(given: Given, variable: Block) -> Value:
 #   json        arguments of these names hold a JSON document, whose layout does not count
 #   caseless    case and spaces do not count, as in "West Europe" and "westeurope"
 #   literal     no cloud tidies up the values, so any difference counts
+#   untyped     the arguments have no types, so even 1 and "1" differ
 #   strict      "" is not the same as an argument that is left out
 #   renamed     the old and the new name of one argument
 #
@@ -4984,6 +4986,7 @@ def given_value(given: Given, variable: Block) -> Value:
 #   id          the argument that is also the id
 #   computed    these are sure to be unknown until a new object exists
 #   planned     the provider may know these of a new object during the plan; "*" stands for all
+#   faithful    the data source gives another result for other arguments
 #   distinct    no element stands twice in these lists
 #   secret      the provider's schema calls these arguments, or a part of them, sensitive
 #   tagged      the objects get the provider's default tags or labels
@@ -5965,7 +5968,8 @@ class Loader:
             if local and not self.texts and "/.terraform/" not in f"/{call.body['source']}":
                 self.report_missing(module, call, place)
             return known
-        # A module that computes the source of another is read anew for each call from outside.
+        # A module that computes the source of another is read anew for each call from outside,
+        # up to the limit.
         is_own_caller = any(each.config.directory == place for each in module.outwards())
         if known and (is_own_caller or not varies_by_call(known)
                       or len(self.followed) >= MAX_VARYING_MODULES):
@@ -7648,19 +7652,22 @@ def implied_moves(config: Config, objects: Iterable[Address], kinds: Collection[
     As in ImpliedMoveStatements of the real tools, a block makes none if a moved block names it.
     """
     _, causes = shared_graph(config)
-    named = set()
+    named: set[MoveEnd] = set()
     for move in moves_in(config):
         for side in (move.old, move.new):
-            named.add(move.home + side.names)
-            if side.kind != "module":  # to OpenTofu, a resource's address names its module too
-                named.add(move.home + side.names[:-1])
+            if side.kind == "module":
+                named.add(move.end(side))
+                continue
+            named.add((move.home + side.names, SOME_KEY))
+            # To OpenTofu, the address of a resource names the instance of its module too.
+            named.add((move.home + side.names[:-1], (SOME_KEY, *side.keys)[-2]))
     levels = {(address.names[:size], key): None for address in objects
               for size, key in enumerate(address.keys, 1) if key in (None, 0)}
     found = []
     for names, key in levels:
         block = causes.block_of(".".join(names))
-        if not block or names in named or key_type(block) is str or isinstance(key,
-                                                                               key_type(block)):
+        is_named = (names, key) in named or (names, SOME_KEY) in named
+        if not block or is_named or key_type(block) in (str, type(key)):
             continue
         if block.kind in kinds or "enabled" in repetition_of(block):  # only OpenTofu has "enabled"
             old = Address((block.address,), (key,))
@@ -10543,14 +10550,14 @@ class Apply:
 # === PLANS ============================================================================
 # Reads a plan in any of its forms, orders its steps, and finds its dangers and its causes.
 # Other parts use only these names:
-#   the record:    Action, Planned, Difference, PlanSource, RealPlan, AskedChange, MAY_HAPPEN,
+#   the record:    Action, Tool, Planned, Difference, PlanSource, RealPlan, AskedChange, MAY_HAPPEN,
 #                  MAY_EXIST, BLOCK_DELETED, OWN_ACTIONS, ADDED_TAGS, as_planned, notes_on,
 #                  CUT_SHORT, INCOMPLETE
 #   making one:    read_real_plan, own_record, destroying_all, completed_text,
 #                  with_state_from_files, planned_inputs, tool_of, ANY_TOOL
 #   its steps:     PlannedConfig, planned_configuration, real_graph, with_instances, step_loops,
 #                  rule_between
-#   its causes:    WayBack, explanation, chain_of, order_asked, told_changes, ORDER
+#   its causes:    WayBack, explanation, chain_of, order_asked, told_changes, ToldChange, ORDER
 #   its dangers:   change_findings
 
 
@@ -10608,9 +10615,9 @@ def action_named(words: str) -> Action:
     """Return the action that a plan calls "delete, create" or the like, or else UNDECIDED."""
     if words == "open":  # an ephemeral resource is opened in every run, and nothing changes
         return Action.NO_OP
-    with suppress(ValueError):
-        return Action(words)
-    return Action.UNDECIDED
+    if words == Action.INVOKE.value:  # a plan lists the runs of actions apart from its changes
+        return Action.UNDECIDED
+    return next((action for action in Action if action.value == words), Action.UNDECIDED)
 
 
 class Tool(NamedTuple):
@@ -10751,7 +10758,7 @@ class Planned(NamedTuple):
     @property
     def forcing_arguments(self) -> tuple[str, ...]:
         """The arguments in which the paths begin that force a replacement."""
-        return tuple(sorted({path[0] for path in self.forced if path}))
+        return tuple(sorted({str(path[0]) for path in self.forced if path}))
 
     @property
     def secret_arguments(self) -> set[str]:
@@ -10842,11 +10849,11 @@ def notes_on(plan: RealPlan, of_order: bool = True, of_failure: bool = True) -> 
              " minigraph may know it.")
     notes = [
         (of_order and deletes and not source.orders_deletions, FLAG_UNKNOWN),
-        (not source.has_unchanged, TEXT_LACKS),
+        (not (source.has_state or source.has_unchanged), TEXT_LACKS),
         (not source.has_values, STREAM_LACKS),
         (of_failure and source.has_errored, CUT_SHORT),
         (of_failure and source.is_cut_off, INCOMPLETE),
-        (not source.has_outline, NO_CONFIGURATION),
+        (source.has_state and not source.has_outline, NO_CONFIGURATION),
         (bool(actions), newer.format("action", some(actions))),
         (bool(reasons), newer.format("reason", some(reasons))),
         (source.has_outline and not source.has_files, LOCALS_UNKNOWN)]
@@ -11414,7 +11421,7 @@ PLAN_LINE = lazy_pattern(  # the sign, the name of an argument or of a block, an
 FORCES = "# forces replacement"
 NOT_SHOWN = "..."  # stands for what the text of a plan leaves out, because it does not change
 TEXT_SOURCE = PlanSource(has_unchanged=False, has_state=False, has_drift=False, has_old_reads=False,
-                         has_mode=False, binds_real_tool=False)  # the directory gives its files
+                         has_mode=False, has_files=False, has_outline=False, binds_real_tool=False)
 STREAM_SOURCE = TEXT_SOURCE._replace(has_values=False, orders_replacements=False)
 STREAM_ACTIONS = {  # the words of "plan -json" that differ from those of "show -json"
     "replace": "delete, create", "remove": "forget", "noop": "no-op", "move": "no-op",
@@ -11445,11 +11452,9 @@ def printed_value(text: str) -> Value:
 
 def printed_address(text: str) -> Address:
     """Return the address in a plan's text. A shell may have taken the quotes off its keys."""
-    address = read_address(text)
-    if str(address) == text:
-        return address
-    return read_address(re.sub(r'\[(?!\d+\]|")([^\]]*)\]',
-                               lambda key: key_text(key[1].strip('\\"')), text))
+    def quoted(key: re.Match[str]) -> str:
+        return key[0] if key[1] is None else key_text(key[1].strip('\\"'))
+    return read_address(re.sub(rf"\[(?:\d+|{PLAN_STRING})\]|\[([^\]]*)\]", quoted, text))
 
 
 class PrintedLine(NamedTuple):
@@ -11514,7 +11519,7 @@ class PrintedBody:
             # 4. "- tags = {} -> null" is no change: providers store an unset collection as empty.
             elif line.sign == "-" and value.was in ({}, []) and value.becomes is None:
                 continue
-            # 5. A secret is not printed. If its line has a sign, then the two sides have to differ.
+            # 5. A secret is not printed. If its line has a sign, a blank makes the sides differ.
             if line.text.startswith("(sensitive"):
                 self.secret.add((inner[0],))
                 other = f"{HIDDEN_VALUE} " if line.sign else HIDDEN_VALUE
@@ -12075,7 +12080,8 @@ def completed_text(plan: RealPlan, config: Config, old: Config | None) -> RealPl
         plan = plan._replace(remarks=[
             f"The files here lack {some(lacking, 3)}, so dependencies and causes are missing. Ask"
             " in the directory of the plan, after init."])
-    plan = plan._replace(changes=list(map(with_hidden_rest, changes)))
+    plan = plan._replace(changes=list(map(with_hidden_rest, changes)),
+                         source=plan.source._replace(has_files=True, has_outline=True))
     return with_state_from_files(plan, old or config, config)
 
 
@@ -12140,10 +12146,11 @@ def one_a_block(findings: Iterable[Finding]) -> list[Finding]:
 
 def real_changes(plan: RealPlan, *actions: Action) -> list[Planned]:
     """Filter changes by action, omitting data sources, deposed objects and mere values."""
-    return [change for change in plan.changes
-            if change.action in actions and not change.deposed and not change.is_data
-            and not (change.doubt and change.action.destroys)
-            and "value" not in type_row(change.kind)]
+    def counts(change: Planned) -> bool:
+        is_thing = not change.is_data and "value" not in type_row(change.kind)
+        is_unsure_loss = change.doubt and change.action.destroys
+        return is_thing and not (change.deposed or is_unsure_loss)
+    return [change for change in plan.changes if change.action in actions and counts(change)]
 
 
 def real_destructions(plan: RealPlan) -> list[Planned]:
@@ -12651,7 +12658,7 @@ CHANGED_OUTSIDE = "was changed outside of Terraform and is set back"
 RETURNED, DOUBTED = "has a different result than before", "may have a different result than before"
 BLOCK_DELETED = "delete_because_no_resource_config"
 BLOCK_GONE = (BLOCK_DELETED, "delete_because_no_module", "delete_because_no_move_target")
-OUTCOMES = {  # the other actions put a new object in the place of an old one
+OUTCOMES = {  # any other change puts a new object in the place of an old one
     Action.UPDATE: "updates", Action.CREATE: "adds", Action.DELETE: "removes",
     Action.FORGET: "forgets", Action.READ: "reads", Action.UNDECIDED: "affects"}
 ORDER = {"replaces": "is replaced", "removes": "is destroyed", "updates": "is updated",
@@ -13257,18 +13264,20 @@ def copied_from(lead: Lead, sources: Sources) -> list[Behind]:
         choices = [lead.to(condition, not holds, holds)]
     others = alternatives(lead, source, bool(choosers))
     is_literal = source.node.kind == "literal"
-    # 2. The old value is an alternative, so the choice has changed. An empty one proves that only
-    #    beside a literal, because any other expression may have been empty itself.
-    if essence_of(lead.was) in others:
-        if lead.was or is_literal:
-            return list(choices)
-    # 3. There is nothing to choose, so the value was edited.
-    elif not choosers:
+    is_alternative = essence_of(lead.was) in others
+    # 2. The old value is an alternative, so the choice has changed. An empty value proves that only
+    #    if the chosen one is a literal, since an expression may have been empty itself.
+    if is_alternative and (lead.was or is_literal):
+        return list(choices)
+    # 3. It is no alternative and there is nothing to choose, so the value was edited.
+    if not is_alternative and not choosers:
         return [edited]
-    # 4. No alternative has the old value, so the chosen one was edited. That is in doubt if it is
-    #    now empty, or if it is a lone literal, like the default in lookup(): a key may have gone.
-    elif lead.becomes and (others or not is_literal):
+    # 4. It is no alternative, so the chosen value was edited, unless that is only a fallback: an
+    #    empty value, or a lone literal like the default in lookup(). Then a key may have gone.
+    is_fallback = not lead.becomes or is_literal and not others
+    if not is_alternative and not is_fallback:
         return [edited]
+    # 5. The old value does not tell, so both are suspects.
     return [each.doubted() for each in (edited, *choices)]
 
 
@@ -13851,7 +13860,7 @@ def explain(way: WayBack) -> list[tuple[Edit, list[Planned]]]:
     choice.join_inner_edits()
     # 4. A suspect that is a sure edit for another change needs no line of its own.
     choice.confirm_suspects()
-    # 5. Of the other suspects, as few as possible are named.
+    # 5. Of the other suspects, those are named that explain most.
     choice.cover_the_rest()
     found = choice.objects_by_edit()
     # 6. What no edit explains is named as that.
@@ -13968,7 +13977,9 @@ def sentence_without_values(way: WayBack, edit: Edit, changed: str) -> str:
     if len(every) > MOST_SUSPECTS:
         told += f", or one of {len(every) - MOST_SUSPECTS} more"
     lead = edit.lead
-    if edit.what or not lead or lead.is_secret or not lead.start or type(lead.start.was) is not str:
+    if edit.what or not lead or lead.is_secret:
+        return told
+    if not lead.start or type(lead.start.was) is not str:
         return told
     is_secret = any(HIDDEN_VALUE in shown_text(each.lead.term.value, each.name)
                     for each in every if each.lead)
@@ -14194,7 +14205,7 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term, edits: list[E
 # The comparison takes the old and the new arguments of an object, either of which may be partly
 # unknown. It says SAME or DIFFERS only where that can be proved, and else MAY_DIFFER.
 #
-# The method has three layers. ``how_different`` compares two values and knows no provider.
+# The method has three layers. ``how_different`` compares two values, whatever argument they are in.
 # ``ArgumentRules.level_of`` adds what the provider takes to be the same, such as a default.
 # ``ArgumentRules.weight_of`` then looks up whether such a difference replaces the object.
 
@@ -14202,7 +14213,9 @@ SAME, MAY_DIFFER, DIFFERS = 0, 1, 2  # the level of a difference
 MAY_REPLACE, REPLACES = 3, 4  # its weight is its level, or one of these
 # These operations give another result for other inputs.
 TELLING_APART = ("jsonencode", "yamlencode", "base64encode", "base64gzip", "md5", "sha1", "sha256",
-                 "toset", "tolist", "data.aws_iam_policy_document")
+                 "toset", "tolist")
+# These make no element of a list stand twice.
+KEEPING_DISTINCT = ("compact", "distinct", "reverse", "slice", "sort", "tolist", "toset")
 
 
 def without_common(was: list[Value], becomes: list[Value]) -> list[list[tuple[int, Value]]]:
@@ -14214,7 +14227,7 @@ def without_common(was: list[Value], becomes: list[Value]) -> list[list[tuple[in
 
 def is_distinct_list(value: Value) -> bool:
     """Return whether a value comes from a data source's list in which no element stands twice."""
-    while operation_of(value) in ("slice", "sort", "reverse", "distinct", "tolist", "toset"):
+    while operation_of(value) in KEEPING_DISTINCT:
         value = value.recipe[1]
     distinct = type_row(operation_of(value)).get("distinct", ())
     return bool(distinct) and value.recipe[1] in distinct
@@ -14264,7 +14277,7 @@ def how_results_differ(was: Value, becomes: Value) -> int | None:
     """Compare two unknown results of the same operation, or return None if that tells nothing."""
     operation = operation_of(was)
     # 1. md5(a) and md5(b) differ just as a and b do.
-    if operation in TELLING_APART:
+    if operation in TELLING_APART or "faithful" in type_row(operation):
         return how_different(list(was.recipe), list(becomes.recipe))
     # 2. "${a}-x" differs from "${b}-x" if a and b do. Two changed pieces could cancel out.
     if operation == "template" and len(was.recipe) == len(becomes.recipe):
@@ -14284,7 +14297,7 @@ def how_texts_differ(was: str, becomes: str) -> int:
     """Compare two texts, in which a SYMBOL stands for each unknown piece."""
     if was == becomes:
         return SAME
-    # 1. "app" and "arn:aws:iam::1:role/app" may name the same object.
+    # 1. "app" and "arn:aws:iam::1:role/app" may name the same object. This guess proves nothing.
     short, long = sorted([was, becomes], key=len)
     if long.startswith(("arn:", "projects/", "https:")) and long.endswith(f"/{short}"):
         return MAY_DIFFER
@@ -14342,7 +14355,7 @@ class ArgumentRules(NamedTuple):
         if path in self.ignored or is_left_to_cloud or value_symbol(was) == value_symbol(becomes):
             return
         sides = [side for side in (was, becomes) if side is not None]
-        has_schema = self.kind not in ("terraform_data", "module")
+        has_schema = self.kind != "module" and "untyped" not in self.row
         has_ignored_part = any(each[:len(path)] == path for each in self.ignored)
         # 2. Without a schema, an argument is compared as a whole, and even 1 and "1" differ.
         if path and not (has_schema or has_ignored_part):
@@ -14429,7 +14442,7 @@ class ArgumentRules(NamedTuple):
         # 2. The rule depends on something that the table does not say.
         if self.field("sometimes", path) or path[0] == "provider":
             return None
-        # 3. A change between two families of values, as from "gp2" to "aurora".
+        # 3. A change between two families of values, as from "LRS" to the zone-redundant "ZRS".
         if texts := self.field("across", path):
             return (texts[-1] in str(was)) != (texts[-1] in str(becomes)) if is_all_known else None
         # 4. A change while a flag is set, as of the data in an immutable secret.
@@ -14670,38 +14683,35 @@ class ForecastInstance(ModuleInstance):
         # 1. What the change leaves alone has the value that the old revision gave it.
         if former and stays and all(each.path[0] != name for each in change.differences):
             return former.module.attribute(former.block, former.key, name)
+        # 2. An ignored argument may have drifted from what is written. A mere value such as a
+        #    random_id cannot drift, so its old side is what the old revision says.
+        may_drift = self.is_new_side or "value" not in row
+        is_ignored = stays and may_drift and name in ignored_arguments(block.body)
+        # 3. The id of an object that stays may be one of its arguments, as a bucket's is.
+        source = row["id"][0] if stays and name == "id" and "id" in row else name
         arguments = self.arguments(block, key)
-        # 2. An ignored argument need not be what is written. On the old side it is, if the object
-        #    is a mere value, because no cloud can have changed that.
-        is_ignored = stays and name in ignored_arguments(block.body) and (
-            self.is_new_side or "value" not in row)
-        # 3. terraform_data has no provider to add anything. Its output is its input, but a new
-        #    output is unknown until apply.
+        # 4. terraform_data has no provider to add anything to its arguments.
         if address.kind == "terraform_data" and name != "id" and not is_ignored:
             if name != "output":
                 return arguments.get(name)
-            if stays or unmarked(arguments.get("input")) is None:
+            if stays or unmarked(arguments.get("input")) is None:  # else the output is new
                 return arguments.get("input")
-        # 4. The id of an object that stays may be one of its arguments, as a bucket's is.
-        source = row["id"][0] if stays and name == "id" and "id" in row else name
+        # 5. An argument that is set has the value that is written.
         value = arguments.get(source)
         is_argument = source in block.body and not isinstance(block.body[source], NestedBlocks)
-        # 5. An argument that is set has the value that is written.
         if is_argument and unmarked(value) is not None and not is_ignored:
             return LooseList(value) if type(value) is list else value
-        # 6. Anything else is a symbol. It is a new one if the object is new, or if only a part of
-        #    an edited argument is ignored.
+        # 6. Any other attribute of a new object is a new symbol.
         if not stays:
             is_block = not is_argument and bool(value)
             symbol = new_attribute(address, name, not is_block and is_surely_unknown(change, name))
+        # 7. So is an edited argument of which a part is ignored, as with ignore_changes = [tags.a].
         elif is_ignored and former and is_argument:
             symbol = new_attribute(address, name, False)
+        # 8. The rest is what the state has.
         else:
             symbol = self.stored(block, key, source)
-        # 7. A single inner block has what is written in it, as in metadata[0].name.
-        if not is_argument and isinstance(value, list) and len(value) == 1:
-            return [partly_written(symbol, value)]
-        return symbol
+        return symbol if is_argument else with_written_block(symbol, value)
 
 
 def is_surely_unknown(change: Planned, name: str) -> bool:
@@ -14732,13 +14742,15 @@ def new_attribute(address: Address, name: str, is_sure: bool) -> Unknown:
     return symbol
 
 
-def partly_written(symbol: Unknown, blocks: list[Value]) -> LazyObject:
-    """Return a single inner block. What is not written in it is a part of ``symbol``."""
+def with_written_block(symbol: Unknown, blocks: Value) -> Value:
+    """Return an attribute. A single inner block keeps what it sets, as for metadata[0].name."""
+    if not (isinstance(blocks, list) and len(blocks) == 1):
+        return symbol
     written = as_map(blocks[0])
     found = LazyObject(symbol.origin.name,
                        lambda name: written.get(name) or follow(symbol, (0, name)))
     found.recipe = ("block", symbol, blocks)
-    return found
+    return [found]
 
 
 def arguments_of(body: Term) -> Document:
@@ -14754,7 +14766,7 @@ def arguments_of(body: Term) -> Document:
 # prove has a ``doubt``.
 #
 # This is the planner of the lesson, with the old revision in place of the state:
-# 1. Find the blocks that are edited or need one that is. The others are never evaluated.
+# 1. Find the blocks that are edited or need one that is. Only their arguments are compared.
 # 2. List the old objects, and follow the moved blocks to where each one will be.
 # 3. For each new object, compare its arguments with those of the old one. A reference asks for
 #    the change of its target first, so the unknowns of a replacement flow on and force more.
@@ -15175,7 +15187,7 @@ def open_change(forecast: Forecast, change: Planned) -> BlindSpot | None:
 # === RACES ============================================================================
 # Finds what may run too early, and all else that "review" says of a configuration as it stands.
 # Other parts use only these names:
-#   a review:      review_config, merged_reviews, reviewed_root, reading_errors
+#   a review:      Reviewed, review_config, merged_reviews, reviewed_root, reading_errors
 #   its findings:  LEVELS, alike, finding_from, from_outside
 #   missing order: Survey, gaps, BY_NAME, depends_on, reference_to
 
@@ -16033,9 +16045,10 @@ def gaps(survey: Survey, waiters: Collection[str] | None = None) -> list[Gap]:
         pair = gap.pair
         place = (gap.waiter.block.spot, gap.needed.block.spot)
         makes_loop = order.waits(gap.needed.node, gap.waiter.node)
-        if (pair in connected or makes_loop or place in found or place[0] == place[1]
-                or pair not in nearest or not can_meet(survey, pair)
-                or gap.waiter.block.kind == "module" and not can_wait(survey, gap.waiter.node)):
+        is_repeated = place in found or place[0] == place[1] or pair not in nearest
+        if pair in connected or makes_loop or is_repeated or not can_meet(survey, pair):
+            continue
+        if gap.waiter.block.kind == "module" and not can_wait(survey, gap.waiter.node):
             continue
         has_other = (pair.row, pair.waiter) in satisfied
         found[place] = gap._replace(level="note") if has_other or is_minor(gap) else gap
@@ -16058,8 +16071,8 @@ def with_head_starts(survey: Survey, found: list[Gap]) -> list[Gap]:
         ours = order.behind[pair.waiter]
         theirs = order.behind[pair.needed] | order.bits.get(pair.needed, 0)
         is_repeated = "redeployed" in type_row(survey.found[pair.waiter].kind)
-        return (ours != theirs and ours & theirs == theirs and pair.needed in survey.uses
-                and not (is_repeated or pair.row.on_destroy))
+        has_head_start = ours != theirs and ours & theirs == theirs and pair.needed in survey.uses
+        return has_head_start and not (is_repeated or pair.row.on_destroy)
     return [gap._replace(level="note") if is_safe(gap.pair) else gap for gap in found]
 
 
@@ -16202,9 +16215,9 @@ def refused_moves(survey: Survey) -> Iterator[Located]:
         old, new = (".".join([*move.home, str(side)]) for side in (move.old, move.new))
         source, *calls = map(survey.causes.block_of, [old, *module_paths(old)])
         # A download may be stale, and a repeated module may have no instance of this name.
-        if source and not is_downloaded(source.spot) and (
-                move.new.keys[-1] is None or not repetition_of(source)) and not any(
-                map(repetition_of, filter(None, calls))):
+        is_sure = not any(map(repetition_of, filter(None, calls)))
+        gets_key = source and move.new.key is not None and repetition_of(source)
+        if source and is_sure and not gets_key and not is_downloaded(source.spot):
             yield block.spot, Finding(
                 "still-declared", "error", old, new,
                 f"This block says that {old} has moved, but it is still declared, so no plan can"
@@ -16516,9 +16529,10 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
 # Finds the stacks in a directory or in a commit, orders them, and compares two revisions.
 # Other parts use only these names:
 #   revisions:     git, commit_of, GitDisk, WORK_TREE, INDEX
-#   loading:       Snapshot, load_stack, module_of_unit, is_unreadable, validation_errors
-#   their order:   stacks_below, stack_order, problems_between, EXCLUDED
-#   a change:      Comparison, order_change, OrderChange, Told, new_findings, new_errors
+#   loading:       Snapshot, Unit, load_stack, module_of_unit, is_unreadable, validation_errors
+#   their order:   StackOrder, stacks_below, stack_order, problems_between, EXCLUDED
+#   a change:      Comparison, StackPair, NotCompared, order_change, OrderChange, Told,
+#                  new_findings, new_errors
 
 
 # --- Terragrunt units -----------------------------------------------------------------
@@ -17438,8 +17452,11 @@ class Snapshot:
         for place, unit in self.units.items():
             for home, name in (os.path.split(file.path) for file in unit.included.values()):
                 other = self.units.get(home)
-                if home != place and (not other or name.startswith(UNIT) and (
-                        is_inside(place, home) or not self.is_working(other.module))):
+                if home == place:
+                    continue
+                is_its_own_file = other and name.startswith(UNIT)
+                has_no_module = other and is_its_own_file and not self.is_working(other.module)
+                if not other or has_no_module or is_its_own_file and is_inside(place, home):
                     parents.add(home)
         found = {place: unit.module for place, unit in self.units.items()
                  if place not in parents and place not in patterns and is_inside(place, self.top)}
@@ -17542,8 +17559,9 @@ class Snapshot:
             return [backend_from(kind, unit.setting("remote_state", "config"), home)]
         block = backend_block(config)
         if not block:
-            is_open = config.incomplete or unit and (
-                unit.unread or not unit.module or None in unit.generated.values())
+            may_generate = unit and (unit.unread or not unit.module
+                                     or None in unit.generated.values())
+            is_open = config.incomplete or may_generate
             return [backend_from(UNKNOWN if is_open else "local", {}, home)]
         settings = block.body
         if templates_of(("backend",), settings):
@@ -17552,6 +17570,8 @@ class Snapshot:
         own = backend_from(block.labels[0], settings, home)
         endings = ".tfbackend", ".hcl", ".conf", ".config", ".tfvars"
         names = variable_files(self.disk, stack, endings) if WILDCARD in own.state else []
+        # That a .tfvars file is for the backend is a guess from its name. It counts only if it sets
+        # a part of the state's name.
         files = [read_settings(self.disk, os.path.join(stack, name)).body for name in names
                  if "backend" in name or not name.endswith(".tfvars")]
         found = [backend_from(block.labels[0], {**settings, **body}, home) for body in files]
@@ -17759,10 +17779,13 @@ def references_lost(old: Config, new: Config) -> Iterator[Located]:
     for (node, need), use in shared_graph(old)[1].uses.items():
         if need in causes.missing and (block := causes.block_of(node)):
             text, call = written_part(block.body, use.path)[0], causes.block_of(need)
-            if call and block.kind == "resource" and any(
-                    name.endswith("name") and text == given for name, given in call.body.items()
-            ) and need not in reachable(deps, node) and not re.search(
-                    "tags|labels|display|description", str(use.path)):  # these name no object
+            if not call or block.kind != "resource":
+                continue
+            # Both of these guess from the names of arguments. Tags and the like name no object.
+            is_its_name = any(name.endswith("name") and text == given
+                              for name, given in call.body.items())
+            is_label = re.search("tags|labels|display|description", str(use.path))
+            if is_its_name and not is_label and need not in reachable(deps, node):
                 yield block.spot, Finding(
                     "hidden-dependency", "warning", block.address, call.address,
                     f"{block.address} can run before {call.address}. {BY_NAME.wrong}",
@@ -17889,7 +17912,8 @@ def module_touches(disk: Disk, place: str, owned: dict[str, list[str]], changed:
     """Yield the changed files in the directory of a module or unit, also through links."""
     for path in owned.get(place, ()):
         is_beside = os.path.dirname(path) == place
-        if SETTINGS_FILES.search(path) and (is_beside or ".tfvars" in path):
+        if SETTINGS_FILES.search(path) and (is_beside
+                                            or path.endswith((".tfvars", ".tfvars.json"))):
             yield Touch(path, reason)
         elif not re.search(rf"{CONFIG_FILE}\Z|/{UNIT}\Z", path):
             yield Touch(path, "it is among the stack's files, so it may be used", False)
@@ -17969,8 +17993,9 @@ def path_nodes(written: str) -> list[tuple[Expression, bool]]:
             found.append((Expression("template", None, pieces), True))
         elif node.parts and name in FILE_FUNCTIONS:
             found.append((node.parts[0], True))
-        may_hold |= (name in UNIT_FUNCTIONS or node.kind == "literal" and "../" in str(node.value)
-                     or node.kind == "reference" and node.value.root in ("path", "local"))
+        leads_up = node.kind == "literal" and "../" in str(node.value)
+        may_name_path = node.kind == "reference" and node.value.root in ("path", "local")
+        may_hold |= name in UNIT_FUNCTIONS or leads_up or may_name_path
     return [*found, (tree_of(written), False)] if found or may_hold else []
 
 
@@ -17995,8 +18020,8 @@ def paths_named(evaluator: Evaluator, body: Value, bound: Bound, directory: str)
             value = value_or_unknown("a path", partial(evaluator.compute, node, bound))
             for text in map(name_pattern, leaves_of(value)):
                 for word in [text] if is_path else re.split(r"[\s\"'=;]", text):
-                    if is_path or word.startswith((".", "/")) and "/" in word and (
-                            "../" in word or re.match(r"/[\w.]", word)):
+                    is_relative = word.startswith((".", "/")) and "../" in word
+                    if is_path or is_relative or re.match(r"/[\w.]", word):
                         yield path_pattern(directory, word)
 
 
@@ -18353,7 +18378,7 @@ def dormant_changes(forecast: Forecast, plan: RealPlan, has_new_data: bool) -> l
 # Comparison(main, the work tree).pairs  ->  {"/repo/live/shop": StackPair(...)}
 #
 # A comparison takes two snapshots, and pairs each stack that the change touches with what it was
-# before. Each changed file ends in a pair that has read it, or else in ``not_compared``.
+# before. A changed file of configuration or variables that no pair has read is ``not_compared``.
 #
 # The method:
 # 1. List the files that differ, and find the new stacks that they touch.
@@ -18568,14 +18593,14 @@ class Comparison:
 def is_from_afar(touch: Touch, stack: str) -> bool:
     """Return whether a file of variables lies elsewhere, so only -var-file would bring it in."""
     is_above = is_inside(stack, os.path.dirname(touch.file))
-    return ".tfvars" in touch.file and not (touch.is_sure or is_above)
+    return touch.file.endswith((".tfvars", ".tfvars.json")) and not (touch.is_sure or is_above)
 
 
 # === LOGS =============================================================================
 # Reads the log of an apply, and works out what decided its time or what a failure has left.
 # Other parts use only these names:
-#   reading:       logged_applies, Timed, ROUNDING
-#   answers:       timings_of, starts_of, predicted_times, ending_of
+#   reading:       logged_applies, Timed, LoggedApply, ROUNDING
+#   answers:       Timings, Ending, timings_of, starts_of, predicted_times, ending_of
 #   durations:     elapsed_text, length_text, seconds_number
 
 
@@ -21733,7 +21758,7 @@ def read_planned(context: Setting) -> AskedChange:
         config = own.stack.config
     else:
         plan = read_real_plan(piped_or_saved(context, name), "The input" if name == "-" else name)
-        if plan.source.has_unchanged:
+        if plan.source.has_state:  # it has its variables too
             plan, config = with_configuration(context, plan)
         else:
             config = configuration(in_module(context))
@@ -24191,6 +24216,7 @@ aws_wafv2_web_acl | unique | tagged | always name name_prefix scope | kept name 
 aws_wafv2_web_acl_association | always resource_arn web_acl_arn
 aws_wafv2_web_acl_logging_configuration | always log_destination_configs resource_arn | sets
     log_destination_configs
+azapi_* | caseless location
 azurerm | version 4.74.0
 azurerm_* | caseless location
 azurerm_api_management | unrated | slow
@@ -24634,6 +24660,7 @@ azurerm_windows_web_app | unique | always location name resource_group_name | ke
     auth_settings backup connection_string logs site_config storage_account
 civo_kubernetes_cluster | unrated | cluster
 data.aws_availability_zones | distinct names zone_ids
+data.aws_iam_policy_document | faithful
 data.google_compute_zones | distinct names
 digitalocean_kubernetes_cluster | unrated | cluster
 google | version 7.33.0
@@ -25421,7 +25448,7 @@ random_uuid4 | always keepers
 random_uuid7 | always keepers
 scaleway_k8s_cluster | unrated | cluster
 terraform_* | value
-terraform_data | always triggers_replace | renews output
+terraform_data | always triggers_replace | renews output | untyped
 time | version 0.14.0
 time_* | value | literal
 time_offset | always triggers | kept base_rfc3339 | renews day hour minute month rfc3339 second unix

@@ -32,6 +32,11 @@ class NamesDecideNothing(Edited):
             self.assertEqual(told, self.forecast(block(f"data.{source}.z") + block(
                 "aws_subnet.a", f"availability_zone = slice(data.{source}.z.names, 0, 2)[«0¦1»]")))
 
+    def test_a_function_reads_its_file_whatever_stands_before_the_bracket(self):
+        for gap in ("\t", "\n", " # c\n", " /* c */ "):
+            self.assertEqual("replace a", self.forecast({"x.txt": "«a¦b»", "main.tf": block(
+                "aws_db_instance.a", f'db_name = (file{gap}("x.txt"))')}), repr(gap))
+
 
 class NothingIsCutOff(Edited):
 

@@ -50,8 +50,8 @@ def defined() -> dict[str, str]:
     return found
 
 
-def names_used(node: ast.AST) -> set[str]:
-    """Return the names of others that a piece of code uses; annotations, which nothing evaluates, are left out."""
+def names_used(node: ast.AST, skipped: tuple[str, ...] = ("annotation", "returns")) -> set[str]:
+    """Return the names of others that a piece of code uses; by default without annotations, which nothing evaluates."""
     used: set[str] = set()
     own: set[str] = set()  # its variables and parameters
     pending: list[ast.AST] = [node]
@@ -64,7 +64,7 @@ def names_used(node: ast.AST) -> set[str]:
             own.add(item.arg)
         for name in item._fields:
             value = getattr(item, name, None)
-            if name not in ("annotation", "returns"):
+            if name not in skipped:
                 pending += [child for child in (value if isinstance(value, list) else [value]) if isinstance(child, ast.AST)]
     return used - own
 
@@ -133,7 +133,7 @@ class Rooms(unittest.TestCase):
             head = re.search(rf"# === {part} =+\n(?:#.*\n)*?# Other parts use only these names:\n((?:#.*\n)+)", SOURCE)
             listed = set(re.findall(r"\w+", re.sub(r"#   [\w ]+:", "", head[1])))
             used = {name for node in TREE.body if part_at(node.lineno) != part
-                    for name in names_used(node) if home.get(name) == part}
+                    for name in names_used(node, ()) if home.get(name) == part}
             self.assertEqual(listed, used, part)
 
 
