@@ -30,7 +30,8 @@ a tree of an expression, Evaluator computes it, and review_config decides what r
 Contents (search for the name of a section; each uses only what stands above it, and the table):
 
   READ     limits · names, values, errors · expressions · the expression tree · the native syntax ·
-           the JSON syntax · places · the configuration · modules · text from a terminal or from CI
+           the JSON syntax · places · the configuration · modules · text from a terminal or a
+           pipeline · releases
   VALUE    known and unknown values · types and operators · formats and patterns · functions ·
            evaluator · inputs · facts about types · instances of modules and blocks · where a value
            comes from · loading a stack
@@ -42,9 +43,9 @@ Contents (search for the name of a section; each uses only what stands above it,
            wrote · recovery · applying
   PLANS    the record of a change · the habits of providers · plans of our own · plans as JSON ·
            plan files · the text of a plan · the steps of a real plan · a state from the files ·
-           what is dangerous in a plan · what a change destroys · what a plan changes · where a
-           changed value comes from · which edits explain a plan · causes in words · changes as
-           answers list them
+           what is dangerous in a plan · leads · what a change destroys · what a plan changes ·
+           where a changed value comes from · which edits explain a plan · causes in words · changes
+           as answers list them
   FORECAST how two values differ · values on both sides of a forecast · the forecast · what a
            forecast leaves open
   RACES    hidden dependencies · what exists together · findings on the order · reviewing
@@ -80,7 +81,7 @@ import re
 import time
 from collections import Counter
 from contextlib import ExitStack, suppress
-from decimal import Context, Decimal
+from decimal import Context, Decimal, DecimalException
 from enum import Enum
 from functools import cache, cached_property, lru_cache, partial, reduce
 from heapq import heapify, heappop, heappush
@@ -114,6 +115,8 @@ MAX_INSTANCES = 100_000  # instances of one block, and of all modules together
 MAX_VALUE_SIZE = 20_000_000  # characters in one value, where an element counts as ELEMENT_SIZE
 ELEMENT_SIZE = 40
 MAX_UNPACKED = 64 << 20  # bytes in a zip or gzip file, once it is unpacked
+MAX_PACKED_TEXT = 256 << 20  # the same for the JSON or the text of a plan
+MAX_UNPACKED_PLAN = 1 << 30  # and for a saved plan, which holds its state about three times
 RECORDED_LIMIT = 1_000_000  # above this many dependencies, a state records only the direct ones
 MOST_COMPARED = 300  # above this many new objects of a type, only equal ones count as renamed
 MAX_ESCAPING = 4  # levels of escaping in a log, as when JSON is nested in a JSON string
@@ -2253,16 +2256,6 @@ def provider_name(written: Value) -> str:
     return read_address(str(written)).block
 
 
-def installed_modules(directory: str) -> dict[str, str]:
-    """Map each installed module to its directory: {"eks.kms": ".terraform/modules/eks.kms"}."""
-    data = os.path.join(directory, os.environ.get("TF_DATA_DIR") or ".terraform")
-    try:
-        found = json.loads(read_bytes(os.path.join(data, "modules", "modules.json")))
-        return {entry["Key"]: entry["Dir"] for entry in found["Modules"] if entry["Key"]}
-    except (OSError, ValueError, LookupError, TypeError):
-        return {}
-
-
 def backend_block(config: Config) -> Nested | None:
     """Return the backend or cloud block of a module, with its type as the label."""
     for settings in reversed(list(config.of_kind("terraform"))):  # an override file comes last
@@ -2273,7 +2266,7 @@ def backend_block(config: Config) -> Nested | None:
     return None
 
 
-# --- text from a terminal or from CI --------------------------------------------------
+# --- text from a terminal or a pipeline -----------------------------------------------
 # b"\x1b[1m# x.y\x1b[0m", perhaps zipped or in UTF-16  ->  "# x.y"
 
 PLANNED_NAME = r'(?<!\S)((?:[^\s:"]|"(?:[^"\\\n]|\\.)*")+)'  # such as aws_vpc.a["two words"]
@@ -2293,15 +2286,15 @@ def damaged(name: str, error: Exception) -> MinigraphError:
                           " file again in binary mode, or create it again.")
 
 
-def check_unpacked(size: int, name: str) -> None:
-    """Refuse a packed file whose content is larger than MAX_UNPACKED."""
-    if size > MAX_UNPACKED:
+def check_unpacked(size: int, name: str, limit: int) -> None:
+    """Refuse a packed file whose content is larger than a limit."""
+    if size > limit:
         raise LimitReached("The packed file is too large", f"{name} unpacks to more than the limit"
-                           f" of {MAX_UNPACKED >> 20} MiB. Unpack a log yourself, and pass a plan"
-                           ' as the output of "show -json".')
+                           f" of {limit >> 20:,} MiB. Unpack a log yourself, and pass a plan as"
+                           ' the output of "show -json".')
 
 
-def members_of(data: bytes, name: str) -> dict[str, bytes]:
+def members_of(data: bytes, name: str, limit: int = MAX_UNPACKED) -> dict[str, bytes]:
     """Unpack zip or gzip data into {file name: contents}. Plain data gives {name: data}."""
     import gzip
     import io
@@ -2309,11 +2302,12 @@ def members_of(data: bytes, name: str) -> dict[str, bytes]:
     try:
         if data[:2] == b"\x1f\x8b":
             with gzip.open(io.BytesIO(data)) as stream:
-                check_unpacked(stream.seek(MAX_UNPACKED + 1), name)  # this keeps nothing in memory
+                check_unpacked(stream.seek(limit + 1), name, limit)  # this keeps nothing in memory
             data = gzip.decompress(data)
         if data[:2] == b"PK":
             with zipfile.ZipFile(io.BytesIO(data)) as archive:
-                check_unpacked(sum(each.file_size for each in archive.infolist()), name)
+                limit = MAX_UNPACKED_PLAN if "tfplan" in archive.namelist() else limit
+                check_unpacked(sum(each.file_size for each in archive.infolist()), name, limit)
                 return {each.filename: archive.open(each).read(each.file_size + 1)
                         for each in archive.infolist()
                         if not each.is_dir() and not each.filename.startswith("__MACOSX/")}
@@ -2358,6 +2352,99 @@ def unescaped(text: str) -> str:
     text = re.sub(r"(?<!\\)\\[nrt]", "\n", text)
     return re.sub(r"\\(?:u([0-9a-fA-F]{4})|(.))",
                   lambda sign: chr(int(sign[1], 16)) if sign[1] else sign[2], text)
+
+
+# --- releases -------------------------------------------------------------------------
+# allows("~> 5.1, != 5.3.0", "5.4.2")  ->  True
+
+CONSTRAINT = lazy_pattern(  # the sign, the numbers, and the name of a pre-release
+    r"\s*(~>|[<>!]?=|[<>])?\s*v?(\d{1,9}(?:\.\d{1,9})*)(-[\w.-]+)?(?:\+\S*)?\s*")
+VERSION_TESTS = {"=": operator.eq, "!=": operator.ne, ">": operator.gt, ">=": operator.ge,
+                 "<": operator.lt, "<=": operator.le, "~>": operator.ge}
+PUBLIC_REGISTRIES = ("registry.terraform.io", "registry.opentofu.org")
+
+
+def version_numbers(text: str) -> tuple[int, ...]:
+    """Return the three numbers of a version: (5, 1, 0) for "v5.1" and for "5.1.0-beta"."""
+    found = CONSTRAINT.match(text)
+    numbers = [int(part) for part in found[2].split(".")] if found else []
+    return tuple([*numbers, 0, 0, 0][:3])
+
+
+def allows(constraints: str, version: str) -> bool:
+    """Return whether a version meets all constraints in a text. One that is invalid allows none."""
+    numbers = version_numbers(version)
+    for text in filter(str.strip, constraints.split(",")):
+        found = CONSTRAINT.fullmatch(text)
+        if not found:
+            return False
+        sign = found[1] or "="
+        bound = version_numbers(text)
+        if not VERSION_TESTS[sign](numbers, bound):
+            return False
+        fixed = max(1, found[2].count(".")) if sign == "~>" else 0  # only the last number may rise
+        if numbers[:fixed] != bound[:fixed]:
+            return False
+        if sign == "=" and (found[3] or "") != "".join(re.findall(r"-[\w.-]+", version)):
+            return False
+    return True
+
+
+def highest_major(constraints: str) -> float:
+    """Return the highest major version that some constraints allow, which may be infinite."""
+    highest = math.inf
+    for found in filter(None, map(CONSTRAINT.fullmatch, constraints.split(","))):
+        major, *rest = version_numbers(found[0])
+        if found[1] == "<" and not any(rest):
+            highest = min(highest, major - 1)
+        elif found[1] in (None, "=", "<", "<=", "~>"):
+            highest = min(highest, major)
+    return highest
+
+
+def source_words(source: str) -> list[str]:
+    """Return what all spellings of a module's source share. Init records its longest one.
+
+    "github.com/a/b?ref=v1" and "git::https://github.com/a/b.git?ref=v1" have the same words.
+    """
+    bare = re.sub(r"\A(\w+::)?(\w+://)?([^/@]*@)?", "", source)  # the getter, the scheme, the login
+    bare = re.sub(r"\.git(?=/|\?|\Z)|\bs3[\w.-]*\.amazonaws\.com", "", bare)
+    words = (word.strip(".") for word in re.split(r"[/:?&]", bare.lower().replace("%2f", "/")))
+    return sorted(word for word in words if word and word not in PUBLIC_REGISTRIES)
+
+
+class Download(NamedTuple):
+    """A module that init has fetched, as modules.json records it."""
+
+    directory: str
+    source: str = ""
+    version: str = ""
+
+    def is_for(self, source: Value, version: Value) -> bool:
+        """Return False if a call is known to ask for another source or version than this."""
+        is_other_source = (self.source and isinstance(source, str)
+                           and source_words(source) != source_words(self.source))
+        is_other_version = (self.version and isinstance(version, (str, int))
+                            and not allows(str(version), self.version))
+        return not (is_other_source or is_other_version)
+
+
+def installed_modules(directory: str) -> dict[str, Download]:
+    """Return the modules that init has fetched, by a key such as "eks.kms"."""
+    data = os.path.join(directory, os.environ.get("TF_DATA_DIR") or ".terraform")
+    try:
+        found = json.loads(read_bytes(os.path.join(data, "modules", "modules.json")))
+        return {entry["Key"]: Download(entry["Dir"], str(entry.get("Source") or ""),
+                                       str(entry.get("Version") or ""))
+                for entry in found["Modules"] if entry["Key"]}
+    except (OSError, ValueError, LookupError, TypeError):
+        return {}
+
+
+def locked_versions(lock: Body) -> dict[str, str]:
+    """Return the version of each provider in a lock file, by the last part of its source."""
+    return {each.labels[0].rpartition("/")[2]: str(each.body.get("version"))
+            for each in nested_blocks(lock, "provider", 1)}
 
 
 # === VALUE ============================================================================
@@ -2432,7 +2519,11 @@ class Typed(NamedTuple):
 class InvalidValue(ConfigError):
     """The real tools refuse this expression too. Nothing else makes try() fall back."""
 
-    origin: Origin | None = None  # set if the fault is in a data file
+    origin: Origin | None = None  # set if the fault is in a data file or a template
+
+
+class MissingFile(InvalidValue):
+    """A function is asked to read a file that is not there."""
 
 
 class NotComputed(ValueError):
@@ -2680,7 +2771,8 @@ def same(left: Value, right: Value) -> bool:
 
 
 SECRET_NAME = lazy_pattern(
-    "passw|secret|token|(private|shared|access|api)_key|credential|_sensitive", re.IGNORECASE)
+    "passw|secret|token|(private|shared|access|api)_key|credential|_sensitive|plaintext",
+    re.IGNORECASE)
 HIDDEN_VALUE = "(sensitive value)"
 MOST_SHOWN = 60  # values with more characters than this are truncated
 
@@ -2690,11 +2782,23 @@ def without_logins(text: str) -> str:
     return re.sub(r"://(?:[^/\s\"]*|[^/:\s\"]+:(?!\d+/)[^\s\"@<]{1,200})@", "://(hidden)@", text)
 
 
+SECRET_WORD = r"(?:passw(?:or)?d|secret|token|_key)"
+QUOTED_WORD = r"""(?:\\*"[^"]*"?|'[^']*'?)"""  # it may stand in JSON, or lack its end
+CREDENTIALS = lazy_pattern(  # the group of each choice stays, and the rest of it is hidden
+    # 1. DB_PASSWORD="a b" in a script, or password = "a b" in a file of settings
+    rf"((?:{SECRET_WORD}|key)=|{SECRET_WORD}[ \t]+=[ \t]*){QUOTED_WORD}"
+    # 2. token=abc in a script or a URL
+    rf"""|((?:{SECRET_WORD}|sig|key)=)[^&\s"]+"""
+    # 3. password: abc in YAML or JSON
+    rf"""|({SECRET_WORD}["']?:[ "']+)[^\n"]+"""
+    # 4. key = "DB_PASSWORD", value = "abc" in any of these
+    rf"""|({SECRET_WORD}[\w-]{{0,60}}[\\"',\s]{{1,80}}value[\\"']*[ \t]*[:=][ \t]*)"""
+    rf"(?:{QUOTED_WORD}|\S+)", re.IGNORECASE)
+
+
 def without_credentials(text: str) -> str:
     """Return a text without the login of any URL, and without what follows token= or password:."""
-    return re.sub(r"(?i)((?:password|secret|token|sig|key)=)[^&\s\"]+"
-                  r"|((?:password|secret|token|_key)[\"']?:[ \"']+)[^\n\"]+", r"\1\2(hidden)",
-                  without_logins(text))
+    return CREDENTIALS.sub(r"\1\2\3\4(hidden)", without_logins(text))
 
 
 def secret_entries(value: Value) -> list[Value]:
@@ -2708,7 +2812,7 @@ def secret_entries(value: Value) -> list[Value]:
         if isinstance(item, dict):
             pending += item.values()
             entry = dict(zip(map(str.lower, item), item.values()))
-            if entry.get("value") and SECRET_NAME.search(str(entry.get("name", entry.get("key")))):
+            if entry.get("value") and SECRET_NAME.search(f"{entry.get('name')} {entry.get('key')}"):
                 found.append(entry["value"])
         elif isinstance(item, list):
             pending += item
@@ -4061,7 +4165,9 @@ class Files:
     def content(self, name: str) -> bytes:
         """Return a file's content."""
         path = self.path(name)
-        require(self.disk.is_file(path), "a file that exists")
+        require(not self.disk.is_directory(path), "a file")
+        if not self.disk.is_file(path):
+            raise MissingFile("Unsuitable value", "a file that exists is required")
         check_size(os.path.getsize(path) if os.path.exists(path) else 0)
         return self.disk.read(path)
 
@@ -4121,8 +4227,10 @@ def is_inside(path: str, directory: str) -> bool:
 Bound = Mapping[str, Value]  # the values of loop variables, and of "each" and "count"
 UNBOUND: Bound = {}
 ANY_ELEMENT = unknown_because("an element", resource="none")  # it is in no result
-# What Python raises in a corner that a function does not cover. The value is then not known.
-CORNERS = (ValueError, LookupError, ArithmeticError, OSError, re.error, SyntaxProblem)
+# These say that an expression is in a corner of the language that we lack. Its value is not known.
+CORNERS = (NotComputed, SyntaxProblem, Unreadable, DecimalException)
+# Python raises these when a library refuses a user's value. In our own logic they are bugs.
+REFUSALS = (ValueError, LookupError, ArithmeticError, TypeError, AttributeError, OSError, re.error)
 KNOWN_BEFORE = {  # the attributes of built-in objects, which are known before anything runs
     "path": ("module", "root", "cwd"), "terraform": ("workspace", "applying"),
     "tofu": ("workspace", "applying")}
@@ -4138,6 +4246,10 @@ class Contents(NamedTuple):
 
 class Postponed(Exception):
     """Unwinds Python's stack when too many values wait for each other. See ``Work.remembered``."""
+
+
+class Bug(Exception):
+    """Carries a fault of ours out through a function such as templatefile(), past its handlers."""
 
 
 class Work:
@@ -4223,17 +4335,30 @@ class Work:
             self.depth, self.saw_secret, self.doubts = before
 
 
+@cached_for_one_command
+def failure_numbers() -> Iterator[int]:
+    """Return the counter that gives each failed value a symbol of its own."""
+    return itertools.count()
+
+
 def value_or_unknown(name: str, compute: Computation) -> Value:
-    """Return what ``compute`` gives. If it fails, return an unknown value that says why."""
+    """Return what ``compute`` gives. If it fails, return an unknown value that says why.
+
+    Nothing is known of how that value is made, so it is never the same as another one.
+    """
+    operation = "failed"
     try:
         return compute()
     except LimitReached as error:
-        limit = error.diagnostics[0].detail.rstrip(".")
-        return unknown_because(name, f"is too large. {limit}").but(recipe=("limit", name))
+        operation = "limit"
+        origin = Origin(name, f"is too large. {error.diagnostics[0].detail.rstrip('.')}")
     except MinigraphError as error:  # the message is left out, because it could quote a secret
-        return Unknown(origin=getattr(error, "origin", None) or Origin(name, HAS_ERROR))
+        origin = getattr(error, "origin", None) or Origin(name, HAS_ERROR)
     except (RecursionError, *CORNERS):
-        return unknown_because(name)
+        origin = Origin(name)
+    except REFUSALS as error:
+        raise Bug from error
+    return Unknown(origin=origin).but(recipe=(operation, next(failure_numbers())))
 
 
 class Evaluator:
@@ -4287,6 +4412,11 @@ class Evaluator:
         """Evaluate a template to a string. A lone expression such as "${a.b}" keeps its type."""
         return self.compute(tree_of(text), bound)
 
+    def plain_text(self, parts: Sequence[Part]) -> Value:
+        """Join text and references. This skips the origins of unknowns, which "plan" never asks."""
+        pieces = [stringify(self.resolve(part), getattr(part, "text", "")) for part in parts]
+        return joined_text(pieces) if Unknown not in map(type, pieces) else Unknown(STRING)
+
     def object(self, value: Document, path: Path = (), bound: Bound = UNBOUND) -> Value:
         """Evaluate the keys and values of an object. An unknown key makes the object unknown."""
         return object_of([self.evaluate(key, (*path, key), bound) for key in value],
@@ -4325,6 +4455,8 @@ class Evaluator:
         except InvalidValue:
             work.saw_secret |= outside  # that a secret causes an error tells something about it
             raise
+        except REFUSALS as error:
+            raise Bug from error
         inner = value.value if isinstance(value, Sensitive) else value
         if isinstance(inner, COLLECTIONS):
             work.contents(inner)
@@ -4584,8 +4716,9 @@ class Evaluator:
         values = [self.opened(each, name not in KEEPING_MARKS) for each in values]
         try:
             return self.apply(name, values)
-        except InvalidValue:
-            if unknowns_in(values):  # the real tools may return an unknown before they notice
+        except InvalidValue as error:
+            # The real tools may return an unknown before they notice, but not for a faulty file.
+            if unknowns_in(values) and not error.origin:
                 raise NotComputed from None
             raise
 
@@ -4639,8 +4772,12 @@ class Evaluator:
             return result
         try:
             found = function.run(*values)
-        except (TypeError, AttributeError):  # an argument has a type that the function lacks
+        except REFUSALS:  # the function lacks a type or a form of value
             raise NotComputed from None
+        except MissingFile as error:
+            path = "a file" if work.saw_secret else f"the file {os.path.normpath(values[0])}"
+            error.origin = Origin(path, "is not there")
+            raise
         except BrokenData as error:
             where = f"line {error.line} of {work.files.get(values[0], 'a text')}"
             if not error.is_sure:
@@ -4659,10 +4796,21 @@ class Evaluator:
     def rendered(self, name: str, template: str, variables: Document) -> Value:
         """Return the result of templatefile() or templatestring()."""
         text = self.apply("file", [template]) if name == "templatefile" else template
-        tree = template_tree(text)
-        if references_in(tree, frozenset(variables)):
-            raise NotComputed
+        try:
+            tree = template_tree(text)
+        except SyntaxProblem:
+            raise self.faulty_template(text, "has a syntax error") from None
+        if lacking := references_in(tree, frozenset(variables)):
+            raise self.faulty_template(text, f"uses {lacking[0].whole[0]}, but is not given that")
         return self.compute(tree, variables)
+
+    def faulty_template(self, text: str, fault: str) -> InvalidValue:
+        """Return the error for a template that the real tools refuse too."""
+        error = InvalidValue("Unsuitable value", "a valid template is required")
+        file = self.work.files.get(text)
+        error.origin = Origin(f"the template {file}", fault) if file else Origin(
+            "a template", HAS_ERROR)  # the text may be a secret
+        return error
 
 
 def object_of(keys: list[Value], values: list[Value]) -> Value:
@@ -4902,19 +5050,25 @@ def type_tree(variable: Block) -> Expression:
     return tree_of(written if written.startswith("${") else f"${{{written}\n}}")
 
 
+PLAIN_TYPES = {"string": STRING, "number": NUMERIC, "bool": BOOL, "any": ANY, "list": ANY_LIST,
+               "map": ANY_MAP}
+TYPE_FORMS = {"list": ListValue, "set": SetValue, "map": Map}
+TYPE_CALLS = (*TYPE_FORMS, "optional", "tuple", "object")
+
+
 def type_in(node: Expression) -> Value:
     """Return the type that an expression such as list(string) names."""
-    if node.kind == "reference":
-        return {"string": STRING, "number": NUMERIC, "bool": BOOL, "any": ANY, "list": ANY_LIST,
-                "map": ANY_MAP}[node.text]
+    if node.kind == "reference" and node.text in PLAIN_TYPES:
+        return PLAIN_TYPES[node.text]
+    if node.kind != "call" or not node.parts or node.value not in TYPE_CALLS:
+        raise NotComputed
     inner = node.parts[0]
     if node.value == "optional":
         return type_in(inner)
     if node.value == "tuple":
         return [type_in(part) for part in inner.parts]
     if node.value != "object":
-        form = {"list": ListValue, "set": SetValue, "map": Map}[node.value]
-        return collection_type(form, type_in(inner))
+        return collection_type(TYPE_FORMS[node.value], type_in(inner))
     kind = ObjectType()
     kind.defaults = {}
     for key, part in zip(inner.parts[::2], inner.parts[1::2]):
@@ -4994,6 +5148,7 @@ def given_value(given: Given, variable: Block) -> Value:
 # And these describe the objects:
 #   data        they hold data
 #   value       they are only values, so destroying one does not break what uses it
+#   named       the path of their name, if that is not "name" or named after the type
 #   unique      two of them cannot have the same name
 #   unscoped    a name is taken even if these arguments differ
 #   exclusive   two of them cannot have the same value for this argument
@@ -5902,10 +6057,10 @@ class Loader:
         self.followed: set[Config] = set()  # those whose calls have been looked at
 
     @cached_property
-    def installed(self) -> dict[str, str]:
-        """The directory of each downloaded module, by its key."""
+    def installed(self) -> dict[str, Download]:
+        """The downloaded modules, by their keys."""
         if self.texts:
-            return {key: f".terraform/modules/{key}" for key in self.texts}
+            return {key: Download(f".terraform/modules/{key}") for key in self.texts}
         return installed_modules(self.directory)
 
     def location(self, place: str) -> str:
@@ -5977,9 +6132,10 @@ class Loader:
         return self.read(place, key)
 
     def downloaded(self, module: ModuleInstance, call: Block, key: str) -> str:
-        """Return the directory into which init has fetched a remote module, or ""."""
+        """Return the directory into which init has fetched this very release, or ""."""
         release = [module.known_argument(call, (name,)) for name in ("source", "version")]
-        return self.installed.get(installed_key(self.inputs, key, value_symbol(release)), "")
+        found = self.installed.get(installed_key(self.inputs, key, value_symbol(release)))
+        return found.directory if found and found.is_for(*release) else ""
 
     def report_missing(self, module: ModuleInstance, call: Block, place: str) -> None:
         """Add the error for a local module whose directory is not there."""
@@ -6381,14 +6537,25 @@ def edges_of(config: Config, address: str) -> list[tuple[str, Use]]:
     return [(target, use) for target, use in found if target]
 
 
-class Cause(NamedTuple):
-    """Why an edge exists, such as vpc_id = aws_vpc.main.id in line 3 of main.tf."""
+class CauseFields(NamedTuple):
+    """The four values that a Cause unpacks into."""
 
     argument: str  # such as "vpc_id"; empty if ``text`` is an explanation rather than a reference
     text: str
     spot: Spot | None
     explicit: bool = False  # whether the edge exists only because of depends_on
-    is_whole: bool = True  # whether ``text`` is all that the argument says
+
+
+class Cause(CauseFields):
+    """Why an edge exists, such as vpc_id = aws_vpc.main.id in line 3 of main.tf."""
+
+    is_whole = True  # whether ``text`` is all that the argument says
+
+    def __new__(cls, argument: str, text: str, spot: Spot | None, explicit: bool = False,
+                is_whole: bool = True) -> Cause:
+        cause = super().__new__(cls, argument, text, spot, explicit)
+        cause.is_whole = is_whole
+        return cause
 
 
 def cause_from(use: Use) -> Cause:
@@ -8595,8 +8762,7 @@ class PlainEvaluator(Evaluator):
             value = self.resolve(parts[0])
             self.work.contents(value)
             return value
-        pieces = [stringify(self.resolve(part), getattr(part, "text", "")) for part in parts]
-        return joined_text(pieces) if Unknown not in map(type, pieces) else Unknown(STRING)
+        return self.plain_text(parts)
 
 
 def check_values(config: Config) -> list[Diagnostic]:
@@ -10553,7 +10719,7 @@ class Apply:
 #   the record:    Action, Tool, Planned, Difference, PlanSource, RealPlan, AskedChange, MAY_HAPPEN,
 #                  MAY_EXIST, BLOCK_DELETED, OWN_ACTIONS, ADDED_TAGS, as_planned, notes_on,
 #                  CUT_SHORT, INCOMPLETE
-#   making one:    read_real_plan, own_record, destroying_all, completed_text,
+#   making one:    failure_text, read_real_plan, own_record, destroying_all, completed_text,
 #                  with_state_from_files, planned_inputs, tool_of, ANY_TOOL
 #   its steps:     PlannedConfig, planned_configuration, real_graph, with_instances, step_loops,
 #                  rule_between
@@ -10734,6 +10900,7 @@ class Planned(NamedTuple):
     doubt: str = ""  # why a forecast is not sure of this change: MAY_HAPPEN or MAY_EXIST
     differences: Sequence[Difference] = ()  # what a forecast has found, the weightiest first
     spelled: str = ""  # what the plan calls the action, for a note if it is UNDECIDED
+    obstacle: Origin | None = None  # what has kept a forecast from deciding
 
     @property
     def name(self) -> str:
@@ -10789,6 +10956,7 @@ class PlanSource(NamedTuple):
     orders_deletions: bool = True  # whether a deleted object had create_before_destroy
     binds_real_tool: bool = True  # if a loop among its steps would stop the real tool
     has_errored: bool = False  # planning stopped early
+    error: str = ""  # the first line of that error, if the source has it
     is_cut_off: bool = False  # a part of the text is missing
 
 
@@ -10806,6 +10974,7 @@ class RealPlan(NamedTuple):
     is_destroy: bool = False  # whether the plan says that it was made with -destroy
     invocations: Sequence[Invocation] = ()
     dormant: Sequence[Planned] = ()  # what comes and goes in blocks that a caller may switch on
+    lacking: Sequence[str] = ()  # the changed objects whose blocks are not in the configuration
     remarks: Sequence[str] = ()  # notes that do not follow from the source
 
 
@@ -10834,6 +11003,11 @@ LOCALS_UNKNOWN = (
     " minigraph in the directory where the plan was made.")
 
 
+def failure_text(source: PlanSource) -> str:
+    """Return the sentences for a plan that has an error."""
+    return f"{CUT_SHORT} The error is: {source.error}" if source.error else CUT_SHORT
+
+
 def notes_on(plan: RealPlan, of_order: bool = True, of_failure: bool = True) -> list[str]:
     """Return what an answer has to say about the gaps in a plan.
 
@@ -10842,7 +11016,7 @@ def notes_on(plan: RealPlan, of_order: bool = True, of_failure: bool = True) -> 
     source = plan.source
     deletes = any(change.action is Action.DELETE for change in plan.changes)
     actions = [f"{change.name} ({change.spelled})" for change in plan.changes
-               if change.action is Action.UNDECIDED]
+               if change.action is Action.UNDECIDED and not change.obstacle]
     reasons = [f"{change.name} ({change.reason})" for change in plan.changes
                if change.reason not in PLAN_REASONS + TOFU_REASONS]
     newer = ("minigraph does not know the {} of {}, so this answer may be incomplete. A newer"
@@ -10851,12 +11025,14 @@ def notes_on(plan: RealPlan, of_order: bool = True, of_failure: bool = True) -> 
         (of_order and deletes and not source.orders_deletions, FLAG_UNKNOWN),
         (not (source.has_state or source.has_unchanged), TEXT_LACKS),
         (not source.has_values, STREAM_LACKS),
-        (of_failure and source.has_errored, CUT_SHORT),
+        (of_failure and source.has_errored, failure_text(source)),
         (of_failure and source.is_cut_off, INCOMPLETE),
         (source.has_state and not source.has_outline, NO_CONFIGURATION),
         (bool(actions), newer.format("action", some(actions))),
         (bool(reasons), newer.format("reason", some(reasons))),
-        (source.has_outline and not source.has_files, LOCALS_UNKNOWN)]
+        (source.has_outline and not source.has_files, LOCALS_UNKNOWN),
+        (bool(plan.lacking), f"The files here lack {some(plan.lacking, 3)}, so dependencies and"
+                             " causes are missing. Ask in the directory of the plan, after init.")]
     return [note for applies, note in notes if applies] + list(plan.remarks)
 
 
@@ -11288,6 +11464,8 @@ def fields(content: bytes) -> Iterator[tuple[int, Any]]:
         tag, at = packed_number(content, at)
         number = tag >> 3
         kind = tag & 7
+        if not number:
+            raise ValueError("its list of changes is garbled")
         size, at = {1: (8, at), 5: (4, at)}.get(kind) or packed_number(content, at)
         if kind == 0:
             yield number, size  # a varint has no length prefix, so ``size`` is its value
@@ -11649,11 +11827,17 @@ class Surroundings:
         objects = {(each.address, each.deposed) for each in changes}
         return len(objects) < len(changes) and not is_stream
 
-    def has_errored(self, changes: list[Planned]) -> bool:
+    @cached_property
+    def error(self) -> str:
+        """The first line of the first error, or "". What CI says of an exit status is none."""
+        found = re.findall(r'(?m)^(?:[^"=\n]*[│|:\]] | {0,4})Error: (.*\S)', self.text)
+        return next((line for line in found if not re.search("exit(ed with)? (code|status)", line)),
+                    "")
+
+    def has_errored(self) -> bool:
         """Return whether planning stopped with an error."""
-        if re.search(r"then encountered a problem|Planning failed|\"@level\":\"error", self.text):
-            return True
-        return not changes and bool(re.search(r"Error: .*\n[\s│]*on \S+ line", self.text))
+        return bool(self.error or re.search(
+            r"then encountered a problem|Planning failed|\"@level\":\"error", self.text))
 
     def adds_up(self, changes: list[Planned]) -> bool:
         """Return whether the changes are all that the plan has, by its own account."""
@@ -11696,8 +11880,8 @@ def read_plan_text(text: str, name: str) -> RealPlan | None:
         raise MinigraphError(f"{name} holds several plans", "Cut the text so that it has only one,"
                              " and ask in the directory of that stack.")
     source = STREAM_SOURCE if is_stream else TEXT_SOURCE
-    if around.has_errored(changes):
-        source = source._replace(has_errored=True)
+    if around.has_errored():
+        source = source._replace(has_errored=True, error=without_credentials(around.error))
     elif not around.adds_up(changes):
         source = source._replace(is_cut_off=True)
     return understood(RealPlan(changes, source, around.refreshed(), drift=drift,
@@ -11706,15 +11890,16 @@ def read_plan_text(text: str, name: str) -> RealPlan | None:
 
 def read_real_plan(data: bytes, name: str) -> RealPlan:
     """Parse a plan saved by ``plan -out``, or printed by ``plan`` or ``show -json``."""
-    members = members_of(data, name)
+    members = members_of(data, name, MAX_PACKED_TEXT)
     inner = [each for each in members if members[each].startswith((b"PK", b"\x1f\x8b"))]
     if "tfplan" not in members and inner:
         return read_real_plan(members[inner[0]], f"{inner[0]} in {name}")
     if len(members) == 1:
-        text = decoded_log(data, name)
+        (content,) = members.values()
+        text = decoded_log(content, name)
         is_json = re.search(r'"(planned_values|resource_changes)"\s*:', text)
         printed = None if is_json else read_plan_text(text, name)
-        return printed or read_shown_plan(members.popitem()[1], name)
+        return printed or read_shown_plan(content, name)
     try:
         return read_plan_members(members)
     except Exception as error:
@@ -12077,9 +12262,7 @@ def completed_text(plan: RealPlan, config: Config, old: Config | None) -> RealPl
     lacking = [each.name for each in plan.changes
                if not each.action.removes and each.block not in deps]
     if lacking:
-        plan = plan._replace(remarks=[
-            f"The files here lack {some(lacking, 3)}, so dependencies and causes are missing. Ask"
-            " in the directory of the plan, after init."])
+        plan = plan._replace(lacking=lacking)
     plan = plan._replace(changes=list(map(with_hidden_rest, changes)),
                          source=plan.source._replace(has_files=True, has_outline=True))
     return with_state_from_files(plan, old or config, config)
@@ -12325,6 +12508,19 @@ def with_metadata(attributes: Attributes) -> Attributes:
     return {name: value for name, value in found.items() if value is not LATER}
 
 
+def name_in(kind: str, attributes: Attributes) -> Value:
+    """Return an object's own name, or None. An argument that names its parent does not count."""
+    row = type_row(kind)
+    last_word = kind.rpartition("_")[2]  # as "bucket" names an aws_s3_bucket
+    places = row.get("named") or row.get("file") or [
+        *named_after(kind, attributes), "name", "identifier", last_word]
+    for place in places:
+        value, rest = written_part(attributes, tuple(place.split(".")))
+        if isinstance(value, str) and value and not rest:
+            return value
+    return None
+
+
 def same_name(kind: str, before: Attributes, after: Attributes) -> str:
     """Return the name that two objects would clash over, or "" if they can exist together."""
     before = with_metadata(before)
@@ -12332,9 +12528,8 @@ def same_name(kind: str, before: Attributes, after: Attributes) -> str:
     for place in set(PLACES).difference(type_row(kind).get("unscoped", ())):
         if after.get(place) and before.get(place) and after[place] != before[place]:
             return ""
-    same = [before[name] for name in (*NAMES, *named_after(kind, before))
-            if before.get(name) and before[name] == after.get(name)]
-    return str(same[0]) if same else ""
+    name = name_in(kind, before)
+    return str(name) if name and name == name_in(kind, after) else ""
 
 
 def clashing_name(change: Planned) -> str:
@@ -12343,6 +12538,81 @@ def clashing_name(change: Planned) -> str:
     is_secret = any(name in leaves_of(written_part(change.before, path)[0])
                     for path in change.marks)
     return name and shown_text(Sensitive(name) if is_secret else name, most=200)
+
+
+# --- leads ----------------------------------------------------------------------------
+# Lead(the term of var.size, was=1, becomes=2) is one step on a walk back from a changed value.
+
+# The rank of a cause says how sure it is. A lower one is surer.
+SETTLED = 0  # the two revisions differ there
+RECORDED = 1  # the plan itself says so
+TRACED = 2  # the new value leads there
+SUSPECTED = 3  # it is one of several places that would do
+UNSEEN = Unknown()  # an old value that the plan does not show
+
+
+class Lead(NamedTuple):
+    """A value that has changed, or may have, on the way from an object back to an edit.
+
+    With an old revision, each lead has a twin of the rank SETTLED, which compares the files.
+    """
+
+    term: Term
+    was: Value
+    becomes: Value
+    rank: int = TRACED
+    start: Any = None  # the Lead of the argument in which the plan shows the change
+    previous: Any = None  # the Lead one step nearer to that argument
+    is_indirect: bool = False  # whether a reference lies on the way
+    is_secret: bool = False
+    is_keys: bool = False  # whether ``was`` and ``becomes`` are only the keys of the value
+
+    def to(self, term: Term, *values: Value) -> Lead:
+        """Return the lead one step further back, with its old and new value if they differ."""
+        was, becomes = values or (self.was, self.becomes)
+        return Lead(term, was, becomes, self.rank, self.start or self, self,
+                    is_indirect=self.is_indirect or self.term.node.kind == "reference",
+                    is_secret=self.is_secret, is_keys=self.is_keys and not values)
+
+    @property
+    def sounds_secret(self) -> bool:
+        """Whether the argument that changes has a name like "token", so its values are hidden."""
+        return SECRET_NAME.search(str((self.start or self).term.steps)) is not None
+
+    def suspect(self, term: Term) -> Lead:
+        """Return the lead to an input of which the plan shows neither the old nor the new value."""
+        return self.to(term, UNSEEN, UNSEEN).doubted()
+
+    def doubted(self) -> Lead:
+        """Return the same lead as a mere suspect."""
+        return self._replace(rank=SUSPECTED)
+
+
+class LoopWatch:
+    """Notices a value that names a part of itself, as in locals { a = local.a.b }.
+
+    A walk would ask for a.b, then for a.b.b, and never meet the same term twice. But it does meet
+    the same reference again, each time with more steps. Only then is it worth looking back.
+    """
+
+    def __init__(self) -> None:
+        self.most_steps: dict[Path, int] = {}
+
+    def closes_loop(self, lead: Lead) -> bool:
+        """Return whether a lead has come back to a reference that lies on its own way."""
+        if lead.term.node.kind != "reference":
+            return False
+        place = lead.term._replace(steps=()).identity
+        steps = len(lead.term.steps)
+        if steps <= self.most_steps.setdefault(place, steps):
+            return False
+        earlier = lead.previous
+        while earlier:
+            if earlier.term._replace(steps=()).identity == place:
+                return True
+            earlier = earlier.previous
+        self.most_steps[place] = steps
+        return False
 
 
 # --- what a change destroys -----------------------------------------------------------
@@ -12362,6 +12632,9 @@ class Described(NamedTuple):
     @property
     def label(self) -> Value:
         """The name that the object has in the cloud, or None."""
+        if "named" in type_row(self.kind):
+            name = name_in(self.kind, self.arguments)
+            return None if re.search(SYMBOL, name or "") else name
         names = [*NAMES, *named_after(self.kind, self.traits), exclusive_argument(self.kind)]
         return next(filter(None, map(self.traits.get, names)), None)
 
@@ -12388,40 +12661,95 @@ Objects = dict[Address, Described]
 
 
 def renamed_objects(gone: Objects, came: Objects) -> dict[Address, Address]:
-    """Pair objects that are destroyed with new ones that look like the same thing."""
+    """Pair objects that are destroyed with new ones that look like the same thing.
+
+    The surest kind of evidence goes first, and each object is paired only once.
+    """
     unknown = {(each.kind, name) for each in [*gone.values(), *came.values()]
                for name, trait in each.traits.items() if trait is None}
 
     def content(each: Described) -> Value:
-        return frozenset(item
-                         for item in each.traits.items() if (each.kind, item[0]) not in unknown)
-    tests: list[Callable[[Address, Described], Value]] = [
-        lambda address, each: (content(each), each.label, address.part(1), address.part(-1)),
-        lambda address, each: (content(each), each.label, address.part(-1)),
-        lambda address, each: (content(each), each.label, address.resource),
+        known = (item for item in each.traits.items() if (each.kind, item[0]) not in unknown)
+        return frozenset(known), each.label
+    signs: list[Callable[[Address, Described], Value]] = [
+        # 1. All known arguments are equal, and only the outermost module has another name.
+        lambda address, each: (content(each), address.part(1), address.part(-1)),
+        # 2. They are equal, and so is the block with its key, or else without it.
+        lambda address, each: (content(each), address.part(-1)),
+        lambda address, each: (content(each), address.resource),
+        # 3. The two have the same name in the same place.
         lambda address, each: each.label and (each.label, *map(each.traits.get, PLACES))]
-    pairs = {}
+    pairs: dict[Address, Address] = {}
     left = dict(came)
-    for test in tests:
-        groups: dict[Value, list[Address]] = {}
-        for address, each in reversed(left.items()):
-            groups.setdefault((each.kind, test(address, each)), []).append(address)
-        for address, each in gone.items():
-            key = each.kind, test(address, each)
+    for sign in signs:
+        groups = grouped(reversed(left), partial(sign_of, sign, left))
+        for address in gone:
+            key = sign_of(sign, gone, address)
             if address not in pairs and key[1] and groups.get(key):
                 pairs[address] = groups[key].pop()
                 del left[pairs[address]]
-    near = grouped(left, lambda new: left[new].kind) | grouped(
-        left, lambda new: (left[new].kind, new.key))
-    scored = [(likeness(old, each, new, left[new]), old, new) for old, each in gone.items()
-              if old not in pairs for new in near.get(
-                  each.kind if len(near.get(each.kind, ())) <= MOST_COMPARED
-                  else (each.kind, old.key), [])[:MOST_COMPARED]]
+    # 4. At least half of the arguments are equal. The best pairs go first.
+    scored = [(likeness(old, gone[old], new, left[new]), old, new)
+              for old, new in near_pairs(gone.keys() - pairs.keys(), gone, left)]
     for score, old, new in sorted(scored, key=lambda item: -item[0]):
         if score >= 0.5 and old not in pairs and new in left:
             pairs[old] = new
             del left[new]
+    # 5. A key that is renamed in one block is renamed in the others too.
+    keys = {old: new for ends in pairs.items() for old, new in zip(*(end.keys for end in ends))
+            if isinstance(old, str) and isinstance(new, str) and old != new}
+    for old in gone:
+        new = Address(old.names, tuple(keys.get(key, key) for key in old.keys))
+        if old not in pairs and new in left:
+            pairs[old] = new
+            del left[new]
     return pairs
+
+
+def sign_of(sign: Callable[[Address, Described], Value], objects: Objects,
+            address: Address) -> tuple[str, Value]:
+    """Return the type of an object, with one kind of evidence of which object it is."""
+    return objects[address].kind, sign(address, objects[address])
+
+
+def near_pairs(asked: AbstractSet[Address], gone: Objects,
+               came: Objects) -> Iterator[tuple[Address, Address]]:
+    """Yield the pairs that are worth scoring: those of a type, or of a key if it has too many."""
+    of_kind = grouped(came, lambda new: came[new].kind)
+    of_key = grouped(came, lambda new: (came[new].kind, new.key))
+    for old in filter(asked.__contains__, gone):
+        others = of_kind.get(gone[old].kind, [])
+        if len(others) > MOST_COMPARED:
+            others = of_key.get((gone[old].kind, old.key), [])
+        yield from ((old, new) for new in others[:MOST_COMPARED])
+
+
+def differs_in_forcing(one: Described, other: Described) -> bool:
+    """Return whether two objects are known to differ in an argument that forces a replacement."""
+    forcing = type_row(one.kind).get("always", ())
+    return any(None not in traits and traits[0] != traits[1]
+               for traits in ((one.traits.get(name), other.traits.get(name)) for name in forcing))
+
+
+def objects_behind(start: Term) -> set[Address]:
+    """Return the managed objects whose attributes go into a value."""
+    found = set()
+    pending = [Lead(start, UNSEEN, UNSEEN)]
+    seen = set()
+    watch = LoopWatch()
+    for lead in pending:  # the list grows in the loop
+        term = lead.term
+        if term.identity in seen or watch.closes_loop(lead):
+            continue
+        seen.add(term.identity)
+        is_reference = term.node.kind == "reference" and term.node.value.whole[0] not in term.bound
+        block = declared(term.module.config, term.node.value) if is_reference else None
+        if block and block.kind == "resource":
+            found |= {read_address(term.module.address_of(block, key))
+                      for key, _ in instances_named(term, block)}
+        else:
+            pending += map(lead.to, sources_of(term).inputs)
+    return found
 
 
 def likeness(old: Address, one: Described, new: Address, other: Described) -> float:
@@ -12431,10 +12759,9 @@ def likeness(old: Address, one: Described, new: Address, other: Described) -> fl
     both = [name for name in names if name in one.traits and name in other.traits]
     same = [name for name in both if one.traits[name] == other.traits[name]]
     is_sibling = old.names == new.names and list(map(type, old.keys)) == list(map(type, new.keys))
-    if one.label and other.label and one.label != other.label or is_sibling and same != names:
+    has_other_name = one.label and other.label and one.label != other.label
+    if has_other_name or is_sibling and same != names or differs_in_forcing(one, other):
         return 0.0
-    if (set(both) - set(same)).intersection(type_row(one.kind).get("always", ())):
-        return 0.0  # it would be replaced in spite of a moved block
     words = [set(re.findall(r"[^\W_]+", str(side))) for side in (old, new)]
     share = 2 * len(same) / (len(names) + len(both)) if names else 1.0
     return share + len(words[0] & words[1]) / len(words[0] | words[1]) / 100
@@ -12537,11 +12864,35 @@ class Losses:
                          if change.action.replaces and change.before and not change.doubt}
         pairs = renamed_objects(self.gone, {address: each for address, each in self.after.items()
                                             if address not in self.before})
-        # No moved block keeps an object that would be replaced because one that it names is lost.
-        ended = [self.changes[address] for address in {*self.replaced, *self.gone} - pairs.keys()]
-        lost = {text for each in ended for text in identities(each.before) - identities(each.after)}
-        self.renamed = {old: new for old, new in pairs.items() if lost.isdisjoint(leaves_of(list(
-            map(self.gone[old].arguments.get, type_row(old.kind).get("always", ())))))}
+        self.renamed = self.kept_by_moves(pairs)
+
+    def kept_by_moves(self, pairs: dict[Address, Address]) -> dict[Address, Address]:
+        """Return the pairs whose object a moved block would really keep."""
+        # 1. An object is replaced in spite of the move if an argument that forces that differs.
+        kept = {old: new for old, new in pairs.items()
+                if not differs_in_forcing(self.before[old], self.after[new])}
+        # 2. The same holds if such an argument comes from an object that is really new.
+        users: dict[Address, list[Address]] = {}
+        for old, new in kept.items():
+            for source in self.forcing_sources(new):
+                users.setdefault(source, []).append(old)
+        targets = set(kept.values())
+        new_objects = [source for source in users if source not in targets and (
+            source in self.replaced or source in self.after and source not in self.before)]
+        # 3. An object that is not kept is really new too.
+        for source in new_objects:  # the list grows in the loop
+            new_objects += [kept.pop(old) for old in users.get(source, ()) if old in kept]
+        return kept
+
+    def forcing_sources(self, address: Address) -> set[Address]:
+        """Return the objects behind the unknown arguments of an object that would replace it."""
+        body = term_of(self.root, address)
+        if not body:
+            return set()
+        forcing = type_row(address.kind).get("always", ())
+        names = [name for name, trait in self.after[address].traits.items()
+                 if trait is None and name in forcing and name in body.block.body]
+        return {source for name in names for source in objects_behind(body.member(name))}
 
     def finding(self, rule: str, lost: Sequence[Address], other: Address, told: str, fix: str,
                 place: Address) -> Located:
@@ -12664,76 +13015,6 @@ OUTCOMES = {  # any other change puts a new object in the place of an old one
 ORDER = {"replaces": "is replaced", "removes": "is destroyed", "updates": "is updated",
          "adds": "is new", "forgets": "is forgotten", "reads": "is read during apply",
          "affects": "gets an action that minigraph does not know"}
-# The rank of a cause says how sure it is. A lower one is surer.
-SETTLED = 0  # the two revisions differ there
-RECORDED = 1  # the plan itself says so
-TRACED = 2  # the new value leads there
-SUSPECTED = 3  # it is one of several places that would do
-UNSEEN = Unknown()  # an old value that the plan does not show
-
-
-class Lead(NamedTuple):
-    """A value that has changed, or may have, on the way from an object back to an edit.
-
-    With an old revision, each lead has a twin of the rank SETTLED, which compares the files.
-    """
-
-    term: Term
-    was: Value
-    becomes: Value
-    rank: int = TRACED
-    start: Any = None  # the Lead of the argument in which the plan shows the change
-    previous: Any = None  # the Lead one step nearer to that argument
-    is_indirect: bool = False  # whether a reference lies on the way
-    is_secret: bool = False
-    is_keys: bool = False  # whether ``was`` and ``becomes`` are only the keys of the value
-
-    def to(self, term: Term, *values: Value) -> Lead:
-        """Return the lead one step further back, with its old and new value if they differ."""
-        was, becomes = values or (self.was, self.becomes)
-        return Lead(term, was, becomes, self.rank, self.start or self, self,
-                    is_indirect=self.is_indirect or self.term.node.kind == "reference",
-                    is_secret=self.is_secret, is_keys=self.is_keys and not values)
-
-    @property
-    def sounds_secret(self) -> bool:
-        """Whether the argument that changes has a name like "token", so its values are hidden."""
-        return SECRET_NAME.search(str((self.start or self).term.steps)) is not None
-
-    def suspect(self, term: Term) -> Lead:
-        """Return the lead to an input of which the plan shows neither the old nor the new value."""
-        return self.to(term, UNSEEN, UNSEEN).doubted()
-
-    def doubted(self) -> Lead:
-        """Return the same lead as a mere suspect."""
-        return self._replace(rank=SUSPECTED)
-
-
-class LoopWatch:
-    """Notices a value that names a part of itself, as in locals { a = local.a.b }.
-
-    A walk would ask for a.b, then for a.b.b, and never meet the same term twice. But it does meet
-    the same reference again, each time with more steps. Only then is it worth looking back.
-    """
-
-    def __init__(self) -> None:
-        self.most_steps: dict[Path, int] = {}
-
-    def closes_loop(self, lead: Lead) -> bool:
-        """Return whether a lead has come back to a reference that lies on its own way."""
-        if lead.term.node.kind != "reference":
-            return False
-        place = lead.term._replace(steps=()).identity
-        steps = len(lead.term.steps)
-        if steps <= self.most_steps.setdefault(place, steps):
-            return False
-        earlier = lead.previous
-        while earlier:
-            if earlier.term._replace(steps=()).identity == place:
-                return True
-            earlier = earlier.previous
-        self.most_steps[place] = steps
-        return False
 
 
 class Edit(NamedTuple):
@@ -12764,6 +13045,8 @@ def outcome_of(change: Planned) -> str:
 
 def fate_text(change: Planned) -> str:
     """Return "is replaced" and the like, or "may be replaced" if a forecast is not sure."""
+    if change.obstacle:
+        return "could not be compared"
     text = ORDER[outcome_of(change)]
     return f"may be {text.partition(' ')[2]}" if change.doubt else text
 
@@ -12847,8 +13130,20 @@ class PlanFacts:
         found = {text for text in leaves_of(values) if isinstance(text, str) and len(text) > 4}
         # 3. They stand as in { name = "DB_PASSWORD", value = ... }, or in the login of a URL.
         sides = [[each.before, each.after] for each in self.objects.values()]
-        entries = secret_entries(sides) + re.findall(r"://[^/:\s]+:([^/\s@]+)@", str(sides))
+        entries = secret_entries([*sides, *self.named_values()])
+        entries += re.findall(r"://[^/:\s]+:([^/\s@]+)@", str(sides))
         return found.union(map(str, leaves_of(entries)))
+
+    def named_values(self) -> Iterator[Value]:
+        """Yield the variables, locals and for_each of both revisions, as entries may come apart."""
+        for root in filter(None, (self.root, self.old)):
+            for module in root.inwards():
+                for block in module.config.blocks.values():
+                    if block.kind == "variable" or (
+                            block.kind == "local" and "value" in str(block.body).lower()):
+                        yield module.value_of(block)
+                    elif "for_each" in block.body:
+                        yield module.instances(block)
 
     def unchanged_arguments(self, changes: list[Planned]) -> Iterator[Term]:
         """Yield the arguments of a block that the plan shows to be the same as before."""
@@ -14167,7 +14462,9 @@ def cause_of_change(way: WayBack, change: Planned, edits: list[Edit]) -> str:
         return cause_of_difference(way, change, body, edits)
     # 3. Any other is told by its first edit, unless that only says that a new object is new.
     is_obvious = change.action is Action.CREATE and edits[0].what
-    return "" if is_obvious or edits[0] is UNEXPLAINED else edit_sentence(way, edits[0])
+    if is_obvious or edits[0] is UNEXPLAINED:
+        return ""
+    return edit_sentence(way, edits[0]).removeprefix(f"{change.block}.")
 
 
 def cause_of_difference(way: WayBack, change: Planned, body: Term, edits: list[Edit]) -> str:
@@ -14196,7 +14493,8 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term, edits: list[E
 # Makes the record of a plan from two revisions of a stack, and says what that leaves open.
 # Other parts use only these names:
 #   the forecast:  Forecast, FORECAST_SOURCE
-#   what is open:  blind_spots, PLAN_SETTLES
+#   what is open:  blind_spots, provider_majors, other_majors, gets_values_from_outside,
+#                  behind_switches, PLAN_SETTLES
 
 
 # --- how two values differ ------------------------------------------------------------
@@ -14484,6 +14782,14 @@ def reshaping_parts(variable: Block) -> list[str]:
             or node.value == "set" and node.parts]
 
 
+class Undecided(ConfigError):
+    """The arguments of an object cannot be computed, so nothing is known of its change."""
+
+    def __init__(self, origin: Origin) -> None:
+        super().__init__("An object cannot be compared", f"It needs {origin.told}.")
+        self.origin = origin
+
+
 class ForecastInstance(ModuleInstance):
     """Evaluates a module on one side of a forecast.
 
@@ -14539,9 +14845,32 @@ class ForecastInstance(ModuleInstance):
         try:
             return self.compute(tree_of(written), bound)
         except InvalidValue as error:
-            self.forecast.broken += filter(None, [error.origin])
+            self.note_error(error, written)
             return unknown_from("opaque", [partial(self.ingredients, tree_of(written), bound)],
                                 blamed=unknown_because(NO_ORIGIN.name, HAS_ERROR))
+
+    def note_error(self, error: InvalidValue, written: Value) -> None:
+        """Remember that an expression fails on this side. A faulty file counts only once."""
+        errors = self.forecast.new_errors if self.is_new_side else self.forecast.old_errors
+        if isinstance(error, BrokenData) and error.origin:  # with it, neither side can be trusted
+            self.forecast.broken.append(error.origin)
+        elif error.origin:
+            errors[error.origin] = error.origin
+        else:
+            names = [each.text for each in references_in(tree_of(written))]
+            what = f"an expression with {some(names, 2)}" if names else "an expression"
+            errors[str(written)] = Origin(what, HAS_ERROR)
+
+    def expanded(self, block: Block, path: Path) -> Value:
+        """Return the instances of a block. A count or for_each that fails can still be compared."""
+        try:
+            return super().expanded(block, path)
+        except (InvalidValue, NotComputed) as error:
+            if isinstance(error, InvalidValue):
+                self.note_error(error, written_part(block.body, path)[0])
+            name = f"{self.address_of(block)}'s {path[-1]}"
+            return unknown_from("opaque", [self.argument(block, path)],
+                                blamed=unknown_because(name, HAS_ERROR))
 
     def argument(self, block: Block, path: Path, key: Value = None) -> Value:
         """Return the value of an argument, or a symbol for it."""
@@ -14615,9 +14944,12 @@ class ForecastInstance(ModuleInstance):
         return [in_doubt(unknown_from("dynamic", [items, [typical]]))]
 
     def arguments(self, block: Block, key: Value) -> Document:
-        """Return the arguments of an object, and what its provider's settings add to them."""
-        return as_map(self.remembered(f"{block.address}{key_text(key)}'s body",
-                                      self.computed_arguments, block, key))
+        """Return the arguments of an object and what its provider adds, or raise Undecided."""
+        found = self.remembered(f"{block.address}{key_text(key)}'s body", self.computed_arguments,
+                                block, key)
+        if isinstance(found, Unknown):
+            raise Undecided(found.origin)
+        return cast(Document, found)
 
     def computed_arguments(self, block: Block, key: Value) -> Document:
         """Compute what ``arguments`` returns."""
@@ -14680,6 +15012,7 @@ class ForecastInstance(ModuleInstance):
             former = self.forecast.former(address)
         survives_update = change.action is Action.UPDATE and name not in row.get("renews", ())
         stays = change.action is Action.NO_OP or survives_update
+        is_imported = self.is_new_side and not former and self.forecast.is_imported(address)
         # 1. What the change leaves alone has the value that the old revision gave it.
         if former and stays and all(each.path[0] != name for each in change.differences):
             return former.module.attribute(former.block, former.key, name)
@@ -14708,7 +15041,10 @@ class ForecastInstance(ModuleInstance):
         # 7. So is an edited argument of which a part is ignored, as with ignore_changes = [tags.a].
         elif is_ignored and former and is_argument:
             symbol = new_attribute(address, name, False)
-        # 8. The rest is what the state has.
+        # 8. An imported object may be one that had another address, so its id proves nothing.
+        elif is_imported:
+            symbol = unknown_because(f"{address}.{source}", "only the cloud has").but(exists=True)
+        # 9. The rest is what the state has.
         else:
             symbol = self.stored(block, key, source)
         return symbol if is_argument else with_written_block(symbol, value)
@@ -14853,6 +15189,8 @@ class Forecast:
         self.moves = indexed_moves(new)
         self.imports = {read_address(str(each.body.get("to"))) for each in new.of_kind("import")}
         self.broken: list[Origin] = []  # the data files that cannot be decoded
+        self.old_errors: dict[Value, Origin] = {}  # the other errors, by their file or expression
+        self.new_errors: dict[Value, Origin] = {}
         self.asked: dict[Address, set[str]] = {}  # the attributes that something refers to
         self.old, self.new = map(ForecastInstance, (old, new), inputs)
         self.old.forecast = self.new.forecast = self
@@ -14860,7 +15198,7 @@ class Forecast:
         self.old.work = self.new.work  # a value of one side may wait for one of the other
         self.blocks = blocks_with_objects(new)
         old_blocks = blocks_with_objects(old)
-        edited = edited_nodes(self.old, self.new, has_new_data)
+        edited = self.edited = edited_nodes(self.old, self.new, has_new_data)
         stored = {address: body for block in old_blocks if edited or self.moves
                   for address, body in bodies_of(self.old, block).items()
                   if body.block.kind != "ephemeral"}
@@ -14885,20 +15223,26 @@ class Forecast:
         return self.arrivals.get(address)
 
     def change(self, address: Address) -> Planned:
-        """Return what happens to an object of the new configuration, without its attributes."""
-        found = address.block in self.affected and self.new.remembered(
-            f"the change of {address}", self.decided, address)
-        return found if isinstance(found, Planned) else Planned(address, Action.NO_OP)
+        """Return what happens to an object of the new configuration, without its attributes.
+
+        An object that the edit can reach is undecided, unless its comparison runs to its end.
+        """
+        if address.block not in self.affected:
+            return Planned(address, Action.NO_OP)
+        found = self.new.remembered(f"the change of {address}", self.decided, address)
+        if isinstance(found, Planned):
+            return found
+        return Planned(address, Action.UNDECIDED, doubt=MAY_HAPPEN, obstacle=found.origin)
 
     def certainty(self, nodes: Iterable[str], *actions: Action) -> int:
         """Return how sure it is that an object of these blocks gets one of the actions."""
         def of_block(block: str) -> int:
             return max((MAY_DIFFER if each.doubt else DIFFERS
                         for each in map(self.change, bodies_of(self.new, block))
-                        if each.action in actions), default=SAME)
+                        if each.action in (*actions, Action.UNDECIDED)), default=SAME)
         found = (self.new.remembered(f"{node} {actions}", of_block, node)
                  for node in sorted(self.affected.intersection(nodes)) if is_resource(node))
-        return max((each for each in found if isinstance(each, int)), default=SAME)
+        return max((each if isinstance(each, int) else MAY_DIFFER for each in found), default=SAME)
 
     def decided(self, address: Address) -> Planned:
         """Compute what ``change`` returns."""
@@ -14990,7 +15334,8 @@ class Forecast:
             level = self.certainty(nodes & deps.keys(), *CHANGING)
             # 2. One instance triggers only by its own change.
             if isinstance(becomes, LazyObject):
-                if self.change(read_address(becomes.origin.name)).action not in CHANGING:
+                action = self.change(read_address(becomes.origin.name)).action
+                if action not in (*CHANGING, Action.UNDECIDED):
                     level = SAME
             # 3. An attribute triggers only if its value differs too.
             elif read_address(tree.text).resource.count(".") > 1:
@@ -15015,7 +15360,7 @@ class Forecast:
         # 3. An edit that means nothing to the provider leaves the old value in place.
         if was and body and not change.is_data:
             changed = {each.path[0] for each in change.differences}
-            computed = names - body.block.body.keys()
+            computed = {name for name in names if not is_set_in(body, name)}
             becomes = {**was, **{name: becomes.get(name) for name in sorted(changed | computed)}}
         previous = former and cast(ForecastInstance, former.module).address(former.block,
                                                                             former.key)
@@ -15063,11 +15408,22 @@ class Forecast:
         is_open = bool(now) or SOME_KEY in start.keys
         return is_open and value_symbol(then) != value_symbol(now)
 
+    def try_edited_values(self) -> None:
+        """Compute the edited locals and outputs. An error stops a plan even in an unused one."""
+        for root in (self.old, self.new):
+            _, causes = shared_graph(root.config)
+            for node in sorted(self.edited):
+                block = causes.block_of(node)
+                if block and block.kind in ("local", "output"):
+                    for body in bodies_of(root, node).values():
+                        body.module.value_of(block)
+
     def plan(self) -> RealPlan:
         """Return the forecast as the record that a real plan is read into."""
         bodies = {address: body for block in self.blocks if self.affected
                   for address, body in bodies_of(self.new, block).items()
                   if body.block.kind in ("resource", "module") or block in self.affected}
+        self.try_edited_values()
         decided = list(map(self.change, bodies))  # only after all of these is ``asked`` complete
         changes = {}
         drift = []
@@ -15100,12 +15456,20 @@ def comparable_arguments(former: Term, body: Term) -> tuple[Document, Document]:
     return was, becomes
 
 
+def is_set_in(body: Term, name: str) -> bool:
+    """Return whether an object sets an argument. One that is written as null is the provider's."""
+    with suppress(Undecided):
+        return name in body.block.body and unmarked(arguments_of(body).get(name)) is not None
+    return False
+
+
 def attributes_of(body: Term, names: Iterable[str], with_arguments: bool) -> Document:
     """Return some attributes of an object in a forecast, and perhaps the arguments that it sets."""
     found = {name: body.module.attribute(body.block, body.key, name) for name in sorted(names)}
     if with_arguments:
-        found.update((name, value) for name, value in arguments_of(body).items()
-                     if unmarked(value) is not None)
+        with suppress(Undecided):  # its change says so, or else it goes whatever its arguments are
+            found.update((name, value) for name, value in arguments_of(body).items()
+                         if unmarked(value) is not None)
     return found
 
 
@@ -15124,8 +15488,9 @@ class BlindSpot(NamedTuple):
     fix: str = PLAN_SETTLES
 
 
-def blind_spots(forecast: Forecast, plan: RealPlan, lock: Body) -> Iterator[BlindSpot]:
-    """Yield all that a forecast leaves open. ``lock`` is the content of the stack's lock file."""
+def blind_spots(forecast: Forecast, plan: RealPlan,
+                locked: Mapping[str, str]) -> Iterator[BlindSpot]:
+    """Yield all that a forecast leaves open. ``locked`` has the version of each provider."""
     old, then = shared_graph(forecast.old.config)
     new, now = shared_graph(forecast.new.config)
     # 1. Only one side has the files of a module.
@@ -15143,17 +15508,19 @@ def blind_spots(forecast: Forecast, plan: RealPlan, lock: Body) -> Iterator[Blin
                   if operation_of(each) == "limit"), None)
     for origin in filter(None, [limit, *forecast.broken]):
         yield BlindSpot("", f"It needs {origin.told}.")
-    locked = {each.labels[0].rpartition("/")[2]: str(each.body.get("version"))
-              for each in nested_blocks(lock, "provider", 1)}
+    # 4. Something fails that did not before, so perhaps no plan can be made.
+    for place, origin in forecast.new_errors.items():
+        if place not in forecast.old_errors:
+            yield BlindSpot("", f"It needs {origin.told}.")
     for change in plan.changes:
-        # 4. The rules are those of another major release than the stack uses.
+        # 5. The rules are those of another major release than the stack uses.
         provider = change.kind.partition("_")[0]
         for known in type_row(change.kind).get("version", ()) if change.differences else ():
             if locked.get(provider, known).partition(".")[0] != known.partition(".")[0]:
                 yield BlindSpot(f"provider.{provider}",
                                 f"The lock file has version {locked[provider]}, but the forecast"
                                 f" follows the rules of {known}.")
-        # 5. The change itself is open.
+        # 6. The change itself is open.
         if spot := open_change(forecast, change):
             yield spot
 
@@ -15162,6 +15529,8 @@ def open_change(forecast: Forecast, change: Planned) -> BlindSpot | None:
     """Return what is not known about one change, if it may matter."""
     block = change.block
     names = sorted({each.path[0] for each in change.differences})
+    if change.obstacle:
+        return BlindSpot(change.name, f"Its comparison needs {change.obstacle.told}.")
     if change.kind == "module" and {"source", "version"}.intersection(names):
         return BlindSpot(block, OTHER_RELEASE)
     if change.kind == "module" and names:
@@ -15184,10 +15553,80 @@ def open_change(forecast: Forecast, change: Planned) -> BlindSpot | None:
     return None
 
 
+def provider_majors(config: Config, locked: Mapping[str, str]) -> dict[str, float]:
+    """Return the major release of each provider that init would choose. Infinity is the newest."""
+    constraints: dict[str, str] = dict.fromkeys(locked, "")
+    for scope in scopes_in(config):
+        for settings in scope.config.of_kind("terraform"):
+            for name, needs in settings_of(settings.body, "required_providers").items():
+                name = provider_sources(scope.config)[name].rpartition("/")[2]
+                wanted = needs.get("version") if isinstance(needs, dict) else needs
+                constraints[name] = f"{constraints.get(name, '')},{wanted or ''}"
+    return {name: version_numbers(locked[name])[0] if name in locked and allows(text, locked[name])
+            else highest_major(text) for name, text in constraints.items()}
+
+
+def other_majors(then: Mapping[str, float], now: Mapping[str, float]) -> Iterator[BlindSpot]:
+    """Yield each provider that gets another major release, which may change any of its objects."""
+    for name in sorted(then.keys() & now.keys()):
+        if then[name] not in (now[name], math.inf):  # a first constraint is no step
+            new = "the newest one" if now[name] == math.inf else now[name]
+            yield BlindSpot(f"provider.{name}", f"It goes from major release {then[name]} to {new},"
+                            " which may change objects that are not edited.")
+
+
+def is_off(variable: Block) -> bool:
+    """Return whether a variable has a default such as false, 0, null or an empty collection."""
+    return "default" in variable.body and not unmarked(constant_value(variable.body["default"]))
+
+
+def gets_values_from_outside(config: Config) -> bool:
+    """Return whether a stack is sure or likely to be run with values that we do not have."""
+    backend = backend_block(config)
+    if backend and backend.labels[0] in ("cloud", "remote"):  # its workspace can set variables
+        return True
+    return any("default" not in block.body and block.name not in config.inputs.variables
+               for block in config.of_kind("variable"))
+
+
+def behind_switches(forecast: Forecast, plan: RealPlan, has_new_data: bool) -> Iterator[BlindSpot]:
+    """Yield what the change may destroy wherever a variable is set that is off by default.
+
+    A second forecast finds that, in which those variables are not known.
+    """
+    from copy import copy
+    old = forecast.old.config
+    new = forecast.new.config
+    needed_by = invert(shared_graph(old)[0])
+    behind = {block: reachable(needed_by, block) for block in
+              (each.address for each in old.of_kind("variable") if is_off(each)
+               and each.name not in old.inputs.variables and each.address in new.blocks)}
+    switches = [name for name, nodes in behind.items() if not nodes.isdisjoint(forecast.affected)]
+    if not switches:
+        return
+    inputs = [copy(old.inputs), copy(new.inputs)]
+    for side in inputs:
+        opened = {name.removeprefix("var."): Given(unknown_because(name, NOT_GIVEN), "")
+                  for name in switches}
+        side.variables = {**opened, **side.variables}
+    told = {each.block for each in plan.changes if each.action.destroys}
+    changed = {each.block for each in plan.changes if each.action is not Action.NO_OP}
+    for change in Forecast(old, new, inputs, forecast.tool, has_new_data).plan().changes:
+        is_open = change.action is Action.UNDECIDED or (
+            change.action is Action.UPDATE and not has_rules(change.kind))
+        if change.action.destroys and change.block not in told or (
+                is_open and change.block not in changed):
+            names = [name for name in switches if change.block in behind[name]] or switches
+            fate = "change" if is_open else "be destroyed"
+            yield BlindSpot(change.block, f"It may {fate} where {some(names, 2)} is set, since the"
+                            " stack gets values from outside.", "Pass them with -var or -var-file.")
+
+
 # === RACES ============================================================================
 # Finds what may run too early, and all else that "review" says of a configuration as it stands.
 # Other parts use only these names:
-#   a review:      Reviewed, review_config, merged_reviews, reviewed_root, reading_errors
+#   a review:      Reviewed, review_config, merged_reviews, standing_in, reviewed_root,
+#                  reading_errors
 #   its findings:  LEVELS, alike, finding_from, from_outside
 #   missing order: Survey, gaps, BY_NAME, depends_on, reference_to
 
@@ -15534,12 +15973,32 @@ def made_by(source: str) -> str:
     return MODULE_TYPES.get(source.partition("/")[2], f"{provider}_module")
 
 
+class Standing(NamedTuple):
+    """What a change finds and what it makes. Without a change, we review a first apply."""
+
+    staying: AbstractSet[str] = frozenset()  # the blocks whose objects all exist and stay
+    coming: AbstractSet[str] = frozenset()  # the blocks that get a new object
+
+
+FIRST_APPLY = Standing()
+
+
+def standing_in(plans: Iterable[RealPlan]) -> Standing:
+    """Return what stays in all plans of a stack, and what comes in any of them."""
+    changes = [change for plan in plans for change in plan.changes if not change.is_data]
+    kept = {each.block for each in changes if each.action in (Action.NO_OP, Action.UPDATE)}
+    coming = {each.block for each in changes
+              if each.action not in (Action.NO_OP, Action.UPDATE) and not each.action.removes}
+    return Standing(kept - coming, coming)
+
+
 class Survey:
     """An index of a configuration's resources, used to search for hidden dependencies."""
 
-    def __init__(self, deps: Deps, causes: Causes) -> None:
+    def __init__(self, deps: Deps, causes: Causes, standing: Standing = FIRST_APPLY) -> None:
         self.deps = deps
         self.causes = causes
+        self.standing = standing
         self.found = {}  # all resources and data sources, by node
         used = {node: {need for need in needs if not need.endswith(CALL)}
                 for node, needs in deps.items() if node not in causes.missing}
@@ -16051,7 +16510,10 @@ def gaps(survey: Survey, waiters: Collection[str] | None = None) -> list[Gap]:
         if gap.waiter.block.kind == "module" and not can_wait(survey, gap.waiter.node):
             continue
         has_other = (pair.row, pair.waiter) in satisfied
-        found[place] = gap._replace(level="note") if has_other or is_minor(gap) else gap
+        # A new object cannot be too early for one that is there already.
+        is_there = pair.needed in survey.standing.staying and pair.waiter in survey.standing.coming
+        is_harmless = has_other or is_minor(gap) or is_there and not pair.row.on_destroy
+        found[place] = gap._replace(level="note") if is_harmless else gap
     kept = without_loops(survey.deps, found.values())
     return kept if waiters else without_implied(with_head_starts(survey, kept), order)
 
@@ -16293,7 +16755,8 @@ def unknown_instances(survey: Survey) -> Iterator[Located]:
     """Report each block whose instances a plan from an empty state cannot know."""
     blocked = blocked_terms(survey.root)
     for node, (switch, value) in blocked.items():
-        yield blocked_finding(node, switch, value)
+        if not survey.standing.staying >= set(map(without_keys, awaited_objects(value))):
+            yield blocked_finding(node, switch, value)
     if survey.root.work.has_short_circuited:
         older = root_instance(survey.root.config)
         older.work.short_circuits = False
@@ -16351,6 +16814,7 @@ def early_manifests(survey: Survey) -> Iterator[Located]:
     existing = instances_of(survey.root) if manifests else {}
     made = {node for node, found in existing.items() if found and isinstance(found, list)}
     clusters = made.intersection(survey.marked("cluster")) - survey.root.imported
+    clusters -= survey.standing.staying
     for node in sorted(made.intersection(manifests)):
         scope, block, _ = survey.found[node]
         spots = [call.spot for call in typical_instance(scope).calls_around()]
@@ -16437,7 +16901,7 @@ def reading_errors(config: Config) -> list[Diagnostic]:
 
 
 def review_config(config: Config, losses: Sequence[Located] = (),
-                  old: Config | None = None) -> Reviewed:
+                  old: Config | None = None, standing: Standing = FIRST_APPLY) -> Reviewed:
     """Run the checks in LOOKS, and return the findings that no minigraph:ignore silences.
 
     A loop is an error. A missing dependency is usually a warning, and ``gaps`` decides what counts
@@ -16446,7 +16910,7 @@ def review_config(config: Config, losses: Sequence[Located] = (),
     the ``old`` revision had it already.
     """
     deps, causes = shared_graph(config)
-    survey = Survey(deps, causes)
+    survey = Survey(deps, causes, standing)
     ignored = ignored_lines(config)
     starts = {file_and_line(block.spot, config) for scope in causes.scopes.values() if ignored
               for block in scope.config.blocks.values()}
@@ -16528,8 +16992,8 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
 # === STACKS ===========================================================================
 # Finds the stacks in a directory or in a commit, orders them, and compares two revisions.
 # Other parts use only these names:
-#   revisions:     git, commit_of, GitDisk, WORK_TREE, INDEX
-#   loading:       Snapshot, Unit, load_stack, module_of_unit, is_unreadable, validation_errors
+#   revisions:     git, commit_of, range_ends, GitDisk, WORK_TREE, INDEX
+#   loading:       Snapshot, Unit, load_stack, module_of_unit, is_unreadable
 #   their order:   StackOrder, stacks_below, stack_order, problems_between, EXCLUDED
 #   a change:      Comparison, StackPair, NotCompared, order_change, OrderChange, Told,
 #                  new_findings, new_errors
@@ -16982,13 +17446,23 @@ def git(directory: str, *words: str, index: str = "") -> str:
     return printed
 
 
+def range_ends(revision: str) -> tuple[str, str]:
+    """Return A and B of A..B or A...B. B is "" if it is not written."""
+    start, *rest = re.split(r"\.\.\.?", revision, maxsplit=1)
+    if not start.strip():
+        raise MinigraphError(f'"{revision}" names no revision to compare with',
+                             'Name a branch, a tag or a commit, as in "main...". To compare two'
+                             ' directories, run "minigraph diff OLD NEW".')
+    return start, "".join(rest)
+
+
 def commit_of(directory: str, revision: str) -> str:
     """Return the commit that a revision names, or "" in a repository without commits.
 
     A...B is the commit at which B branched off from A. Without B, it means A...HEAD.
     """
-    name, dots, other = revision.partition("...")
-    name = name.partition("..")[0] or "HEAD"
+    name, other = range_ends(revision)
+    dots = "..." in revision
     commit = ""
     for each in () if name.startswith("-") else (name, f"origin/{name}"):  # CI has no local main
         with suppress(MinigraphError):
@@ -17888,8 +18362,11 @@ def touched_stacks(tree: Snapshot, changed: Sequence[str]) -> dict[str, list[Tou
         touches = [touch for place in dict.fromkeys(places) for touch in module_touches(
             tree.disk, place, owned, every,
             "its own file" if place == stack else "in a module that it uses")]
-        with suppress(ConfigError):  # loading the stack will show the error
+        try:
             touches += read_touches(tree, stack, every, others)
+        except ConfigError:  # loading the stack will show the error
+            touches += [Touch(path, "what the stack reads cannot be worked out", False)
+                        for path in others if not DOCUMENTS.search(path)]
         touches += [Touch(path, "it may be run with this file", False)
                     for path, around in shared if is_inside(stack, around)]
         touches += [Touch(path, "-var-file names it") for option, text in tree.options_for(stack)
@@ -18037,6 +18514,8 @@ def path_pattern(directory: str, name: str) -> str:
 # --- one stack in two revisions -------------------------------------------------------
 # prod.tfvars has changed  ->  a StackPair for its stack, with a forecast for that file of variables
 
+MEND_FIRST = "Mend that, and ask again."
+
 
 class NotCompared(NamedTuple):
     """A part of a change of which we cannot tell what it does."""
@@ -18069,7 +18548,7 @@ class StackPair:
         self.old = self.new = self.nothing = load_config(stack, {"": {}})
         try:
             self.old, self.new = self.loaded()
-            if self.can_compare():
+            if self.can_compare() and self.can_plan():
                 self.note_other_settings()
                 self.add_forecasts()
         except ConfigError as error:  # a limit is reached, or an old -var-file is broken
@@ -18103,7 +18582,10 @@ class StackPair:
             self.leave_out(var_file, "The old revision has variables that cannot be read:"
                            f" {problem.detail}")
         if var_file:
-            self.errors += new_errors(*(input_problems(root_instance(each)) for each in (new, old)))
+            errors = new_errors(*(input_problems(root_instance(each)) for each in (new, old)))
+            self.errors += errors
+        if errors:
+            raise ConfigError("It has an error, so no plan can be made with it.")
         return old, new
 
     def can_compare(self) -> bool:
@@ -18125,6 +18607,13 @@ class StackPair:
                 if any(path.endswith(".hcl") or path in unit.asked for path in self.files):
                     self.leave_out("", "Some of its inputs or generated files are not known.")
         return True
+
+    def can_plan(self) -> bool:
+        """Return False if the change brings an error or a loop, for which no plan would be made."""
+        has_new_loop = has_loop(self.new) and not has_loop(self.predecessor)
+        if self.own_errors or has_new_loop:
+            self.leave_out("", "The new revision has an error, so no plan can be made.", MEND_FIRST)
+        return not (self.own_errors or has_new_loop)
 
     def note_other_settings(self) -> None:
         """Note what the two sides are run with differently, apart from their own files."""
@@ -18207,7 +18696,7 @@ class StackPair:
         own = {os.path.abspath(os.path.join(inputs.files.directory, name))
                for name in (*new.sources, *old.sources)}
         data = self.files - own
-        lock = read_settings(inputs.disk, os.path.join(inputs.directory, ".terraform.lock.hcl"))
+        lock = lock_file_of(new)
         forecast = Forecast(old, new, (old.inputs, inputs), tool_of(lock.text), bool(data))
         plan = forecast.plan()
         # 1. A stack that has moved keeps its state only if its backend says so.
@@ -18232,7 +18721,14 @@ class StackPair:
         for side in (old, new):
             self.read.update(map(side.inputs.disk.real, side.inputs.files.asked))
         self.note_unseen_inputs(forecast, data)
-        for spot in blind_spots(forecast, plan, lock.body):
+        locked = locked_versions(lock.body)
+        spots = list(blind_spots(forecast, plan, locked))
+        if old.sources and new.sources:
+            then = provider_majors(old, locked_versions(lock_file_of(old).body))
+            spots += other_majors(then, provider_majors(new, locked))
+            if gets_values_from_outside(old):
+                spots += behind_switches(forecast, plan, bool(data))
+        for spot in spots:
             self.leave_out(*spot)
 
     def news_without_file(self, plan: RealPlan, old: Config) -> list[Planned]:
@@ -18320,8 +18816,9 @@ class StackPair:
                 found[each.rule, each.address, each.fix] = spot, each
         return list(found.values())
 
+    @cached_property
     def predecessor(self) -> Config:
-        """Return the old files whose problems are not the fault of this change."""
+        """The old files, whose problems are not the fault of this change."""
         if self.former:
             return self.old
         # A new unit may run an old module, and a stack may have been moved to a new state.
@@ -18329,23 +18826,43 @@ class StackPair:
         return self.change.old.load(self.change.models.get(self.stack, module), "", self.new)
 
     @cached_property
+    def own_errors(self) -> list[Diagnostic]:
+        """The errors in the files that the change brings."""
+        errors = validation_errors(self.new)
+        if not errors:
+            return []
+        old = self.predecessor
+        errors = new_errors(errors, validation_errors(old))
+        if is_unreadable(old):  # it hides its other problems, so only a new line has new ones
+            return [each for each in errors
+                    if each.place and each.place.source not in old.sources.get(each.place.file, "")]
+        return errors
+
+    @cached_property
     def review(self) -> Reviewed:
         """The findings and the errors that the change brings."""
         new = self.new
-        result = review_config(new, [*self.dangers(), *references_lost(self.old, new)], self.old)
+        result = review_config(new, [*self.dangers(), *references_lost(self.old, new)], self.old,
+                               standing_in(each.plan for each in self.forecasts.values()))
         findings = result.findings
-        errors = validation_errors(new)
-        if findings or errors:
-            old = self.predecessor()
-            findings = new_findings(findings, review_config(old).findings, new)
-            errors = new_errors(errors, validation_errors(old))
-            if is_unreadable(old):  # it hides its other problems, so only a new line has new ones
-                findings = []
-                errors = [each for each in errors if each.place
-                          and each.place.source not in old.sources.get(each.place.file, "")]
-        errors = list(dict.fromkeys(self.errors + errors))
+        if findings and is_unreadable(self.predecessor):  # all its problems may be old
+            findings = []
+        elif findings:
+            findings = new_findings(findings, review_config(self.predecessor).findings, new)
+        errors = list(dict.fromkeys(self.errors + self.own_errors))
         findings = findings + [finding_from(each, "invalid") for each in errors]
         return result._replace(problems=errors, findings=findings)
+
+
+def has_loop(config: Config) -> bool:
+    """Return whether the blocks of a stack are sure to form a loop."""
+    return find_cycle(certain(*shared_graph(config))) is not None
+
+
+def lock_file_of(config: Config) -> Settings:
+    """Return the lock file of a stack. It has no settings if there is none."""
+    inputs = config.inputs
+    return read_settings(inputs.disk, os.path.join(inputs.directory, ".terraform.lock.hcl"))
 
 
 def has_given_values(config: Config) -> bool:
@@ -18384,6 +18901,25 @@ def dormant_changes(forecast: Forecast, plan: RealPlan, has_new_data: bool) -> l
 # 1. List the files that differ, and find the new stacks that they touch.
 # 2. Find the old stacks that are gone, and the new directories that look like them.
 # 3. Pair each touched stack with the old one that has its state. Only these stacks are loaded.
+
+
+class Driver(NamedTuple):
+    """A tool that makes Terraform's files or values from files of its own, which we do not read."""
+
+    name: str
+    marker: str  # a file that shows its use, in a directory above its files; "" if they show it
+    files: str  # a pattern for their paths
+
+
+DRIVERS = (
+    Driver("Atmos", "atmos.yaml", r"\.ya?ml(\.tmpl)?\Z"),
+    Driver("Atmos", "rootfs/usr/local/etc/atmos/atmos.yaml", r"\.ya?ml(\.tmpl)?\Z"),
+    Driver("CDK for Terraform", "cdktf.json", r"\.(ts|js|py|go|java|cs|json)\Z"),
+    Driver("Terraspace", "config/app.rb", r"\.(rb|erb)\Z"),
+    Driver("Terramate", "", r"\.tm(\.hcl)?\Z|\.tmgen\Z"),
+    Driver("Terraform Stacks", "", r"\.tf(deploy|component|stack)\.(hcl|json)\Z"),
+    Driver("a template engine", "", r"\.(tf|tfvars)(\.json)?\.(j2|jinja2?|erb|gotmpl|jsonnet)\Z"),
+    Driver("a decrypting tool", "", r"\.tfvars(\.json)?\.(enc|gpg|sops|age|vault)\Z"))
 
 
 class Comparison:
@@ -18528,7 +19064,7 @@ class Comparison:
         """Return all that was not compared. The caller takes care of the ``skipped`` files."""
         found = [each for pair in self.pairs.values() for each in pair.not_compared]
         found += [*self.missing_submodules(), *self.unbound_files(skipped), *self.read_outputs(),
-                  *self.possible_stacks()]
+                  *self.possible_stacks(), *self.driven_files(skipped)]
         return list(dict.fromkeys(found))
 
     def missing_submodules(self) -> Iterator[NotCompared]:
@@ -18550,6 +19086,32 @@ class Comparison:
             else:
                 yield NotCompared(".", self.new.name(os.path.dirname(path)), reason,
                                   "Ask there, or above the stacks that use it.")
+
+    def is_marked(self, driver: Driver, path: str) -> bool:
+        """Return whether a tool's marker stands in a directory above a path, in the repository."""
+        disk = self.new.disk
+        top = disk.top if isinstance(disk, GitDisk) else self.new.top
+        while is_inside(path, top) and path != top:
+            path = os.path.dirname(path)
+            if disk.is_file(os.path.join(path, driver.marker)):
+                return True
+        return False
+
+    def driven_files(self, skipped: Collection[str]) -> Iterator[NotCompared]:
+        """Yield the changed files of a tool that we do not read, and the stacks that it runs."""
+        read = {path for pair in self.pairs.values() for path in pair.read}
+        paths = [path for path in self.changed if path not in read and path not in skipped
+                 and not re.search(r"(\A|/)\.(?!\.|atmos)[^/]*(/|\Z)", self.new.name(path))]
+        for driver in DRIVERS:
+            for path in paths:
+                if re.search(driver.files, path) and (
+                        not driver.marker or self.is_marked(driver, path)):
+                    yield NotCompared(".", self.new.name(path), f"It is for {driver.name}, and"
+                                      " minigraph does not read such files.")
+            for pair in self.pairs.values() if driver.marker else ():
+                if self.is_marked(driver, pair.stack) and any(pair.new.of_kind("variable")):
+                    yield NotCompared(pair.name, "", f"It may get its variables from {driver.name},"
+                                      " whose files minigraph does not read.")
 
     def read_outputs(self) -> Iterator[NotCompared]:
         """Yield each stack whose outputs change while other stacks depend on it."""
@@ -19617,9 +20179,19 @@ def line_changes(old: list[str], new: list[str]) -> list[str]:
 CONTROLS = lazy_pattern("[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]")
 
 
+# A CI runner takes a line with one of these for a command: "##[error]" and "::error::" are those
+# of GitHub, "##vso[" is Azure's and "##teamcity[" TeamCity's.
+CI_COMMAND = lazy_pattern(r"(?im)#(?=#(?:vso|teamcity)?\[)|^[^\S\n]*:(?=:[\w-]+[ :])")
+
+
+def without_ci_commands(text: str) -> str:
+    """Escape the first sign of each command for a CI runner. JSON and HCL read the same text."""
+    return CI_COMMAND.sub(lambda found: f"{found[0][:-1]}\\u{ord(found[0][-1]):04x}", text)
+
+
 def visible(text: str) -> str:
-    """Return a text with its control characters escaped, so that it cannot control a terminal."""
-    return CONTROLS.sub(lambda sign: ascii(sign[0])[1:-1], text)
+    """Return a text that can control neither a terminal nor a CI runner."""
+    return without_ci_commands(CONTROLS.sub(lambda sign: ascii(sign[0])[1:-1], text))
 
 
 class Row(NamedTuple):
@@ -20034,6 +20606,34 @@ def graph_document(drawn: Drawn) -> Document:
 ACTION_SIGNS = {"replace": "-/+", "delete": "  -", "update": "  ~", "create": "  +"}
 
 
+class Verdict(NamedTuple):
+    """Whether an answer about a change is complete. Each format and the exit status read this."""
+
+    open_parts: int  # how many things are not compared
+    unsure_losses: int  # how many destructions are only a "may"
+
+    @property
+    def is_complete(self) -> bool:
+        """Whether everything was compared, and every destruction is sure."""
+        return not (self.open_parts or self.unsure_losses)
+
+    @property
+    def lines(self) -> list[str]:
+        """What an incomplete answer begins with."""
+        reasons = []
+        if self.open_parts:
+            reasons.append(f"{counted(self.open_parts, 'part')} could not be checked")
+        if self.unsure_losses:
+            reasons.append(f"{counted(self.unsure_losses, 'object')} may be destroyed")
+        return [f"This answer is incomplete: {', and '.join(reasons)}.", ""] if reasons else []
+
+
+def verdict_on(changes: Iterable[ToldChange], not_compared: Sequence[NotCompared]) -> Verdict:
+    """Return the verdict on a change."""
+    unsure = [each for each in changes if each.action in ("delete", "replace") and not each.sure]
+    return Verdict(len(not_compared), len(unsure))
+
+
 class ReviewAnswer(NamedTuple):
     """All that a review has to say. Each format is made from this."""
 
@@ -20043,6 +20643,13 @@ class ReviewAnswer(NamedTuple):
     changes: list[ToldChange] | None = None  # None if the review is not about a change
     not_compared: Sequence[NotCompared] = ()
     ways: Mapping[str, Sequence[WayBack]] = {}  # the plans of each stack, in the order of stacks
+    unchecked: int = 0  # under -strict, the modules and stacks that a review of the files lacks
+
+    @property
+    def verdict(self) -> Verdict:
+        """Whether the answer is complete."""
+        verdict = verdict_on(self.changes or (), self.not_compared)
+        return verdict._replace(open_parts=verdict.open_parts + self.unchecked)
 
     def shown(self, whole: bool) -> list[Finding]:
         """Return the findings, with the notes only if ``whole`` is set."""
@@ -20055,11 +20662,13 @@ class ReviewAnswer(NamedTuple):
             each.action == "replace"
             and (each.sure or not holds_data(read_address(each.address).kind)))]
 
-    def verdict(self, whole: bool) -> str:
+    def summary(self, whole: bool) -> str:
         """Return the line that sums the review up."""
         result = self.result
         number = len(alike(self.shown(whole)))
         text = counted(number, "finding") if number else "No findings"
+        if not (number or self.verdict.is_complete):
+            text = "Nothing is known to be wrong"
         text += f" in {counted(result.checked - result.data_sources, 'resource')}"
         if result.data_sources:
             text += f" and {counted(result.data_sources, 'data source')}"
@@ -20068,8 +20677,7 @@ class ReviewAnswer(NamedTuple):
             text += f"; -all has {more} more"
         for amount, noun, what in (
                 (len([each for each in self.destroyed if each.sure]), "object", "destroyed"),
-                (len([each for each in self.changes or () if not each.sure
-                      and each.action in ("delete", "replace")]), "object", "may be destroyed"),
+                (self.verdict.unsure_losses, "object", "may be destroyed"),
                 (result.missing, "module", "not here, so not checked"),
                 (len(self.not_compared), "part", "of the change not compared")):
             if amount:
@@ -20081,8 +20689,9 @@ class ReviewAnswer(NamedTuple):
         lines = []
         for where, changes in groupby(self.destroyed, inputs_text):
             lines += [f"Destroyed{where}:", *signed_lines(changes), ""]
-        lines += [*left_out_lines(self.not_compared), self.verdict(whole)]
-        return f"{findings_text(self.shown(whole))}\n{text_of(lines)}".lstrip()
+        lines += [*left_out_lines(self.not_compared), self.summary(whole)]
+        body = f"{findings_text(self.shown(whole))}\n{text_of(lines)}".lstrip()
+        return text_of(self.verdict.lines) + body
 
     def document(self, whole: bool) -> Document:
         """Return the review as JSON."""
@@ -20093,11 +20702,12 @@ class ReviewAnswer(NamedTuple):
         return {**found, **forecast_document(self.changes, self.not_compared)}
 
 
-def forecast_document(changes: list[ToldChange], not_compared: Iterable[NotCompared]) -> Document:
+def forecast_document(changes: list[ToldChange], not_compared: Sequence[NotCompared]) -> Document:
     """Return the keys of a JSON answer that describe a change."""
     deleted = {(each.stack, each.address): each.address
                for each in changes if each.action == "delete" and each.sure}
-    return {"changes": [each._asdict() for each in changes],
+    return {"complete": verdict_on(changes, not_compared).is_complete,
+            "changes": [each._asdict() for each in changes],
             "not_compared": [each._asdict() for each in not_compared],
             **present(destroyed=list(deleted.values()))}
 
@@ -20367,7 +20977,8 @@ def render_markdown(answer: ReviewAnswer, whole: bool) -> str:
           for each in sorted(changes, key=danger_of)), "\n</details>\n"),
         ("", (picture for stack, ways in answer.ways.items() for way in ways
               for picture in steps_pictured(names[stack], way)), "")]
-    text = f"**minigraph: {answer.verdict(whole)}**\n"
+    heading = " ".join(filter(None, [*answer.verdict.lines, answer.summary(whole)]))
+    text = f"**minigraph: {heading}**\n"
     left_out = 0
     for start, items, end in sections:
         kept = ""
@@ -20867,11 +21478,11 @@ class View:
 
     def document(self, document: Value) -> None:
         """Write a JSON document, indented."""
-        self.write_raw(json_text(document) + "\n")
+        self.write_raw(without_ci_commands(json_text(document)) + "\n")
 
     def line(self, document: Value) -> None:
         """Write a JSON document on one line."""
-        self.write_raw(compact_json(document) + "\n")
+        self.write_raw(without_ci_commands(compact_json(document)) + "\n")
 
     def event(self, document: Document) -> None:
         """Write a line of the -json log, with the time."""
@@ -21279,7 +21890,15 @@ class Setting(NamedTuple):
 
     def comparison(self, old: str, new: str = WORK_TREE,
                    options: VariableOptions = ()) -> Comparison:
-        """Return the comparison of two revisions. ``options`` come before those of the user."""
+        """Return the comparison of two revisions. ``options`` come before those of the user.
+
+        If ``old`` is a range such as main..topic, its end stands for the work tree, unless it is
+        the commit that is checked out.
+        """
+        _, end = range_ends(old)
+        if end and new == WORK_TREE:
+            top = git(self.directory, "rev-parse", "--show-toplevel")
+            new = WORK_TREE if commit_of(top, end) == commit_of(top, "HEAD") else end
         key = f"{self.directory} {old} {new} {options}"
         if key not in self.kept:
             top = os.path.realpath(git(self.directory, "rev-parse", "--show-toplevel"))
@@ -21705,6 +22324,9 @@ def steps_of_plan(context: Setting) -> StepGraph:
     plan, planned, _ = asked_change(context)
     graph = real_graph(plan, planned)
     loops = step_loops(graph, planned)
+    if plan.source.error.startswith("Cycle: "):
+        loops.append(Diagnostic(plan.source.error, "The real tool cannot apply this plan. For the"
+                                ' reason of each edge, pass the file of "plan -out".'))
     if loops and not context.options.get("draw-cycles"):
         raise MinigraphError(loops)
     context.view.diagnostics(loops)
@@ -21783,8 +22405,7 @@ def forecast_here(context: Setting) -> AskedChange:
     pair = change.own_pair()
     if not (pair.old.sources or pair.new.sources or pair.not_compared):
         raise ConfigError("No configuration files", what_is_here(change.new.top))
-    errors = validation_errors(pair.new)
-    errors = pair.errors + (errors and new_errors(errors, validation_errors(pair.old)))
+    errors = pair.errors + pair.own_errors
     cycle = cycle_error(pair.new, *shared_graph(pair.new))
     if errors or cycle and not cycle_error(pair.old, *shared_graph(pair.old)):
         raise cycle or ConfigError(errors)
@@ -22069,7 +22690,7 @@ MERMAID_EDGES, MERMAID_TEXT = 500, 50_000  # Mermaid's default limits on edges a
 FORMATS: dict[str, Callable[[Drawn], str]] = {
     "dot": lambda drawn: render_dot(drawn.deps, drawn.explicit, drawn.red),
     "svg": render_svg, "mermaid": render_mermaid,
-    "json": lambda drawn: json_text(graph_document(drawn)) + "\n"}
+    "json": lambda drawn: without_ci_commands(json_text(graph_document(drawn))) + "\n"}
 
 
 def cmd_graph(context: Setting) -> int:
@@ -22563,7 +23184,10 @@ def plan_failures(plan: RealPlan, loops: list[Diagnostic],
         planned = {change.block for change in plan.changes}
         causes = [each for each in others
                   if each.rule == "unknown-until-apply" and each.address not in planned]
-        if causes:
+        if plan.source.error and not causes:
+            yield Finding("failed-plan", "error", "", "", failure_text(plan.source),
+                          "Mend that error, and plan again.")
+        elif causes:
             cause = causes[0]
             yield Finding("failed-plan", "error", cause.address, cause.needs,
                           f"{CUT_SHORT} The likely cause is that {cause.address} cannot be"
@@ -22573,11 +23197,30 @@ def plan_failures(plan: RealPlan, loops: list[Diagnostic],
                           "The file does not hold the error. Plan again to see it.")
 
 
+def open_in_plan(plan: RealPlan) -> Iterator[NotCompared]:
+    """Yield what keeps the review of a plan from being complete."""
+    if plan.source.has_errored or plan.source.is_cut_off:
+        yield NotCompared(".", "", "The plan is not whole, so it may have more changes.",
+                          "Pass the whole of a plan that has succeeded.")
+    if not plan.source.has_outline:
+        yield NotCompared(".", "", "The plan comes without its configuration.",
+                          'Pass the complete output of "show -json".')
+    if plan.lacking:
+        yield NotCompared(".", some(plan.lacking, 3), "The files here lack its block.",
+                          "Ask in the directory of the plan, after init.")
+    for change in plan.changes:
+        if change.action is Action.UNDECIDED:
+            yield NotCompared(".", change.name,
+                              f'minigraph does not know the action "{change.spelled}".',
+                              "Read that part of the plan yourself.")
+
+
 def review_plan(context: Setting) -> ReviewAnswer:
     """Check a plan for risky changes, and its configuration for missing dependencies."""
     change = plan, planned, old = asked_change(context)
     way = WayBack(*change)
-    result = review_config(change.config, change_findings(way), old)
+    result = review_config(change.config, change_findings(way), old,
+                           standing_in([plan] if old else []))
     found = result.findings
     if old:
         found = new_findings(found, review_config(old).findings, change.config)
@@ -22586,9 +23229,8 @@ def review_plan(context: Setting) -> ReviewAnswer:
                     *found], key=lambda each: (each.rule != "data-loss", LEVELS.index(each.level)))
     if context.options["format"] == "sarif":
         found = [each._replace(file=each.file and context.path(each.file)) for each in found]
-    changes = told_changes(way) if context.options["format"] == "markdown" else None
-    return ReviewAnswer(result._replace(findings=found, problems=[]), changes=changes,
-                        ways={".": [way]})
+    return ReviewAnswer(result._replace(findings=found, problems=[]), changes=told_changes(way),
+                        not_compared=list(open_in_plan(plan)), ways={".": [way]})
 
 
 def review_files(context: Setting) -> ReviewAnswer:
@@ -22602,7 +23244,8 @@ def review_files(context: Setting) -> ReviewAnswer:
     scope = f" of {number} stacks" if number > max(1, len(context.arguments)) else ""
     if asked.absent:
         scope += f"; {counted(asked.absent, 'stack')} without files to check"
-    return ReviewAnswer(with_problems_between(result, asked.problems), scope, asked.facts)
+    return ReviewAnswer(with_problems_between(result, asked.problems), scope, asked.facts,
+                        unchecked=result.missing + asked.absent if context.options["strict"] else 0)
 
 
 def with_problems_between(result: Reviewed, problems: list[Diagnostic]) -> Reviewed:
@@ -22684,7 +23327,7 @@ def cmd_review(context: Setting) -> int:
     answer = review_plan(context) if options["plan"] else question(context)
     context.view.diagnostics(answer.result.problems)
     if options["format"] == "sarif":
-        context.view.note(text_of(left_out_lines(answer.not_compared)))
+        context.view.note(text_of(answer.verdict.lines + left_out_lines(answer.not_compared)))
         context.view.document(sarif_document(answer.shown(whole)))
     elif options["format"] == "markdown":
         context.view.write(render_markdown(answer, whole))
@@ -22692,7 +23335,9 @@ def cmd_review(context: Setting) -> int:
         context.answer(answer.document(whole), answer.text(whole))
     if errors_among(answer.result.problems):
         return 1
-    return 2 if answer.shown(whole) else 0
+    if answer.shown(whole):
+        return 2
+    return 3 if options["strict"] and not answer.verdict.is_complete else 0
 
 
 MOST_PATHS = 20  # the maximum number of paths that ``minigraph why -all`` prints
@@ -22779,7 +23424,8 @@ def whole_diff(change: Comparison, since: str, whole: bool) -> DiffAnswer:
             lines += ["", f"Inside {pair.name}:", *(f"  {line}".rstrip() for line in inner.lines)]
             errors += [from_outside(item, pair.directory) for item in inner.errors]
     changes = [each for pair in change.pairs.values() for each in pair.changes]
-    return DiffAnswer({**document, **forecast_document(changes, left_out)}, lines, errors)
+    return DiffAnswer({**document, **forecast_document(changes, left_out)},
+                      verdict_on(changes, left_out).lines + lines, errors)
 
 
 def cmd_diff(context: Setting) -> int:
@@ -22792,7 +23438,7 @@ def cmd_diff(context: Setting) -> int:
         change = Comparison(*(Snapshot(context.path(name), context.variables) for name in names))
     else:
         change = context.comparison(old, new[0] if new else WORK_TREE)
-        old = old.partition("..")[0] or "HEAD"
+        old, _ = range_ends(old)
     document, lines, errors = whole_diff(change, old, context.options["all"])
     status = note_on_touched(context, change) if change.is_above else 0
     context.view.diagnostics(errors)
@@ -23193,6 +23839,7 @@ OPTIONS = {
     "state": Option("The state file; terraform.tfstate by default", "=FILE", "", str),
     "state-out": Option("Write the new state there, and leave the old file alone",
                         "=FILE", "", str),
+    "strict": Option("Exit with 3 for an incomplete answer without findings"),
     "target": Option("Only this and what it needs; can be repeated", "=ADDRESS", [], str),
     "trace": Option("Write the steps for the trace viewer of a browser", "=FILE", "", str),
     "type": Option("Which graph, as in terraform: plan, plan-destroy, apply", "=TYPE", "", str),
@@ -23206,7 +23853,7 @@ PLANNING = ("destroy refresh-only refresh target exclude replace parallelism inp
 COMMANDS = {
     "validate": Command(cmd_validate, "[PATH...]", "json var var-file"),
     "why": Command(cmd_why, "[A] [B]", "all destroy plan since json var var-file"),
-    "review": Command(cmd_review, "[PATH...]", "since plan all json var var-file"),
+    "review": Command(cmd_review, "[PATH...]", "since plan all strict json var var-file"),
     "diff": Command(cmd_diff, "[REVISION|OLD NEW]", "all json var var-file"),
     "order": Command(cmd_order, "[ADDRESS]",
                      "all full since plan destroy type json var var-file"),
@@ -23346,6 +23993,8 @@ def read_options(name: str, words: Sequence[str]) -> tuple[Document, list[str]]:
         try:
             if not equals:  # the next word is the value, unless the option is a boolean flag
                 text = "true" if isinstance(default, bool) else next(rest)
+            if not text and option in ("since", "plan"):  # as when a pipeline's variable is unset
+                raise ValueError(option)
             value = known[option].read(text)
         except (KeyError, ValueError, StopIteration):
             problem = f'cannot be "{text}"' if text else f"needs a value: -{option}=..."
@@ -23876,7 +24525,7 @@ aws_instance | tagged | always ami associate_public_ip_address availability_zone
     security_groups
 aws_internet_gateway | tagged | kept vpc_id
 aws_key_pair | unique | tagged | always key_name key_name_prefix public_key | kept key_name
-    key_name_prefix | id key_name
+    key_name_prefix | id key_name | named key_name
 aws_kinesis_firehose_delivery_stream | unique | tagged | always destination
     elasticsearch_configuration.s3_backup_mode elasticsearch_configuration.vpc_config
     extended_s3_configuration.dynamic_partitioning_configuration.enabled
@@ -25403,6 +26052,7 @@ google_workflows_workflow | tagged | always name name_prefix project region tags
     deletion_policy description name name_prefix project service_account | defaults
     deletion_protection=true
 kind_cluster | unrated | cluster
+kubernetes_manifest | unrated | named manifest.metadata.name
 kubernetes_namespace | data | always metadata.name metadata.namespace | sometimes spec
 kubernetes_namespace_v1 | data | always metadata.name metadata.namespace | sometimes spec
 kubernetes_persistent_volume | data | always metadata.name metadata.namespace | sometimes spec

@@ -1,7 +1,6 @@
 """What users of earlier releases had keeps working: what those stored, typed and wrote. Named after what they had."""
 from __future__ import annotations
 
-import inspect
 import json
 import os
 import re
@@ -10,6 +9,8 @@ from typing import Any
 from unittest import mock
 
 from support import RECORDED, InStack, main, write
+
+from interface import interface_of
 
 
 def left_behind() -> dict[str, dict[str, str]]:
@@ -167,16 +168,30 @@ class Read(InStack):
 
 
 class Called(unittest.TestCase):
-    """The names in __all__ keep their calls. A new parameter comes last and has a default."""
+    """The names in __all__ keep their fields, methods and calls. A new parameter comes last and has a default."""
 
-    def test_each_takes_what_it_took_in_release_e6f0502(self) -> None:
-        pinned = dict(line.partition(":")[::2] for line in (RECORDED / "calls.txt").read_text().splitlines())
-        self.assertEqual(sorted(pinned), sorted(main.__all__))
-        for name, words in pinned.items():
-            found, old = getattr(main, name), words.split()
-            parameters = inspect.signature(found).parameters.values() if old else ()
-            now = [each.name + ("" if each.default is each.empty else "?") for each in parameters]
-            self.assertEqual((old, []), (now[:len(old)], [word for word in now[len(old):] if "?" not in word]), name)
+    def test_each_is_what_it_was_in_every_release(self) -> None:
+        now = interface_of(main, main.__all__)
+        releases = list(map(json.loads, (RECORDED / "interfaces.jsonl").read_text().splitlines()))
+        self.assertEqual(["9ad7bf5", "840435a", "e6f0502", "56448bd", "1d969b0"], [each["release"] for each in releases])
+        for each in releases:
+            changed = [name for name, old in each["has"].items() if name not in now or not still_fits(name, old, now[name])]
+            self.assertEqual(each.get("changed", []), changed, each["release"])
+
+    def test_a_cause_has_four_values_and_still_knows_whether_it_is_whole(self) -> None:
+        cause = main.Cause("a", "b.c", None, False, False)
+        self.assertEqual((("a", "b.c", None, False), False), (tuple(cause), cause.is_whole))
+
+
+def still_fits(name: str, old: list[str], new: list[str]) -> bool:
+    """Return whether old calls still work. A record may be unpacked, so it cannot even gain a field.
+
+    What a later release had already changed is listed under "changed" in the record, and that list must not grow.
+    """
+    if name.endswith(" fields"):
+        return old == new
+    kept = [word in (was, f"{was}?") for was, word in zip(old, new)]
+    return len(kept) == len(old) and all(kept) and all(word.endswith("?") for word in new[len(old):])
 
 
 class Written(InStack):

@@ -2,9 +2,10 @@
 from __future__ import annotations
 
 import gzip
+import io
 import random
 import unittest
-from unittest import mock
+import zipfile
 
 from support import deps, main
 
@@ -25,9 +26,14 @@ class JoiningNodes(unittest.TestCase):
 class PackedFiles(unittest.TestCase):
 
     def test_one_beyond_the_limit_is_refused_as_too_large(self):
-        with mock.patch.object(main, "MAX_UNPACKED", 10):
-            self.assertEqual({"f": bytes(10)}, main.members_of(gzip.compress(bytes(10)), "f"))
-            self.assertRaisesRegex(main.LimitReached, "too large", main.members_of, gzip.compress(bytes(11)), "f")
+        self.assertEqual({"f": bytes(10)}, main.members_of(gzip.compress(bytes(10)), "f", 10))
+        self.assertRaisesRegex(main.LimitReached, "too large", main.members_of, gzip.compress(bytes(11)), "f", 10)
+
+    def test_a_saved_plan_has_a_higher_limit_because_it_holds_a_state(self):
+        packed = io.BytesIO()
+        with zipfile.ZipFile(packed, "w") as archive:
+            archive.writestr("tfplan", bytes(11))
+        self.assertEqual({"tfplan": bytes(11)}, main.members_of(packed.getvalue(), "f", 10))
 
 
 class Pictures(unittest.TestCase):

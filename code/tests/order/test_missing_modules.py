@@ -152,7 +152,7 @@ class ALoopThroughSomeoneElsesModule(Stacks):
                    'resource "cloud_key" "k" {\n  for = module.m.id\n}\n')
         os.makedirs(self.path(".terraform/modules/m"))
         write(self.path(".terraform/modules"), "modules.json", {"Modules": [
-            {"Key": "m", "Source": "s", "Dir": ".terraform/modules/m"}]})
+            {"Key": "m", "Source": "registry.terraform.io/example/m/cloud", "Dir": ".terraform/modules/m"}]})
         write(self.path(".terraform/modules/m"), "main.tf",
               'variable "key" {}\nresource "cloud_log" "l" {\n  key = var.key\n}\nresource "cloud_node" "n" {\n'
               '  depends_on = [cloud_log.l]\n}\nresource "cloud_door" "d" {\n  on = cloud_node.n.id\n}\n'

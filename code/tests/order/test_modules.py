@@ -155,7 +155,7 @@ class WhereModulesAre(Stacks):
 
     def installed(self, **places: str) -> None:
         """Write the list that init and get leave behind."""
-        entries = [{"Key": key.replace("__", "."), "Source": "s", "Dir": place} for key, place in places.items()]
+        entries = [{"Key": key.replace("__", "."), "Dir": place} for key, place in places.items()]
         self.files({".terraform/modules/modules.json": json.dumps({"Modules": [{"Key": "", "Source": "", "Dir": "."},
                                                                                *entries]})})
 
@@ -168,7 +168,7 @@ class WhereModulesAre(Stacks):
         self.assertEqual("module.net.module.inner.module.beside.x", nodes(self.done("graph")))
 
     def test_the_data_directory_can_be_elsewhere(self) -> None:
-        self.files({"data/modules/modules.json": '{"Modules": [{"Key": "m", "Source": "s", "Dir": "elsewhere"}]}',
+        self.files({"data/modules/modules.json": '{"Modules": [{"Key": "m", "Source": "example/m/cloud", "Dir": "elsewhere"}]}',
                     "elsewhere/main.tf": plain("x")})
         self.root('module "m" { source = "example/m/cloud" }')
         with unittest.mock.patch.dict(os.environ, TF_DATA_DIR=self.path("data")):

@@ -18,7 +18,8 @@ class TheComment(Committed):
         return self.run_main("review", "-since=HEAD", "-format=markdown").out
 
     def test_it_has_the_verdict_the_losses_the_stacks_in_order_the_gaps_and_a_picture(self):
-        parts = ["**minigraph: 1 finding", "**data-loss** (error)", "db/main.tf:1` `aws_s3_bucket.a` is replaced",
+        parts = ["**minigraph: This answer is incomplete: 1 part could not be checked. 1 finding",
+                 "**data-loss** (error)", "db/main.tf:1` `aws_s3_bucket.a` is replaced",
                  "| db | 1 | 0 | 0 | 0 | 0 |\n| `a\\|pp` | 0", "**Not compared**", "<details>", "</details>", "```mermaid"]
         self.assertRegex(self.comment(), "(?s)^" + ".*".join(map(re.escape, parts)))
 

@@ -97,7 +97,7 @@ class WhatDecidesInstances(Stacks):
         self.assertIn("is too large", self.told('yamldecode(file("d"))', d=text))
 
     def test_a_bug_of_ours_is_not_taken_for_an_unknown_value(self):
-        with mock.patch("main.negated", side_effect=TypeError), self.assertRaises(TypeError):
+        with mock.patch("main.negated", side_effect=TypeError), self.assertRaises(main.Bug):
             self.keys("!true ? {} : {}")
 
     def test_an_argument_called_enabled_is_not_the_switch_of_its_block(self):
