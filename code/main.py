@@ -15618,8 +15618,10 @@ def behind_switches(forecast: Forecast, plan: RealPlan, has_new_data: bool) -> I
                 is_open and change.block not in changed):
             names = [name for name in switches if change.block in behind[name]] or switches
             fate = "change" if is_open else "be destroyed"
-            yield BlindSpot(change.block, f"It may {fate} where {some(names, 2)} is set, since the"
-                            " stack gets values from outside.", "Pass them with -var or -var-file.")
+            which = names[0] if len(names) == 1 else f"one of {some(names, 2)}"
+            yield BlindSpot(change.block,
+                            f"It may {fate} where {which} is set, since the stack gets"
+                            " values from outside.", "Pass them with -var or -var-file.")
 
 
 # === RACES ============================================================================

@@ -28,7 +28,7 @@ def interface_of(module: ModuleType, names: list[str]) -> dict[str, list[str]]:
     found: dict[str, list[str]] = {}
     for name in filter(vars(module).__contains__, names):
         thing = getattr(module, name)
-        found[name] = parameters_of(thing) if inspect.isfunction(thing) else []
+        found[name] = parameters_of(thing) if inspect.isfunction(inspect.unwrap(thing)) else []
         if not isinstance(thing, type) or thing.__module__ != module.__name__:
             continue
         if hasattr(thing, "_fields"):
