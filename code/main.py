@@ -2522,8 +2522,12 @@ class InvalidValue(ConfigError):
     origin: Origin | None = None  # set if the fault is in a data file or a template
 
 
-class MissingFile(InvalidValue):
-    """A function is asked to read a file that is not there."""
+class UnreadableFile(InvalidValue):
+    """A function cannot read its file. ``fault`` says why, as in "is not there"."""
+
+    def __init__(self, fault: str) -> None:
+        super().__init__("Unsuitable value", f"the file {fault}")
+        self.fault = fault
 
 
 class NotComputed(ValueError):
@@ -2782,11 +2786,12 @@ def without_logins(text: str) -> str:
     return re.sub(r"://(?:[^/\s\"]*|[^/:\s\"]+:(?!\d+/)[^\s\"@<]{1,200})@", "://(hidden)@", text)
 
 
-SECRET_WORD = r"(?:passw(?:or)?d|secret|token|_key)"
+SECRET_WORD = r"(?:passw(?:or)?d|_pass|_pwd|secret|token|_key)"
 QUOTED_WORD = r"""(?:\\*"[^"]*"?|'[^']*'?)"""  # it may stand in JSON, or lack its end
 CREDENTIALS = lazy_pattern(  # the group of each choice stays, and the rest of it is hidden
-    # 1. DB_PASSWORD="a b" in a script, or password = "a b" in a file of settings
-    rf"((?:{SECRET_WORD}|key)=|{SECRET_WORD}[ \t]+=[ \t]*){QUOTED_WORD}"
+    # 1. DB_PASSWORD="a b", password = "a b", --password "a b", or ('DB_PASSWORD', 'a b')
+    rf"""((?:{SECRET_WORD}|key)=|{SECRET_WORD}[ \t]+=[ \t]*|(?:password|identified by)[ \t]+"""
+    rf"""|password(?:\\+":|',)[ \t]*){QUOTED_WORD}"""
     # 2. token=abc in a script or a URL
     rf"""|((?:{SECRET_WORD}|sig|key)=)[^&\s"]+"""
     # 3. password: abc in YAML or JSON
@@ -2811,7 +2816,7 @@ def secret_entries(value: Value) -> list[Value]:
                 item = json.loads(item)
         if isinstance(item, dict):
             pending += item.values()
-            entry = dict(zip(map(str.lower, item), item.values()))
+            entry = {key.lower().removeprefix("parameter"): each for key, each in item.items()}
             if entry.get("value") and SECRET_NAME.search(f"{entry.get('name')} {entry.get('key')}"):
                 found.append(entry["value"])
         elif isinstance(item, list):
@@ -4167,9 +4172,16 @@ class Files:
         path = self.path(name)
         require(not self.disk.is_directory(path), "a file")
         if not self.disk.is_file(path):
-            raise MissingFile("Unsuitable value", "a file that exists is required")
+            raise UnreadableFile("is not there")
         check_size(os.path.getsize(path) if os.path.exists(path) else 0)
         return self.disk.read(path)
+
+    def text(self, name: str) -> str:
+        """Return the result of file()."""
+        try:
+            return self.content(name).decode()
+        except UnicodeDecodeError:
+            raise UnreadableFile("is not UTF-8") from None
 
     def encoded(self, form: str, name: str) -> str:
         """Return the result of a function such as filemd5()."""
@@ -4210,7 +4222,7 @@ class Files:
             **{f"file{form}(string) -> string": partial(self.encoded, form)
                for form in (*CHECKSUMS, "base64")},
             "abspath(string) -> string": self.absolute,
-            "file(string) -> string": lambda name: self.content(name).decode(),
+            "file(string) -> string": self.text,
             "fileexists(string) -> bool": self.exists,
             "fileset(string string) -> names": self.matching})
 
@@ -4367,6 +4379,8 @@ class Evaluator:
     There is a method ``compute_KIND`` for each kind of Expression. Subclasses differ in where
     ``resolve`` finds the value of a reference.
     """
+
+    has_more_functions = False  # whether a function may exist that is not in FUNCTION_NAMES
 
     def __init__(self, cwd: str = "", work: Work | None = None) -> None:
         self.values: Document = {}  # values by address; a missing address counts as unknown
@@ -4774,9 +4788,9 @@ class Evaluator:
             found = function.run(*values)
         except REFUSALS:  # the function lacks a type or a form of value
             raise NotComputed from None
-        except MissingFile as error:
+        except UnreadableFile as error:
             path = "a file" if work.saw_secret else f"the file {os.path.normpath(values[0])}"
-            error.origin = Origin(path, "is not there")
+            error.origin = Origin(path, error.fault)
             raise
         except BrokenData as error:
             where = f"line {error.line} of {work.files.get(values[0], 'a text')}"
@@ -4800,8 +4814,13 @@ class Evaluator:
             tree = template_tree(text)
         except SyntaxProblem:
             raise self.faulty_template(text, "has a syntax error") from None
-        if lacking := references_in(tree, frozenset(variables)):
-            raise self.faulty_template(text, f"uses {lacking[0].whole[0]}, but is not given that")
+        for lacking in references_in(tree, frozenset(variables)):
+            if lacking.root != "function":
+                raise self.faulty_template(text, f"uses {lacking.text}, but is not given that")
+            if self.has_more_functions:
+                raise NotComputed
+            raise self.faulty_template(text,
+                                       f"calls {lacking.text}(), but there is no such function")
         return self.compute(tree, variables)
 
     def faulty_template(self, text: str, fault: str) -> InvalidValue:
@@ -11830,14 +11849,16 @@ class Surroundings:
     @cached_property
     def error(self) -> str:
         """The first line of the first error, or "". What CI says of an exit status is none."""
-        found = re.findall(r'(?m)^(?:[^"=\n]*[│|:\]] | {0,4})Error: (.*\S)', self.text)
+        # Before it may stand a prefix of CI, or the line of a box in any encoding.
+        found = re.findall(r'(?m)^(?:[^"=\n]*[|:\]\x80-\uffff] ?| {0,4})Error: (.*\S)', self.text)
         return next((line for line in found if not re.search("exit(ed with)? (code|status)", line)),
                     "")
 
     def has_errored(self) -> bool:
         """Return whether planning stopped with an error."""
         return bool(self.error or re.search(
-            r"then encountered a problem|Planning failed|\"@level\":\"error", self.text))
+            r"then encountered a problem|Planning failed|\"@level\":\"error"
+            r"|(Terraform|OpenTofu) exited with code 1\b", self.text))
 
     def adds_up(self, changes: list[Planned]) -> bool:
         """Return whether the changes are all that the plan has, by its own account."""
@@ -14772,7 +14793,7 @@ def highest_count(count: Value) -> int:
     """Return the larger result of an unknown count such as a ? 3 : 0, or 0 if it has none."""
     if operation_of(count) == "?":
         return max(map(highest_count, count.recipe[2:]))
-    return min(count, MAX_INSTANCES) if type(count) is int else 0
+    return count if type(count) is int and count <= MAX_INSTANCES else 0
 
 
 def reshaping_parts(variable: Block) -> list[str]:
@@ -14849,9 +14870,14 @@ class ForecastInstance(ModuleInstance):
             return unknown_from("opaque", [partial(self.ingredients, tree_of(written), bound)],
                                 blamed=unknown_because(NO_ORIGIN.name, HAS_ERROR))
 
+    @property
+    def errors(self) -> dict[Value, Origin]:
+        """What fails on this side of the forecast."""
+        return self.forecast.new_errors if self.is_new_side else self.forecast.old_errors
+
     def note_error(self, error: InvalidValue, written: Value) -> None:
         """Remember that an expression fails on this side. A faulty file counts only once."""
-        errors = self.forecast.new_errors if self.is_new_side else self.forecast.old_errors
+        errors = self.errors
         if isinstance(error, BrokenData) and error.origin:  # with it, neither side can be trusted
             self.forecast.broken.append(error.origin)
         elif error.origin:
@@ -14864,6 +14890,9 @@ class ForecastInstance(ModuleInstance):
     def expanded(self, block: Block, path: Path) -> Value:
         """Return the instances of a block. A count or for_each that fails can still be compared."""
         try:
+            if path == ("for_each",) and isinstance(self.argument(block, path), Sensitive):
+                name = f"the for_each of {block.address}"
+                self.errors[name] = Origin(name, "is sensitive, and the real tools refuse that")
             return super().expanded(block, path)
         except (InvalidValue, NotComputed) as error:
             if isinstance(error, InvalidValue):
@@ -15498,11 +15527,12 @@ def blind_spots(forecast: Forecast, plan: RealPlan,
         call = moved_block(node, forecast.moves) if forecast.moves else node
         if call in new and (node in then.missing) != (call in now.missing):
             yield BlindSpot(call, OTHER_RELEASE)
-    # 2. An object moves out of sight.
+    # 2. An object moves out of sight, or in a way that the real tools may refuse.
     for start, end in forecast.moved.items():
         is_hidden = start != end and now.missing.keys() & module_paths(end.block)
         if is_hidden and start.block not in then.missing:
             yield BlindSpot(start.block, "It is moved into a module whose files are not here.")
+    yield from doubtful_moves(forecast)
     # 3. A value has reached a limit, or a data file is broken. After one limit, more follow.
     limit = next((each.origin for each in forecast.new.work.values.values()
                   if operation_of(each) == "limit"), None)
@@ -15512,17 +15542,45 @@ def blind_spots(forecast: Forecast, plan: RealPlan,
     for place, origin in forecast.new_errors.items():
         if place not in forecast.old_errors:
             yield BlindSpot("", f"It needs {origin.told}.")
+    # 5. A provider comes from another publisher.
+    sources = provider_sources(forecast.new.config)
+    for name, source in provider_sources(forecast.old.config).items():
+        if source_words(sources.get(name, source)) != source_words(source):
+            yield BlindSpot(f"provider.{name}", f"Its source changes from {source} to"
+                            f" {sources[name]}, which may change objects that are not edited.")
     for change in plan.changes:
-        # 5. The rules are those of another major release than the stack uses.
+        # 6. The rules are those of another major release than the stack uses.
         provider = change.kind.partition("_")[0]
         for known in type_row(change.kind).get("version", ()) if change.differences else ():
             if locked.get(provider, known).partition(".")[0] != known.partition(".")[0]:
                 yield BlindSpot(f"provider.{provider}",
                                 f"The lock file has version {locked[provider]}, but the forecast"
                                 f" follows the rules of {known}.")
-        # 6. The change itself is open.
+        # 7. The change itself is open.
         if spot := open_change(forecast, change):
             yield spot
+
+
+def doubtful_moves(forecast: Forecast) -> Iterator[BlindSpot]:
+    """Yield the moved and removed blocks with which perhaps no plan can be made."""
+    config = forecast.new.config
+    moves = moves_in(config)
+    # 1. Two moved blocks begin at one address, or end at one.
+    for side in (operator.attrgetter("home", "old"), operator.attrgetter("home", "new")):
+        for (home, address), rivals in grouped(moves, side).items():
+            if len(rivals) > 1:
+                yield BlindSpot(".".join([*home, str(address)]), "Two moved blocks name it on the"
+                                " same side, which the real tools refuse.", "Remove one of them.")
+    # 2. A removed block names a block that is still there.
+    _, causes = shared_graph(config)
+    for name in filter(causes.block_of, removed_blocks(config)):
+        yield BlindSpot(name, "A removed block names it, but it is still declared, which the real"
+                        " tools refuse.", "Remove one of the two.")
+    # 3. Only the provider knows whether it can convert an object to another type.
+    for start, end in forecast.moved.items():
+        if start.kind != end.kind:
+            yield BlindSpot(end.block, f"It is moved from the type {start.kind}, which its provider"
+                            " may refuse.")
 
 
 def open_change(forecast: Forecast, change: Planned) -> BlindSpot | None:
@@ -15557,11 +15615,17 @@ def provider_majors(config: Config, locked: Mapping[str, str]) -> dict[str, floa
     """Return the major release of each provider that init would choose. Infinity is the newest."""
     constraints: dict[str, str] = dict.fromkeys(locked, "")
     for scope in scopes_in(config):
-        for settings in scope.config.of_kind("terraform"):
-            for name, needs in settings_of(settings.body, "required_providers").items():
-                name = provider_sources(scope.config)[name].rpartition("/")[2]
-                wanted = needs.get("version") if isinstance(needs, dict) else needs
-                constraints[name] = f"{constraints.get(name, '')},{wanted or ''}"
+        module = scope.config
+        wanted = [(provider_of(each).partition(".")[0], None)
+                  for each in module.of_kind("resource")]
+        wanted += [(each.name.partition(".")[0], each.body.get("version"))
+                   for each in module.of_kind("provider")]
+        for settings in module.of_kind("terraform"):
+            wanted += [(name, needs.get("version") if isinstance(needs, dict) else needs)
+                       for name, needs in settings_of(settings.body, "required_providers").items()]
+        for name, text in wanted:
+            name = provider_sources(module).get(name, name).rpartition("/")[2]
+            constraints[name] = constraints.get(name, "") + (f",{text}" if text else "")
     return {name: version_numbers(locked[name])[0] if name in locked and allows(text, locked[name])
             else highest_major(text) for name, text in constraints.items()}
 
@@ -17011,6 +17075,8 @@ TAKING_VARIABLES = ["apply", "console", "destroy", "import", "plan", "push", "re
 
 class UnitFile(Evaluator):
     """Evaluates a file of Terragrunt: a unit's own, one that it includes, or one that it reads."""
+
+    has_more_functions = True
 
     def __init__(self, path: str, unit: "Unit", directory: str,
                  body: Body | None = None) -> None:

@@ -56,7 +56,9 @@ class OneVerdict(Committed):
 
     def test_an_error_in_the_text_of_a_plan_fails_but_an_exit_status_does_not(self):
         plan = "  # x_y.a will be created\n" + block('+ resource "x_y" "a"') + "Plan: 1 to add, 0 to change, 0 to destroy.\n"
-        for line, told in (("│ Error: Cycle: x_y.a", (2, False)), ("Error: Process completed with exit code 2.", (0, True))):
+        for line, told in (("│ Error: Cycle: x_y.a", (2, False)), ("##[error]Error: x", (2, False)),
+                           ("::error::Terraform exited with code 1.", (2, False)),
+                           ("Error: Process completed with exit code 2.", (0, True))):
             self.files({"main.tf": block("x_y.a"), "p": plan + line})
             ran = self.run_main("review", "-plan=p", "-json")
             self.assertEqual(told, (ran.status, json.loads(ran.out)["complete"]))
@@ -92,7 +94,26 @@ class NoChangeHasToBeShown(Edited):
                                ("${id«}¦»", "has a syntax error")):
             self.assertIn(told, self.left_out({"main.tf": text, "t": template}))
 
-    def test_so_is_one_that_only_an_unused_local_reads(self):
+    def test_so_is_one_that_calls_no_function_or_is_in_another_encoding(self):
+        text = block("aws_instance.a", 'user_data = templatefile("t", {})')
+        self.assertIn("nope()", self.left_out({"main.tf": text, "t": "${«upper¦nope»(1)}"}))
+        self.files({"new/t": b"caf\xe9"})
+        self.assertIn("is not UTF-8", self.done("diff", "old", "new"))
+
+    def test_blocks_that_the_real_tools_refuse_are_named(self):
+        def moved(old, new):
+            return block("moved", f"from = {old}", f"to = {new}")
+        for added, told in ((moved("x_y.b", "x_y.a") + moved("x_y.c", "x_y.a"), "Two moved blocks"),
+                            (block("removed", "from = x_y.a"), "still declared"),
+                            (block("x_y.b", "for_each = sensitive({ a = 1 })"), "is sensitive")):
+            self.assertIn(told, self.left_out(block("x_y.a") + f"«¦{added}»"))
+        self.assertIn("moved from the type x_y", self.left_out(block("«x_y¦x_z».a") + f"«¦{moved('x_y.a', 'x_z.a')}»"))
+
+    def test_a_count_that_may_be_huge_stands_for_any_index(self):
+        self.assertEqual("create? a[0]", self.forecast(
+            block("x_y.b") + block('variable "u"') + f"«¦{block('x_y.a', 'count = var.u ? 0 : 1e30')}»"))
+
+    def test_a_missing_file_counts_even_in_an_unused_local(self):
         self.assertIn("the file t", self.left_out({"main.tf": BUCKET + block("locals", 'a = file("t")'), "t": "«a¦»"}))
 
     def test_a_file_that_both_sides_lack_is_no_news(self):
@@ -107,9 +128,12 @@ class NoChangeHasToBeShown(Edited):
         def needs(version):
             return BUCKET + block("terraform", block("required_providers", f'aws = {{ version = "{version}" }}'))
         lock = block('provider "registry.terraform.io/hashicorp/aws"', 'version = "«5.9¦6.1».0"')
-        for files in (needs("~> «5¦6».0"), {"main.tf": BUCKET, ".terraform.lock.hcl": lock}):
+        for files in (needs("~> «5¦6».0"), {"main.tf": BUCKET, ".terraform.lock.hcl": lock},
+                      BUCKET + block('provider "aws"', 'version = "~> «5¦6».0"')):
             self.assertIn("provider.aws: It goes from major release 5 to 6", self.left_out(files))
         self.assertEqual("", self.left_out(needs("~> 6.«1¦2»")))
+        self.assertIn("to the newest one", self.left_out(f"«{needs('~> 5.0')}¦{BUCKET}»"))
+        self.assertIn("Its source changes", self.left_out(needs('6", source = "«hashicorp¦other»/aws')))
 
     def test_the_files_of_a_tool_that_we_do_not_read_are_named(self):
         files = {"components/a/main.tf": BUCKET, "stacks/prod.yaml": "a: «1¦2»"}
@@ -190,6 +214,7 @@ class TextStaysText(Edited):
     def test_secrets_in_scripts_and_entries_are_hidden(self):
         entries = '[{ key = "DB_PASSWORD", value = "horse«1¦2»" }]'
         for text in (block("x_y.a", r'script = "DB_PASSWORD=\"my horse«1¦2»\" run"'),
+                     block("x_y.a", """script = "mysql --password 'horse«1¦2»'; DB_PASS='horse«1¦2»'\""""),
                      block("x_y.a", 'plaintext_value = "horse«1¦2»"'),
                      block("locals", f"all = {entries}") + block("x_y.a", "v = local.all[0].value"),
                      block("x_y.a", block("env", 'name = "n"', 'key = "TOKEN"', 'value = "horse«1¦2»"'))):
