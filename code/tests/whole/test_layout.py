@@ -2,12 +2,15 @@
 from __future__ import annotations
 
 import ast
+import io
 import re
+import runpy
 import sys
 import unittest
 from typing import Iterator
+from unittest import mock
 
-from support import CODE
+from support import CODE, FIXTURES
 
 SOURCE = (CODE / "main.py").read_text(encoding="utf-8")
 TREE = ast.parse(SOURCE)
@@ -122,6 +125,16 @@ class OneDirection(unittest.TestCase):
 def part_at(line: int) -> str:
     """Return the part that a line of the file stands in, "" above the first."""
     return max(((at, name) for kind, name, at in BANNERS if kind == "part" and at <= line), default=(0, ""))[1]
+
+
+class AsAScript(unittest.TestCase):
+
+    def test_the_command_runs_only_after_the_table_of_types_is_defined(self) -> None:
+        words = ["main.py", f"-chdir={FIXTURES / 'release'}", "review"]  # a review looks types up
+        with mock.patch("sys.argv", words), mock.patch("os._exit") as leave, mock.patch("gc.disable"), \
+                mock.patch("signal.signal"), mock.patch("sys.stdout", io.StringIO()), mock.patch("sys.stderr", io.StringIO()):
+            runpy.run_path(str(CODE / "main.py"), run_name="__main__")
+        leave.assert_called_once_with(2)
 
 
 class Rooms(unittest.TestCase):
