@@ -70,7 +70,6 @@ import signal
 import sys
 
 if __name__ == "__main__":
-    gc.disable()  # cuts the CPU time of a large apply by a fifth; memory is freed at exit anyway
     if signal.getsignal(signal.SIGINT) is signal.default_int_handler:
         signal.signal(signal.SIGINT, signal.SIG_DFL)  # no traceback for Ctrl-C during the imports
 import itertools
@@ -89,6 +88,10 @@ from itertools import accumulate, filterfalse, groupby, islice, product, takewhi
 from json.encoder import encode_basestring  # writes a string as JSON and keeps non-ASCII characters
 from typing import (AbstractSet, Any, BinaryIO, Callable, Collection, Iterable, Iterator, Mapping,
                     NamedTuple, Optional, Sequence, TypeVar, Union, cast)
+
+# Defining this module makes no garbage, so the collector waits until the end of the file.
+WAS_COLLECTING = gc.isenabled()
+gc.disable()
 
 # What other programs may rely on: the names of the lesson, and those that the manual has offered.
 __all__ = [
@@ -24198,7 +24201,7 @@ def main(argv: Sequence[str] | None = None) -> int:
 
 def command() -> None:
     """Run the program and exit. This is the entry point of the ``minigraph`` console script."""
-    gc.disable()
+    gc.disable()  # cuts the CPU time of a large apply by a fifth; memory is freed at exit anyway
     leave(exit_status(sys.argv[1:]))
 
 
@@ -26191,3 +26194,5 @@ yandex_kubernetes_cluster | unrated | cluster
 
 if __name__ == "__main__":
     command()
+if WAS_COLLECTING:
+    gc.enable()

@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import ast
+import gc
 import io
 import re
 import runpy
@@ -135,6 +136,13 @@ class AsAScript(unittest.TestCase):
                 mock.patch("signal.signal"), mock.patch("sys.stdout", io.StringIO()), mock.patch("sys.stderr", io.StringIO()):
             runpy.run_path(str(CODE / "main.py"), run_name="__main__")
         leave.assert_called_once_with(2)
+
+    def test_an_import_leaves_the_garbage_collector_as_it_was(self) -> None:
+        code = compile(TREE, str(CODE / "main.py"), "exec")
+        for switch, is_on in ((gc.disable, False), (gc.enable, True)):
+            switch()
+            exec(code, {"__name__": "imported"})
+            self.assertEqual(is_on, gc.isenabled())
 
 
 class Rooms(unittest.TestCase):
