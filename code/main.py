@@ -8160,7 +8160,7 @@ def check_arguments(type_name: str, args: Attributes) -> list[Problem]:
 
 DIRECT = "minigraph_dependencies"  # a state file with this key records only direct dependencies
 TERRAFORM_VERSION = "1.11.4"  # state files and JSON output have the format of this release
-VERSION = "1.4.0"  # minigraph's own version, also used in the package metadata
+VERSION = "1.5.0"  # minigraph's own version, also used in the package metadata
 
 
 class Instance(NamedTuple):
