@@ -50,9 +50,10 @@ Contents (search for the name of a section; each uses only what stands above it,
            forecast leaves open
   RACES    hidden dependencies · what exists together · findings on the order · reviewing
            directories
-  STACKS   Terragrunt units · files in git · where a state is kept · snapshots · the order of many
-           stacks · two revisions · the stacks that a change touches · one stack in two revisions ·
-           comparing two snapshots
+  STACKS   Terragrunt units · files in git · fetching modules · where a state is kept · the settings
+           of a repository · snapshots · the order of many stacks · two revisions · the stacks that
+           a change touches · binding files of variables to a stack · the environments of a stack ·
+           one stack in two revisions · comparing two snapshots
   LOGS     the log of an apply · what decided how long an apply took · what a failed apply left
   SHOW     states and plans as JSON · values as text · plans and states as text · errors and
            warnings · the order as text · reviews and changes as text · a comment for a pull
@@ -127,6 +128,9 @@ MAX_STACK_FILES = 20  # levels of terragrunt.stack.hcl files inside each other
 MAX_MADE_UNITS = 10_000  # units that one terragrunt.stack.hcl generates
 MAX_STEPS = 1_000_000  # steps of evaluation in one stack; each character of its files adds one
 STEPS_FOR_AN_OBJECT = 1000  # further steps for each object that a plan or a forecast changes
+MAX_ENVIRONMENTS = 500  # environments of one stack
+MAX_DOWNLOAD_SECONDS = 60  # for one module, unless MINIGRAPH_GET_SECONDS says otherwise
+MAX_FETCHED_DEPTH = 20  # remote modules inside each other
 MAX_COMMENT = 65_000  # bytes of Markdown; the rest of GitHub's 65,536 is for headings and a note
 MAX_BACKTRACKING = 200_000_000  # the ways in which a regular expression could split up a text
 
@@ -387,6 +391,7 @@ class Unknown:
     not_null = False
     exists = False  # whether it is an attribute in the state, so that reading it cannot fail
     prefix = ""  # how an unknown string is known to begin
+    is_not: AbstractSet[str] = frozenset()  # texts that it is known not to be
     refined = False  # whether the real tools may know bounds of the value, which we do not track
 
     def __init__(self, sample: Value = None, origin: Origin = NO_ORIGIN) -> None:
@@ -1714,6 +1719,7 @@ class Config:
         self.incomplete = False  # whether blocks may be missing because a file is unreadable
         self.handed: set[str] = set()  # provider configurations that callers pass to this module
         self.unfetched: set[Spot | None] = set()  # the sources that lie in an empty submodule
+        self.releases: dict[str, Release] = {}  # what each call of a remote module asks for
         self.directory = ""  # where the files are, seen from the root module
         self.inputs: "Inputs"  # what a root module gets from outside; ``load_config`` sets it
 
@@ -1732,6 +1738,11 @@ class Config:
 
 
 CONFIG_FILE = r"\.(tf|tofu)(\.json)?"
+
+
+def is_inside(path: str, directory: str) -> bool:
+    """Return whether a path is a directory itself or lies below it."""
+    return os.path.join(path, "").startswith(os.path.join(directory, ""))
 
 
 class Disk:
@@ -1782,6 +1793,67 @@ class Disk:
                 yield place, below, sorted(names.keys() - below)
                 pending += filterfalse(
                     self.is_link, (os.path.join(place, name) for name in reversed(below)))
+
+
+class MountedDisk(Disk):
+    """A disk that also shows fetched modules, at the paths where init would have put them.
+
+    So path.module is the same in both revisions, wherever the files really are.
+    """
+
+    def __init__(self, disk: Disk) -> None:
+        self.disk = disk
+        self.mounts: dict[str, str] = {}  # maps a full path to the directory that it shows
+
+    def mount(self, path: str, directory: str) -> None:
+        """Show the files of a directory at a path."""
+        self.mounts[os.path.abspath(path)] = os.path.realpath(directory)
+
+    def mount_around(self, path: str) -> str:
+        """Return the mount that a path lies in, or ""."""
+        place = os.path.abspath(path)
+        while place not in self.mounts and place != os.path.dirname(place):
+            place = os.path.dirname(place)
+        return place if place in self.mounts else ""
+
+    def located(self, path: str) -> tuple[Disk, str]:
+        """Return the disk that has a path, and what the path is called there."""
+        if mount := self.mount_around(path):
+            return DISK, path_in(self.mounts[mount], os.path.relpath(path, mount))
+        return self.disk, path
+
+    def real(self, path: str) -> str:
+        """Return a full path without links. It stays in its mount, unless a link leads out."""
+        found = self.ask("real", path)
+        mount = self.mount_around(path)
+        if mount and is_inside(found, self.mounts[mount]):
+            return path_in(mount, os.path.relpath(found, self.mounts[mount]))
+        return cast(str, found)
+
+    def ask(self, question: str, path: str) -> Any:
+        """Call a method of the disk that has a path."""
+        disk, name = self.located(path)
+        return getattr(disk, question)(name)
+
+    def is_file(self, path: str) -> bool:
+        """Return whether a path leads to a regular file."""
+        return bool(self.ask("is_file", path))
+
+    def is_directory(self, path: str) -> bool:
+        """Return whether a path leads to a directory."""
+        return bool(self.ask("is_directory", path))
+
+    def is_link(self, path: str) -> bool:
+        """Return whether the last part of a path is a symbolic link."""
+        return bool(self.ask("is_link", path))
+
+    def read(self, path: str) -> bytes:
+        """Return a file's content, or raise OSError."""
+        return bytes(self.ask("read", path))
+
+    def listing(self, directory: str) -> dict[str, bool]:
+        """Map each name in a directory to whether it leads to a directory."""
+        return dict(self.ask("listing", directory))
 
 
 DISK = Disk()
@@ -2416,6 +2488,21 @@ def source_words(source: str) -> list[str]:
     return sorted(word for word in words if word and word not in PUBLIC_REGISTRIES)
 
 
+class Release(NamedTuple):
+    """A remote module, as a call asks for it."""
+
+    source: str
+    version: str = ""
+
+
+class Fetched(NamedTuple):
+    """A package that -get has brought, and one module in it."""
+
+    files: str  # the directory of the whole package
+    folder: str = ""  # where the module is in there
+    resolved: str = ""  # the version or the commit that a range or a branch has led to
+
+
 class Download(NamedTuple):
     """A module that init has fetched, as modules.json records it."""
 
@@ -2952,6 +3039,11 @@ def convert_collection(value: Value, kind: Value) -> Value:
     form = list if isinstance(kind, list) else dict
     require(isinstance(value, form), "a list" if form is list else "a map or an object")
     loose = type(value) if isinstance(value, (LooseList, LooseMap)) else form
+    takes_texts = isinstance(kind, (ListValue, SetValue)) and (
+        kind.element is ANY or type(kind.element) is str)
+    if takes_texts and set(map(type, value)) == {str}:  # the commonest case needs no conversion
+        return collection_like(collection_type(type(kind), STRING),
+                               sorted(set(value)) if isinstance(kind, SetValue) else value)
     if isinstance(kind, TYPED_COLLECTIONS):
         items = [convert(item, kind.element)
                  for item in (value if form is list else value.values())]
@@ -3100,12 +3192,19 @@ class MissingElement(InvalidValue):
                            f' "{self.key}" in {describe(self.collection)}.{hint}')]
 
 
+def is_sure_to_lack(table: Value, key: Unknown) -> bool:
+    """Return whether a table has no entry for an unknown key, whichever it turns out to be."""
+    return bool(key.is_not) and isinstance(table, dict) and table.keys() <= key.is_not
+
+
 def follow(value: Value, steps: Sequence[Any], text: str = "") -> Value:
     """Index into a value with each of ``steps`` in turn, such as ("tags", 0) for x.tags[0]."""
     for number, step in enumerate(steps):
         if isinstance(value, Sensitive):
             return as_sensitive(follow(value.value, steps[number:], text))
         if isinstance(step, Unknown):
+            if is_sure_to_lack(value, step):
+                raise MissingElement(value, step.origin.name, text)
             value = unknown_from("index", [value, step], blamed=step).but(refined=True)
         elif isinstance(value, LazyObject) and isinstance(step, str):
             value = value.attribute(step)
@@ -3681,7 +3780,7 @@ def looked_up(table: Value, key: Value, *default: Value) -> Value:
     """Return the result of lookup()."""
     if isinstance(table, Map):
         default = tuple(convert(each, common_type([table.element])) for each in default)
-    if isinstance(key, Unknown) or type(table) is Unknown:
+    if isinstance(key, Unknown) and not is_sure_to_lack(table, key) or type(table) is Unknown:
         return unknown_from("lookup", [table, key, *default],
                             blamed=key if isinstance(key, Unknown) else table)
     try:
@@ -4148,6 +4247,7 @@ class Files:
         self.roots = {self.top}
         self.overlay = ""  # the directory of a unit, whose files Terragrunt copies over these
         self.made: list[str] = []  # the files that Terragrunt generates here
+        self.matched: dict[tuple[str, str], Value] = {}  # what fileset() has found
         self.asked: set[str] = set()  # the files and directories that expressions have named
 
     def path(self, name: str) -> str:
@@ -4195,8 +4295,14 @@ class Files:
         require(not self.disk.is_directory(self.path(name)), "a file")
         return self.disk.exists(self.path(name))
 
+    def names_matching(self, directory: str, pattern: str) -> Value:
+        """Return the result of fileset(), which a loop may ask for in each round."""
+        if (directory, pattern) not in self.matched:
+            self.matched[directory, pattern] = self.matching(directory, pattern)
+        return self.matched[directory, pattern]
+
     def matching(self, directory: str, pattern: str) -> Value:
-        """Return the result of fileset()."""
+        """Return the files below a directory that fit a pattern."""
         fixed = os.path.dirname(re.split(r"[*?\[{]", pattern)[0])
         rest = pattern[len(fixed):].lstrip("/")
         found = []
@@ -4227,12 +4333,7 @@ class Files:
             "abspath(string) -> string": self.absolute,
             "file(string) -> string": self.text,
             "fileexists(string) -> bool": self.exists,
-            "fileset(string string) -> names": self.matching})
-
-
-def is_inside(path: str, directory: str) -> bool:
-    """Return whether a path is a directory itself or lies below it."""
-    return os.path.join(path, "").startswith(os.path.join(directory, ""))
+            "fileset(string string) -> names": self.names_matching})
 
 
 # --- evaluator ------------------------------------------------------------------------
@@ -4281,7 +4382,7 @@ class Work:
         self.short_circuits = True  # before Terraform 1.12, false && unknown was unknown
         self.has_short_circuited = False
         self.files: dict[str, str] = {}  # the name of each file that was read, by its text
-        self.has_missed_file = False  # whether a function could not tell which file to read
+        self.missed_files: set[str] = set()  # partly known paths that a function could not read
 
     def spend(self, steps: int) -> None:
         """Take steps from the budget, or raise LimitReached."""
@@ -4374,6 +4475,44 @@ def value_or_unknown(name: str, compute: Computation) -> Value:
     except REFUSALS as error:
         raise Bug from error
     return Unknown(origin=origin).but(recipe=(operation, next(failure_numbers())))
+
+
+class LoopResults:
+    """What inner loops have made, by the values that went into them."""
+
+    def __init__(self) -> None:
+        self.results: dict[Any, Value] = {}
+        self.forms: dict[Any, int] = {}  # a number for each form of a collection
+        self.formed: dict[int, tuple[Value, int]] = {}  # keeps values, so no id is reused
+
+    def form_of(self, value: Value) -> Any:
+        """Return something hashable that only values of the same type and content share."""
+        if value is None or type(value) in (str, bool, int):
+            return type(value), value
+        if id(value) not in self.formed:
+            form: Any = id(value)
+            if isinstance(value, COLLECTIONS):
+                items = [*value, *as_map(value).values(), getattr(value, "element", None)]
+                form = type(value), tuple(map(self.form_of, items))
+            self.formed[id(value)] = value, self.forms.setdefault(form, len(self.forms))
+        return self.formed[id(value)][1]
+
+
+@cached_for_one_command
+def loop_results() -> LoopResults:
+    """Return the results that all evaluators share, as both revisions run mostly the same loops."""
+    return LoopResults()
+
+
+@cached_for_one_command
+def inputs_of_loop(source: str, start: int, end: int) -> list[Reference] | None:
+    """Return the references that decide a "for" in a template, or None if a file may do so too."""
+    for loop in nodes_in(tree_of(source)):
+        if (loop.kind, loop.start, loop.end) == ("for", start, end):
+            is_pure = all(node.value in FUNCTIONS or node.value in ("try", "can")
+                          for node in nodes_in(loop) if node.kind == "call")
+            return references_in(loop) if is_pure else None
+    return None
 
 
 class Evaluator:
@@ -4662,7 +4801,33 @@ class Evaluator:
                 raise NotComputed  # the other result may fail, and then it has no type
         return found
 
+    def at_hand(self, reference: Reference, bound: Bound) -> Value:
+        """Return a value that decides a reference, or UNKNOWN if that is still to be computed."""
+        name, *steps = reference.whole or ("",)
+        value = bound.get(name, UNKNOWN)
+        # Loops mostly take one attribute of each element, and many elements have the same.
+        return as_map(value).get(steps[0], UNKNOWN) if steps else value
+
     def compute_for(self, node: Expression, bound: Bound) -> Value:
+        """Return the value of a "for". Inside another one, equal inputs are computed only once."""
+        work = self.work
+        inputs = inputs_of_loop(node.source, node.start, node.end) if bound else None
+        if inputs is None:
+            return self.loop_value(node, bound)
+        values = [self.at_hand(each, bound) for each in inputs]
+        if any(any(work.contents(value)[1:]) for value in values):  # an unknown or a secret
+            return self.loop_value(node, bound)
+        known = loop_results()
+        key = node.source, node.start, work.short_circuits, *map(known.form_of, values)
+        if key not in known.results:
+            doubts = work.doubts
+            found = self.loop_value(node, bound)
+            if work.doubts > doubts or work.saw_secret:
+                return found
+            known.results[key] = found
+        return known.results[key]
+
+    def loop_value(self, node: Expression, bound: Bound) -> Value:
         """Return the value of [for ...], {for ...} or %{ for }."""
         source, test, key, _ = node.parts
         loop = node.value
@@ -4771,7 +4936,9 @@ class Evaluator:
             function = Function("string map", ANY, partial(self.rendered, name), "outline")
         work = self.work
         if not function:
-            work.has_missed_file |= name in ("sops_decrypt_file", "run_cmd")
+            if name in ("sops_decrypt_file", "run_cmd"):
+                is_path = name != "run_cmd" and values
+                work.missed_files.add(name_pattern(values[0]) if is_path else WILDCARD)
             return unknown_from(name, values, blamed=unknown_because(f"{name}()"))
         values = list(checked_arguments(function, values))
         if name not in ("length", "lookup", "element", "contains"):
@@ -4780,7 +4947,8 @@ class Evaluator:
         blamed = [value for value in values if isinstance(value, Unknown)
                   or function.needs == "all" and work.contents(value).unknown]
         if blamed and function.needs != "nothing":
-            work.has_missed_file |= name in FILE_FUNCTIONS
+            if name in FILE_FUNCTIONS:
+                work.missed_files.add(name_pattern(values[0]))
             result = unknown_from(name, values, function.gives, blamed)
             result.refined |= function.gives is ANY or name == "jsonencode"
             is_bare = all(isinstance(each, Unknown) and not each.recipe for each in values)
@@ -4876,6 +5044,8 @@ VARIABLE_FILE = lazy_pattern(r"(?!.*(example|sample|template)\.).*\.tfvars(\.jso
 READ_ALWAYS = lazy_pattern(r"terraform\.tfvars(\.json)?|.*\.auto\.tfvars(\.json)?")
 NOT_GIVEN = "has no value: pass it with -var or -var-file"
 NOT_CHOSEN = "depends on the file that you choose, as with -var-file="
+NO_WORKSPACE = Origin("terraform.workspace",
+                      "is known only if you select a workspace or set TF_WORKSPACE")
 NO_FILE = os.devnull  # as a -var-file, this name chooses none of the files
 FROM_PLAN = "the plan"  # the source of a variable that only a plan has
 
@@ -4941,10 +5111,12 @@ class Inputs:
         self.variables: dict[str, Given] = {}
         self.others: Origin | None = None  # set if any other variable may have a value too
         self.workspace = selected_workspace(directory)
+        self.ruled_out: AbstractSet[str] = frozenset()  # what an unknown workspace is not called
         self.sources: dict[str, str] = {}  # the text of each file of variables
         self.unchosen: list[str] = []  # the files that only a -var-file would bring in
         self.releases: Document = {}  # the source and version of each remote module, by its key
         self.installed: Document = {}  # those that init has fetched, if it ran on another revision
+        self.fetched: Mapping[Release, Fetched] = {}  # those that -get has brought
         self.chosen = {"-var"}  # the sources that the command line names
         self.problems: list[Diagnostic] = []
         self.objects: Mapping[str, Document] = {}  # the attributes of objects, if a plan has them
@@ -5288,8 +5460,7 @@ class ModuleInstance(Evaluator):
         self.prefix = f"{parent.address_of(call, key)}." if parent and call else ""
         self.functions = parent.functions if parent else inputs.files.functions()
         self.children: dict[tuple[str, Value], ModuleInstance] = {}
-        unselected = Unknown(STRING, Origin(
-            "terraform.workspace", "is known only if you select a workspace or set TF_WORKSPACE"))
+        unselected = Unknown(STRING, NO_WORKSPACE).but(is_not=inputs.ruled_out)
         self.known_before.update(module=config.directory or ".", cwd=inputs.files.absolute("."),
                                  workspace=inputs.workspace or unselected)
 
@@ -5322,6 +5493,12 @@ class ModuleInstance(Evaluator):
         if not block:
             return unknown_because(self.prefix + part.text, "is not declared")
         return follow(self.value_of(block), part.steps, part.text)
+
+    def at_hand(self, reference: Reference, bound: Bound) -> Value:
+        """Return a value that decides a reference, also a local or variable that is computed."""
+        if reference.root in ("local", "var") and reference.root not in bound:
+            return self.work.values.get((self, self.prefix + reference.target), UNKNOWN)
+        return super().at_hand(reference, bound)
 
     def value_of(self, block: Block) -> Value:
         """Return the value of a local, a variable, an output, a resource or a module call."""
@@ -5659,8 +5836,8 @@ class Term(NamedTuple):
                 whole = partial(self.module.compute,
                                 self.node.parts[0] if is_encoded else self.node, self.bound)
                 # Each instance may ask for another part of the same large value.
-                whole = whole() if self.bound or not self.steps else self.module.work.remembered(
-                    self._replace(steps=()).identity, NO_ORIGIN.name, whole)
+                whole = whole() if self.bound else self.module.work.remembered(
+                    (self._replace(steps=()).identity, bool(is_encoded)), NO_ORIGIN.name, whole)
             with suppress(InvalidValue):
                 return follow(whole, self.steps)
             return None
@@ -6154,10 +6331,18 @@ class Loader:
         return self.read(place, key)
 
     def downloaded(self, module: ModuleInstance, call: Block, key: str) -> str:
-        """Return the directory into which init has fetched this very release, or ""."""
-        release = [module.known_argument(call, (name,)) for name in ("source", "version")]
-        found = self.installed.get(installed_key(self.inputs, key, value_symbol(release)))
-        return found.directory if found and found.is_for(*release) else ""
+        """Return the directory into which init or -get has fetched this very release, or ""."""
+        source, version = (module.known_argument(call, (name,)) for name in ("source", "version"))
+        found = self.installed.get(installed_key(self.inputs, key, value_symbol([source, version])))
+        if isinstance(source, str) and isinstance(version, (str, int, Decimal, type(None))):
+            release = Release(source, "" if version is None else str(version))
+            module.config.releases[call.address] = release
+            fetched = self.inputs.fetched.get(release)
+            if fetched and isinstance(self.disk, MountedDisk):
+                place = os.path.join(".terraform", "modules", key)
+                self.disk.mount(os.path.join(self.directory, place), fetched.files)
+                return path_in(place, fetched.folder)
+        return found.directory if found and found.is_for(source, version) else ""
 
     def report_missing(self, module: ModuleInstance, call: Block, place: str) -> None:
         """Add the error for a local module whose directory is not there."""
@@ -13437,6 +13622,23 @@ def lead_name(lead: Lead) -> str:
 OWN_KEYS = ("count.index", "each.key")  # these cannot change within an object
 
 
+# These use all of each argument, and nothing else.
+PLAIN_CALLS = ("contains", "length", "setintersection", "setsubtract", "setunion", "toset")
+
+
+def without_plain_steps(term: Term) -> list[Term]:
+    """Return the operands of a calculation in a loop, whose steps would be taken in each round."""
+    found = []
+    pending = [term]
+    for each in pending:  # the list grows in the loop
+        is_plain = each.node.kind == "operator" or each.calls(*PLAIN_CALLS)
+        if is_plain and each.loops and not each.steps:
+            pending += [each.part(part) for part in each.node.parts if part.kind != "literal"]
+        else:
+            found.append(each)
+    return found
+
+
 def behind_lead(facts: PlanFacts, lead: Lead) -> list[Behind]:
     """Take one step back from a changed value: to its inputs, to an object, or to an edit."""
     term = lead.term
@@ -13465,14 +13667,17 @@ def behind_lead(facts: PlanFacts, lead: Lead) -> list[Behind]:
     behind = sources.inputs + sources.choosers
     # 6. The comparison of the revisions goes on into all inputs.
     if lead.rank == SETTLED:
-        return list(map(lead.to, behind))
+        return [lead.to(each) for inner in behind for each in without_plain_steps(inner)]
     # 7. A value that is unknown until apply comes from an input that is unknown too.
     if lead.becomes is LATER:
         return [lead.to(each) for each in behind if sources.is_copy or unknowns_in(each.value)]
     # 8. Otherwise the values have to tell. An input that is known to stay is out of the question.
     found = copied_from(lead, sources) if sources.is_copy else computed_from(lead, sources)
     found = [each for each in found if not (isinstance(each, Lead) and all_stay(facts, each.term))]
-    # 9. If no input is left, then this very expression was edited.
+    # 9. A forecast has no changes but those of the files, which its settled leads find.
+    if found and facts.old and not facts.plan.source.has_state and term.loops:
+        return [each for each in found if not (isinstance(each, Lead) and each.rank == SUSPECTED)]
+    # 10. If no input is left, then this very expression was edited.
     return found or edit_at(lead, by_default=bool(sources.inputs) or node.kind == "reference")
 
 
@@ -13976,6 +14181,7 @@ class WayBack:
         self.edits: dict[str, list[Edit]] = {}  # the ways on which each edit was reached
         self.heads: dict[str, str] = {}  # maps each head to its object's address
         self.pending: list[str] = []
+        self.sentences: dict[int, tuple[Edit, str]] = {}  # by the id of the edit, which is kept
         if not whole_cause(self):
             for change in self.objects.values():
                 if change.action is not Action.NO_OP:
@@ -14454,19 +14660,19 @@ class ToldChange(NamedTuple):
     sure: bool
     forced_by: tuple[str, ...]
     cause: str
-    stack: str
-    var_file: str
+    stack: str = "."
+    var_file: str = ""  # the last one of its environment
+    environment: str = ""
 
 
-def told_changes(way: WayBack, stack: str = ".", var_file: str = "") -> list[ToldChange]:
+def told_changes(way: WayBack) -> list[ToldChange]:
     """Return the changes of the managed objects in a plan or a forecast, each with its cause."""
     causes: dict[str, list[Edit]] = {}
     for edit, changes in explain(way):
         for change in changes:
             causes.setdefault(change.name, []).append(edit)
     return [ToldChange(name, TOLD_ACTIONS[outcome_of(change)], not change.doubt,
-                       change.forcing_arguments, cause_of_change(way, change, causes[name]), stack,
-                       var_file)
+                       change.forcing_arguments, cause_of_change(way, change, causes[name]))
             for name, change in sorted(way.objects.items())
             if name in causes and outcome_of(change) in TOLD_ACTIONS]
 
@@ -14488,7 +14694,9 @@ def cause_of_change(way: WayBack, change: Planned, edits: list[Edit]) -> str:
     is_obvious = change.action is Action.CREATE and edits[0].what
     if is_obvious or edits[0] is UNEXPLAINED:
         return ""
-    return edit_sentence(way, edits[0]).removeprefix(f"{change.block}.")
+    if id(edits[0]) not in way.sentences:  # one edit may cause thousands of changes
+        way.sentences[id(edits[0])] = edits[0], edit_sentence(way, edits[0])
+    return way.sentences[id(edits[0])][1].removeprefix(f"{change.block}.")
 
 
 def cause_of_difference(way: WayBack, change: Planned, body: Term, edits: list[Edit]) -> str:
@@ -14516,9 +14724,9 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term, edits: list[E
 # === FORECAST =========================================================================
 # Makes the record of a plan from two revisions of a stack, and says what that leaves open.
 # Other parts use only these names:
-#   the forecast:  Forecast, FORECAST_SOURCE
+#   the forecast:  Forecast, FORECAST_SOURCE, bodies_of
 #   what is open:  blind_spots, provider_majors, other_majors, gets_values_from_outside,
-#                  behind_switches, PLAN_SETTLES
+#                  behind_switches, missing_releases, PLAN_SETTLES, GET_SETTLES
 
 
 # --- how two values differ ------------------------------------------------------------
@@ -14893,10 +15101,13 @@ class ForecastInstance(ModuleInstance):
     def expanded(self, block: Block, path: Path) -> Value:
         """Return the instances of a block. A count or for_each that fails can still be compared."""
         try:
-            if path == ("for_each",) and isinstance(self.argument(block, path), Sensitive):
+            found = super().expanded(block, path)
+            is_secret = isinstance(found, Unknown) and path == ("for_each",) and (
+                isinstance(self.argument(block, path), Sensitive))
+            if is_secret:
                 name = f"the for_each of {block.address}"
                 self.errors[name] = Origin(name, "is sensitive, and the real tools refuse that")
-            return super().expanded(block, path)
+            return found
         except (InvalidValue, NotComputed) as error:
             if isinstance(error, InvalidValue):
                 self.note_error(error, written_part(block.body, path)[0])
@@ -15509,6 +15720,7 @@ def attributes_of(body: Term, names: Iterable[str], with_arguments: bool) -> Doc
 # module "db" gets another version  ->  BlindSpot("module.db", "Its source or version has ...")
 
 PLAN_SETTLES = 'Make a real plan, and pass it to "minigraph review -plan".'
+GET_SETTLES = "Add the option -get, which fetches modules with tofu or terraform."
 OTHER_RELEASE = "Its source or version has changed, and the files of both are not here."
 
 
@@ -15529,12 +15741,14 @@ def blind_spots(forecast: Forecast, plan: RealPlan,
     for node in sorted(old):
         call = moved_block(node, forecast.moves) if forecast.moves else node
         if call in new and (node in then.missing) != (call in now.missing):
-            yield BlindSpot(call, OTHER_RELEASE)
+            yield BlindSpot(call, OTHER_RELEASE, how_to_bring(forecast, call))
     # 2. An object moves out of sight, or in a way that the real tools may refuse.
     for start, end in forecast.moved.items():
         is_hidden = start != end and now.missing.keys() & module_paths(end.block)
         if is_hidden and start.block not in then.missing:
-            yield BlindSpot(start.block, "It is moved into a module whose files are not here.")
+            call = min(now.missing.keys() & module_paths(end.block))
+            yield BlindSpot(start.block, "It is moved into a module whose files are not here.",
+                            how_to_bring(forecast, call))
     yield from doubtful_moves(forecast)
     # 3. A value has reached a limit, or a data file is broken. After one limit, more follow.
     limit = next((each.origin for each in forecast.new.work.values.values()
@@ -15562,6 +15776,24 @@ def blind_spots(forecast: Forecast, plan: RealPlan,
         # 7. The change itself is open.
         if spot := open_change(forecast, change):
             yield spot
+
+
+@cached_for_one_command
+def missing_releases(config: Config) -> dict[str, Release]:
+    """Return what each call of a remote module asks for, if its files are not here."""
+    _, causes = shared_graph(config)
+    return {prefix + call: release for prefix, scope in causes.scopes.items()
+            for call, release in scope.config.releases.items() if prefix + call in causes.missing}
+
+
+def how_to_bring(forecast: Forecast, call: str) -> str:
+    """Return the advice for a module that one side lacks."""
+    sides = forecast.old.config, forecast.new.config
+    if any(call in missing_releases(config) for config in sides):
+        return GET_SETTLES
+    if any(config.unfetched for config in sides):
+        return 'Fetch it with "git submodule update --init".'
+    return PLAN_SETTLES
 
 
 def doubtful_moves(forecast: Forecast) -> Iterator[BlindSpot]:
@@ -15593,11 +15825,10 @@ def open_change(forecast: Forecast, change: Planned) -> BlindSpot | None:
     if change.obstacle:
         return BlindSpot(change.name, f"Its comparison needs {change.obstacle.told}.")
     if change.kind == "module" and {"source", "version"}.intersection(names):
-        return BlindSpot(block, OTHER_RELEASE)
+        return BlindSpot(block, OTHER_RELEASE, how_to_bring(forecast, block))
     if change.kind == "module" and names:
         return BlindSpot(block, f"It gets another value for {some(names)}, but its files are not"
-                         " here.",
-                         'Fetch them with "terraform get" or "git submodule update --init".')
+                         " here.", how_to_bring(forecast, block))
     if change.action is Action.DELETE and change.doubt == MAY_HAPPEN:
         body = term_of(forecast.new, change.address)
         switches = open_switches(body) if body else []
@@ -16005,6 +16236,7 @@ def reviewed_root(config: Config, is_open: bool) -> ModuleInstance:
     if is_open:
         inputs.give_up(NOT_GIVEN)
         inputs.workspace = ""
+        inputs.ruled_out = frozenset()
     inputs.variables = {name: each for name, each in given.items()
                         if not is_open or each.source in inputs.chosen}
     return ModuleInstance(config, inputs)
@@ -17063,6 +17295,8 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
 # Other parts use only these names:
 #   revisions:     git, commit_of, range_ends, GitDisk, WORK_TREE, INDEX
 #   loading:       Snapshot, Unit, load_stack, module_of_unit, is_unreadable
+#   fetching:      Downloads, release_text, without_keys_of_access
+#   environments:  OWN_SETTINGS, NO_ENVIRONMENT, UsedEnvironment, InputsUsed
 #   their order:   StackOrder, stacks_below, stack_order, problems_between, EXCLUDED
 #   a change:      Comparison, StackPair, NotCompared, order_change, OrderChange, Told,
 #                  new_findings, new_errors
@@ -17318,6 +17552,29 @@ class Unit:
                 if self.disk.is_directory(place):
                     return place
         return ""
+
+    @property
+    def release(self) -> Release | None:
+        """The remote module that the unit runs, as a module block would ask for it, or None."""
+        source = self.setting("terraform", "source")
+        if self.module or not isinstance(source, str) or source.startswith((".", "/")):
+            return None
+        # tfr://HOST/NAMESPACE/NAME/PROVIDER?version=1.2.3 is in a registry. HOST may be empty.
+        if in_registry := re.fullmatch(r"tfr:///?([^?]+)(?:\?version=(.*))?", source):
+            return Release(in_registry[1], in_registry[2] or "")
+        return Release(source)
+
+    def with_fetched(self, fetched: Mapping[Release, Fetched]) -> Unit:
+        """Return a copy that can see fetched modules, and that runs its own if it is among them."""
+        from copy import copy
+        unit = copy(self)
+        unit.disk = MountedDisk(self.disk)
+        if self.release and self.release in fetched:
+            place = os.path.join(self.directory, ".terragrunt-cache", "module")
+            unit.disk.mount(place, fetched[self.release].files)
+            unit.module = path_in(place, fetched[self.release].folder)
+            vars(unit).pop("generated", None)  # it depends on the files of the module
+        return unit
 
     def is_excluded(self) -> Value:
         """Return whether an apply of all units leaves this one out. The answer may be unknown."""
@@ -17704,6 +17961,222 @@ class GitDisk(Disk):
                    for name in self.folders.get(place, ())}}
 
 
+# --- fetching modules -----------------------------------------------------------------
+# Release("acme/vpc/aws", "~> 5.1")  ->  Fetched("~/.cache/minigraph/modules/3f9a", "", "5.1.2")
+#
+# The real tool does the fetching, so registries and logins work as they do for the user. It runs
+# "get" in a scratch directory, on a root module that has nothing but the call.
+#
+# 1. A package is fetched once in a run, whichever of its folders the calls ask for.
+# 2. An exact release is kept in the cache: a version of a registry, or a tag or commit of git.
+# 3. An entry appears by one rename, so it is whole or not there, also when two runs meet.
+
+DOWNLOADS_AT_ONCE = 8
+DOWNLOAD_BEGUN = lazy_pattern(r"(?m)^Downloading (\S+) (?:(\S+) )?for (\S+)\.\.\.$")
+DOWNLOAD_DONE = lazy_pattern(r"(?m)^- (\S+) in (.*)$")
+
+
+def package_and_folder(release: Release) -> tuple[Release, str]:
+    """Split a source at the // that chooses a folder. With a * in it, only the real tool can."""
+    address, mark, query = release.source.partition("?")
+    package, *folder = re.split(r"(?<!:)(?<!:/)//", address, maxsplit=1)
+    if "*" in "".join(folder):
+        return release, ""
+    package = re.sub(r"\Aregistry\.(terraform\.io|opentofu\.org)/", "", package)
+    version = re.sub(r"\A\s*=?\s*v?(?=\d\S*\Z)", "", release.version.rstrip())
+    return Release(package + mark + query, version), "".join(folder).strip("/")
+
+
+def without_keys_of_access(text: str) -> str:
+    """Return a text without what a source can hold to log in: a user, a password, or a query."""
+    return re.sub(r"([?&](?!ref=|depth=)[\w-]+=)[^&\s\"']+", r"\1(hidden)", without_logins(text))
+
+
+def release_text(release: Release) -> str:
+    """Return a release as answers show it."""
+    return without_keys_of_access(" ".join(release).strip())
+
+
+def commit_and_exactness(clone: str, source: str) -> tuple[str, bool]:
+    """Return the commit of a clone, and whether its source will always lead there."""
+    from urllib.parse import unquote
+    ref = unquote("".join(re.findall(r"[?&]ref=([^&]*)", source))).removeprefix("refs/")
+    commit = git(clone, "rev-parse", "HEAD")
+    tags = git(clone, "tag", "--points-at", "HEAD").split()
+    is_commit = len(ref) >= 7 and commit.startswith(ref.lower())
+    is_moving = any(tag.startswith(f"{ref}.") for tag in tags)  # as v1 is, beside v1.4.2
+    return commit, is_commit or ref.removeprefix("tags/") in tags and not is_moving
+
+
+def download_seconds() -> int:
+    """Return how long a download may take."""
+    text = os.environ.get("MINIGRAPH_GET_SECONDS") or str(MAX_DOWNLOAD_SECONDS)
+    if not re.fullmatch("[0-9]{1,6}", text):
+        raise MinigraphError(f'MINIGRAPH_GET_SECONDS cannot be "{text}"', "Set it to a number of"
+                             " seconds, such as 300.")
+    return int(text)
+
+
+class Downloads:
+    """The remote modules of one run. ``tell`` gets a line for each download."""
+
+    def __init__(self, tell: Callable[[str], None]) -> None:
+        self.tell = tell
+        self.seconds = download_seconds()
+        self.packages: dict[Release, Fetched] = {}
+        self.failures: dict[Release, str] = {}  # why a release could not be fetched
+        self.opened = ExitStack()
+        home = os.environ.get("XDG_CACHE_HOME", "")
+        home = home if os.path.isabs(home) else os.path.expanduser("~/.cache")
+        self.cache = os.path.join(home, "minigraph", "modules")
+
+    @cached_property
+    def scratch(self) -> str:
+        """The directory of this run. It is in the cache, so that a rename can move files there."""
+        import shutil
+        import tempfile
+        try:
+            os.makedirs(self.cache, mode=0o700, exist_ok=True)
+            directory = tempfile.mkdtemp(prefix="scratch-", dir=self.cache)
+        except OSError as error:
+            self.tell(f"Downloads are not kept, because of {self.cache}: {reason_of(error)}.\n")
+            directory = tempfile.mkdtemp(prefix="minigraph-")
+        self.opened.callback(shutil.rmtree, directory, ignore_errors=True)
+        return directory
+
+    def entry(self, package: Release) -> str:
+        """Return the directory that a package has in the cache. Another login gives the same."""
+        return os.path.join(self.cache, digest(ascii([without_logins(package.source),
+                                                      package.version]).encode())[:32])
+
+    def found(self, release: Release) -> Fetched | None:
+        """Return a module that this run or an earlier one has fetched, or None."""
+        package, folder = package_and_folder(release)
+        if package not in self.packages:
+            try:
+                inner = os.fsdecode(read_bytes(os.path.join(self.entry(package), "folder")))
+            except OSError:
+                return None
+            self.packages[package] = Fetched(os.path.join(self.entry(package), "files"), inner)
+        whole = self.packages[package]
+        place = path_in(whole.files, whole.folder, folder)
+        if not (is_inside(place, whole.files) and os.path.isdir(place)):
+            self.failures[release] = f"It has no folder {folder or whole.folder}."
+            return None
+        return whole._replace(folder=os.path.relpath(place, whole.files))
+
+    def fetch(self, releases: Iterable[Release]) -> dict[Release, Fetched]:
+        """Return those of some releases that can be had. The others are in ``failures``."""
+        wanted = sorted(set(releases))
+        while lacking := [each for each in wanted
+                          if not self.found(each) and each not in self.failures]:
+            by_package = grouped(lacking, lambda each: package_and_folder(each)[0])
+            self.download([first for first, *_ in by_package.values()][:DOWNLOADS_AT_ONCE])
+        return {each: found for each in wanted if (found := self.found(each))}
+
+    def download(self, releases: list[Release]) -> None:
+        """Run the real tool for several releases at once, and take what it brings."""
+        import shutil
+        import subprocess
+        import tempfile
+        program = shutil.which("tofu") or shutil.which("terraform")
+        if not program:
+            self.failures.update(dict.fromkeys(releases,
+                                               "Neither tofu nor terraform is installed."))
+            return
+        homes = [tempfile.mkdtemp(dir=self.scratch) for _ in releases]
+        deadline = time.monotonic() + self.seconds
+        with ExitStack() as running:
+            processes = []
+            for release, home in zip(releases, homes):
+                self.tell(f"Downloading {release_text(release)}\n")
+                processes.append(started_get(os.path.abspath(program), release, home))
+                running.callback(end_with_children, processes[-1])
+            for release, process in zip(releases, processes):
+                try:
+                    process.wait(max(0, deadline - time.monotonic()))
+                except subprocess.TimeoutExpired:
+                    self.failures[release] = (f"It took more than {self.seconds} s, which is the"
+                                              " limit that MINIGRAPH_GET_SECONDS sets.")
+        for release, home in zip(releases, homes):
+            self.take(release, home)
+
+    def take(self, release: Release, home: str) -> None:
+        """Take the modules from a run of "get". Its status tells nothing, as it checks them too."""
+        printed = decoded_text(read_bytes(os.path.join(home, "printed")))
+        done = dict(DOWNLOAD_DONE.findall(printed))
+        versions = {}
+        for source, version, key in DOWNLOAD_BEGUN.findall(printed):
+            versions[key] = Release(source, version)
+            if key != "m":  # the real tool goes on to the modules inside
+                self.tell(f"Downloading {release_text(versions[key])}, which that calls\n")
+        if "m" not in done:
+            error = printed.partition("Error: ")[2] or printed
+            lines = [line for line in error.splitlines() if line.strip() and line[0] != " "]
+            reason = without_keys_of_access(": ".join([*lines[:1], " ".join(lines[1:])]))
+            self.failures.setdefault(release, f"{reason[:400].rstrip(':. ') or 'No reason came'}.")
+            return
+        self.failures.pop(release, None)
+        package, folder = package_and_folder(release)
+        files = os.path.join(home, ".terraform", "modules", "m")
+        depth = len(path_in(os.sep, folder).split(os.sep)) - 1 if folder.strip(".") else 0
+        inner = path_in(home, done["m"], *[".."] * depth)  # a registry may name a folder too
+        fetched = Fetched(files, os.path.relpath(inner, files))
+        self.packages[package] = self.kept(package, fetched, versions.get("m", release))
+
+    def kept(self, package: Release, fetched: Fetched, brought: Release) -> Fetched:
+        """Return a download with what it was resolved to. Move an exact one into the cache."""
+        import shutil
+        repository = os.path.join(fetched.files, ".git")
+        resolved = brought.version
+        is_exact = bool(resolved)
+        if not resolved and brought.source.startswith("git::"):
+            with suppress(MinigraphError):
+                resolved, is_exact = commit_and_exactness(fetched.files, package.source)
+        if not is_exact or os.path.islink(fetched.files):
+            return fetched._replace(resolved=resolved or "what is there now")
+        exact = package._replace(version=brought.version)
+        fetched = fetched._replace(resolved="" if exact == package else resolved)
+        shutil.rmtree(repository, ignore_errors=True)  # it is large, and may hold a login
+        ready = f"{fetched.files}-entry"
+        os.mkdir(ready)
+        os.rename(fetched.files, os.path.join(ready, "files"))
+        with open(os.path.join(ready, "folder"), "wb") as file:
+            file.write(os.fsencode(fetched.folder))
+        with suppress(OSError):  # another run was faster, so this copy serves only this one
+            os.rename(ready, self.entry(exact))
+            ready = self.entry(exact)
+        return fetched._replace(files=os.path.join(ready, "files"))
+
+
+def started_get(program: str, release: Release, home: str) -> Any:
+    """Start "get" for one module in an empty directory. What it prints goes to a file there."""
+    import subprocess
+    arguments = "".join(f"  {name} = {encode_basestring(text)}\n"
+                        for name, text in release._asdict().items() if text)
+    with open(os.path.join(home, "main.tf"), "w", encoding="utf-8", errors="replace") as file:
+        file.write('module "m" {\n' + re.sub(r"([$%])\{", r"\1\1{", arguments) + "}\n")
+    # These belong to the user's own stack and repository.
+    own = ("TF_DATA_DIR", "TF_CLI_ARGS", "TF_WORKSPACE", "TF_LOG", "GIT_DIR", "GIT_WORK_TREE",
+           "GIT_INDEX_FILE")
+    environment = {name: value for name, value in os.environ.items() if not name.startswith(own)}
+    environment.update(CHECKPOINT_DISABLE="1", GIT_TERMINAL_PROMPT="0")
+    if environment.get("TF_CLI_CONFIG_FILE"):
+        environment["TF_CLI_CONFIG_FILE"] = os.path.abspath(environment["TF_CLI_CONFIG_FILE"])
+    with open(os.path.join(home, "printed"), "wb") as printed:
+        return subprocess.Popen([program, "get", "-no-color"], cwd=home, env=environment,
+                                stdin=subprocess.DEVNULL, stdout=printed, stderr=printed,
+                                start_new_session=True)
+
+
+def end_with_children(process: Any) -> None:
+    """End a process that has its own session, and all that it has started, such as git."""
+    if process.poll() is None:
+        with suppress(OSError):
+            os.killpg(process.pid, signal.SIGKILL)
+    process.wait()
+
+
 # --- where a state is kept ------------------------------------------------------------
 # backend "s3" { bucket = "b", key = "vpc" }  ->  Backend(("s3", "b", "vpc"), "env:/")
 
@@ -17811,6 +18284,157 @@ def telling_words(name: str) -> set[str]:
     return set(re.findall(r"[^\W_]+", name)) - {"terraform", "tfstate", "state", "env"}
 
 
+# --- the settings of a repository -----------------------------------------------------
+# environment "live" { stacks = ["stacks/*"], var_files = ["live/${stack}.tfvars"] }
+#   ->  Environment("live", ("../../live/shop.tfvars",)) for the stack in stacks/shop
+
+OWN_SETTINGS = ".minigraph.hcl"
+
+
+class Environment(NamedTuple):
+    """One way in which a stack is run. Each has a state of its own."""
+
+    name: str = ""
+    var_files: tuple[str, ...] = ()  # seen from the stack; a later one wins
+    workspace: str = ""
+    ruled_out: frozenset[str] = frozenset()  # without a workspace, those that it is not
+
+    @property
+    def last_file(self) -> str:
+        """The file of variables that wins, or ""."""
+        return "".join(name for name in self.var_files[-1:] if name != NO_FILE)
+
+
+NO_ENVIRONMENT = Environment()
+
+
+def matches_pattern(pattern: str, path: str) -> bool:
+    """Return whether a path fits a pattern. * stays within a name, and ** spans directories."""
+    from fnmatch import fnmatchcase
+    names = [name for name in path.split("/") if name != "."]
+    ends = {0}  # how many of the names the pattern so far can cover
+    for part in pattern.split("/"):
+        if part == "**" and ends:
+            ends = set(range(min(ends), len(names) + 1))
+        elif part not in ("", "."):
+            ends = {end + 1 for end in ends if end < len(names) and fnmatchcase(names[end], part)}
+    return len(names) in ends
+
+
+class RepositorySettings:
+    """What .minigraph.hcl says. A part with a mistake is left out, and is in ``problems``."""
+
+    def __init__(self, disk: Disk, root: str) -> None:
+        self.root = root
+        self.path = os.path.join(root, OWN_SETTINGS)
+        self.body, self.text, problem = (
+            read_settings(disk, self.path) if disk.exists(self.path) else Settings({}))
+        self.problems: list[Diagnostic] = []
+        if problem:
+            self.problems.append(Diagnostic(problem.summary, problem.detail,
+                                            Spot(self.path, problem.position)))
+        self.check_names(self.body, (), ("environment", "skip"))
+        self.skip = self.paths(self.body, ("skip",))
+        self.environments = nested_blocks(self.body, "environment", 1)
+        written = [*blocks_under(Nested((), self.body.get("environment"), ()), 1)]
+        if "environment" in self.body and len(self.environments) < len(written):
+            self.report(("environment",), "Invalid environment", "Write it as a block with one"
+                        ' name, as in: environment "live" { ... }')
+        for each in self.environments:
+            self.check_names(each.body, each.path, ("stacks", "var_files", "workspace"))
+            if not each.body.get("stacks"):
+                self.report(each.path, "The environment has no stacks",
+                            'Name their directories, as in: stacks = ["stacks/*"]')
+        self.patterns = [self.paths(each.body, (*each.path, "stacks"))
+                         for each in self.environments]
+
+    def report(self, path: Path, summary: str, detail: str) -> None:
+        """Add a mistake at a place in the file."""
+        spot = spot_inside(Block("", "", self.body, Spot(self.path)), path)
+        self.problems.append(Diagnostic(summary, detail, spot))
+
+    def check_names(self, body: Body, path: Path, known: Sequence[str]) -> None:
+        """Report each name that does not belong in a body."""
+        for name in body:
+            if name not in known:
+                self.report((*path, name), f'There is no setting "{name}" here',
+                            f"Use {some(known)}.{did_you_mean(name, known)}")
+
+    def value(self, written: Value, stack: str) -> Value:
+        """Return the value of a setting. It may use the name ``stack``, if there is one."""
+        evaluator = Evaluator(work=Work(MAX_STEPS))
+        return value_or_unknown("a setting", partial(evaluator.evaluate, written, (),
+                                                     present(stack=stack)))
+
+    def paths(self, body: Body, place: Path, stack: str = "") -> list[str]:
+        """Return a list of paths, or nothing if it is not one."""
+        found = self.value(body.get(place[-1], []), stack)
+        if not (isinstance(found, list) and all(each and isinstance(each, str) for each in found)):
+            names = " The only name that they can use is ${stack}." if stack else ""
+            self.report(place, f"Invalid value for {place[-1]}",
+                        f'It must be a list of paths, such as ["a/b"].{names}')
+            return []
+        for number, each in enumerate(found):
+            if "\0" in each or os.path.isabs(each) or ".." in each.split("/"):
+                self.report((*place, number), "The path leaves the repository",
+                            'Write it from the top of the repository, without ".." or a first "/".')
+                return []
+        return found
+
+    def name_of(self, path: str) -> str:
+        """Return a path as the settings write it."""
+        return os.path.relpath(path, self.root).replace(os.sep, "/").replace(f"{GENERATED}/", "")
+
+    def skips(self, path: str) -> bool:
+        """Return whether a path, or a directory above it, is to be left alone."""
+        return any(matches_pattern(f"{each}/**", self.name_of(path)) for each in self.skip)
+
+    def blocks_for(self, stack: str) -> list[Nested]:
+        """Return the environment blocks that name a directory."""
+        return [block for block, patterns in zip(self.environments, self.patterns)
+                if any(matches_pattern(each, self.name_of(stack)) for each in patterns)]
+
+    def environment(self, block: Nested, stack: str) -> Environment:
+        """Return what a block says for one stack, also the files that this stack lacks."""
+        name = os.path.basename(stack)
+        workspace = self.value(block.body.get("workspace", ""), name)
+        if not isinstance(workspace, str):
+            self.report((*block.path, "workspace"), "Invalid value for workspace",
+                        'It must be one name, such as "live".')
+            workspace = ""
+        files = self.paths(block.body, (*block.path, "var_files"), name)
+        return Environment(block.labels[0], tuple(
+            os.path.relpath(os.path.join(self.root, each), stack) for each in files), workspace)
+
+    def check_against(self, disk: Disk, stacks: Collection[str], paths: Collection[str]) -> None:
+        """Report each pattern that matches none of the stacks, or none of the paths."""
+        for number, pattern in enumerate(self.skip):
+            if not any(matches_pattern(pattern, self.name_of(path)) for path in paths):
+                self.report(("skip", number), f'"{pattern}" matches nothing',
+                            "Name a directory or a file, from the top of the repository.")
+        taken = set()
+        for block, patterns in zip(self.environments, self.patterns):
+            own: dict[str, Environment] = {}
+            for number, pattern in enumerate(patterns):
+                found = [each for each in stacks if matches_pattern(pattern, self.name_of(each))]
+                own.update((each, self.environment(block, each)) for each in found)
+                if not found:
+                    self.report((*block.path, "stacks", number), f'"{pattern}" matches no stack',
+                                "Name directories from the top of the repository, such as"
+                                f" {self.name_of(min(stacks, default=self.root))}.")
+            for stack in own:
+                if (stack, block.labels) in taken:
+                    self.report(block.path, f'"{block.labels[0]}" is declared twice',
+                                f"Another block of this name has {self.name_of(stack)} too.")
+                taken.add((stack, block.labels))
+            lists = [[path_in(stack, name) for name in each.var_files]
+                     for stack, each in own.items()]
+            for number, files in enumerate(zip(*lists)):
+                if not any(map(disk.is_file, files)):
+                    self.report((*block.path, "var_files", number), "No stack has this file",
+                                f"For example, there is no {self.name_of(files[0])}.")
+
+
 # --- snapshots ------------------------------------------------------------------------
 # Snapshot("live").stacks  ->  {"/repo/live/app": "/repo/live/app", "/repo/live/vpc": "/repo/vpc"}
 
@@ -17827,12 +18451,14 @@ EXCLUDED = "These stacks are left out, because Terragrunt excludes them"
 DANGLING = "These stacks name a dependency that is no unit here"
 
 
-def load_stack(directory: str, options: VariableOptions = (), unit: Unit | None = None,
-               disk: Disk = DISK, newer: Config | None = None) -> Config:
+def load_stack(directory: str, options: VariableOptions = (), unit: Unit | None = None) -> Config:
     """Return the configuration in a directory, with its inputs and what ``unit`` adds to it."""
-    inputs = unit.inputs(options) if unit else Inputs(directory, "", disk).add_usual(options)
-    if newer and isinstance(disk, GitDisk):  # both revisions see the same .terraform
-        inputs.installed = newer.inputs.releases
+    inputs = unit.inputs(options) if unit else Inputs(directory).add_usual(options)
+    return stack_with(directory, inputs, unit)
+
+
+def stack_with(directory: str, inputs: Inputs, unit: Unit | None) -> Config:
+    """Return the configuration in a directory. It is incomplete if its unit is."""
     config = load_config(directory or ".", inputs=inputs)
     if unit and (unit.unread or not unit.module or unit.uncomputed):
         config.incomplete = True
@@ -17850,11 +18476,14 @@ class Snapshot:
     """The stacks in and below a directory, as the work tree, the index or a commit has them."""
 
     def __init__(self, directory: str, options: VariableOptions = (),
-                 disk: Disk = DISK) -> None:
+                 disk: Disk = DISK, root: str = "") -> None:
         self.directory = directory
         self.options = options
         self.disk = disk
         self.top = os.path.realpath(directory)
+        # The settings are at the root, and files of variables may be anywhere below it.
+        self.root = os.path.realpath(
+            root or os.path.dirname(found_above(self.top, ".git")) or self.top)
         self.outline = Loader(self.top, Inputs(self.top, "", disk), shown=self.folder_name,
                               is_outline=True)
         self.files = Config(self.outline.sources)  # the texts and the errors of all that was read
@@ -17870,6 +18499,59 @@ class Snapshot:
 
     def __exit__(self, *_: object) -> None:
         self.disk.close()
+
+    @cached_property
+    def own_settings(self) -> RepositorySettings:
+        """What .minigraph.hcl says in this snapshot."""
+        return RepositorySettings(self.disk, self.root)
+
+    @cached_property
+    def binding_settings(self) -> list[RepositorySettings]:
+        """The settings that choose the stacks. A comparison adds those of its other side."""
+        return [self.own_settings]
+
+    @cached_property
+    def whole(self) -> Snapshot:
+        """The snapshot of the whole repository."""
+        if self.root == self.top:
+            return self
+        whole = Snapshot(self.root, (), self.disk, self.root)
+        whole.binding_settings = self.binding_settings
+        return whole
+
+    def check_settings(self) -> None:
+        """Raise ConfigError if .minigraph.hcl has a mistake."""
+        settings = self.own_settings
+        if not settings.problems and (settings.environments or settings.skip):
+            paths = [os.path.join(place, name) for place, names in self.whole.listed.items()
+                     for name in ("", *names)]
+            settings.check_against(self.disk, self.whole.all_stacks, paths)
+        if settings.problems:
+            name = self.shown(settings.path)
+            raise ConfigError(placed(
+                (each._replace(spot=each.spot and each.spot._replace(file=name))
+                 for each in settings.problems), {name: settings.text}))
+
+    def is_skipped(self, path: str) -> bool:
+        """Return whether the settings skip a path. Whoever asks inside it gets an answer."""
+        def is_listed(place: str) -> bool:
+            return all(settings.skip and settings.skips(settings.root + place[len(self.root):])
+                       for settings in self.binding_settings)
+        return is_listed(path) and not is_listed(self.top)
+
+    def is_declared(self, place: str) -> bool:
+        """Return whether the settings name a directory as a stack."""
+        return any(settings.blocks_for(settings.root + place[len(self.root):])
+                   for settings in self.binding_settings)
+
+    @cached_property
+    def listed(self) -> dict[str, list[str]]:
+        """The names of the files in each directory, except in those that tools make."""
+        found = {}
+        for place, below, names in self.disk.walk(self.top):
+            below[:] = [name for name in below if name not in TOOL_FOLDERS]
+            found[place] = names
+        return found
 
     @cached_property
     def repository(self) -> str:
@@ -17916,15 +18598,20 @@ class Snapshot:
     @cached_property
     def stacks(self) -> dict[str, str]:
         """Maps the directory of each stack to that of its module, or to "" if that is not here."""
+        return {stack: module for stack, module in self.all_stacks.items()
+                if not self.is_skipped(stack)}
+
+    @cached_property
+    def all_stacks(self) -> dict[str, str]:
+        """The same as ``stacks``, with those that the settings skip."""
         makers = []
         plain = []
-        for place, below, names in self.disk.walk(self.top):
-            below[:] = [name for name in below if name not in TOOL_FOLDERS]
+        for place, names in self.listed.items():
             is_module = any(re.search(rf"{CONFIG_FILE}$", name) for name in names)
             unit = UNIT in "".join(names) and self.unit_in(place)
             if is_module:
                 self.directories += [place]
-            if is_module and not SAMPLES.search(self.name(place)):
+            if is_module and (not SAMPLES.search(self.name(place)) or self.is_declared(place)):
                 plain.append(place)
             elif is_module and not unit and 'backend "' in self.text_in(place):
                 self.samples.append(self.name(place))
@@ -18011,7 +18698,8 @@ class Snapshot:
             config = self.config_in(place)
             name = self.name(place)
             is_free = self.is_working(place) and not (place in self.called or LIBRARY.search(name))
-            if backend_block(config) or is_free and (
+            is_declared = place not in self.called and self.is_declared(place)
+            if backend_block(config) or is_declared or is_free and (
                     any(config.of_kind("provider")) or not NO_STACK.search(name)):
                 found[place] = place
             elif is_free:
@@ -18048,13 +18736,22 @@ class Snapshot:
                 options.append((option, text))
         return options
 
-    def load(self, stack: str, var_file: str = "", newer: Config | None = None) -> Config:
+    def load(self, stack: str, environment: Environment = NO_ENVIRONMENT,
+             newer: Config | None = None,
+             fetched: Mapping[Release, Fetched] | None = None) -> Config:
         """Return a stack with its inputs. ``newer`` is the revision of it on which init has run."""
-        options = self.options_for(stack)
-        if var_file:
-            options.insert(0, ("var-file", var_file))
+        options = [("var-file", name) for name in environment.var_files] + self.options_for(stack)
+        disk = MountedDisk(self.disk) if fetched else self.disk
         unit = self.unit_in(stack)
-        return load_stack(unit and unit.module or stack, options, unit, self.disk, newer)
+        if unit and fetched:
+            unit = unit.with_fetched(fetched)
+        inputs = unit.inputs(options) if unit else Inputs(stack, "", disk).add_usual(options)
+        inputs.workspace = environment.workspace or inputs.workspace
+        inputs.ruled_out = environment.ruled_out
+        inputs.fetched = fetched or {}
+        if newer and isinstance(self.disk, GitDisk):  # both revisions see the same .terraform
+            inputs.installed = newer.inputs.releases
+        return stack_with(unit and unit.module or stack, inputs, unit)
 
     def given_inputs(self, stack: str) -> Inputs:
         """Return what a stack gets from its unit, its files and the command line."""
@@ -18210,6 +18907,8 @@ class StackOrder(NamedTuple):
 def stacks_below(directory: str, options: VariableOptions = ()) -> StackOrder | None:
     """Order the stacks under a directory. Return None if it has none or is itself a stack."""
     snapshot = Snapshot(directory, options)
+    if not snapshot.is_stack:
+        snapshot.check_settings()
     return stack_order(snapshot) if snapshot.is_above else None
 
 
@@ -18242,6 +18941,8 @@ def stack_order(below: Snapshot) -> StackOrder:
         "These are not stacks, because other units include them or are generated from them": [
             *map(below.name, sorted(below.units.keys() - {*below.stacks, below.top}))],
         "These look like stacks, but are left out as examples, tests or modules": below.samples,
+        f"These stacks are left out, because {OWN_SETTINGS} skips them": [
+            *map(below.name, sorted(below.all_stacks.keys() - below.stacks.keys()))],
         "These stacks appear once, not once per workspace or variable file": below.repeated()},
         below)
 
@@ -18386,6 +19087,7 @@ def is_unreadable(config: Config) -> bool:
 
 SETTINGS_FILES = lazy_pattern(
     rf"{CONFIG_FILE}$|\.(hcl|tfvars)(\.json)?$|\.(tfbackend|conf|config)$")
+BACKEND_FILES = lazy_pattern(r"backend[^/]*(/[^/]+)?\Z")  # init may be given these too
 CHOSEN_FILES = lazy_pattern(r"\.tf(vars(\.json)?|backend)\Z")  # a command line may name these
 DOCUMENTS = lazy_pattern(
     r"(?i)(\.(md|rst|adoc|tftest\.hcl)|/(readme|license|codeowners|\.git\w+))\Z")
@@ -18415,7 +19117,8 @@ def touched_stacks(tree: Snapshot, changed: Sequence[str]) -> dict[str, list[Tou
                 modules += [tree.config_in(path_in(module, scope.config.directory))
                             for scope in scopes_in(tree.load(stack))]
         homes[stack] = [stack, *(each.directory for each in modules)]
-    owners = {*tree.outline.known, *tree.units}
+    removed_units = {os.path.dirname(path) for path in changed if path.endswith(f"/{UNIT}")}
+    owners = {*tree.outline.known, *tree.units, *removed_units}
     owned: dict[str, list[str]] = {}  # the changed files of each module or unit, and its folders
     for path in changed:
         place = path  # a submodule of git is listed as a directory
@@ -18524,27 +19227,52 @@ def read_touches(tree: Snapshot, stack: str, changed: set[str],
     for path, pattern in product(others, sorted(patterns)):
         if path == pattern:
             yield Touch(path, "an expression reads this file")
-        elif may_be_same(pattern, path) or may_be_same(f"{pattern}/{WILDCARD}", path):
+        elif may_lead_to(pattern, path):
             if not (DOCUMENTS.search(path) and pattern in (WILDCARD, stack)):
                 yield Touch(path, "an expression may read this file", False)
 
 
+class PathNode(NamedTuple):
+    """A part of an argument that may hold a path."""
+
+    node: Expression
+    is_path: bool  # whether it surely is one
+    loops: tuple[Expression, ...] = ()  # each "for" around it, the outermost first
+
+
 @cached_for_one_command
-def path_nodes(written: str) -> list[tuple[Expression, bool]]:
-    """Return the parts of an argument that may hold a path, each with whether it surely is one."""
+def path_nodes(written: str) -> list[PathNode]:
+    """Return the parts of an argument that may hold a path."""
     found = []
     may_hold = False
-    for node in nodes_in(tree_of(written)):
+    pending: list[tuple[Expression, tuple[Expression, ...]]] = [(tree_of(written), ())]
+    for node, loops in pending:  # the list grows in the loop
         name = node.value if node.kind == "call" else ""
         if name == "fileset" and len(node.parts) > 1:
             pieces = node.parts[0], tree_of("/"), node.parts[1]
-            found.append((Expression("template", None, pieces), True))
+            found.append(PathNode(Expression("template", None, pieces), True, loops))
         elif node.parts and name in FILE_FUNCTIONS:
-            found.append((node.parts[0], True))
+            found.append(PathNode(node.parts[0], True, loops))
         leads_up = node.kind == "literal" and "../" in str(node.value)
         may_name_path = node.kind == "reference" and node.value.root in ("path", "local")
         may_hold |= name in UNIT_FUNCTIONS or leads_up or may_name_path
-    return [*found, (tree_of(written), False)] if found or may_hold else []
+        pending += [(part, (*loops, node) if node.kind == "for" and number else loops)
+                    for number, part in enumerate(node.parts)]
+    return [*found, PathNode(tree_of(written), False)] if found or may_hold else []
+
+
+def rounds_of(evaluator: Evaluator, loops: Sequence[Expression], bound: Bound) -> list[Bound]:
+    """Return the variables in each round of some loops. An unknown collection has one round."""
+    rounds = [bound]
+    for loop in loops:
+        outer, rounds = rounds, []
+        for names in outer:
+            items = unmarked(value_or_unknown(
+                "a collection", partial(evaluator.compute, loop.parts[0], names)))
+            is_listed = isinstance(items, COLLECTIONS) and len(rounds) + len(items) <= MAX_INSTANCES
+            rounds += [{**names, loop.value.key: key, loop.value.value: item}
+                       for key, item in (pairs_of(items) if is_listed else [(UNKNOWN, UNKNOWN)])]
+    return rounds
 
 
 @cached_for_one_command
@@ -18564,9 +19292,10 @@ def blocks_with_paths(config: Config) -> list[tuple[Block, list[str]]]:
 def paths_named(evaluator: Evaluator, body: Value, bound: Bound, directory: str) -> Iterator[str]:
     """Yield the paths that functions in some arguments read, or that their values mention."""
     for _, written in texts_in(body):
-        for node, is_path in path_nodes(written):
-            value = value_or_unknown("a path", partial(evaluator.compute, node, bound))
-            for text in map(name_pattern, leaves_of(value)):
+        for node, is_path, loops in path_nodes(written):
+            values = [value_or_unknown("a path", partial(evaluator.compute, node, names))
+                      for names in rounds_of(evaluator, loops, bound)]
+            for text in map(name_pattern, leaves_of(values)):
                 for word in [text] if is_path else re.split(r"[\s\"'=;]", text):
                     is_relative = word.startswith((".", "/")) and "../" in word
                     if is_path or is_relative or re.match(r"/[\w.]", word):
@@ -18582,10 +19311,552 @@ def path_pattern(directory: str, name: str) -> str:
     return path if WILDCARD in path else os.path.realpath(path)
 
 
+def may_lead_to(pattern: str, path: str) -> bool:
+    """Return whether a partly known path may name a file, or a directory above it."""
+    return may_be_same(pattern, path) or may_be_same(f"{pattern}/{WILDCARD}", path)
+
+
+# --- binding files of variables to a stack --------------------------------------------
+# vars/live/common.tfvars, vars/live/db.tfvars and vars/test/... for the stack db
+#   ->  [Binding(["vars/live/common.tfvars", "vars/live/db.tfvars"]), Binding(["vars/test/..."])]
+#
+# Nothing in a stack says with which files it is run. This is the evidence that we go by:
+# 1. A file in a stack, or directly above it, is its own.
+# 2. Any other file can belong only to the stacks below the nearest directory that has stacks.
+# 3. If its path names some of those stacks, and it sets their variables, it belongs to them alone.
+# 4. Otherwise it is shared by the stacks that require one of its variables.
+# 5. Files that set the same variable are alternatives. The words in which their paths differ tell
+#    the environments apart, and the files that agree in those words are used together.
+# 6. A file with fewer such words lies beneath the others, if they need one of its variables.
+
+SHARED_FILE, NAMED_FILE, OWN_FILE = range(3)  # how close a file is to a stack; the closer one wins
+COMMON_WORDS = {"all", "base", "common", "defaults", "global", "globals"}
+PLAIN_WORDS = COMMON_WORDS | {"config", "configs", "default", "env", "environments", "envs",
+                              "settings", "shared", "terraform", "tfvars", "variables", "vars"}
+
+
+def stem_of(path: str) -> str:
+    """Return the name of a file of variables without its ending."""
+    return re.sub(r"\.tfvars(\.json)?\Z", "", os.path.basename(path))
+
+
+def path_words(path: str) -> frozenset[str]:
+    """Return the words in a path, without the ending of a file of variables."""
+    return frozenset(re.findall(r"[^\W_]+", f"{os.path.dirname(path)}/{stem_of(path)}".lower()))
+
+
+class VariableFile(NamedTuple):
+    """A file of variables with which a stack may be run."""
+
+    name: str  # seen from the stack
+    closeness: int
+    variables: frozenset[str]  # those of the stack that it sets; "" if it cannot be read
+    words: frozenset[str]  # those of its path that the stack's path does not have
+
+    @property
+    def is_common(self) -> bool:
+        """Whether its name says that it is for all environments."""
+        return stem_of(self.name).lower() in COMMON_WORDS
+
+
+class Binding(NamedTuple):
+    """The files that make one environment of a stack, in their order."""
+
+    name: str  # the file that tells this environment from the others
+    files: list[VariableFile]
+    is_likely: bool  # False if the stack may well not be run with them
+
+
+def variables_of(files: Iterable[VariableFile]) -> set[str]:
+    """Return the variables that some files set."""
+    return {name for file in files for name in file.variables}
+
+
+def has_marker(files: Iterable[VariableFile]) -> bool:
+    """Return whether a stack has an empty file. Then it has a file wherever it is run."""
+    return any(not file.variables for file in files)
+
+
+def distinguishing_words(files: list[VariableFile], required: set[str]) -> set[str]:
+    """Return the words that tell alternatives apart."""
+    rivals: dict[tuple[str, str], list[frozenset[str]]] = {}
+    for file in files:
+        folder, name = os.path.split(file.name)
+        groups = [("variable", each) for each in file.variables] + [("name", name)]
+        if file.closeness == NAMED_FILE:
+            groups.append(("named", ""))
+        for group in groups:
+            rivals.setdefault(group, []).append(file.words)
+        rivals.setdefault(("folders", os.path.dirname(folder)), []).append(
+            file.words & path_words(f"{folder}/"))
+    found = {word for group in rivals.values()
+             for word in frozenset.union(*group) - frozenset.intersection(*group)}
+    # Nothing shows that a stack needs its own file beside another, if all in it has a default.
+    return found.union(*(file.words & path_words(stem_of(file.name)) for file in files
+                         if file.closeness == OWN_FILE and file.variables.isdisjoint(required)))
+
+
+def bindings_of(files: list[VariableFile], required: set[str]) -> list[Binding]:
+    """Sort the files of a stack into environments. ``required`` has no value without a file."""
+    seeds = [file for file in files if file.closeness > SHARED_FILE or file.variables & required]
+    telling = distinguishing_words(seeds, required)
+    by_label = grouped(seeds, lambda file: file.words & telling)
+    needed = required & variables_of(seeds)
+    has_close_files = any(file.closeness > SHARED_FILE for file in seeds)
+    found = []
+    layers: set[VariableFile] = set()
+    # The most specific files come first, so that we know which others they use as layers.
+    for label in sorted(by_label, key=lambda each: (-len(each - PLAIN_WORDS), len(each))):
+        same = sorted(by_label[label], key=lambda file: (-file.closeness, file.is_common))
+        first = same[0]
+        is_base = first in layers and (label & PLAIN_WORDS or not label)
+        if is_base or first in layers and not needed <= variables_of(same):
+            continue
+        chosen = [file for file in same if file.closeness > SHARED_FILE]
+        beneath = [file for other, group in by_label.items() for file in group
+                   if other != label and other - PLAIN_WORDS <= label]
+        for file in same + sorted(beneath, key=lambda file: -len(file.words & label)):
+            if file.variables & required - variables_of(chosen):
+                chosen.append(file)
+        is_whole = needed <= variables_of(chosen)
+        # Shared files alone make no environment of a stack that needs a file of its own as well.
+        if first.closeness == SHARED_FILE and has_close_files and (
+                has_marker(files) or not is_whole):
+            continue
+        words = {word for file in chosen for word in file.words} | PLAIN_WORDS
+        chosen += [file for file in files
+                   if file.closeness == SHARED_FILE and file not in chosen and file.words <= words
+                   and (file.is_common or file not in seeds)]
+        layers.update(chosen)
+        chosen.sort(key=lambda file: (file.closeness, not file.is_common,
+                                      len(file.words - PLAIN_WORDS), -file.name.count("../")))
+        is_likely = first.closeness > SHARED_FILE or is_whole and not has_close_files
+        found.append(Binding(first.name, chosen, is_likely))
+    return sorted(found, key=lambda each: each.name)
+
+
+def directories_named(path: str, directories: set[str]) -> set[str]:
+    """Return those of some directory names that the path of a file of variables mentions."""
+    stem = stem_of(path)
+    in_stem = {name for name in directories if name in stem
+               and re.search(rf"(\A|[-._]){re.escape(name)}([-._]|\Z)", stem)}
+    longest = {name for name in in_stem if not any(name in other for other in in_stem - {name})}
+    return longest | directories.intersection(path.split(os.sep)[:-1]) - PLAIN_WORDS
+
+
+class LooseFile(NamedTuple):
+    """A file of variables that lies in no stack, with the stacks that it can belong to."""
+
+    eligible: set[str]  # those that its path does not rule out
+    named: set[str]  # the names of their directories that its path has
+
+    @property
+    def is_named(self) -> bool:
+        """Whether it has the name of its stacks."""
+        return any(os.path.basename(stack) in self.named for stack in self.eligible)
+
+
+class Binder:
+    """Finds the files of variables of each stack. All that either revision says is evidence."""
+
+    def __init__(self, old: Snapshot, new: Snapshot, changed: Sequence[str]) -> None:
+        self.old = old
+        self.new = new
+        self.changed = changed
+
+    def in_old(self, path: str) -> str:
+        """Return what a path of the new snapshot is in the old one."""
+        return path_in(self.old.root, os.path.relpath(path, self.new.root))
+
+    def versions(self, path: str, former: str = "") -> list[Settings]:
+        """Return a file's old and new content. ``former`` is its old path, if that is another."""
+        return [read_settings(disk, place) if disk.exists(place) else Settings({})
+                for disk, place in ((self.old.disk, former or self.in_old(path)),
+                                    (self.new.disk, path))]
+
+    @cached_for_one_command
+    def keys_in(self, path: str, former: str = "") -> set[str]:
+        """Return the variables that a file sets. One that cannot be read has a nameless one."""
+        sides = self.versions(path, former)
+        return {key for side in sides for key in ([""] if side.problem else side.body)}
+
+    def changed_keys(self, path: str) -> set[str]:
+        """Return the variables that a file sets differently now."""
+        old, new = self.versions(path)
+        return {key for key in self.keys_in(path)
+                if not key or repr(old.body.get(key, ())) != repr(new.body.get(key, ()))}
+
+    @cached_for_one_command
+    def declared(self, stack: str, former: str) -> dict[str, bool]:
+        """Map each variable of a stack to whether it lacks a default."""
+        found = {"": False}
+        for side, place in ((self.old, former), (self.new, stack)):
+            for block in side.config_of(place).of_kind("variable") if side.has_files(place) else ():
+                found[block.name] = found.get(block.name) or "default" not in block.body
+        return found
+
+    @cached_for_one_command
+    def given(self, stack: str, former: str) -> list[Inputs]:
+        """Return what a stack gets without any file being chosen, on the sides that have it."""
+        found = []
+        for side, place in ((self.old, former), (self.new, stack)):
+            with suppress(ConfigError):  # loading the stack will show the error
+                found += [side.given_inputs(place)] if place and side.has_files(place) else []
+        return found
+
+    def required(self, stack: str, former: str) -> set[str]:
+        """Return the variables of a stack that have no value unless a file is chosen."""
+        sides = self.given(stack, former)
+        return {name for name, lacks in self.declared(stack, former).items() if lacks and not any(
+            name in each.variables and each.variables[name].source for each in sides)}
+
+    @cached_property
+    def outside(self) -> list[str]:
+        """The files of variables that are not in the directory of a module, nor samples."""
+        whole = self.new.whole
+        paths = {os.path.join(place, name) for place, names in whole.listed.items()
+                 for name in names if ".tfvars" in name}.union(self.changed)
+        return [path for path in sorted(paths)
+                if VARIABLE_FILE.fullmatch(os.path.basename(path)) and ".auto." not in path
+                and not (SAMPLES.search(whole.name(path)) or LIBRARY.search(whole.name(path))
+                         or whole.is_skipped(path))]
+
+    def stacks_near(self, path: str) -> tuple[str, list[str]]:
+        """Return the nearest directory above a file that has stacks, and those stacks."""
+        whole = self.new.whole
+        scope = stacks_around(whole, path)
+        return scope, [stack for stack in sorted(whole.stacks) if is_inside(stack, scope)]
+
+    @cached_for_one_command
+    def loose(self, path: str) -> LooseFile | None:
+        """Return which stacks a file can belong to, or None if it lies in a stack or a module."""
+        whole = self.new.whole
+        scope, around = self.stacks_near(path)
+        place = os.path.dirname(path)
+        while place != scope and is_inside(place, scope) and not whole.is_working(place):
+            place = os.path.dirname(place)
+        if place != scope or scope in whole.stacks:
+            return None
+        names = {stack: set(os.path.relpath(stack, scope).split(os.sep)) for stack in around}
+        named = directories_named(os.path.relpath(path, scope), set().union(*names.values()))
+        eligible = {stack for stack in around if named and named <= names[stack]}
+
+        def fit(stacks: Iterable[str]) -> int:
+            return max((len(self.keys_in(path) & self.declared(stack, self.in_old(stack)).keys())
+                        for stack in stacks), default=0)
+        # A name alone can mislead, as when an environment is called like a stack.
+        if not eligible or self.keys_in(path) and fit(eligible) * 2 <= fit(around):
+            return LooseFile(set(around), set())
+        return LooseFile(eligible, named)
+
+    @cached_property
+    def claimed(self) -> set[str]:
+        """The files that the old settings give to some stack. Nothing is inferred about them."""
+        settings = self.old.own_settings
+        return {path_in(stack, name) for stack in self.new.whole.stacks
+                for block in settings.blocks_for(self.in_old(stack))
+                for name in settings.environment(block, self.in_old(stack)).var_files
+                } if settings.environments else set()
+
+    @cached_for_one_command
+    def files_of(self, stack: str, former: str) -> list[VariableFile]:
+        """Return the files that may belong to a stack."""
+        declared = self.declared(stack, former).keys()
+        own = {name for inputs in self.given(stack, former) for name in inputs.unchosen}
+        found = {}
+        # 1. An own file counts if it sets a variable. The others have the settings of a backend.
+        for name in sorted(own):
+            keys = self.keys_in(path_in(stack, name), former and path_in(former, name))
+            if keys & declared:
+                found[name] = VariableFile(name, OWN_FILE, frozenset(keys & declared),
+                                           path_words(name))
+        own_words = {word for file in found.values() for word in file.words}
+        for path in () if self.new.unit_in(stack) else self.outside:
+            name = os.path.relpath(path, stack)
+            keys = self.keys_in(path)
+            # 2. An empty file with the stack's name shows that the stack is run there.
+            is_marker = not keys and stem_of(path) == os.path.basename(stack)
+            loose = (keys & declared or is_marker) and self.may_be_loose(path, stack) and (
+                self.loose(path))
+            if not loose:
+                continue
+            if stack not in loose.eligible or path in self.claimed:
+                found.pop(name, None)
+                continue
+            rest = name
+            for each in sorted(loose.named):
+                rest = re.sub(rf"(?<![^\W_]){re.escape(each)}(?![^\W_])", "", rest)
+            # 3. A stack that has files of its own shares none from a folder with a foreign name.
+            is_foreign = own_words and path_words(f"{os.path.dirname(rest)}/") - own_words - (
+                PLAIN_WORDS)
+            if name not in own and (loose.is_named or not is_foreign):
+                found[name] = VariableFile(name, NAMED_FILE if loose.is_named else SHARED_FILE,
+                                           frozenset(keys & declared), path_words(rest))
+        return list(found.values())
+
+    def may_be_loose(self, path: str, stack: str) -> bool:
+        """Return False for a file in a stack or a module. This does not need all the stacks."""
+        is_beside_files = configuration_files(os.path.dirname(path), self.new.disk)
+        return not is_inside(path, stack) and not (
+            is_beside_files and READ_ALWAYS.fullmatch(os.path.basename(path)))
+
+    @cached_for_one_command
+    def bindings(self, stack: str, former: str) -> list[Binding]:
+        """Return the environments that the files of variables give a stack."""
+        return bindings_of(self.files_of(stack, former), self.required(stack, former))
+
+
+# --- the environments of a stack ------------------------------------------------------
+# the settings, the bound files and the workspaces of both revisions  ->  [EnvironmentPair(...)]
+
+
+class EnvironmentPair(NamedTuple):
+    """An environment before and after a change. A side that does not have it is None."""
+
+    name: str
+    old: Environment | None
+    new: Environment | None
+    is_guess: bool = False  # whether it is in doubt that the old side is what its state holds
+    doubt: tuple[str, str] | None = None  # what is not compared although it is, and the advice
+
+    @property
+    def latest(self) -> Environment:
+        """The new side, or the old one if the environment is gone."""
+        return self.new or self.old or NO_ENVIRONMENT
+
+
+def block_to_paste(settings: RepositorySettings, stacks: Sequence[str],
+                   files: Sequence[str]) -> str:
+    """Return the advice to declare an environment with some files."""
+    def listed(paths: Iterable[str]) -> str:
+        return re.sub(r"([$%])\{", r"\1\1{", json.dumps([*map(settings.name_of, paths)]))
+    words = re.findall(r"[^\W_]+", settings.name_of(re.sub(r"\.tfvars.*", "", files[-1])))
+    name = "-".join(word for word in words if word not in PLAIN_WORDS) or "default"
+    return (f"Choose the files with -var-file, or say in {OWN_SETTINGS} how they are used:\n"
+            f'environment "{name}" {{\n  stacks    = {listed(stacks)}\n'
+            f"  var_files = {listed(files)}\n}}")
+
+
+class StackEnvironments:
+    """The environments of a stack in both revisions, as far as they need no workspace table."""
+
+    def __init__(self, binder: Binder, stack: str, former: str) -> None:
+        self.binder = binder
+        self.stack = stack
+        self.former = former
+        is_chosen = "var-file" in dict(binder.new.options)  # that is the one environment then
+        self.then = [] if is_chosen else self.declared(binder.old, former)
+        self.now = [] if is_chosen else self.declared(binder.new, stack)
+        # A change cannot weaken its own check, so what we infer holds until the settings are old.
+        self.is_inferred = not (is_chosen or self.then or self.now and not former)
+        self.bindings = binder.bindings(stack, former) if self.is_inferred else []
+        self.pairs = self.declared_pairs()
+        taken = {each.latest.var_files for each in self.pairs}
+        self.pairs += [each for each in map(self.inferred_pair, self.bindings)
+                       if each.latest.var_files not in taken]
+
+    def declared(self, side: Snapshot, place: str) -> list[Environment]:
+        """Return the environments that the settings of one side give the stack."""
+        settings = side.own_settings
+        blocks = settings.blocks_for(place) if place and side.has_files(place) else []
+        return [self.existing(side, place, settings.environment(each, place)) for each in blocks]
+
+    def existing(self, side: Snapshot, place: str, environment: Environment) -> Environment:
+        """Return an environment without the files that one side lacks."""
+        names = [name for name in environment.var_files if side.disk.exists(path_in(place, name))]
+        return environment._replace(var_files=tuple(names) or (NO_FILE,))
+
+    def in_new(self, environment: Environment) -> Environment:
+        """Return an old environment with those of its files that are still there."""
+        return self.existing(self.binder.new, self.stack, environment)
+
+    def in_old(self, environment: Environment) -> Environment:
+        """Return a new environment with those of its files that were there before."""
+        own = {name for inputs in self.binder.given(self.stack, self.former)
+               for name in inputs.unchosen}
+        names = [name if name in own or name == NO_FILE else os.path.relpath(
+            self.binder.in_old(path_in(self.stack, name)), self.former)
+            for name in environment.var_files]  # a stack may have moved
+        return self.existing(self.binder.old, self.former,
+                            environment._replace(var_files=tuple(names)))
+
+    def declared_pairs(self) -> list[EnvironmentPair]:
+        """Pair the environments that the old and the new settings declare."""
+        pairs = []
+        came = list(self.now)
+        for old in self.then:
+            # 1. An environment goes on under its name, or under another one with the same files.
+            successors = [each for each in came if each.workspace == old.workspace and (
+                each.name == old.name or each.var_files == old.var_files
+                and each.name not in {other.name for other in self.then})]
+            kept = self.in_new(old)
+            if successors:
+                came.remove(new := successors[0])
+                pairs.append(EnvironmentPair(new.name, old, new))
+                # 2. A file that leaves its list in the same change that edits it still counts.
+                dropped = {path_in(self.stack, name) for name in kept.var_files
+                           if name not in new.var_files}
+                if kept == old and not dropped.isdisjoint(self.binder.changed):
+                    pairs.append(EnvironmentPair(f"{old.name} as it was", old, kept))
+            # 3. One that goes is compared once more, unless its files go with it.
+            else:
+                is_taken = old.name in {each.name for each in self.now}
+                pairs.append(EnvironmentPair(f"{old.name} as it was" if is_taken else old.name, old,
+                                             kept if kept == old else None))
+        for new in came:
+            before = self.in_old(new) if self.former else new
+            # 4. A new block may describe what has been run all along, if its files were there.
+            if self.former and len({*before.var_files} - {NO_FILE}) == len(
+                    {*new.var_files} - {NO_FILE}):
+                pairs.append(EnvironmentPair(new.name, before, new))
+            # 5. With a new file it is new, if the old settings told us of all the others.
+            elif self.then or not self.former:
+                pairs.append(EnvironmentPair(new.name, None, new))
+            else:
+                pairs.append(EnvironmentPair(new.name, before, new, is_guess=True))
+        return pairs
+
+    def sides_of(self, binding: Binding) -> list[Environment | None]:
+        """Return the old and the new form of an inferred environment."""
+        whole = Environment(binding.name, tuple(file.name for file in binding.files))
+        own = whole._replace(var_files=(binding.name,))
+        return [side(whole) if place and side(own).var_files != (NO_FILE,) else None
+                for side, place in ((self.in_old, self.former), (self.in_new, self.stack))]
+
+    @cached_property
+    def presence(self) -> dict[str, list[Environment | None]]:
+        """Both forms of each inferred environment, by its name."""
+        return {each.name: self.sides_of(each) for each in self.bindings}
+
+    @property
+    def had_files(self) -> bool:
+        """Whether the old revision has any environment."""
+        return bool(self.then) or any(old for old, _ in self.presence.values())
+
+    @property
+    def old_variables(self) -> set[str]:
+        """The variables that the inferred environments of the old revision set."""
+        return variables_of(file for each in self.bindings if self.presence[each.name][0]
+                            for file in each.files)
+
+    def inferred_pair(self, binding: Binding) -> EnvironmentPair:
+        """Return what a binding compares, and what that leaves open."""
+        name = binding.name
+        old, new = self.presence[name]
+        came = [other for other, (before, _) in self.presence.items() if self.former and not before]
+        others = [each for each in self.bindings if each is not binding]
+        is_guess = not binding.is_likely
+        doubt = None
+        # 1. Two sets of files that have no variable in common may be meant to be used together.
+        apart = [each for each in others
+                 if variables_of(binding.files).isdisjoint(variables_of(each.files))]
+        if apart and path_in(self.stack, name) in self.binder.changed and not self.now:
+            files = [path_in(self.stack, file.name) for file in binding.files + apart[0].files]
+            doubt = (f"It was tried alone, but it may be used with {apart[0].name}.",
+                     block_to_paste(self.binder.new.own_settings, [self.stack], files))
+        # 2. Where its file comes or goes, the stack may have been run with the rest, or may be now.
+        rest = [file for file in binding.files if file.name != name]
+        is_rest_its_own = any(all(file not in each.files for each in others) for file in rest)
+        needed = self.binder.required(self.stack, self.former) & variables_of(binding.files)
+        if self.former and not (old and new) and is_rest_its_own and needed <= variables_of(rest):
+            whole = Environment(name, tuple(file.name for file in binding.files))
+            return EnvironmentPair(name, self.in_old(whole), self.in_new(whole), True, doubt)
+        # 3. A file that goes while another comes may have been renamed.
+        if came and not new:
+            doubt = f"It is gone, and was not compared with the new {came[0]}.", PLAN_SETTLES
+            is_guess = True
+        # 4. A first file takes over what was there, but nothing tells that it has the same state.
+        if self.former and not self.had_files:
+            return EnvironmentPair(name, NO_ENVIRONMENT, new, True, doubt)
+        return EnvironmentPair(name, old, new, is_guess, doubt)
+
+    def paths_in(self, pair: EnvironmentPair) -> set[str]:
+        """Return the files of both sides of a pair, as the new snapshot names them."""
+        return {path_in(self.stack, name) for side in (pair.old, pair.new) if side
+                for name in side.var_files if name != NO_FILE}
+
+    def is_declared_anew(self, pair: EnvironmentPair) -> bool:
+        """Return whether the settings of an environment have changed in a way that matters."""
+        is_declared = pair.new in self.now or pair.old in self.then
+        return is_declared and (not (pair.old and pair.new) or pair.old[1:] != pair.new[1:])
+
+
+class WorkspaceTables(NamedTuple):
+    """The keys of the tables that a stack looks its workspace up in."""
+
+    required: set[str]  # those of tables without a fallback: no other workspace can be planned
+    optional: set[str]
+
+    def has(self, workspace: str) -> bool:
+        """Return whether the stack can be run in a workspace."""
+        return not self.required or workspace in self.required
+
+
+def lookups_in(tree: Expression) -> Iterator[tuple[Expression, Expression, bool]]:
+    """Yield (table, key, whether a missing key is an error) for each lookup by a plain name."""
+    pending = [(tree, True)]
+    for node, is_reached in pending:  # the list grows in the loop
+        is_lookup = node.kind == "index" or node.kind == "call" and node.value == "lookup"
+        if is_lookup and len(node.parts) > 1 and node.parts[1].kind == "reference":
+            yield node.parts[0], node.parts[1], is_reached and len(node.parts) == 2
+        may_pass_over = node.kind in ("conditional", "for") or (
+            node.kind == "call" and node.value in ("try", "can"))
+        pending += [(part, is_reached and not may_pass_over) for part in node.parts]
+
+
+def workspace_tables(config: Config) -> WorkspaceTables:
+    """Return the keys of each table that is indexed by terraform.workspace, or by a copy of it."""
+    found = WorkspaceTables(set(), set())
+    if config.inputs.workspace or not any(".workspace" in text for text in config.sources.values()):
+        return found
+    for module in root_instance(config).inwards():
+        for block in module.config.blocks.values():
+            is_sure_to_run = not (module.parent or repetition_of(block) or "dynamic" in block.body)
+            for table, key, is_strict in (each for _, text in texts_in(block.body)
+                                          if "[" in text or "lookup" in text
+                                          for each in lookups_in(tree_of(text))):
+                if key.value.root not in ("terraform", "tofu", "local", "var"):
+                    continue
+                name = value_or_unknown("a key", partial(module.compute, key))
+                if isinstance(name, Unknown) and name.origin == NO_WORKSPACE and not name.recipe:
+                    entries = value_or_unknown("a table", partial(module.compute, table))
+                    keys = found.required if is_strict and is_sure_to_run else found.optional
+                    keys.update(as_map(entries))
+    return found
+
+
+def in_workspaces(pair: EnvironmentPair, old: Config, new: Config) -> list[EnvironmentPair]:
+    """Return an environment once for each key of its workspace tables, or as it is without any."""
+    then = workspace_tables(old)
+    now = workspace_tables(new)
+    keys = then.required | now.required
+    is_open = any(side.sources and not tables.required for side,
+                  tables in ((old, then), (new, now)))
+    if is_open:
+        keys |= then.optional | now.optional
+    # A file such as prod.tfvars goes with the workspace of its name.
+    words = path_words(pair.name)
+    own = {key for key in keys if path_words(f"{key}/") and path_words(f"{key}/") <= words}
+    longest = {max(sorted(own), key=len)} if own else keys
+
+    def within(label: str, **fields: Any) -> EnvironmentPair:
+        sides = [side._replace(**fields) if side and tables.has(fields.get("workspace", ""))
+                 else None
+                 for side, tables in ((pair.old, then), (pair.new, now))]
+        name = f"{pair.name} in {label}" if pair.name else label
+        return pair._replace(name=name, old=sides[0], new=sides[1])
+    found = [within(f"workspace {key}", workspace=key) for key in sorted(longest)]
+    if keys and not (own or then.required or now.required):
+        found.append(within("any other workspace", ruled_out=frozenset(keys)))
+    return found or [pair]
+
+
 # --- one stack in two revisions -------------------------------------------------------
-# prod.tfvars has changed  ->  a StackPair for its stack, with a forecast for that file of variables
+# prod.tfvars has changed  ->  a StackPair for its stack, with a forecast for that environment
 
 MEND_FIRST = "Mend that, and ask again."
+CHECK_SOURCE = 'Check its source and your login. It has to work with "tofu get" or "terraform get".'
+AS_IT_IS = EnvironmentPair("", NO_ENVIRONMENT, NO_ENVIRONMENT)
 
 
 class NotCompared(NamedTuple):
@@ -18597,10 +19868,20 @@ class NotCompared(NamedTuple):
     fix: str = PLAN_SETTLES
 
 
+class UsedEnvironment(NamedTuple):
+    """With which files and in which workspace a stack was compared."""
+
+    stack: str
+    name: str
+    var_files: list[str]
+    workspace: str
+    sure: bool  # False if it is in doubt that these are its files, or that it has this state
+
+
 class StackPair:
     """A stack before and after a change. ``former`` is its old directory, or "" if it is new.
 
-    It makes a forecast for each set of inputs with which the stack may be run. Whatever it cannot
+    It makes a forecast for each environment in which the stack may be run. Whatever it cannot
     compare is in ``not_compared``.
     """
 
@@ -18614,59 +19895,109 @@ class StackPair:
         self.not_compared: list[NotCompared] = []
         self.read: set[str] = set()  # the files that the forecasts have seen
         self.outputs: set[str] = set()  # the names of the outputs that get another value
-        self.forecasts: dict[str, AskedChange] = {}  # one for each file of variables, or for ""
+        self.forecasts: dict[str, AskedChange] = {}  # by the name of the environment
+        self.environments: dict[str, EnvironmentPair] = {}  # those that have a forecast
+        self.fetched: dict[Release, Fetched] = {}  # the modules that -get has brought for it
+        self.unfetched: set[str] = set()  # the calls for which that has failed
         self.errors: list[Diagnostic] = []  # those that the change brings in its inputs
         self.old = self.new = self.nothing = load_config(stack, {"": {}})
         try:
-            self.old, self.new = self.loaded()
+            self.old, self.new = self.loaded(AS_IT_IS)
+            known = len(self.fetched)
             if self.can_compare() and self.can_plan():
                 self.note_other_settings()
                 self.add_forecasts()
+            if len(self.fetched) > known:  # the findings may be in the files of those modules
+                self.old, self.new = self.sides(AS_IT_IS)
         except ConfigError as error:  # a limit is reached, or an old -var-file is broken
             self.leave_out("", f"{error}")
         self.directory = change.new.shown(self.new.inputs.files.directory)
 
     def leave_out(self, address: str, reason: str, fix: str = PLAN_SETTLES) -> None:
         """Note that something cannot be compared."""
+        if fix == GET_SETTLES and self.change.downloads:  # that has been tried
+            if address in self.unfetched:
+                return
+            fix = PLAN_SETTLES
         self.not_compared.append(NotCompared(self.name, address, reason, fix))
 
-    def loaded(self, var_file: str = "") -> tuple[Config, Config]:
-        """Return both sides. One that lacks the stack or the file of variables has no blocks."""
+    def sides(self, environment: EnvironmentPair) -> tuple[Config, Config]:
+        """Return both sides. One that lacks the stack or the environment has no blocks."""
         new = old = self.nothing
         errors = []
-        is_for_both = var_file in ("", NO_FILE)
         try:
-            if not self.is_removed and (is_for_both or var_file in self.new.inputs.unchosen):
-                new = self.change.new.load(self.stack, var_file)
+            if environment.new and not self.is_removed:
+                new = self.change.new.load(self.stack, environment.new, None, self.fetched)
         except LimitReached:
             raise
         except ConfigError as error:
             errors = error.diagnostics
-        if self.former and (is_for_both or var_file in self.old.inputs.unchosen):
-            old = self.change.old.load(self.former, var_file, new)
-        elif not self.old.inputs.unchosen:  # the first such file takes over what was there
-            old = self.old
+        if environment.old and self.former:
+            old = self.change.old.load(self.former, environment.old, new, self.fetched)
         if errors:  # they count as the change's own only now that the old side has been read
             self.errors += errors
             raise ConfigError(errors)
         for problem in old.inputs.problems:
-            self.leave_out(var_file, "The old revision has variables that cannot be read:"
+            self.leave_out("", "The old revision has variables that cannot be read:"
                            f" {problem.detail}")
-        if var_file:
+        if environment.latest.var_files:
             errors = new_errors(*(input_problems(root_instance(each)) for each in (new, old)))
             self.errors += errors
         if errors:
             raise ConfigError("It has an error, so no plan can be made with it.")
         return old, new
 
+    def loaded(self, environment: EnvironmentPair) -> tuple[Config, Config]:
+        """Return both sides. With -get, they have the modules that the change can affect."""
+        old, new = self.sides(environment)
+        downloads = self.change.downloads
+        for _ in range(MAX_FETCHED_DEPTH):  # a fetched module may call more
+            if not downloads:
+                break
+            wanted = self.wanted_releases(old, new)
+            fetched = downloads.fetch(release for _, release in wanted)
+            for call, release in wanted:
+                if release not in fetched:
+                    self.unfetched.add(call)
+                    self.leave_out(call, f"{release_text(release)} could not be fetched."
+                                   f" {downloads.failures[release]}", CHECK_SOURCE)
+            if fetched.keys() <= self.fetched.keys():
+                break
+            self.fetched.update(fetched)
+            old, new = self.sides(environment)
+        return old, new
+
+    @property
+    def units(self) -> list[Unit | None]:
+        """The old and the new unit of Terragrunt, if the stack is one."""
+        return [self.change.old.units.get(self.former), self.change.new.units.get(self.stack)]
+
+    def wanted_releases(self, old: Config, new: Config) -> list[tuple[str, Release]]:
+        """Return the missing modules that the change can affect, each with its call."""
+        own = [("", unit.release) for unit in self.units
+               if unit and unit.release and unit.release not in self.fetched]
+        missing = [*missing_releases(old).items(), *missing_releases(new).items()]
+        if own or not missing or is_unreadable(old) or is_unreadable(new):
+            return own
+        data = self.data_files(old, new)
+        affected = Forecast(old, new, (old.inputs, new.inputs), tool_of(lock_file_of(new).text),
+                            bool(data)).affected
+        readers = calls_with_paths(new) if any(map(is_data_file, data)) else []
+        return [(call, release) for call, release in missing if call in affected or call in readers]
+
+    def data_files(self, old: Config, new: Config) -> set[str]:
+        """Return the changed files of the stack that are not its configuration."""
+        own = {os.path.abspath(os.path.join(new.inputs.files.directory, name))
+               for name in (*new.sources, *old.sources)}
+        return self.files - own - {self.change.new.own_settings.path}
+
     def can_compare(self) -> bool:
         """Return whether both sides can be read, and note what is missing of them."""
-        for side, config, unit in (("new", self.new, self.change.new.units.get(self.stack)),
-                                   ("old", self.old, self.change.old.units.get(self.former))):
+        for side, config, unit in zip(("new", "old"), (self.new, self.old), self.units[::-1]):
             # 1. A unit whose module is remote has nothing to compare.
-            if unit and not unit.module:
+            if unit and not unit.module and unit.release not in self.fetched:
                 what = "It is removed, and its" if self.is_removed else "Its"
-                self.leave_out("", f"{what} module is not here.",
+                self.leave_out("", f"{what} module is not here.", GET_SETTLES if unit.release else
                                'Run "terragrunt plan", and pass that to "minigraph review -plan".')
                 return False
             # 2. A file that cannot be read may hold any block.
@@ -18699,74 +20030,55 @@ class StackPair:
                 self.leave_out(os.path.basename(name), "The old revision lacks this file, so its"
                                " present values count for both.")
 
-    def variables_in(self, name: str) -> set[str]:
-        """Return the variables that a file sets on either side. A broken one has a nameless one."""
-        found = set()
-        path = self.path_of(name)
-        for side in (self.old, self.new):
-            if side.inputs.disk.exists(path):
-                settings = read_settings(side.inputs.disk, path)
-                found |= {key for key in settings.body if f"var.{key}" in side.blocks}
-                if settings.problem:
-                    found.add("")
-        return found
-
-    def path_of(self, name: str) -> str:
-        """Return where a file of variables is, or was if the change has removed it."""
-        side = self.new if name in self.new.inputs.unchosen else self.old
-        return path_in(side.inputs.directory, name)
-
     def add_forecasts(self) -> None:
-        """Make a forecast for each file of variables with which the stack may be run."""
-        unchosen = sorted({*self.old.inputs.unchosen, *self.new.inputs.unchosen})
-        # 1. A file counts if it sets a variable. The others have the settings of a backend.
-        variables = {name: found for name in unchosen if (found := self.variables_in(name))}
-        self.read.update(map(self.path_of, variables))
-        # 2. A stack without such files is compared once.
-        if not variables:
-            self.add_forecast("", self.old, self.new)
+        """Make a forecast for each environment in which the stack may be run."""
+        found = self.change.environments(self.stack, self.former)
+        paths = {path for each in found.pairs for path in found.paths_in(each)}
+        self.read |= paths
+        # 1. A stack without any is compared as it is.
+        if not found.pairs:
+            self.add_environment(AS_IT_IS)
             return
-        # 3. If the change is only in such files, then nothing changes with the others.
-        is_only_in_files = bool(self.files) and self.files <= set(map(self.path_of, unchosen))
-        for name in variables:
-            if not is_only_in_files or self.path_of(name) in self.files:
-                self.add_forecast_with(name, variables)
-        if is_only_in_files:
+        # 2. If the change is only in files of variables, nothing changes where they are not used.
+        unchosen = {path_in(self.stack, name) for name in self.new.inputs.unchosen}
+        is_only_in_files = bool(self.files) and (
+            self.files <= {*paths, *unchosen, self.change.new.own_settings.path})
+        for each in found.pairs:
+            if not is_only_in_files or found.paths_in(each) & self.files or (
+                    found.is_declared_anew(each)):
+                self.add_environment(each)
+        if is_only_in_files or not found.is_inferred:
             return
-        # 4. The stack may be run without any of them too, if all that they set has a default.
-        old, new = self.loaded(NO_FILE)
-        unset = self.old.inputs.variables.keys() - old.inputs.variables.keys()
-        needed = [block for block in old.of_kind("variable")
-                  if block.name in unset and "default" not in block.body]
-        if old.sources and not needed:
-            self.add_forecast("", old, new)
+        # 3. The stack may be run without any of the files too, if all that they set has a default.
+        bare = Environment(var_files=(NO_FILE,))
+        old = self.change.old.load(self.former, bare) if self.former else self.nothing
+        needed = {block.name for block in old.of_kind("variable")
+                  if "default" not in block.body and block.name not in old.inputs.variables}
+        if old.sources and not (needed & found.old_variables or needed and found.now):
+            self.add_environment(EnvironmentPair("", bare, bare), found.had_files)
 
-    def add_forecast_with(self, name: str, variables: Deps) -> None:
-        """Make the forecast for one file. ``variables`` has what each of the files sets."""
-        # 1. Two files that set different variables may be meant to be used together.
-        layers = [other for other in variables if variables[name].isdisjoint(variables[other])]
-        if layers and self.path_of(name) in self.files:
-            self.leave_out(name, f"It was tried alone, but it may be used with {layers[0]}.",
-                           "Choose the files with -var-file.")
-        # 2. A file that goes while another comes may have been renamed.
-        came = [other
-                for other in variables if self.former and other not in self.old.inputs.unchosen]
-        is_gone = name not in self.new.inputs.unchosen
-        if came and is_gone:
-            self.leave_out(name, f"It is gone, and was not compared with the new {came[0]}.")
-        # 3. Then the files do not tell which state it has, and neither do they for a first file.
-        is_guess = bool(came) and (is_gone or not self.old.inputs.unchosen)
+    def add_environment(self, environment: EnvironmentPair, is_unlikely: bool = False) -> None:
+        """Make the forecast for an environment, or one for each of its workspaces."""
+        if environment.doubt:
+            self.leave_out(environment.name, *environment.doubt)
+        is_last_resort = bool(self.forecasts) and not environment.name
         try:
-            self.add_forecast(name, *self.loaded(name), is_guess)
+            old, new = (self.old, self.new) if environment is AS_IT_IS else self.loaded(environment)
+            for each in in_workspaces(environment, old, new):
+                if len(self.forecasts) >= MAX_ENVIRONMENTS:
+                    raise LimitReached("Too many environments", f"The limit is {MAX_ENVIRONMENTS}.")
+                is_other = bool(each.latest.ruled_out)
+                sides = (old, new) if each is environment else self.loaded(each)
+                self.add_forecast(each, *sides, is_last_resort or is_other, is_unlikely or is_other)
         except ConfigError as error:
-            self.leave_out(name, f"{error}")
+            self.leave_out(environment.name, f"{error}")
 
-    def add_forecast(self, var_file: str, old: Config, new: Config, is_guess: bool = False) -> None:
-        """Make the forecast for one set of inputs. ``is_guess`` says that its state is unsure."""
+    def add_forecast(self, environment: EnvironmentPair, old: Config, new: Config,
+                     is_last_resort: bool, is_unlikely: bool) -> None:
+        """Make one forecast. ``is_unlikely`` says that perhaps nobody runs the stack like this."""
         inputs = new.inputs
-        own = {os.path.abspath(os.path.join(inputs.files.directory, name))
-               for name in (*new.sources, *old.sources)}
-        data = self.files - own
+        is_guess = environment.is_guess
+        data = self.data_files(old, new)
         lock = lock_file_of(new)
         forecast = Forecast(old, new, (old.inputs, inputs), tool_of(lock.text), bool(data))
         plan = forecast.plan()
@@ -18782,13 +20094,15 @@ class StackPair:
                                           else each._replace(doubt=MAY_HAPPEN)
                                           for each in plan.changes])
         self.outputs.update(changed_outputs(forecast))
-        # 3. A run without a file of variables adds only what no run with one has shown.
-        if self.forecasts and not var_file:
-            plan = plan._replace(changes=self.news_without_file(plan, old))
+        # 3. A run without a file of variables, or in another workspace, adds only what is news.
+        if is_last_resort:
+            plan = plan._replace(changes=self.news_in(plan, old, is_unlikely))
         # 4. A module's callers choose its values, so the blocks that are off by default count too.
         elif self.is_for_callers(old):
             plan = plan._replace(dormant=dormant_changes(forecast, plan, bool(data)))
-        self.forecasts[var_file] = AskedChange(plan, planned_configuration(new, plan.tool), old)
+        self.environments[environment.name] = environment
+        self.forecasts[environment.name] = AskedChange(
+            plan, planned_configuration(new, plan.tool), old)
         for side in (old, new):
             self.read.update(map(side.inputs.disk.real, side.inputs.files.asked))
         self.note_unseen_inputs(forecast, data)
@@ -18802,19 +20116,18 @@ class StackPair:
         for spot in spots:
             self.leave_out(*spot)
 
-    def news_without_file(self, plan: RealPlan, old: Config) -> list[Planned]:
-        """Return the changes of a run without a file of variables that the other runs lack."""
-        had_files = bool(self.old.inputs.unchosen)
+    def news_in(self, plan: RealPlan, old: Config, is_unlikely: bool) -> list[Planned]:
+        """Return the changes of a run that the other runs lack."""
         # With values of its own, it is an environment like the others, and each object counts.
-        is_environment = has_given_values(old)
+        is_environment = has_given_values(old) and not old.inputs.ruled_out
         shown = {(each.name if is_environment else each.block, each.action)
                  for other in self.forecasts.values() for each in other.plan.changes
-                 if had_files or not each.doubt}
+                 if is_unlikely or not each.doubt}
         news = [each for each in plan.changes
                 if shown.isdisjoint([(each.block, each.action), (each.name, each.action)])]
-        if is_environment or not had_files:
+        if is_environment or not is_unlikely:
             return news
-        return [each._replace(doubt=MAY_HAPPEN) for each in news]  # perhaps nobody runs it so
+        return [each._replace(doubt=MAY_HAPPEN) for each in news]
 
     def is_for_callers(self, old: Config) -> bool:
         """Return whether this looks like a module for others to call, and has blocks to switch."""
@@ -18823,27 +20136,37 @@ class StackPair:
         return not is_run_here and any(repetition_of(block) for scope in scopes_in(old)
                                        for block in scope.config.blocks.values())
 
-    def may_read_unseen(self, forecast: Forecast) -> bool:
-        """Return whether something may read a file without our knowing which."""
-        unit = self.change.old.units.get(self.former)
-        if forecast.new.work.has_missed_file or unit and unit.work.has_missed_file:
-            return True
-        # These two are guesses from names, and they can only add a doubt: a data source such as
-        # archive_file, and a module that is not here and gets something like a path.
-        if re.search(r"data\.(\w+_file|external)\.", " ".join(forecast.blocks)):
-            return True
-        _, causes = shared_graph(forecast.new.config)
-        return any(re.search(r"path\b|_(dir|file|folder)", str(call.body))
-                   for call in map(causes.block_of, causes.missing) if call)
+    def unseen_paths(self, forecast: Forecast) -> set[str]:
+        """Return a pattern for each path that something may read without our seeing it."""
+        files = forecast.new.inputs.files
+        # 1. A function was given a path that is partly unknown, or it is one that we never run.
+        names = set(forecast.new.work.missed_files)
+        # 2. These two are guesses from names, and they can only add a doubt: a data source such as
+        #    archive_file, and a module that is not here and gets something like a path.
+        for block in forecast.blocks:
+            if re.search(r"data\.external\.", block):
+                names.add(WILDCARD)
+            elif re.search(r"data\.\w+_file\.", block):
+                names.update(paths_among(bodies_of(forecast.new, block).values()))
+        if calls_with_paths(forecast.new.config):
+            names.add(WILDCARD)
+        # 3. Terragrunt has several directories in which a path may begin.
+        units = list(filter(None, self.units))
+        names.update(name for unit in units for name in unit.work.missed_files)
+        if units:
+            names = {name if os.path.isabs(name) else WILDCARD + os.sep + os.path.normpath(name)
+                     for name in names}
+        return {path_pattern(files.directory, name) for name in names}
 
     def note_unseen_inputs(self, forecast: Forecast, data: set[str]) -> None:
         """Name the changed data files and the environment that a forecast could not see."""
         unread = sorted(filter(is_data_file, data - self.read))
-        if unread and self.may_read_unseen(forecast):
+        patterns = self.unseen_paths(forecast) if unread else set()
+        unread = [path for path in unread if any(may_lead_to(each, path) for each in patterns)]
+        if unread:
             self.leave_out("", f"It may read {some([*map(self.change.new.name, unread)], 2)} in a"
                            " way that minigraph cannot follow.")
-        unit = self.change.old.units.get(self.former)
-        newer = self.change.new.units.get(self.stack)
+        unit, newer = self.units
         if unit and newer and (unset := sorted(newer.unset - unit.unset)):
             self.leave_out("", f"It now reads {some(unset)}, which is not set here.",
                            "Set the environment as your pipeline does.")
@@ -18859,9 +20182,18 @@ class StackPair:
 
     @cached_property
     def changes(self) -> list[ToldChange]:
-        """What happens to the objects, with each file of variables."""
-        return [each for name, way in self.ways.items()
-                for each in told_changes(way, self.name, name)]
+        """What happens to the objects, in each environment."""
+        return [each._replace(stack=self.name, environment=name,
+                              var_file=self.environments[name].latest.last_file)
+                for name, way in self.ways.items() for each in told_changes(way)]
+
+    def used(self) -> list[UsedEnvironment]:
+        """Return the files and the workspace of each environment that has any."""
+        return [UsedEnvironment(self.name, name, [
+            self.change.new.name(path_in(self.stack, file))
+            for file in each.latest.var_files if file != NO_FILE], each.latest.workspace,
+            not each.is_guess)
+            for name, each in self.environments.items() if name]
 
     def imports_elsewhere(self) -> list[Block]:
         """Return the import blocks of other directories, which may take over what goes here."""
@@ -18872,20 +20204,21 @@ class StackPair:
 
     def dangers(self) -> list[Located]:
         """Return the findings on what the forecasts do. One that several have stands once."""
-        found = {}
+        found: dict[tuple[str, ...], tuple[Spot, Finding, list[str]]] = {}
         is_in_module = self.directory != self.change.new.shown(self.stack)
         for name, way in self.ways.items():
             # What is removed as a whole has no place for a comment or a block that would accept it.
             if not way.facts.root.config.sources:
                 continue
-            where = f" This is in {self.name}." if is_in_module else ""
-            if name:
-                where += f" This is with -var-file={name}."
             imports = self.imports_elsewhere() if way.facts.losses.gone else []
+            is_one_file = self.environments[name].latest.var_files == (name,)
             for spot, each in change_findings(way, imports):
-                each = each._replace(message=each.message + where)
-                found[each.rule, each.address, each.fix] = spot, each
-        return list(found.values())
+                *_, names = found.setdefault((each.rule, each.address, each.fix), (spot, each, []))
+                names += [f"-var-file={name}" if is_one_file else name] if name else []
+        where = f" This is in {self.name}." if is_in_module else ""
+        return [(spot, each._replace(message=each.message + where + (
+            f" This is with {some([*dict.fromkeys(names)], 3)}." if names else "")))
+            for spot, each, names in found.values()]
 
     @cached_property
     def predecessor(self) -> Config:
@@ -18894,7 +20227,8 @@ class StackPair:
             return self.old
         # A new unit may run an old module, and a stack may have been moved to a new state.
         module = self.change.in_old(self.new.inputs.files.directory)
-        return self.change.old.load(self.change.models.get(self.stack, module), "", self.new)
+        return self.change.old.load(self.change.models.get(self.stack, module), NO_ENVIRONMENT,
+                                    self.new, self.fetched)
 
     @cached_property
     def own_errors(self) -> list[Diagnostic]:
@@ -18923,6 +20257,23 @@ class StackPair:
         errors = list(dict.fromkeys(self.errors + self.own_errors))
         findings = findings + [finding_from(each, "invalid") for each in errors]
         return result._replace(problems=errors, findings=findings)
+
+
+def calls_with_paths(config: Config) -> list[str]:
+    """Return the calls of missing modules that get something like a path."""
+    _, causes = shared_graph(config)
+    return [node for node in causes.missing if (call := causes.block_of(node))
+            and re.search(r"path\b|_(dir|file|folder)", str(call.body))]
+
+
+def paths_among(bodies: Iterable[Term]) -> Iterator[str]:
+    """Yield each argument of some data sources that has the name of a path to read."""
+    for body in bodies:
+        for name, written in body.block.body.items():
+            if re.search("path|dir|file|source$", name) and not name.startswith("output_") and (
+                    not isinstance(written, NestedBlocks)):
+                value = body.module.known_argument(body.block, (name,), body.key)
+                yield from map(name_pattern, leaves_of(value))
 
 
 def has_loop(config: Config) -> bool:
@@ -18982,6 +20333,7 @@ class Driver(NamedTuple):
     files: str  # a pattern for their paths
 
 
+BY_HAND = "Choose it with -var-file. If it sets up a backend, check that by hand."
 DRIVERS = (
     Driver("Atmos", "atmos.yaml", r"\.ya?ml(\.tmpl)?\Z"),
     Driver("Atmos", "rootfs/usr/local/etc/atmos/atmos.yaml", r"\.ya?ml(\.tmpl)?\Z"),
@@ -18993,19 +20345,124 @@ DRIVERS = (
     Driver("a decrypting tool", "", r"\.tfvars(\.json)?\.(enc|gpg|sops|age|vault)\Z"))
 
 
+class InputsUsed(NamedTuple):
+    """The environments that were compared, what -get has resolved, and the skipped files."""
+
+    environments: Sequence[UsedEnvironment] = ()
+    resolved: Mapping[Release, str] = {}
+    skipped: Sequence[str] = ()
+
+
 class Comparison:
     """Pairs the stacks of two snapshots."""
 
-    def __init__(self, old: Snapshot, new: Snapshot) -> None:
+    def __init__(self, old: Snapshot, new: Snapshot, downloads: Downloads | None = None) -> None:
         self.old = old
         self.new = new
+        self.downloads = downloads
+        # A change cannot weaken its own check, so only what both sides skip is skipped.
+        old.binding_settings = new.binding_settings = [old.own_settings, new.own_settings]
+        new.check_settings()
         self.changed = self.differing_files()
+        self.binder = Binder(old, new, self.changed)
         self.touches = touched_stacks(new, self.changed) if self.changed else {}
+        self.bound: set[str] = set()  # the changed files of variables whose stacks we know
+        self.add_touched_by_variables()
         self.removed: list[str] = []
-        settings = list(filter(SETTINGS_FILES.search, self.changed))
+        settings = [path for path in self.changed if SETTINGS_FILES.search(path)
+                    and path not in self.bound and path != new.own_settings.path]
         self.models = self.moved_directories(set(map(os.path.dirname, settings)))
         if self.may_lose_stacks(settings):  # finding all the old stacks takes time
             self.find_removed(settings)
+
+    @cached_for_one_command
+    def environments(self, stack: str, former: str) -> StackEnvironments:
+        """Return the environments of a stack."""
+        return StackEnvironments(self.binder, stack, former)
+
+    def environments_in_place(self, stack: str) -> StackEnvironments:
+        """Return the environments of a stack, as if it had not moved."""
+        former = self.in_old(stack)
+        return self.environments(stack, former if self.old.has_files(former) else "")
+
+    def add_touched_by_variables(self) -> None:
+        """Add the stacks whose environments have changed, in their files or in the settings."""
+        new = self.new
+        settings = new.own_settings.path
+        touches: list[tuple[str, Touch]] = []
+        for stack in new.stacks if settings in self.changed else ():
+            found = self.environments_in_place(stack)
+            if any(map(found.is_declared_anew, found.pairs)):
+                touches.append((stack, Touch(settings, "it gives the stack other environments")))
+        for path in self.changed:
+            users = self.users_of(path)
+            if users and not self.possible_users(path, users) and not BACKEND_FILES.search(path):
+                self.bound.add(path)
+            keys = self.binder.changed_keys(path) if users else set()
+            touches += [(stack, Touch(path, "it is run with this file")) for stack in users
+                        if stack in new.stacks
+                        and keys & self.binder.declared(stack, self.in_old(stack)).keys()]
+        for stack, others in list(self.touches.items()):
+            others[:] = [each for each in others if each.is_sure or each.file not in self.bound]
+            if not others:
+                del self.touches[stack]
+        for stack, touch in touches:
+            others = self.touches.get(stack, [])
+            if not any(each.is_sure and each.file == touch.file for each in others):
+                self.touches[stack] = sorted([*others, touch], key=lambda each: not each.is_sure)
+
+    @cached_for_one_command
+    def users_of(self, path: str) -> list[str]:
+        """Return the stacks of the repository that are run with a file outside of them."""
+        whole = self.new.whole
+        if "var-file" in dict(self.new.options):
+            return []
+        if path in self.binder.outside:
+            stacks = {*self.binder.stacks_near(path)[1], *self.declared_stacks}
+        else:
+            stacks = set(self.declared_stacks)
+        found = {stack: self.environments_in_place(stack) for stack in sorted(stacks)
+                 if stack in whole.stacks}
+        return [stack for stack, each in found.items()
+                if any(path in each.paths_in(pair) for pair in each.pairs)]
+
+    @cached_property
+    def declared_stacks(self) -> list[str]:
+        """The stacks of the repository that the old or the new settings give an environment."""
+        has_any = self.old.own_settings.environments or self.new.own_settings.environments
+        return list(filter(self.new.is_declared, self.new.whole.stacks)) if has_any else []
+
+    def possible_users(self, path: str, users: list[str]) -> list[str]:
+        """Return the other stacks here that a change of a file would reach, if they use it."""
+        binder = self.binder
+        if path not in binder.outside or not set(users).isdisjoint(self.declared_stacks) and any(
+                path in found.paths_in(pair) for found in map(self.environments_in_place, users)
+                for pair in found.pairs if pair.new in found.now or pair.old in found.then):
+            return []
+        loose = binder.loose(path)
+        keys = binder.changed_keys(path)
+        found = []
+        for stack in binder.stacks_near(path)[1]:
+            former = self.in_old(stack)
+            if stack in users or stack not in self.new.stacks or stack in self.declared_stacks:
+                continue
+            reached = keys & binder.declared(stack, former).keys()
+            close = [file for file in binder.files_of(stack, former)
+                     if file.closeness > SHARED_FILE] if reached else []
+            needed = reached and binder.required(stack, former)
+            # 1. A shared file may be given to any stack, unless that lacks its own file for it.
+            if loose and stack in loose.eligible:
+                is_possible = reached and not (variables_of(close) & needed or has_marker(close))
+            # 2. Any other file is in doubt only for a stack that has no other source of a value.
+            else:
+                is_possible = reached & needed - variables_of(binder.files_of(stack, former))
+            if is_possible and not self.is_linked(stack, path):
+                found.append(stack)
+        return found
+
+    def is_linked(self, stack: str, path: str) -> bool:
+        """Return whether a stack has a link to a file, so that it reads the file as its own."""
+        return any(each.is_sure and each.file == path for each in self.touches.get(stack, ()))
 
     def in_old(self, path: str) -> str:
         """Return what a path of the new snapshot is in the old one."""
@@ -19127,7 +20584,8 @@ class Comparison:
         for path in self.changed:
             places = {os.path.dirname(path), os.path.dirname(self.in_old(path))}
             is_loaded = not CHOSEN_FILES.search(path) and not homes.isdisjoint(places)
-            if not (path in used or is_loaded or is_data_file(path) or path.endswith(".lock.hcl")):
+            is_settled = path in used or path in self.bound or self.new.is_skipped(path)
+            if not (is_settled or is_loaded or is_data_file(path) or path.endswith(".lock.hcl")):
                 found.append(path)
         return found
 
@@ -19147,16 +20605,40 @@ class Comparison:
                                   'Fetch it with "git submodule update --init", without a depth.')
 
     def unbound_files(self, skipped: Collection[str]) -> Iterator[NotCompared]:
-        """Yield each changed file of variables, and each changed module, that no stack has read."""
-        reason = "It has changed, but no stack here is known to use it."
-        for path in sorted(set(self.unused_files()).difference(skipped)):
-            if CHOSEN_FILES.search(path):
-                yield NotCompared(".", self.new.name(path), reason,
-                                  "Choose it with -var-file. If it"
-                                  " sets up a backend, check that by hand.")
-            else:
-                yield NotCompared(".", self.new.name(os.path.dirname(path)), reason,
+        """Yield each changed file of variables or module of which we may not know all users."""
+        new = self.new
+        unused = set(self.unused_files())
+        for path in self.changed:
+            if path in skipped or path in self.bound:
+                continue
+            users = self.users_of(path)
+            possible = self.possible_users(path, users) if users or path in unused else []
+            reason = "It has changed, but no stack here is known to use it."
+            if users and possible:
+                reason = f"It may also be used by {some([*map(new.name, possible)], 3)}."
+            elif users and BACKEND_FILES.search(path):
+                yield NotCompared(".", new.name(path), "It may set up a backend too.", BY_HAND)
+                continue
+            elif path not in unused:
+                continue
+            if not CHOSEN_FILES.search(path):
+                yield NotCompared(".", new.name(os.path.dirname(path)), reason,
                                   "Ask there, or above the stacks that use it.")
+            elif stacks := self.stacks_to_declare(path, users + possible):
+                yield NotCompared(".", new.name(path), reason,
+                                  block_to_paste(new.own_settings, stacks, [path]))
+            else:
+                yield NotCompared(".", new.name(path), reason, BY_HAND)
+
+    def stacks_to_declare(self, path: str, likely: list[str]) -> list[str]:
+        """Return the stacks that a block for a file would name. It has to set their variables."""
+        if ".tfvars" not in path or not self.new.disk.exists(path):
+            return []
+        keys = self.binder.keys_in(path)
+        return sorted(likely) or [stack for stack in sorted(self.new.stacks) if
+                                  keys & self.binder.declared(stack,
+                                                              self.in_old(stack)).keys()] or (
+            [] if BACKEND_FILES.search(path) else self.binder.stacks_near(path)[1])
 
     def is_marked(self, driver: Driver, path: str) -> bool:
         """Return whether a tool's marker stands in a directory above a path, in the repository."""
@@ -19172,6 +20654,7 @@ class Comparison:
         """Yield the changed files of a tool that we do not read, and the stacks that it runs."""
         read = {path for pair in self.pairs.values() for path in pair.read}
         paths = [path for path in self.changed if path not in read and path not in skipped
+                 and not self.new.is_skipped(path)
                  and not re.search(r"(\A|/)\.(?!\.|atmos)[^/]*(/|\Z)", self.new.name(path))]
         for driver in DRIVERS:
             for path in paths:
@@ -19185,31 +20668,46 @@ class Comparison:
                                       " whose files minigraph does not read.")
 
     def read_outputs(self) -> Iterator[NotCompared]:
-        """Yield each stack whose outputs change while other stacks depend on it."""
+        """Yield each stack whose outputs change while other stacks read them."""
         for pair in self.pairs.values():
-            if readers := pair.outputs and invert(stack_order(self.new).deps).get(pair.name):
+            users = invert(stack_order(self.new).deps).get(pair.name, ()) if pair.outputs else ()
+            seen = {self.new.name(stack): pair.outputs & outputs_read(self.new, stack, pair)
+                    for stack in self.new.stacks if self.new.name(stack) in users}
+            if readers := sorted(name for name, outputs in seen.items() if outputs):
+                outputs = sorted(set().union(*seen.values()))
                 yield NotCompared(
-                    pair.name, "", f"Its output {some(sorted(pair.outputs))} gets another value,"
-                    f" which may change {some(sorted(readers))}.", "Plan there after this apply.")
+                    pair.name, "", f"Its output {some(outputs)} gets another value,"
+                    f" which may change {some(readers)}.", "Plan there after this apply.")
 
     def possible_stacks(self) -> Iterator[NotCompared]:
         """Yield the directories that we do not take for stacks, though they may be changed ones."""
         new = self.new
-        # 1. A called module with a provider block may be applied on its own too.
+        # 1. A called module may be applied on its own too, if it has all that a stack needs.
         for place in sorted(set(map(os.path.dirname,
                                     self.changed)) & new.called - new.stacks.keys()):
             is_library = new.units or LIBRARY.search(place)
-            if not is_library and any(self.old.config_in(self.in_old(place)).of_kind("provider")):
+            if not (is_library or new.is_skipped(place)) and (
+                    could_be_applied(self.old, self.in_old(place))):
                 yield NotCompared(".", new.name(place), "It was compared as a module, but it has a"
                                   " provider, as a stack would.", "Ask there.")
         # 2. What was left out as an example or a test may read a changed data file.
         names = {os.path.basename(path) for path in self.changed
                  if is_data_file(path) and not DOCUMENTS.search(path)}
         for place in sorted(set(new.directories) - new.called - new.stacks.keys()) if names else ():
-            if not names.isdisjoint(re.findall(r'[/"]([^/"\s]+)"', new.text_in(place))):
+            mentioned = re.findall(r'[/"]([^/"\s]+)"', new.text_in(place))
+            if not (names.isdisjoint(mentioned) or new.is_skipped(place)):
                 yield NotCompared(".", new.name(place),
                                   "It names a file that has changed, but it is"
                                   " not a stack from here.", "Ask there.")
+
+    @property
+    def used(self) -> InputsUsed:
+        """What the comparison went by, besides the files of the stacks."""
+        pairs = self.pairs.values()
+        resolved = {package_and_folder(release)[0]: each.resolved for pair in pairs
+                    for release, each in pair.fetched.items() if each.resolved}
+        return InputsUsed([each for pair in pairs for each in pair.used()], resolved,
+                          [*map(self.new.name, filter(self.new.is_skipped, self.changed))])
 
     def problems(self) -> list[Diagnostic]:
         """Return the problems between the stacks that the old revision did not have."""
@@ -19221,6 +20719,77 @@ class Comparison:
                  for node, need in loop_edges(then.deps)}
         return new_errors(problems_between(stack_order(self.new), known),
                           problems_between(then, loop_edges(then.deps)))
+
+
+def could_be_applied(side: Snapshot, place: str) -> bool:
+    """Return whether a called module has its own provider, and values for all its variables."""
+    config = side.config_in(place)
+    if not any(config.of_kind("provider")):
+        return False
+    if side.disk.exists(os.path.join(place, "terraform.tfstate")):
+        return True
+    has_default_provider = any("alias" not in each.body for each in config.of_kind("provider"))
+    needs_values = any("default" not in each.body for each in config.of_kind("variable"))
+    return not needs_values or bool(variable_files(side.disk, place)) or (
+        has_default_provider and side.disk.exists(os.path.join(place, ".terraform.lock.hcl")))
+
+
+def names_taken_from(start: str, texts: dict[str, str]) -> set[str] | None:
+    """Return the entries that some texts take from an object, or None if they may use all of it.
+
+    ``start`` is a pattern for the object. A local that is nothing but the object stands for it too.
+    """
+    found = set()
+    starts = [start]
+    seen = set()
+    for pattern in starts:  # the list grows in the loop
+        use = re.compile(rf"(?<![\w.-])(?:{pattern})(?![\w-])"
+                         r'(?:\.([\w-]+)|\["([\w-]+)"\]|(?:,\s*"([\w-]+)"\s*,))?')
+        for name, text in texts.items():
+            for match in use.finditer(text):
+                is_looked_up = text[:match.start()].rstrip().endswith("lookup(")
+                if entry := match[1] or match[2] or is_looked_up and match[3]:
+                    found.add(entry)
+                elif not name.startswith("local.") or text.strip("${} \n") != match[0]:
+                    return None
+                elif name not in seen:
+                    seen.add(name)
+                    starts.append(re.escape(name))
+    return found
+
+
+def outputs_read(side: Snapshot, reader: str, pair: StackPair) -> set[str]:
+    """Return those changed outputs of a stack that an expression in another one can see."""
+    unit = side.units.get(reader)
+    # 1. A file that we cannot read may use any.
+    modules = side.modules_in(side.config_of(reader))
+    if any(config.incomplete for config in modules) or unit and unit.unread:
+        return pair.outputs
+    # 2. Only the blocks that lead to this stack count.
+    blocks = {need.cause.argument.rpartition(".")[0] for need in side.needs(reader)
+              if pair.name in side.targets(side.name(reader), need)[1]}
+    groups = [{address: "\n".join(text for _, text in texts_in(block.body))
+               for address, block in [*config.blocks.items(),
+                                      *((f"#{at}", each) for at, each in enumerate(config.others))]}
+              for config in modules]
+    if unit:
+        files = [*unit.files, *unit.included.values(), *unit.read.values()]
+        written = "\n".join(text for file in files for _, text in texts_in(file.body))
+        groups.append({UNIT: written})
+        if re.search(r"\.dependency\b|(?<![\w-])dependency(?![\w-]|\.\w)", written):
+            return pair.outputs  # it reaches its dependencies in a way that we do not follow
+    found: set[str] = set()
+    for block in blocks:
+        whole = rf"{re.escape(block)}(?:\[[^\[\]]*\])?"
+        for texts in groups:
+            # 3. Whoever takes the whole block, or all its outputs, can see each of them.
+            takes_all = re.search(rf"{re.escape(block)}(?![\w-])(?!(?:\[[^\[\]]*\])?\.\w)",
+                                  "\n".join(texts.values()))
+            names = names_taken_from(rf"{whole}\.(?:outputs|values|nonsensitive_values)", texts)
+            if takes_all or names is None:
+                return pair.outputs
+            found |= names
+    return found
 
 
 def is_from_afar(touch: Touch, stack: str) -> bool:
@@ -20674,6 +22243,7 @@ def graph_document(drawn: Drawn) -> Document:
 # --- reviews and changes as text ------------------------------------------------------
 # ToldChange("aws_s3_bucket.a", "delete", ...)  ->  "  - aws_s3_bucket.a: no longer in main.tf"
 
+MOST_ENVIRONMENTS_NAMED = 6  # of more, those that differ only in the stack's name share a line
 ACTION_SIGNS = {"replace": "-/+", "delete": "  -", "update": "  ~", "create": "  +"}
 
 
@@ -20715,6 +22285,7 @@ class ReviewAnswer(NamedTuple):
     not_compared: Sequence[NotCompared] = ()
     ways: Mapping[str, Sequence[WayBack]] = {}  # the plans of each stack, in the order of stacks
     unchecked: int = 0  # under -strict, the modules and stacks that a review of the files lacks
+    used: InputsUsed = InputsUsed()
 
     @property
     def verdict(self) -> Verdict:
@@ -20760,7 +22331,7 @@ class ReviewAnswer(NamedTuple):
         lines = []
         for where, changes in groupby(self.destroyed, inputs_text):
             lines += [f"Destroyed{where}:", *signed_lines(changes), ""]
-        lines += [*left_out_lines(self.not_compared), self.summary(whole)]
+        lines += [*left_out_lines(self.not_compared), *used_lines(self.used), self.summary(whole)]
         body = f"{findings_text(self.shown(whole))}\n{text_of(lines)}".lstrip()
         return text_of(self.verdict.lines) + body
 
@@ -20770,7 +22341,8 @@ class ReviewAnswer(NamedTuple):
                  "checked": self.result.checked, **self.facts}
         if self.changes is None:
             return found
-        return {**found, **forecast_document(self.changes, self.not_compared)}
+        return {**found, **forecast_document(self.changes, self.not_compared),
+                **used_document(self.used)}
 
 
 def forecast_document(changes: list[ToldChange], not_compared: Sequence[NotCompared]) -> Document:
@@ -20783,10 +22355,45 @@ def forecast_document(changes: list[ToldChange], not_compared: Sequence[NotCompa
             **present(destroyed=list(deleted.values()))}
 
 
+def used_document(used: InputsUsed) -> Document:
+    """Return the keys of a JSON answer that say what a comparison went by."""
+    modules = [{"source": without_keys_of_access(release.source), "version": release.version,
+                "resolved": resolved} for release, resolved in sorted(used.resolved.items())]
+    return present(environments=[each._asdict() for each in used.environments], modules=modules,
+                   skipped=list(used.skipped))
+
+
+def used_items(used: InputsUsed) -> list[str]:
+    """Return a line for each set of files from outside a stack, and for each resolved module."""
+    def is_told_by_name(each: UsedEnvironment) -> bool:
+        return [os.path.relpath(name, each.stack) for name in each.var_files] in ([], [each.name])
+    outside = [each for each in used.environments
+               if each.name.startswith("..") or not is_told_by_name(each)]
+
+    def files_of(each: UsedEnvironment) -> str:
+        text = ", ".join(each.var_files) + ("" if each.sure else " (a guess)")
+        own = rf"(?<![^\W_]){re.escape(os.path.basename(each.stack))}(?![^\W_])"
+        return re.sub(own, "${stack}", text) if len(outside) > MOST_ENVIRONMENTS_NAMED else text
+    lines = []
+    for files, group in grouped(outside, files_of).items():
+        stacks = [*dict.fromkeys(each.stack for each in group)]
+        lines.append(files if stacks == ["."] else f"{files} for {some(stacks, 2)}")
+    lines += [f"{release_text(release)}, resolved to {resolved}"
+              for release, resolved in sorted(used.resolved.items())]
+    return lines
+
+
+def used_lines(used: InputsUsed) -> list[str]:
+    """Return what a comparison went by, under titles."""
+    skipped = [some(used.skipped, 3)] if used.skipped else []
+    return (titled("Compared with:", used_items(used))
+            + titled(f"Skipped, as {OWN_SETTINGS} says:", skipped))
+
+
 def inputs_text(change: ToldChange) -> str:
     """Return words such as " in live/shop with prod.tfvars", or "" for the only stack."""
     where = "" if change.stack == "." else f" in {change.stack}"
-    return where + (change.var_file and f" with {change.var_file}")
+    return where + (change.environment and f" with {change.environment}")
 
 
 def danger_of(change: ToldChange) -> tuple[int, bool]:
@@ -20809,14 +22416,15 @@ def left_out_lines(items: Sequence[NotCompared]) -> list[str]:
     """Return the lines that list what was not compared. Those with the same remedy share it."""
     lines = []
     for fix in dict.fromkeys(item.fix for item in items):
-        lines += [*(left_out_text(item) for item in items if item.fix == fix), f"  -> {fix}"]
+        lines += [left_out_text(item) for item in items if item.fix == fix]
+        lines += f"  -> {fix}".replace("\n", "\n     ").split("\n")
     return titled("Not compared:", lines)
 
 
 def forecast_lines(pair: StackPair, since: str, not_compared: Sequence[NotCompared]) -> list[str]:
-    """Return the changes of a stack under a heading for each file of variables."""
+    """Return the changes of a stack under a heading for each environment."""
     lines = []
-    for name, changes in grouped(pair.changes, lambda each: each.var_file).items():
+    for name, changes in grouped(pair.changes, lambda each: each.environment).items():
         counts = Counter(each.action if each.sure else "" for each in changes)
         sums = [f"{counts[action]} to {action}" for action in ACTION_SIGNS if counts[action]]
         if counts[""]:
@@ -21013,6 +22621,13 @@ def markdown_text(text: str) -> str:
         word, gap=" " if "`" in word else "")) + end for word, end in words)
 
 
+def left_out_markdown(item: NotCompared) -> str:
+    """Return an item of a list. A block to paste stands below it."""
+    advice, _, block = item.fix.partition("\n")
+    text = f"- {markdown_text(f'{left_out_text(item)} {advice}')}\n"
+    return text + (block and "\n" + in_backticks(block, 3, "\n") + "\n\n")
+
+
 def steps_pictured(stack: str, way: WayBack) -> Iterator[str]:
     """Yield a small picture of the first steps of a plan, if it surely replaces something."""
     if way.facts.losses.replaced:
@@ -21040,8 +22655,10 @@ def render_markdown(answer: ReviewAnswer, whole: bool) -> str:
          ("| " + names[stack].replace("|", r"\|") + " |"
           + "".join(f" {sums[stack, action]} |" for action in (*ACTION_SIGNS, "")) + "\n"
           for stack in answer.ways), ""),
-        ("\n**Not compared**\n\n", (f"- {markdown_text(f'{left_out_text(each)} {each.fix}')}\n"
-                                    for each in answer.not_compared), ""),
+        ("\n**Not compared**\n\n", map(left_out_markdown, answer.not_compared), ""),
+        ("\n**Compared with**\n\n",
+         (f"- {markdown_text(line)}\n" for line in used_items(answer.used)), ""),
+        ("\n**Skipped**\n\n", (f"- {markdown_text(name)}\n" for name in answer.used.skipped), ""),
         (FOLDED.format(counted(len(changes), "change")),
          (f"- {'' if each.sure else 'may '}{each.action} "
           + markdown_text(f"{each.address}{inputs_text(each)}: {each.cause}".rstrip(": ")) + "\n"
@@ -21959,6 +23576,14 @@ class Setting(NamedTuple):
         """Whether the question is about a plan or a forecast, and not about the configuration."""
         return bool(self.options["plan"] or self.options["since"])
 
+    @property
+    def downloads(self) -> Downloads | None:
+        """What fetches modules in this command, or None without -get."""
+        if self.options.get("get") and "downloads" not in self.kept:
+            self.kept["downloads"] = Downloads(self.view.note)
+            self.opened.enter_context(self.kept["downloads"].opened)
+        return self.kept.get("downloads")
+
     def comparison(self, old: str, new: str = WORK_TREE,
                    options: VariableOptions = ()) -> Comparison:
         """Return the comparison of two revisions. ``options`` come before those of the user.
@@ -21977,9 +23602,10 @@ class Setting(NamedTuple):
                 if top + name not in self.kept:  # several directories of a repository share it
                     self.kept[top + name] = GitDisk(
                         top, name if name in (WORK_TREE, INDEX) else commit_of(top, name))
-            self.kept[key] = Comparison(*(self.opened.enter_context(Snapshot(
+            before, after = (self.opened.enter_context(Snapshot(
                 self.directory, [*options, *self.variables], self.kept[top + name]))
-                for name in (old, new)))
+                for name in (old, new))
+            self.kept[key] = Comparison(before, after, self.downloads)
         return cast(Comparison, self.kept[key])
 
     def answer(self, document: Value, text: str) -> None:
@@ -22404,13 +24030,17 @@ def steps_of_plan(context: Setting) -> StepGraph:
     return graph
 
 
-def with_configuration(context: Setting, plan: RealPlan) -> tuple[RealPlan, Config]:
+def with_configuration(context: Setting, plan: RealPlan,
+                       fetched: Mapping[Release, Fetched]) -> tuple[RealPlan, Config]:
     """Return a plan and its configuration. Of an outline, take the files here if they match it."""
     inputs = planned_inputs(plan, context.directory)
     shown = load_config("", plan.files, inputs)
     if plan.source.has_files:
         return plan, shown
     shown.sources.clear()  # we generated these sources from the JSON, so never quote them
+    if fetched:
+        inputs.disk = inputs.files.disk = MountedDisk(DISK)
+        inputs.fetched = fetched
     here = load_config(context.directory, inputs=inputs)
     if not same_blocks(here, shown):
         return plan, shown
@@ -22445,6 +24075,7 @@ def read_planned(context: Setting) -> AskedChange:
     name = context.options["plan"]
     since = context.options["since"]
     old = None
+    fetched = context.comparison(since).own_pair().fetched if context.downloads else {}
     if is_own_plan(context.path(name)):
         own = load_plan(context, name)
         plan = own_record(own)
@@ -22452,7 +24083,10 @@ def read_planned(context: Setting) -> AskedChange:
     else:
         plan = read_real_plan(piped_or_saved(context, name), "The input" if name == "-" else name)
         if plan.source.has_state:  # it has its variables too
-            plan, config = with_configuration(context, plan)
+            plan, config = with_configuration(context, plan, fetched)
+        elif fetched:
+            here = context.comparison(since).new
+            config = here.load(here.top, fetched=fetched)
         else:
             config = configuration(in_module(context))
     if since:
@@ -22460,7 +24094,8 @@ def read_planned(context: Setting) -> AskedChange:
         change = context.comparison(since, WORK_TREE, [
             ("var-file", each) for each in sorted(files)
             if VARIABLE_FILE.fullmatch(each) and not READ_ALWAYS.fullmatch(each)])
-        old = change.old.load(change.former(change.new.top) or change.old.top, "", config)
+        old = change.old.load(change.former(change.new.top) or change.old.top, NO_ENVIRONMENT,
+                              config, fetched)
     if not plan.source.has_unchanged:
         plan = completed_text(plan, config, old)
     return AskedChange(plan, planned_configuration(config, plan.tool), old)
@@ -22486,7 +24121,12 @@ def forecast_here(context: Setting) -> AskedChange:
     notes = [f"This is a forecast, if {since} is what was applied."]
     if name or len(sizes) > 1:
         notes.append(f"It is for {name or 'the default values'}. Choose a file with -var-file.")
-    notes += [f"Not compared: {left_out_text(each)}" for each in change.not_compared()]
+    notes += [f"Compared with {line}" for line in used_items(change.used._replace(
+        environments=[each for each in pair.used() if each.name == name]))]
+    left_out = change.not_compared()
+    notes += [f"Not compared: {left_out_text(each)}" for each in left_out]
+    if any(each.fix == GET_SETTLES for each in left_out):
+        notes.append(GET_SETTLES)
     plan, planned, old = pair.forecasts.get(name) or (
         RealPlan([], FORECAST_SOURCE), planned_configuration(pair.new), None)
     if any(each.doubt for each in plan.changes):
@@ -23352,6 +24992,23 @@ def asked_comparisons(context: Setting) -> list[Comparison]:
     return list({each.new.top: each for each in found}.values())
 
 
+def used_by_all(comparisons: list[Comparison], here: Snapshot) -> InputsUsed:
+    """Return what several comparisons went by, with the paths seen from where we ask."""
+    environments = []
+    resolved: dict[Release, str] = {}
+    skipped: list[str] = []
+    for change in comparisons:
+        def from_here(name: str, top: str = change.new.top) -> str:
+            return here.name(path_in(top, name))
+        used = change.used
+        environments += [each._replace(stack=from_here(each.stack),
+                                       var_files=[*map(from_here, each.var_files)])
+                         for each in used.environments]
+        resolved.update(used.resolved)
+        skipped += map(from_here, used.skipped)
+    return InputsUsed(environments, resolved, [*dict.fromkeys(skipped)])
+
+
 def review_changes(context: Setting) -> ReviewAnswer:
     """Review what has changed since a revision, in the stacks that the change touches."""
     comparisons = asked_comparisons(context)
@@ -23383,7 +25040,8 @@ def review_changes(context: Setting) -> ReviewAnswer:
         with_problems_between(result, problems), scope if pairs else "; no stack is touched",
         present(not_known=ends),
         [each._replace(stack=name) for name, pair in pairs.items() for each in pair.changes],
-        left_out, {name: list(pair.ways.values()) for name, pair in pairs.items()})
+        left_out, {name: list(pair.ways.values()) for name, pair in pairs.items()},
+        used=used_by_all(comparisons, here))
 
 
 def cmd_review(context: Setting) -> int:
@@ -23495,21 +25153,25 @@ def whole_diff(change: Comparison, since: str, whole: bool) -> DiffAnswer:
             lines += ["", f"Inside {pair.name}:", *(f"  {line}".rstrip() for line in inner.lines)]
             errors += [from_outside(item, pair.directory) for item in inner.errors]
     changes = [each for pair in change.pairs.values() for each in pair.changes]
-    return DiffAnswer({**document, **forecast_document(changes, left_out)},
+    lines += ["", *used_lines(change.used)][:-1]
+    return DiffAnswer({**document, **forecast_document(changes, left_out),
+                       **used_document(change.used)},
                       verdict_on(changes, left_out).lines + lines, errors)
 
 
 def cmd_diff(context: Setting) -> int:
     """Show what a change does to each object, and how it alters the order."""
     old, *new = names = context.arguments or ["HEAD"]
-    end = re.fullmatch(r"[^.].*?\.\.\.?([^.].*)", old)
-    if end and not new and end[1] != "HEAD":  # main...topic compares two commits
-        new = [end[1]]
     if len(names) == 2 and all(os.path.isdir(context.path(name)) for name in names):
-        change = Comparison(*(Snapshot(context.path(name), context.variables) for name in names))
+        before, after = (Snapshot(path, context.variables, root=path)
+                         for path in map(context.path, names))
+        change = Comparison(before, after, context.downloads)
     else:
+        start, end = range_ends(old)
+        if end not in ("", "HEAD") and not new:  # main...topic compares two commits
+            new = [end]
         change = context.comparison(old, new[0] if new else WORK_TREE)
-        old, _ = range_ends(old)
+        old = start
     document, lines, errors = whole_diff(change, old, context.options["all"])
     status = note_on_touched(context, change) if change.is_above else 0
     context.view.diagnostics(errors)
@@ -23892,6 +25554,7 @@ OPTIONS = {
     "focus": Option("Only what this needs and what needs it; can be repeated", "=ADDRESS", [], str),
     "format": Option("What to print: {}", "=FORMAT", "", str),
     "full": Option("Show every block and edge, also blocks without instances"),
+    "get": Option("Fetch the modules that the change needs, with tofu"),
     "input": Option("Accepted for scripts; minigraph never asks", "=false", True, yes_or_no),
     "json": Option("Print JSON, for other programs to read"),
     "lock": Option("Do not lock the state", "=false", True, yes_or_no),
@@ -23923,13 +25586,13 @@ PLANNING = ("destroy refresh-only refresh target exclude replace parallelism inp
 
 COMMANDS = {
     "validate": Command(cmd_validate, "[PATH...]", "json var var-file"),
-    "why": Command(cmd_why, "[A] [B]", "all destroy plan since json var var-file"),
-    "review": Command(cmd_review, "[PATH...]", "since plan all strict json var var-file"),
-    "diff": Command(cmd_diff, "[REVISION|OLD NEW]", "all json var var-file"),
+    "why": Command(cmd_why, "[A] [B]", "all destroy plan since get json var var-file"),
+    "review": Command(cmd_review, "[PATH...]", "since get plan all strict json var var-file"),
+    "diff": Command(cmd_diff, "[REVISION|OLD NEW]", "all get json var var-file"),
     "order": Command(cmd_order, "[ADDRESS]",
-                     "all full since plan destroy type json var var-file"),
+                     "all full since get plan destroy type json var var-file"),
     "graph": Command(cmd_graph, "",
-                     "json focus depth type full draw-cycles plan since var var-file"),
+                     "json focus depth type full draw-cycles plan since get var var-file"),
     "plan": Command(cmd_plan, "", f"out detailed-exitcode {PLANNING}"),
     "apply": Command(cmd_apply, "[PLANFILE]", f"auto-approve {PLANNING} {WRITING}"),
     "destroy": Command(cmd_destroy, "", f"auto-approve {PLANNING} {WRITING}"),
@@ -24131,6 +25794,9 @@ def run_command(argv: Sequence[str]) -> int:
         options, arguments = read_options(name, words[len(name.split()):])
         count_arguments(name, arguments)
         settle_format(name, options)
+        if options.get("get") and options.get("since") == "":
+            raise MinigraphError("-get needs -since", "It fetches what a change needs. For the"
+                                 ' modules of a whole stack, run "terraform get".')
         if "ADDRESS" in COMMANDS[name].arguments:
             arguments = [address.removeprefix("resource.") for address in arguments]
         view.color = view.color and not options["no-color"]

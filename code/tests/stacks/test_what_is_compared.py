@@ -95,8 +95,8 @@ class FilesOfVariables(Specs):
             delete with a.tfvars; replace? with a.tfvars""")
 
     def test_those_without_a_common_variable_may_be_layers(self):
-        self.says(self.by_file({"main.tf": VPC + block('variable "size"'), "b.tfvars": "size = 1",
-                                "a.tfvars": 'cidr = "«a¦b»"'}), """
+        self.says(self.by_file({"main.tf": VPC + block('variable "size"', "default = 2"),
+                                "b.tfvars": "size = 1", "a.tfvars": 'cidr = "«a¦b»"'}), """
             replace with a.tfvars; a.tfvars: It was tried alone, but it may be used with b.tfvars.
             """)
 

@@ -1,0 +1,77 @@
+"""A doubt is raised where there is one, and nowhere else."""
+from __future__ import annotations
+
+from native import block
+from tables import Specs
+
+BASE = block("terraform", block('backend "s3"', 'bucket = "b"', 'key = "base"')) + block(
+    'output "zone"', 'value = "a"') + block('output "motto"', 'value = "«a¦b»"')
+STATE = block("data.terraform_remote_state.s", 'backend = "s3"', 'config = { bucket = "b", key = "base" }')
+
+
+class Doubts(Specs):
+
+    def is_open(self, texts):
+        return "open" if self.left_out({"other/main.tf": block("x_y.a"), **texts}) else "settled"
+
+
+class AFileMayBeRead(Doubts):
+
+    def test_only_if_a_partly_known_path_can_lead_to_it(self):
+        start = block('variable "x"') + block("locals", 'known = ["${path.module}/a.txt"]')
+        self.agree("""
+            file("values/${var.x}.yaml")  ->  settled
+            file("images/${var.x}")  ->  open
+            file(var.x)  ->  open
+            [[for each in local.known : file(each)], file("values/${var.x}")]  ->  settled
+            [for each in var.x : file(each)]  ->  open""", lambda text: self.is_open({
+            "app/main.tf": start + block("terraform_data.a", f"input = {text}"), "app/a.txt": "a", "app/images/a.png": "«a¦b»"}))
+
+    def test_or_if_a_data_source_is_given_a_path_above_it(self):
+        self.agree("""
+            source_dir = "${path.module}/images"  ->  open
+            source_dir = "${path.module}/code"  ->  settled""", lambda line: self.is_open({
+            "app/main.tf": block("data.archive_file.a", line, 'output_path = "images"'), "app/images/a.png": "«a¦b»"}))
+
+
+class AnOutputMayChangeAStack(Doubts):
+
+    def test_only_if_an_expression_there_can_see_it(self):
+        def is_open(text):
+            text = text.replace("STATE", "data.terraform_remote_state.s")
+            alias = block("locals", "base = data.terraform_remote_state.s.outputs")
+            return self.is_open({"base/main.tf": BASE, "app/main.tf": STATE + alias + block("x_y.a", f"a = {text}")})
+        self.agree("""
+            STATE.outputs.zone  ->  settled
+            STATE.outputs.motto  ->  open
+            STATE.outputs["zone"]  ->  settled
+            STATE.outputs["${x_y.b.c}"]  ->  open
+            lookup(STATE.outputs, "zone", "")  ->  settled
+            lookup(STATE.outputs, "motto", "")  ->  open
+            keys(STATE.outputs)  ->  open
+            STATE  ->  open
+            STATE[*].outputs.motto  ->  open
+            local.base.zone  ->  settled
+            local.base.motto  ->  open
+            local.base  ->  open""", is_open)
+
+    def test_the_same_holds_for_a_unit(self):
+        self.agree("""
+            { a = dependency.base.outputs.zone }  ->  settled
+            { a = dependency.base.outputs.motto }  ->  open
+            dependency.base.outputs  ->  open
+            { for name, each in dependency : name => each.outputs }  ->  open""", lambda inputs: self.is_open({
+            "base/main.tf": BASE, "base/terragrunt.hcl": "# a unit", "app/main.tf": block("x_y.a"),
+            "app/terragrunt.hcl": block('dependency "base"', 'config_path = "../base"') + f"inputs = {inputs}"}))
+
+
+class ACalledModuleMayBeAStack(Doubts):
+
+    def test_only_if_it_could_be_applied_on_its_own(self):
+        def is_open(variable, **more):
+            site = block('provider "aws"') + block('variable "a"', variable) + block("terraform_data.a", 'input = "«a¦b»"')
+            return self.is_open({"app/main.tf": block('module "m"', 'source = "./site"', "a = 1"), "app/site/main.tf": site,
+                                 **{f"app/site/{name}": text for name, text in more.items()}})
+        self.assertEqual(["settled", "open", "open", "open"], [
+            is_open(""), is_open("default = 1"), is_open("", **{"terraform.tfvars": "a = 1"}),
+            is_open("", **{"terraform.tfstate": "{}"})])

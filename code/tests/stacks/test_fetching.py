@@ -1,0 +1,241 @@
+"""What -get fetches, keeps and says. The real tool does the work, from this machine alone.
+
+The lines that we read from it are those of "tofu get" 1.11 and "terraform get" 1.15.
+"""
+from __future__ import annotations
+
+import http.server
+import json
+import os
+import shutil
+import subprocess
+import sys
+import threading
+import unittest
+from pathlib import Path
+from unittest import mock
+
+import main
+from native import Committed, block
+from support import temporary_directory
+from tables import Specs
+
+HAS_TOOL = shutil.which("tofu") or shutil.which("terraform") or os.environ.get("MINIGRAPH_REAL_GET")
+BUCKET = "module.m.aws_s3_bucket.b"
+
+
+def bucket(prefix):
+    return block('variable "name"', 'default = "a"') + block("aws_s3_bucket.b", f'bucket = "{prefix}${{var.name}}"')
+
+
+def call(source, *lines, name="m"):
+    return block(f'module "{name}"', f'source = "{source}"', *lines)
+
+
+class WithCache(Specs):
+
+    def setUp(self):
+        super().setUp()
+        holder = temporary_directory()
+        self.addCleanup(holder.cleanup)
+        self.outside = Path(holder.name)
+        self.cache = self.outside / "cache" / "minigraph" / "modules"
+        os.environ["XDG_CACHE_HOME"] = str(self.outside / "cache")
+
+    def got(self, texts):
+        """Return the changes with -get, what is not compared, and the lines of stderr."""
+        ran = self.compared(texts, "-get", "-json")
+        self.document = json.loads(ran.out)
+        return ([f"{each['action']} {each['address']}" for each in self.document["changes"]],
+                [each["reason"] for each in self.document["not_compared"]], ran.err.splitlines())
+
+
+@unittest.skipUnless(HAS_TOOL, "needs tofu or terraform")
+class WithLibrary(WithCache):
+
+    def setUp(self):
+        super().setUp()
+        self.library = self.outside / "library"
+        self.url = f"git::file://{self.library}"
+        self.library.mkdir()
+        self.in_library("init -q -b trunk")
+        self.release("v1.0.0", {"store/main.tf": bucket("")})
+        self.release("v2.0.0", {"store/main.tf": bucket("x-")})
+
+    def in_library(self, words):
+        return subprocess.check_output(["git", "-C", self.library, "-c", "user.name=t", "-c", "user.email=t@example.invalid",
+                                        *words.split()], text=True).strip()
+
+    def release(self, tag, texts):
+        for name, text in texts.items():
+            (self.library / name).parent.mkdir(exist_ok=True)
+            (self.library / name).write_text(text)
+        for words in ("add -A", "commit -qm next", f"tag {tag}"):
+            self.in_library(words)
+
+    @property
+    def bump(self):
+        return call(f"{self.url}//store?ref=«v1.0.0¦v2.0.0»")
+
+
+class FromGit(WithLibrary):
+
+    def test_both_releases_are_fetched_and_a_second_run_downloads_nothing(self):
+        self.assertEqual(([f"replace {BUCKET}"], [], [f"Downloading {self.url}//store?ref=v{n}.0.0" for n in (1, 2)]),
+                         self.got(self.bump))
+        self.assertEqual(([f"replace {BUCKET}"], [], []), self.got(self.bump))
+        self.assertEqual(["main.tf"], os.listdir(self.path("new")))
+        self.assertEqual(2, len(os.listdir(self.cache)))
+        self.assertEqual([], list(self.cache.rglob(".git")))
+
+    def test_a_call_that_the_change_cannot_affect_is_left_alone(self):
+        other = call(f"{self.url}//store?ref=nowhere", name="other")
+        self.assertEqual([], self.got(self.bump + other)[1])
+
+    def test_a_branch_is_resolved_once_in_each_run_and_the_answer_says_to_what(self):
+        self.release("v3.0.0", {"second/main.tf": bucket("")})
+        text = call(f"{self.url}//store?ref=trunk", 'name = "«a¦b»"') + call(
+            f"{self.url}//second?ref=trunk", 'name = "«a¦b»"', name="n")
+        for _ in range(2):
+            changes, _, lines = self.got(text)
+            self.assertEqual((2, 1), (len(changes), len(lines)))
+        commit = self.in_library("rev-parse HEAD")
+        self.assertEqual([{"source": f"{self.url}?ref=trunk", "version": "", "resolved": commit}], self.document["modules"])
+        self.assertIn(f"resolved to {commit}", self.compared(text, "-get").out)
+        self.assertEqual([], os.listdir(self.cache))
+
+    def test_a_tag_that_stands_for_the_latest_of_its_line_is_not_kept(self):
+        self.in_library("tag v2")
+        self.got(call(f"{self.url}//store?ref=v2", 'name = "«a¦b»"'))
+        self.assertEqual([], os.listdir(self.cache))
+
+    def test_modules_inside_are_fetched_too_although_the_tool_refuses_the_outer_one(self):
+        needs = block("terraform", 'required_version = "< 0.13"', block(
+            "required_providers", 'aws = { source = "hashicorp/aws", configuration_aliases = [aws.x] }'))
+        for number in (1, 2):
+            self.release(f"o{number}", {"outer/main.tf": needs + call(f"{self.url}//store?ref=v{number}.0.0", name="in")})
+        self.assertEqual((["replace module.m.module.in.aws_s3_bucket.b"], []),
+                         self.got(call(f"{self.url}//outer?ref=«o1¦o2»"))[:2])
+
+    def test_the_path_of_a_module_stays_and_its_files_are_read(self):
+        text = block("terraform_data.p", "input = path.module") + block("terraform_data.f", 'input = file("${path.module}/a")')
+        for number in "12":
+            self.release(f"f{number}", {"files/main.tf": text, "files/a": number})
+        self.assertEqual(["update module.m.terraform_data.f"], self.got(call(f"{self.url}//files?ref=«f1¦f2»"))[0])
+
+    def test_the_source_of_a_unit_is_fetched(self):
+        unit = {"terragrunt.hcl": block("terraform", f'source = "{self.url}//store?ref=«v1.0.0¦v2.0.0»"')}
+        self.assertEqual((["replace aws_s3_bucket.b"], []), self.got(unit)[:2])
+        self.assertIn("-get", self.answer(unit)["not_compared"][0]["fix"])
+
+    def test_one_that_fails_is_named_once(self):
+        for source, words in (("store?ref=«v1.0.0¦v9»", "v9"), ("«store¦nothing»?ref=v1.0.0", "nothing")):
+            (reason,) = self.got(call(f"{self.url}//{source}"))[1]
+            self.assertRegex(reason, f"could not be fetched\\. .*{words}")
+            self.assertFalse(self.document["complete"])
+
+    def test_two_runs_may_meet(self):
+        self.compared(self.bump)
+        command = [sys.executable, "-c", "import main; main.command()", "diff", "-get", "-json", "old", "new"]
+        environment = {**os.environ, "PYTHONPATH": os.path.dirname(main.__file__)}
+        runs = [subprocess.Popen(command, cwd=self.directory, env=environment, stdout=subprocess.PIPE,
+                                 stderr=subprocess.DEVNULL) for _ in range(3)]
+        self.assertEqual([BUCKET] * 3, [json.loads(each.communicate()[0])["changes"][0]["address"] for each in runs])
+        self.assertEqual(2, len(os.listdir(self.cache)))
+
+
+class SinceARevision(WithLibrary, Committed):
+
+    def test_each_question_takes_it_and_a_stale_download_is_passed_over(self):
+        self.commit({"main.tf": call(f"{self.url}//store?ref=v1.0.0"), ".gitignore": ".terraform"})
+        record = {"Key": "m", "Dir": ".terraform/modules/m/store", "Source": f"{self.url}//store?ref=v1.0.0"}
+        self.files({"main.tf": call(f"{self.url}//store?ref=v2.0.0"), ".terraform/modules/m/store/main.tf": bucket(""),
+                    ".terraform/modules/modules.json": {"Modules": [record]}})
+        for command in ("review", "order", "why", "graph"):
+            self.assertIn("aws_s3_bucket.b", self.run_main(command, "-since=HEAD", "-get").out, command)
+        self.assertEqual(2, self.run_main("review", "-since=HEAD", "-get").status)
+
+    def test_it_brings_the_edit_behind_a_plan(self):
+        self.commit({"main.tf": call(f"{self.url}//store?ref=v1.0.0")})
+        self.files({"main.tf": call(f"{self.url}//store?ref=v2.0.0"), "plan.txt": (
+            f'Terraform will perform the following actions:\n\n  # {BUCKET} must be replaced\n-/+ resource "aws_s3_bucket"'
+            ' "b" {\n      ~ bucket = "a" -> "x-a" # forces replacement\n    }\n\nPlan: 1 to add, 0 to change, 1 to destroy.\n')})
+        self.assertIn("store/main.tf:5", self.done("why", "-plan=plan.txt", "-since=HEAD", "-get"))
+
+
+class FromARegistry(WithLibrary):
+
+    def setUp(self):
+        super().setUp()
+        url = self.url
+
+        class Registry(http.server.BaseHTTPRequestHandler):
+            def do_GET(self):
+                *_, version, last = self.path.split("/")
+                listed = json.dumps({"modules": [{"versions": [{"version": "1.0.0"}, {"version": "2.0.0"}]}]}).encode()
+                self.send_response(200 if last == "versions" else 204)
+                self.send_header("X-Terraform-Get", f"{url}//store?ref=v{version}")
+                self.end_headers()
+                self.wfile.write(listed if last == "versions" else b"")
+
+            def log_message(self, *_):
+                pass
+        server = http.server.HTTPServer(("127.0.0.1", 0), Registry)
+        threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
+        self.addCleanup(server.server_close)
+        self.addCleanup(server.shutdown)
+        (self.outside / "rc").write_text(block('host "modules.example.com"', (
+            f'services = {{ "modules.v1" = "http://127.0.0.1:{server.server_port}/v1/" }}')))
+        os.environ["TF_CLI_CONFIG_FILE"] = str(self.outside / "rc")
+
+    def test_a_range_is_resolved_and_its_release_is_kept(self):
+        source = "modules.example.com/acme/store/aws"
+        self.assertEqual([f"replace {BUCKET}"], self.got(call(source, 'version = "«1.0.0¦>= 1.0»"'))[0])
+        self.assertEqual([{"source": source, "version": ">= 1.0", "resolved": "2.0.0"}], self.document["modules"])
+        self.assertEqual(([f"replace {BUCKET}"], [], []), self.got(call(source, 'version = "«= 1.0.0¦2.0.0»"')))
+
+    def test_a_unit_may_name_it(self):
+        unit = block("terraform", 'source = "tfr://modules.example.com/acme/store/aws?version=«1¦2».0.0"')
+        self.assertEqual(["replace aws_s3_bucket.b"], self.got({"terragrunt.hcl": unit})[0])
+
+
+class WhenTheToolFails(WithCache):
+    """A script stands in for the tool, so nothing here leaves the machine."""
+
+    BUMP = call("git::https://user:hunter2@git.example.invalid/a.git?ref=«v1¦v2»&sshkey=c2VjcmV0")
+
+    def tool(self, script):
+        (self.outside / "tofu").write_text(f"#!/bin/sh\n{script}\n")
+        (self.outside / "tofu").chmod(0o755)
+        os.environ["PATH"] = f"{self.outside}{os.pathsep}{os.environ['PATH']}"
+
+    def test_without_the_option_nothing_runs_and_the_advice_names_it(self):
+        self.tool(f"touch {self.outside}/ran")
+        self.assertIn("-get", self.answer(self.BUMP)["not_compared"][0]["fix"])
+        self.assertEqual(["tofu"], os.listdir(self.outside))
+
+    def test_logins_are_hidden(self):
+        self.tool("echo 'Error: Failed'; tr -d ' ' < main.tf; exit 1")
+        ran = self.compared(self.BUMP, "-get")
+        self.assertIn("could not be fetched. Failed", ran.out)
+        self.assertNotRegex(ran.out + ran.err, "hunter2|c2VjcmV0")
+
+    def test_one_that_hangs_is_ended(self):
+        self.tool("sleep 600")
+        os.environ["MINIGRAPH_GET_SECONDS"] = "0"
+        self.assertIn("It took more than 0 s", self.got(self.BUMP)[1][0])
+        self.assertEqual([], os.listdir(self.cache))
+
+    def test_one_that_is_not_installed_is_named(self):
+        with mock.patch.object(shutil, "which", lambda name: None):
+            self.assertIn("Neither tofu nor terraform is installed.", self.got(self.BUMP)[1][0])
+
+    def test_a_cache_that_cannot_be_written_does_not_stop_it(self):
+        self.tool("mkdir -p .terraform/modules/m; echo '- m in .terraform/modules/m'")
+        os.environ["XDG_CACHE_HOME"] = str(self.outside / "tofu")
+        self.assertIn("Downloads are not kept", self.got(self.BUMP)[2][0])
+
+    def test_the_option_needs_a_change_and_a_limit_in_seconds(self):
+        self.assertIn("-get needs -since", self.refused("review", "-get"))
+        os.environ["MINIGRAPH_GET_SECONDS"] = "soon"
+        self.assertIn('cannot be "soon"', self.compared(self.BUMP, "-get").err)
