@@ -4806,7 +4806,8 @@ class Evaluator:
         name, *steps = reference.whole or ("",)
         value = bound.get(name, UNKNOWN)
         # Loops mostly take one attribute of each element, and many elements have the same.
-        return as_map(value).get(steps[0], UNKNOWN) if steps else value
+        is_attribute = steps and steps[0] != "*"  # a splat takes from all of the value
+        return as_map(value).get(steps[0], UNKNOWN) if is_attribute else value
 
     def compute_for(self, node: Expression, bound: Bound) -> Value:
         """Return the value of a "for". Inside another one, equal inputs are computed only once."""
@@ -4949,6 +4950,10 @@ class Evaluator:
         if blamed and function.needs != "nothing":
             if name in FILE_FUNCTIONS:
                 work.missed_files.add(name_pattern(values[0]))
+            if name == "templatefile" and is_known(values[0]):  # the template may read more
+                text = value_or_unknown(name, partial(self.apply, "file", values[:1]))
+                if isinstance(text, str) and FILE_CALL.search(text):
+                    work.missed_files.add(WILDCARD)
             result = unknown_from(name, values, function.gives, blamed)
             result.refined |= function.gives is ANY or name == "jsonencode"
             is_bare = all(isinstance(each, Unknown) and not each.recipe for each in values)
@@ -18753,9 +18758,9 @@ class Snapshot:
             inputs.installed = newer.inputs.releases
         return stack_with(unit and unit.module or stack, inputs, unit)
 
-    def given_inputs(self, stack: str) -> Inputs:
+    def given_inputs(self, stack: str, *var_files: str) -> Inputs:
         """Return what a stack gets from its unit, its files and the command line."""
-        options = self.options_for(stack)
+        options = [("var-file", name) for name in var_files] + self.options_for(stack)
         return self.units[stack].inputs(options) if stack in self.units else (
             Inputs(stack, self.top, self.disk).add_usual(options))
 
@@ -19088,7 +19093,8 @@ def is_unreadable(config: Config) -> bool:
 SETTINGS_FILES = lazy_pattern(
     rf"{CONFIG_FILE}$|\.(hcl|tfvars)(\.json)?$|\.(tfbackend|conf|config)$")
 BACKEND_FILES = lazy_pattern(r"backend[^/]*(/[^/]+)?\Z")  # init may be given these too
-CHOSEN_FILES = lazy_pattern(r"\.tf(vars(\.json)?|backend)\Z")  # a command line may name these
+CHOSEN_FILES = lazy_pattern(  # a command line may name these
+    r"\.tf(vars(\.json)?|backend)\Z|/tfvars\.json\Z")
 DOCUMENTS = lazy_pattern(
     r"(?i)(\.(md|rst|adoc|tftest\.hcl)|/(readme|license|codeowners|\.git\w+))\Z")
 
@@ -19099,12 +19105,13 @@ class Touch(NamedTuple):
     file: str
     reason: str
     is_sure: bool = True
+    is_vague: bool = False  # whether nothing at all is known of the path that may lead to it
 
 
 def is_data_file(path: str) -> bool:
     """Return whether a file is none of Terraform's own, so that only a function would read it."""
-    return not re.search(rf"({CONFIG_FILE}|\.tfvars(\.json)?|\.lock\.hcl|\.tfbackend|/{UNIT})\Z",
-                         path)
+    return not (CHOSEN_FILES.search(path)
+                or re.search(rf"({CONFIG_FILE}|\.lock\.hcl|/{UNIT})\Z", path))
 
 
 def touched_stacks(tree: Snapshot, changed: Sequence[str]) -> dict[str, list[Touch]]:
@@ -19187,11 +19194,52 @@ def may_name_files(config: Config) -> bool:
     return leads_outside or "path." in text or bool(FILE_CALL.search(text))
 
 
+def may_mention(tree: Snapshot, stack: str, modules: list[Config], path: str) -> bool:
+    """Return False for a document elsewhere whose ending and folders a stack does not name."""
+    if any(is_inside(path, place) for place in (stack, *(each.directory for each in modules))):
+        return True
+    unit = tree.units.get(stack)
+    texts = [each.own_text for each in modules]
+    texts += [read_settings(tree.disk, name).text
+              for name in (*tree.settings.get(stack, ()), *(unit.asked if unit else ()))]
+    *folders, name = os.path.relpath(path, os.path.commonpath([stack, path])).split(os.sep)
+    ending = re.escape(os.path.splitext(name)[1] or name)
+    named = "".join(rf"|\.\./{re.escape(each)}\b" for each in folders[:1])
+    return bool(re.search(rf'"[^"\s:]*{ending}"{named}', "\n".join(texts)))
+
+
+def paths_in_stack(tree: Snapshot, stack: str, changed: set[str]) -> set[str]:
+    """Return a pattern for each path that the expressions and the variables of a stack name."""
+    config = tree.config_of(stack)
+    home = tree.stacks[stack] or stack
+
+    def paths_with(inputs: Inputs) -> set[str]:
+        root = ModuleInstance(config, inputs)
+        found: set[str] = set()
+        for name in inputs.unchosen + list(inputs.sources):
+            body = read_settings(tree.disk, os.path.join(stack, name)).body
+            found.update(paths_named(root, body if ".tfvars" in name else {}, UNBOUND, home))
+        for module in root.inwards():
+            for block, texts in blocks_with_paths(module.config):
+                for key in [None] if block.kind == "local" else module.keys_of(block):
+                    found.update(paths_named(module, texts, module.bound_in(block, key), home))
+        return found | inputs.files.asked & changed
+    inputs = tree.given_inputs(stack)
+    patterns = paths_with(inputs)
+    # A path of which nothing is known may be known with each of the stack's files of variables.
+    names = [name for name in inputs.unchosen if WILDCARD in patterns and any(
+        f"var.{key}" in config.blocks
+        for key in read_settings(tree.disk, os.path.join(stack, name)).body)]
+    if names:
+        patterns.remove(WILDCARD)
+        patterns.update(*(paths_with(tree.given_inputs(stack, name)) for name in names))
+    return patterns
+
+
 def read_touches(tree: Snapshot, stack: str, changed: set[str],
                  others: list[str]) -> Iterator[Touch]:
     """Yield the changed files that a stack includes or reads. ``others`` are not configuration."""
     unit = tree.units.get(stack)
-    home = tree.stacks[stack] or stack
     patterns: set[str] = set()
     if unit:
         unit.variable_options()
@@ -19209,27 +19257,19 @@ def read_touches(tree: Snapshot, stack: str, changed: set[str],
             yield from (Touch(path, "not all of its files are known, so it may use this one", False)
                         for path in sorted(changed) if SETTINGS_FILES.search(path)
                         and os.path.dirname(path) not in tree.stacks)
-    config = tree.config_of(stack)
-    modules = tree.modules_in(config) if any(map(is_data_file, others)) else []
-    if modules and (tree.settings.get(stack)
-                    or any(map(may_name_files, modules))):
-        root = ModuleInstance(config, tree.given_inputs(stack))
-        for name in root.inputs.unchosen + list(root.inputs.sources):
-            patterns.update(paths_named(
-                root, read_settings(tree.disk, os.path.join(stack, name)).body
-                if ".tfvars" in name else {}, UNBOUND, home))
-        for module in root.inwards():
-            for block, texts in blocks_with_paths(module.config):
-                for key in [None] if block.kind == "local" else module.keys_of(block):
-                    patterns.update(paths_named(module, texts, module.bound_in(block, key), home))
-        patterns |= root.inputs.files.asked & changed
+    modules = tree.modules_in(tree.config_of(stack)) if any(map(is_data_file, others)) else []
+    may_read = modules and (tree.settings.get(stack) or any(map(may_name_files, modules)))
+    if may_read and any(is_data_file(path) and (
+            not DOCUMENTS.search(path) or may_mention(tree, stack, modules, path))
+                        for path in others):
+        patterns |= paths_in_stack(tree, stack, changed)
     patterns = {each for each in patterns if not is_inside(stack, each)}  # only the start of a path
     for path, pattern in product(others, sorted(patterns)):
         if path == pattern:
             yield Touch(path, "an expression reads this file")
         elif may_lead_to(pattern, path):
             if not (DOCUMENTS.search(path) and pattern in (WILDCARD, stack)):
-                yield Touch(path, "an expression may read this file", False)
+                yield Touch(path, "an expression may read this file", False, pattern == WILDCARD)
 
 
 class PathNode(NamedTuple):
@@ -19308,7 +19348,8 @@ def path_pattern(directory: str, name: str) -> str:
     if name.startswith(WILDCARD):
         return WILDCARD + name.rpartition("..")[2].lstrip(WILDCARD)
     path = path_in(directory, name)
-    return path if WILDCARD in path else os.path.realpath(path)
+    known = os.path.dirname(path.partition(WILDCARD)[0]) if WILDCARD in path else path
+    return os.path.realpath(known).rstrip(os.sep) + path[len(known.rstrip(os.sep)):] or os.sep
 
 
 def may_lead_to(pattern: str, path: str) -> bool:
@@ -19330,9 +19371,10 @@ def may_lead_to(pattern: str, path: str) -> bool:
 # 6. A file with fewer such words lies beneath the others, if they need one of its variables.
 
 SHARED_FILE, NAMED_FILE, OWN_FILE = range(3)  # how close a file is to a stack; the closer one wins
-COMMON_WORDS = {"all", "base", "common", "defaults", "global", "globals"}
-PLAIN_WORDS = COMMON_WORDS | {"config", "configs", "default", "env", "environments", "envs",
-                              "settings", "shared", "terraform", "tfvars", "variables", "vars"}
+COMMON_WORDS = {"all", "base", "common", "defaults"}  # these name a file for all environments
+VAGUE_WORDS = {"default", "global", "globals", "shared"}  # these may name an environment too
+PLAIN_WORDS = {*COMMON_WORDS, *VAGUE_WORDS, "config", "configs", "env", "environments", "envs",
+               "settings", "terraform", "tfvars", "variables", "vars"}
 
 
 def stem_of(path: str) -> str:
@@ -19356,7 +19398,12 @@ class VariableFile(NamedTuple):
     @property
     def is_common(self) -> bool:
         """Whether its name says that it is for all environments."""
-        return stem_of(self.name).lower() in COMMON_WORDS
+        return not COMMON_WORDS.isdisjoint(self.words & path_words(stem_of(self.name)))
+
+    @property
+    def is_vague(self) -> bool:
+        """Whether its name leaves open if it is for all environments, or is one of them."""
+        return not VAGUE_WORDS.isdisjoint(self.words & path_words(stem_of(self.name)))
 
 
 class Binding(NamedTuple):
@@ -19424,11 +19471,10 @@ def bindings_of(files: list[VariableFile], required: set[str]) -> list[Binding]:
                 has_marker(files) or not is_whole):
             continue
         words = {word for file in chosen for word in file.words} | PLAIN_WORDS
-        chosen += [file for file in files
-                   if file.closeness == SHARED_FILE and file not in chosen and file.words <= words
+        chosen += [file for file in files if file not in chosen and file.words <= words
                    and (file.is_common or file not in seeds)]
         layers.update(chosen)
-        chosen.sort(key=lambda file: (file.closeness, not file.is_common,
+        chosen.sort(key=lambda file: (not file.is_common, file.closeness,
                                       len(file.words - PLAIN_WORDS), -file.name.count("../")))
         is_likely = first.closeness > SHARED_FILE or is_whole and not has_close_files
         found.append(Binding(first.name, chosen, is_likely))
@@ -19464,6 +19510,7 @@ class Binder:
         self.new = new
         self.changed = changed
 
+    @cached_for_one_command
     def in_old(self, path: str) -> str:
         """Return what a path of the new snapshot is in the old one."""
         return path_in(self.old.root, os.path.relpath(path, self.new.root))
@@ -19521,33 +19568,65 @@ class Binder:
                 and not (SAMPLES.search(whole.name(path)) or LIBRARY.search(whole.name(path))
                          or whole.is_skipped(path))]
 
-    def stacks_near(self, path: str) -> tuple[str, list[str]]:
-        """Return the nearest directory above a file that has stacks, and those stacks."""
+    @cached_property
+    def ways_to(self) -> dict[str, list[str]]:
+        """Maps each file of ``outside`` to itself, and to those that are links to it."""
+        found = {path: [path] for path in self.outside}
+        for link in filter(self.new.disk.is_link, self.outside):
+            found.setdefault(self.new.disk.real(link), []).append(link)
+        return found
+
+    @cached_property
+    def places(self) -> list[str]:
+        """The stacks that a file may be for, also those that are skipped or have been removed."""
         whole = self.new.whole
-        scope = stacks_around(whole, path)
-        return scope, [stack for stack in sorted(whole.stacks) if is_inside(stack, scope)]
+        gone = {os.path.dirname(path) for path in self.changed
+                if re.search(rf"{CONFIG_FILE}\Z", path) and not whole.disk.exists(path)}
+        return sorted({*whole.all_stacks, *filterfalse(whole.has_files, gone)})
+
+    @cached_for_one_command
+    def stacks_near(self, directory: str) -> tuple[str, dict[str, list[str]]]:
+        """Return the nearest directory that has stacks, and the names on the way to each."""
+        while self.places and not any(is_inside(stack, directory) for stack in self.places):
+            directory = os.path.dirname(directory)
+        return directory, {stack: os.path.relpath(stack, directory).split(os.sep)
+                           for stack in self.places if is_inside(stack, directory)}
+
+    @cached_for_one_command
+    def twins(self, directory: str) -> list[dict[str, str]]:
+        """Return groups of stacks whose paths differ in one word, like app-live and app-test."""
+        groups: dict[tuple[str, ...], dict[str, str]] = {}
+        for stack, names in self.stacks_near(directory)[1].items():
+            words = re.findall(r"[^\W_]+", "/".join(names).lower())
+            for at, word in enumerate(words if len(words) > 1 else ()):
+                groups.setdefault((*words[:at], "", *words[at + 1:]), {})[word] = stack
+        return [group for group in groups.values() if len(group) > 1]
 
     @cached_for_one_command
     def loose(self, path: str) -> LooseFile | None:
         """Return which stacks a file can belong to, or None if it lies in a stack or a module."""
         whole = self.new.whole
-        scope, around = self.stacks_near(path)
         place = os.path.dirname(path)
+        scope, around = self.stacks_near(place)
         while place != scope and is_inside(place, scope) and not whole.is_working(place):
             place = os.path.dirname(place)
         if place != scope or scope in whole.stacks:
             return None
-        names = {stack: set(os.path.relpath(stack, scope).split(os.sep)) for stack in around}
-        named = directories_named(os.path.relpath(path, scope), set().union(*names.values()))
-        eligible = {stack for stack in around if named and named <= names[stack]}
+        inside = os.path.relpath(path, scope)
+        named = directories_named(inside, set().union(*around.values()))
+        eligible = {stack for stack, names in around.items() if named and named.issubset(names)}
 
         def fit(stacks: Iterable[str]) -> int:
             return max((len(self.keys_in(path) & self.declared(stack, self.in_old(stack)).keys())
                         for stack in stacks), default=0)
         # A name alone can mislead, as when an environment is called like a stack.
-        if not eligible or self.keys_in(path) and fit(eligible) * 2 <= fit(around):
-            return LooseFile(set(around), set())
-        return LooseFile(eligible, named)
+        is_half = fit(eligible) * 2 > len(self.keys_in(path))
+        if eligible and (is_half or not self.keys_in(path) or fit(eligible) * 2 > fit(around)):
+            return LooseFile(eligible, named)
+        words = path_words(inside)
+        others = {stack for group in self.twins(scope) if not words.isdisjoint(group)
+                  for word, stack in group.items() if word not in words}
+        return LooseFile(around.keys() - others, set())
 
     @cached_property
     def claimed(self) -> set[str]:
@@ -19572,7 +19651,6 @@ class Binder:
                                            path_words(name))
         own_words = {word for file in found.values() for word in file.words}
         for path in () if self.new.unit_in(stack) else self.outside:
-            name = os.path.relpath(path, stack)
             keys = self.keys_in(path)
             # 2. An empty file with the stack's name shows that the stack is run there.
             is_marker = not keys and stem_of(path) == os.path.basename(stack)
@@ -19580,6 +19658,7 @@ class Binder:
                 self.loose(path))
             if not loose:
                 continue
+            name = os.path.relpath(path, stack)
             if stack not in loose.eligible or path in self.claimed:
                 found.pop(name, None)
                 continue
@@ -19596,9 +19675,9 @@ class Binder:
 
     def may_be_loose(self, path: str, stack: str) -> bool:
         """Return False for a file in a stack or a module. This does not need all the stacks."""
-        is_beside_files = configuration_files(os.path.dirname(path), self.new.disk)
-        return not is_inside(path, stack) and not (
-            is_beside_files and READ_ALWAYS.fullmatch(os.path.basename(path)))
+        is_read_there = READ_ALWAYS.fullmatch(os.path.basename(path)) and configuration_files(
+            os.path.dirname(path), self.new.disk)
+        return not (is_read_there or is_inside(path, stack))
 
     @cached_for_one_command
     def bindings(self, stack: str, former: str) -> list[Binding]:
@@ -19608,6 +19687,9 @@ class Binder:
 
 # --- the environments of a stack ------------------------------------------------------
 # the settings, the bound files and the workspaces of both revisions  ->  [EnvironmentPair(...)]
+
+
+NOT_RENAMED = "It is gone, and was not compared with the new {}."
 
 
 class EnvironmentPair(NamedTuple):
@@ -19651,9 +19733,9 @@ class StackEnvironments:
         self.is_inferred = not (is_chosen or self.then or self.now and not former)
         self.bindings = binder.bindings(stack, former) if self.is_inferred else []
         self.pairs = self.declared_pairs()
-        taken = {each.latest.var_files for each in self.pairs}
+        taken = {each.latest[1:] for each in self.pairs}
         self.pairs += [each for each in map(self.inferred_pair, self.bindings)
-                       if each.latest.var_files not in taken]
+                       if each.latest[1:] not in taken]
 
     def declared(self, side: Snapshot, place: str) -> list[Environment]:
         """Return the environments that the settings of one side give the stack."""
@@ -19684,25 +19766,31 @@ class StackEnvironments:
         """Pair the environments that the old and the new settings declare."""
         pairs = []
         came = list(self.now)
+        names = {each.name for each in self.then}
         for old in self.then:
             # 1. An environment goes on under its name, or under another one with the same files.
             successors = [each for each in came if each.workspace == old.workspace and (
                 each.name == old.name or each.var_files == old.var_files
-                and each.name not in {other.name for other in self.then})]
+                and each.name not in names)]
             kept = self.in_new(old)
+            is_taken = successors or old.name in {each.name for each in self.now}
+            name = f"{old.name} as it was" if is_taken else old.name
             if successors:
-                came.remove(new := successors[0])
-                pairs.append(EnvironmentPair(new.name, old, new))
-                # 2. A file that leaves its list in the same change that edits it still counts.
-                dropped = {path_in(self.stack, name) for name in kept.var_files
-                           if name not in new.var_files}
-                if kept == old and not dropped.isdisjoint(self.binder.changed):
-                    pairs.append(EnvironmentPair(f"{old.name} as it was", old, kept))
-            # 3. One that goes is compared once more, unless its files go with it.
+                came.remove(successors[0])
+                pairs.append(EnvironmentPair(successors[0].name, old, successors[0]))
+            # 2. One that goes is compared once more, unless one of its files goes with it.
+            elif kept == old:
+                pairs.append(EnvironmentPair(name, old, kept))
+                continue
             else:
-                is_taken = old.name in {each.name for each in self.now}
-                pairs.append(EnvironmentPair(f"{old.name} as it was" if is_taken else old.name, old,
-                                             kept if kept == old else None))
+                others = [each.name for each in came if each.name not in names]
+                doubt = (NOT_RENAMED.format(others[0]), PLAN_SETTLES) if others else None
+                pairs.append(EnvironmentPair(name, old, None, doubt=doubt))
+            # 3. The edit of a file still counts, if the file is out of use after the same change.
+            used = {file for each in successors[:1] or self.now for file in each.var_files}
+            if any(path_in(self.stack, file) in self.binder.changed
+                   for file in kept.var_files if file not in used):
+                pairs.append(EnvironmentPair(f"the files that {old.name} had", kept, kept))
         for new in came:
             before = self.in_old(new) if self.former else new
             # 4. A new block may describe what has been run all along, if its files were there.
@@ -19739,31 +19827,52 @@ class StackEnvironments:
         return variables_of(file for each in self.bindings if self.presence[each.name][0]
                             for file in each.files)
 
+    def possible_layer(self, binding: Binding) -> VariableFile | None:
+        """Return a file that may be used together with those of an environment, or None."""
+        own = variables_of(binding.files)
+        bound = {file for each in self.bindings for file in each.files}
+        folders = {os.path.dirname(file.name) for file in binding.files}
+        # 1. A file beside them sets a variable of the stack, but is in no environment.
+        for file in self.binder.files_of(self.stack, self.former):
+            if file not in bound and os.path.dirname(file.name) in folders and (
+                    file.variables - own and not has_marker(bound)):
+                return file
+        # 2. One of them has changed, and another environment has no variable in common with them,
+        #    or one of the two has a name such as "default" and adds a variable to the other.
+        if all(path_in(self.stack, file.name) not in self.binder.changed for file in binding.files):
+            return None
+        for other in self.bindings:
+            theirs = variables_of(other.files)
+            is_beneath = any(file.is_vague and file not in upper.files and file.variables - rest
+                             for lower, upper,
+                             rest in ((other, binding, own), (binding, other, theirs))
+                             for file in lower.files)
+            if other is not binding and (own.isdisjoint(theirs) or is_beneath):
+                return next(file for file in other.files if file.name == other.name)
+        return None
+
     def inferred_pair(self, binding: Binding) -> EnvironmentPair:
         """Return what a binding compares, and what that leaves open."""
         name = binding.name
         old, new = self.presence[name]
         came = [other for other, (before, _) in self.presence.items() if self.former and not before]
-        others = [each for each in self.bindings if each is not binding]
         is_guess = not binding.is_likely
         doubt = None
-        # 1. Two sets of files that have no variable in common may be meant to be used together.
-        apart = [each for each in others
-                 if variables_of(binding.files).isdisjoint(variables_of(each.files))]
-        if apart and path_in(self.stack, name) in self.binder.changed and not self.now:
-            files = [path_in(self.stack, file.name) for file in binding.files + apart[0].files]
-            doubt = (f"It was tried alone, but it may be used with {apart[0].name}.",
-                     block_to_paste(self.binder.new.own_settings, [self.stack], files))
+        # 1. The environment may have a file more than we can tell.
+        if (more := self.possible_layer(binding)) and not self.now:
+            files = sorted([*binding.files, more], key=lambda file: not file.is_vague)
+            doubt = (f"It was tried alone, but it may be used with {more.name}.", block_to_paste(
+                self.binder.new.own_settings, [self.stack],
+                [path_in(self.stack, file.name) for file in files]))
         # 2. Where its file comes or goes, the stack may have been run with the rest, or may be now.
         rest = [file for file in binding.files if file.name != name]
-        is_rest_its_own = any(all(file not in each.files for each in others) for file in rest)
         needed = self.binder.required(self.stack, self.former) & variables_of(binding.files)
-        if self.former and not (old and new) and is_rest_its_own and needed <= variables_of(rest):
+        if self.former and not (old and new) and rest and needed <= variables_of(rest):
             whole = Environment(name, tuple(file.name for file in binding.files))
             return EnvironmentPair(name, self.in_old(whole), self.in_new(whole), True, doubt)
         # 3. A file that goes while another comes may have been renamed.
         if came and not new:
-            doubt = f"It is gone, and was not compared with the new {came[0]}.", PLAN_SETTLES
+            doubt = NOT_RENAMED.format(came[0]), PLAN_SETTLES
             is_guess = True
         # 4. A first file takes over what was there, but nothing tells that it has the same state.
         if self.former and not self.had_files:
@@ -19772,13 +19881,18 @@ class StackEnvironments:
 
     def paths_in(self, pair: EnvironmentPair) -> set[str]:
         """Return the files of both sides of a pair, as the new snapshot names them."""
-        return {path_in(self.stack, name) for side in (pair.old, pair.new) if side
-                for name in side.var_files if name != NO_FILE}
+        paths = {path_in(self.stack, name) for side in (pair.old, pair.new) if side
+                 for name in side.var_files if name != NO_FILE}
+        return paths.union(map(self.binder.new.disk.real, paths))
+
+    def is_declared(self, pair: EnvironmentPair) -> bool:
+        """Return whether a pair comes from the settings."""
+        return pair.name not in self.presence and bool(pair.name)
 
     def is_declared_anew(self, pair: EnvironmentPair) -> bool:
         """Return whether the settings of an environment have changed in a way that matters."""
-        is_declared = pair.new in self.now or pair.old in self.then
-        return is_declared and (not (pair.old and pair.new) or pair.old[1:] != pair.new[1:])
+        return self.is_declared(pair) and (not (pair.old and pair.new)
+                                           or pair.old[1:] != pair.new[1:])
 
 
 class WorkspaceTables(NamedTuple):
@@ -19825,8 +19939,19 @@ def workspace_tables(config: Config) -> WorkspaceTables:
     return found
 
 
-def in_workspaces(pair: EnvironmentPair, old: Config, new: Config) -> list[EnvironmentPair]:
-    """Return an environment once for each key of its workspace tables, or as it is without any."""
+def workspace_named(name: str, keys: Iterable[str]) -> str:
+    """Return the key that a file such as prod.tfvars is named after, or ""."""
+    return max((key
+                for key in sorted(keys) if frozenset() < path_words(f"{key}/") <= path_words(name)),
+               key=len, default="")
+
+
+def in_workspaces(pair: EnvironmentPair, old: Config, new: Config,
+                  inferred: Collection[str]) -> list[EnvironmentPair]:
+    """Return an environment once for each key of its workspace tables, or as it is without any.
+
+    ``inferred`` has the names of the stack's environments that files of variables give it.
+    """
     then = workspace_tables(old)
     now = workspace_tables(new)
     keys = then.required | now.required
@@ -19834,10 +19959,9 @@ def in_workspaces(pair: EnvironmentPair, old: Config, new: Config) -> list[Envir
                   tables in ((old, then), (new, now)))
     if is_open:
         keys |= then.optional | now.optional
-    # A file such as prod.tfvars goes with the workspace of its name.
-    words = path_words(pair.name)
-    own = {key for key in keys if path_words(f"{key}/") and path_words(f"{key}/") <= words}
-    longest = {max(sorted(own), key=len)} if own else keys
+    # A file goes with the workspace of its name. A workspace without a file may go with any.
+    own = workspace_named(pair.name, keys) if pair.name in inferred else ""
+    free = keys - {workspace_named(name, keys) for name in inferred} if own else keys
 
     def within(label: str, **fields: Any) -> EnvironmentPair:
         sides = [side._replace(**fields) if side and tables.has(fields.get("workspace", ""))
@@ -19845,7 +19969,10 @@ def in_workspaces(pair: EnvironmentPair, old: Config, new: Config) -> list[Envir
                  for side, tables in ((pair.old, then), (pair.new, now))]
         name = f"{pair.name} in {label}" if pair.name else label
         return pair._replace(name=name, old=sides[0], new=sides[1])
-    found = [within(f"workspace {key}", workspace=key) for key in sorted(longest)]
+    found = [within(f"workspace {key}", workspace=key) for key in sorted(free)]
+    if own:
+        found = [within(f"workspace {own}", workspace=own),
+                 *(each._replace(is_guess=True) for each in found)]
     if keys and not (own or then.required or now.required):
         found.append(within("any other workspace", ruled_out=frozenset(keys)))
     return found or [pair]
@@ -20054,7 +20181,7 @@ class StackPair:
         old = self.change.old.load(self.former, bare) if self.former else self.nothing
         needed = {block.name for block in old.of_kind("variable")
                   if "default" not in block.body and block.name not in old.inputs.variables}
-        if old.sources and not (needed & found.old_variables or needed and found.now):
+        if old.sources and not needed & found.old_variables:
             self.add_environment(EnvironmentPair("", bare, bare), found.had_files)
 
     def add_environment(self, environment: EnvironmentPair, is_unlikely: bool = False) -> None:
@@ -20064,7 +20191,8 @@ class StackPair:
         is_last_resort = bool(self.forecasts) and not environment.name
         try:
             old, new = (self.old, self.new) if environment is AS_IT_IS else self.loaded(environment)
-            for each in in_workspaces(environment, old, new):
+            inferred = self.change.environments(self.stack, self.former).presence
+            for each in in_workspaces(environment, old, new, inferred):
                 if len(self.forecasts) >= MAX_ENVIRONMENTS:
                     raise LimitReached("Too many environments", f"The limit is {MAX_ENVIRONMENTS}.")
                 is_other = bool(each.latest.ruled_out)
@@ -20144,22 +20272,29 @@ class StackPair:
         # 2. These two are guesses from names, and they can only add a doubt: a data source such as
         #    archive_file, and a module that is not here and gets something like a path.
         for block in forecast.blocks:
-            if re.search(r"data\.external\.", block):
-                names.add(WILDCARD)
-            elif re.search(r"data\.\w+_file\.", block):
+            if re.search(r"data\.\w+_file\.", block):
                 names.update(paths_among(bodies_of(forecast.new, block).values()))
-        if calls_with_paths(forecast.new.config):
-            names.add(WILDCARD)
+        if calls_with_paths(forecast.new.config) or any(
+                "data.external." in block for block in forecast.blocks):
+            names.add(os.path.join(files.directory, WILDCARD))
+            names.update(each.file for each in self.change.touches.get(self.stack, ())
+                         if not each.is_vague)
         # 3. Terragrunt has several directories in which a path may begin.
         units = list(filter(None, self.units))
         names.update(name for unit in units for name in unit.work.missed_files)
         if units:
             names = {name if os.path.isabs(name) else WILDCARD + os.sep + os.path.normpath(name)
                      for name in names}
-        return {path_pattern(files.directory, name) for name in names}
+        patterns = {path_pattern(files.directory, name) for name in names}
+        # 4. A directory that is packed may have links to files elsewhere.
+        return patterns | {files.disk.real(path) for top in patterns if WILDCARD not in top
+                           for place, below, inside in files.disk.walk(top)
+                           for name in below + inside
+                           if files.disk.is_link(path := os.path.join(place, name))}
 
     def note_unseen_inputs(self, forecast: Forecast, data: set[str]) -> None:
         """Name the changed data files and the environment that a forecast could not see."""
+        data = data | differing_downloads(forecast.old.inputs, forecast.new.inputs)
         unread = sorted(filter(is_data_file, data - self.read))
         patterns = self.unseen_paths(forecast) if unread else set()
         unread = [path for path in unread if any(may_lead_to(each, path) for each in patterns)]
@@ -20257,6 +20392,27 @@ class StackPair:
         errors = list(dict.fromkeys(self.errors + self.own_errors))
         findings = findings + [finding_from(each, "invalid") for each in errors]
         return result._replace(problems=errors, findings=findings)
+
+
+def differing_downloads(old: Inputs, new: Inputs) -> set[str]:
+    """Return the data files that differ between two releases of the fetched modules."""
+    def mounts(side: Inputs) -> set[tuple[str, str]]:
+        found = side.disk.mounts if isinstance(side.disk, MountedDisk) else {}
+        return {(os.path.relpath(place, side.directory), files) for place, files in found.items()}
+
+    def contents(side: Inputs, top: str) -> set[tuple[str, str]]:
+        found = set()
+        for place, below, names in side.disk.walk(path_in(side.directory, top)):
+            below[:] = filterfalse(SAMPLES.search, below)
+            found |= {(os.path.relpath(path, side.directory), digest(side.disk.read(path)))
+                      for path in (os.path.join(place, name) for name in names)
+                      if is_data_file(path) and side.disk.is_file(path)}
+        return found
+    tops = {top for top, _ in mounts(old) ^ mounts(new)
+            if all(side.disk.listing(path_in(side.directory, top)) for side in (old, new))}
+    paths = {path_in(new.directory, name)
+             for top in tops for name, _ in contents(old, top) ^ contents(new, top)}
+    return set(filterfalse(DOCUMENTS.search, paths))
 
 
 def calls_with_paths(config: Config) -> list[str]:
@@ -20372,6 +20528,11 @@ class Comparison:
         settings = [path for path in self.changed if SETTINGS_FILES.search(path)
                     and path not in self.bound and path != new.own_settings.path]
         self.models = self.moved_directories(set(map(os.path.dirname, settings)))
+        for place, former in self.models.items():  # a move to what is skipped is checked once more
+            if place in new.all_stacks and new.is_skipped(place) and not old.is_skipped(former):
+                new.stacks[place] = new.all_stacks[place]
+                self.touches[place] = [Touch(path, "its own file") for path in settings
+                                       if os.path.dirname(path) == place]
         if self.may_lose_stacks(settings):  # finding all the old stacks takes time
             self.find_removed(settings)
 
@@ -20396,7 +20557,10 @@ class Comparison:
                 touches.append((stack, Touch(settings, "it gives the stack other environments")))
         for path in self.changed:
             users = self.users_of(path)
-            if users and not self.possible_users(path, users) and not BACKEND_FILES.search(path):
+            loose = self.binder.loose(path) if path in self.binder.ways_to else None
+            is_skipped = loose and loose.named and all(map(new.is_skipped, loose.eligible))
+            is_known_file = (users or is_skipped) and not BACKEND_FILES.search(path)
+            if is_known_file and not self.possible_users(path, users):
                 self.bound.add(path)
             keys = self.binder.changed_keys(path) if users else set()
             touches += [(stack, Touch(path, "it is run with this file")) for stack in users
@@ -20414,17 +20578,22 @@ class Comparison:
     @cached_for_one_command
     def users_of(self, path: str) -> list[str]:
         """Return the stacks of the repository that are run with a file outside of them."""
-        whole = self.new.whole
+        binder = self.binder
         if "var-file" in dict(self.new.options):
             return []
-        if path in self.binder.outside:
-            stacks = {*self.binder.stacks_near(path)[1], *self.declared_stacks}
-        else:
-            stacks = set(self.declared_stacks)
+        stacks = set(self.declared_stacks)
+        for name in binder.ways_to.get(path, ()):
+            loose = binder.loose(name)
+            stacks.update(loose.eligible if loose else binder.stacks_near(os.path.dirname(name))[1])
         found = {stack: self.environments_in_place(stack) for stack in sorted(stacks)
-                 if stack in whole.stacks}
+                 if stack in self.new.whole.stacks}
         return [stack for stack, each in found.items()
                 if any(path in each.paths_in(pair) for pair in each.pairs)]
+
+    def stacks_near(self, path: str) -> list[str]:
+        """Return the stacks here that lie below the nearest directory above a file that has any."""
+        return [stack for stack in self.binder.stacks_near(os.path.dirname(path))[1]
+                if stack in self.new.stacks]
 
     @cached_property
     def declared_stacks(self) -> list[str]:
@@ -20435,27 +20604,30 @@ class Comparison:
     def possible_users(self, path: str, users: list[str]) -> list[str]:
         """Return the other stacks here that a change of a file would reach, if they use it."""
         binder = self.binder
-        if path not in binder.outside or not set(users).isdisjoint(self.declared_stacks) and any(
-                path in found.paths_in(pair) for found in map(self.environments_in_place, users)
-                for pair in found.pairs if pair.new in found.now or pair.old in found.then):
+        if path not in binder.ways_to:
             return []
         loose = binder.loose(path)
+        is_declared = any(path in found.paths_in(pair) and found.is_declared(pair)
+                          for found in map(self.environments_in_place, users)
+                          for pair in found.pairs)
         keys = binder.changed_keys(path)
         found = []
-        for stack in binder.stacks_near(path)[1]:
+        for stack in self.stacks_near(path):
             former = self.in_old(stack)
-            if stack in users or stack not in self.new.stacks or stack in self.declared_stacks:
+            if stack in users or self.old.own_settings.blocks_for(former):
                 continue
             reached = keys & binder.declared(stack, former).keys()
-            close = [file for file in binder.files_of(stack, former)
-                     if file.closeness > SHARED_FILE] if reached else []
-            needed = reached and binder.required(stack, former)
+            if not reached:
+                continue
+            close = [file
+                     for file in binder.files_of(stack, former) if file.closeness > SHARED_FILE]
+            needed = binder.required(stack, former)
             # 1. A shared file may be given to any stack, unless that lacks its own file for it.
-            if loose and stack in loose.eligible:
-                is_possible = reached and not (variables_of(close) & needed or has_marker(close))
+            if loose and stack in loose.eligible and not is_declared:
+                is_possible = not (variables_of(close) & needed or has_marker(close))
             # 2. Any other file is in doubt only for a stack that has no other source of a value.
             else:
-                is_possible = reached & needed - variables_of(binder.files_of(stack, former))
+                is_possible = bool(reached & needed - variables_of(binder.files_of(stack, former)))
             if is_possible and not self.is_linked(stack, path):
                 found.append(stack)
         return found
@@ -20638,7 +20810,7 @@ class Comparison:
         return sorted(likely) or [stack for stack in sorted(self.new.stacks) if
                                   keys & self.binder.declared(stack,
                                                               self.in_old(stack)).keys()] or (
-            [] if BACKEND_FILES.search(path) else self.binder.stacks_near(path)[1])
+            [] if BACKEND_FILES.search(path) else self.stacks_near(path))
 
     def is_marked(self, driver: Driver, path: str) -> bool:
         """Return whether a tool's marker stands in a directory above a path, in the repository."""
@@ -20679,6 +20851,20 @@ class Comparison:
                     pair.name, "", f"Its output {some(outputs)} gets another value,"
                     f" which may change {some(readers)}.", "Plan there after this apply.")
 
+    def could_be_applied(self, place: str) -> bool:
+        """Return whether a called module has its own provider, and a source for its variables."""
+        disk = self.old.disk
+        former = self.in_old(place)
+        providers = list(self.old.config_in(former).of_kind("provider"))
+        if not providers:
+            return False
+        needed = {name for name, lacks in self.binder.declared(place, former).items() if lacks}
+        if not needed or variable_files(disk, former) or disk.exists(f"{former}/terraform.tfstate"):
+            return True
+        is_fed = any(needed & self.binder.keys_in(path) for path in self.binder.outside)
+        has_default_provider = any("alias" not in each.body for each in providers)
+        return has_default_provider and (is_fed or disk.exists(f"{former}/.terraform.lock.hcl"))
+
     def possible_stacks(self) -> Iterator[NotCompared]:
         """Yield the directories that we do not take for stacks, though they may be changed ones."""
         new = self.new
@@ -20687,7 +20873,7 @@ class Comparison:
                                     self.changed)) & new.called - new.stacks.keys()):
             is_library = new.units or LIBRARY.search(place)
             if not (is_library or new.is_skipped(place)) and (
-                    could_be_applied(self.old, self.in_old(place))):
+                    self.could_be_applied(place)):
                 yield NotCompared(".", new.name(place), "It was compared as a module, but it has a"
                                   " provider, as a stack would.", "Ask there.")
         # 2. What was left out as an example or a test may read a changed data file.
@@ -20721,19 +20907,6 @@ class Comparison:
                           problems_between(then, loop_edges(then.deps)))
 
 
-def could_be_applied(side: Snapshot, place: str) -> bool:
-    """Return whether a called module has its own provider, and values for all its variables."""
-    config = side.config_in(place)
-    if not any(config.of_kind("provider")):
-        return False
-    if side.disk.exists(os.path.join(place, "terraform.tfstate")):
-        return True
-    has_default_provider = any("alias" not in each.body for each in config.of_kind("provider"))
-    needs_values = any("default" not in each.body for each in config.of_kind("variable"))
-    return not needs_values or bool(variable_files(side.disk, place)) or (
-        has_default_provider and side.disk.exists(os.path.join(place, ".terraform.lock.hcl")))
-
-
 def names_taken_from(start: str, texts: dict[str, str]) -> set[str] | None:
     """Return the entries that some texts take from an object, or None if they may use all of it.
 
@@ -20743,7 +20916,7 @@ def names_taken_from(start: str, texts: dict[str, str]) -> set[str] | None:
     starts = [start]
     seen = set()
     for pattern in starts:  # the list grows in the loop
-        use = re.compile(rf"(?<![\w.-])(?:{pattern})(?![\w-])"
+        use = re.compile(rf"(?<![\w.])(?:{pattern})(?![\w-])"
                          r'(?:\.([\w-]+)|\["([\w-]+)"\]|(?:,\s*"([\w-]+)"\s*,))?')
         for name, text in texts.items():
             for match in use.finditer(text):
@@ -20758,6 +20931,14 @@ def names_taken_from(start: str, texts: dict[str, str]) -> set[str] | None:
     return found
 
 
+def all_written(value: Value) -> str:
+    """Return all texts in a body, also the keys of objects, which may be expressions too."""
+    items = [value]
+    for item in items:  # the list grows in the loop
+        items += [*item, *as_map(item).values()] if isinstance(item, COLLECTIONS) else []
+    return "\n".join(item for item in items if isinstance(item, str) and "{" in item)
+
+
 def outputs_read(side: Snapshot, reader: str, pair: StackPair) -> set[str]:
     """Return those changed outputs of a stack that an expression in another one can see."""
     unit = side.units.get(reader)
@@ -20768,24 +20949,23 @@ def outputs_read(side: Snapshot, reader: str, pair: StackPair) -> set[str]:
     # 2. Only the blocks that lead to this stack count.
     blocks = {need.cause.argument.rpartition(".")[0] for need in side.needs(reader)
               if pair.name in side.targets(side.name(reader), need)[1]}
-    groups = [{address: "\n".join(text for _, text in texts_in(block.body))
+    groups = [{address: all_written(block.body)
                for address, block in [*config.blocks.items(),
                                       *((f"#{at}", each) for at, each in enumerate(config.others))]}
               for config in modules]
     if unit:
         files = [*unit.files, *unit.included.values(), *unit.read.values()]
-        written = "\n".join(text for file in files for _, text in texts_in(file.body))
+        written = all_written([file.body for file in files])
         groups.append({UNIT: written})
         if re.search(r"\.dependency\b|(?<![\w-])dependency(?![\w-]|\.\w)", written):
             return pair.outputs  # it reaches its dependencies in a way that we do not follow
     found: set[str] = set()
     for block in blocks:
-        whole = rf"{re.escape(block)}(?:\[[^\[\]]*\])?"
+        way = r"(?:\[[^\[\]]*\]|\.\d+)?\.(?:outputs|values|nonsensitive_values)\b"
         for texts in groups:
-            # 3. Whoever takes the whole block, or all its outputs, can see each of them.
-            takes_all = re.search(rf"{re.escape(block)}(?![\w-])(?!(?:\[[^\[\]]*\])?\.\w)",
-                                  "\n".join(texts.values()))
-            names = names_taken_from(rf"{whole}\.(?:outputs|values|nonsensitive_values)", texts)
+            # 3. Whoever uses the block in another way, or takes all outputs, can see each of them.
+            takes_all = re.search(rf"{re.escape(block)}(?![\w-]|{way})", "\n".join(texts.values()))
+            names = names_taken_from(re.escape(block) + way, texts)
             if takes_all or names is None:
                 return pair.outputs
             found |= names

@@ -23,9 +23,25 @@ class AFileMayBeRead(Doubts):
             file("values/${var.x}.yaml")  ->  settled
             file("images/${var.x}")  ->  open
             file(var.x)  ->  open
+            templatefile("a.txt", var.x)  ->  settled
+            templatefile("b.txt", var.x)  ->  open
             [[for each in local.known : file(each)], file("values/${var.x}")]  ->  settled
             [for each in var.x : file(each)]  ->  open""", lambda text: self.is_open({
-            "app/main.tf": start + block("terraform_data.a", f"input = {text}"), "app/a.txt": "a", "app/images/a.png": "«a¦b»"}))
+            "app/main.tf": start + block("terraform_data.a", f"input = {text}"), "app/a.txt": "a",
+            "app/b.txt": '${file("images/a.png")}', "app/images/a.png": "«a¦b»"}))
+
+    def test_a_path_may_be_known_in_each_environment(self):
+        texts = {"app/main.tf": block('variable "x"') + block("x_y.a", "a = file(var.x)"), "app/a.txt": "a",
+                 "app/live.tfvars": 'x = "a.txt"', "other/main.tf": block("x_y.a"), "ci/lint.yaml": "«a¦b»"}
+        self.assertEqual([], self.answer(texts)["touched"])
+
+    def test_a_document_counts_only_for_a_stack_that_names_its_ending_or_its_folder(self):
+        self.agree("""
+            file("../docs/a.md")  ->  app
+            [for each in fileset("../docs", "*") : file("../docs/${each}")]  ->  app
+            file(var.x)  ->  none""", lambda text: "".join(each["stack"] for each in self.answer({
+            "app/main.tf": block('variable "x"') + block("x_y.a", f"a = {text}"), "other/main.tf": block("x_y.a"),
+            "docs/a.md": "«a¦b»"})["touched"]) or "none")
 
     def test_or_if_a_data_source_is_given_a_path_above_it(self):
         self.agree("""
@@ -51,6 +67,11 @@ class AnOutputMayChangeAStack(Doubts):
             keys(STATE.outputs)  ->  open
             STATE  ->  open
             STATE[*].outputs.motto  ->  open
+            STATE.0.outputs.motto  ->  open
+            STATE["outputs"].motto  ->  open
+            STATE.motto  ->  open
+            { (STATE.outputs.motto) = 1 }  ->  open
+            10-STATE.outputs.motto  ->  open
             local.base.zone  ->  settled
             local.base.motto  ->  open
             local.base  ->  open""", is_open)

@@ -83,6 +83,29 @@ class WithoutSettings(Bound):
         self.says(self.bound({"s/db": "a b"}, {"v/defaults": "a b", "v/live": "b", "v/test": "b"}), """
             s/db: v/defaults + v/live; s/db: v/defaults + v/test""")
 
+    def test_an_own_common_file_lies_beneath_the_others_even_if_all_has_a_default(self):
+        self.says(self.bound({"app": "a= b="}, {"app/e/common": "a b", "app/e/live": "a", "app/e/test": "a"}), """
+            app: app/e/common + app/e/live; app: app/e/common + app/e/test""")
+
+    def test_a_file_that_may_be_a_layer_is_named(self):
+        self.assertIn("may be used with e/default.tfvars", self.outcome({
+            "main.tf": stack("a=", "b="), "e/default.tfvars": 'a = "1"\nb = "1"', "e/live.tfvars": 'a = "«2¦3»"'}))
+        self.assertIn("may be used with ../../e/live.tfvars", self.outcome({
+            "s/db/main.tf": stack("a", "b="), "e/common.tfvars": 'a = "«1¦2»"', "e/live.tfvars": 'b = "1"'}))
+
+    def test_stacks_whose_names_differ_in_one_word_take_the_file_with_that_word(self):
+        self.says(self.bound({"s/db-live": "a", "s/db-test": "a"}, {"v/live": "a", "v/test": "a"}), """
+            s/db-live: v/live; s/db-test: v/test""")
+
+    def test_the_file_of_a_skipped_or_removed_stack_goes_to_no_other(self):
+        texts = {"s/a/main.tf": stack("a"), "s/z/main.tf": stack("a"), "v/z.tfvars": 'a = "1"', "v/a.tfvars": 'a = "«1¦2»"'}
+        self.says(self.outcome({**texts, ".minigraph.hcl": 'skip = ["s/a"]'}), "nothing")
+        self.says(self.outcome({**texts, "s/a/main.tf": f"«{stack('a')}¦»", "v/a.tfvars": '«a = "1"¦»'}), """
+            delete s/a ../../v/a.tfvars""")
+
+    def test_a_file_that_is_called_just_tfvars_json_is_named(self):
+        self.assertIn("no stack here", self.outcome({"s/main.tf": stack("a"), "v/tfvars.json": '{"a": "«1¦2»"}'}))
+
     def test_the_files_of_modules_and_examples_belong_to_no_stack(self):
         self.says(self.bound({"s/db": "a"}, {"modules/x/live": "a", "examples/live": "a", "v/a.auto": "a"}), "nothing")
 
@@ -140,6 +163,20 @@ class WithSettings(Bound):
                          environment("live", "c/base.tfvars c/x-shop.tfvars", stacks="stacks/«*¦mail»")):
             self.assertIn("replace stacks/shop", self.with_settings(settings, **{"c/copy.tfvars": 'a = "1"'}), settings)
 
+    def test_nor_can_it_by_a_workspace_a_deleted_file_or_a_move_to_what_is_skipped(self):
+        table = block('variable "a"') + block("aws_s3_bucket.b", 'bucket = { t = "t", live = "«1¦2»" }[terraform.workspace]')
+        self.assertIn("replace . workspace live", self.outcome({
+            "main.tf": table, ".minigraph.hcl": "«¦" + environment("t", "", 'workspace = "t"', stacks=".") + "»"}))
+        self.assertIn("replace stacks/shop the files that live had", self.with_settings(
+            f"«{environment('live', 'c/gone.tfvars c/x-shop.tfvars', stacks='stacks/shop')}¦»", **{"c/gone.tfvars": "«# a¦»"}))
+        kept = stack("a=").replace('"s3" {', '"s3" {\nbucket = "b"\nkey = "k"')
+        self.assertIn("replace t/a", self.outcome({
+            "s/a/main.tf": f"«{kept}¦»", "t/a/main.tf": "«¦" + kept.replace('"d"', '"e"') + "»", "s/b/main.tf": stack(),
+            "t/x": "x", ".minigraph.hcl": 'skip = ["t"]'}))
+
+    def test_a_stack_that_they_leave_out_is_named_if_it_has_no_other_source_of_a_value(self):
+        self.assertIn("It may also be used by new/db.", self.with_settings(self.LIVE, **{"new/db/main.tf": stack("a")}))
+
     def test_an_environment_that_comes_with_its_file_is_new_and_one_that_goes_with_it_is_removed(self):
         more = environment("test", "c/base.tfvars c/t.tfvars", stacks="stacks/mail")
         for edit, result in (("«¦{}»", "create"), ("«{}¦»", "delete")):
@@ -195,6 +232,12 @@ class InsideAStack(Committed):
             self.assertTrue(found["complete"])
             self.assertIn(f"This is with {names}.", found["findings"][0]["message"])
 
+    def test_a_file_may_be_a_link_to_another(self):
+        self.files({"v/live/b.tfvars": 'a = "1"'})
+        os.symlink("b.tfvars", self.path("v/live/a.tfvars"))
+        self.commit({"s/a/main.tf": stack("a"), "s/b/main.tf": stack("a")})
+        self.assertEqual(["s/a", "s/b"], [each["stack"] for each in self.reviewed({"v/live/b.tfvars": 'a = "2"'})[1]["changes"]])
+
     def test_a_block_to_paste_is_code_in_markdown(self):
         self.commit({"s/db/main.tf": stack("a="), "v/live.tfvars": 'a = "1"'})
         self.files({"v/live.tfvars": 'a = "2"'})
@@ -225,6 +268,11 @@ class WorkspaceTables(Bound):
         self.says(self.by_workspace('live = "«a¦b»", test = "c"', '"${local.t[local.space]}${var.a}"', rest=block('variable "a"'),
                                     **{"live.tfvars": 'a = "1"', "test.tfvars": 'a = "2"'}), """
             replace . live.tfvars in workspace live""")
+
+    def test_a_workspace_without_a_file_may_go_with_any(self):
+        self.says(self.by_workspace('live = "a", spare = "«b¦c»"', '"${local.t[local.space]}${var.a}"',
+                                    rest=block('variable "a"'), **{"live.tfvars": 'a = "1"'}), """
+            replace? . live.tfvars in workspace spare; aws_s3_bucket.b: It holds data and may be replaced, because of bucket.""")
 
     def test_a_selected_workspace_is_the_only_one(self):
         os.environ["TF_WORKSPACE"] = "test"

@@ -123,6 +123,12 @@ class FromGit(WithLibrary):
             self.release(f"f{number}", {"files/main.tf": text, "files/a": number})
         self.assertEqual(["update module.m.terraform_data.f"], self.got(call(f"{self.url}//files?ref=«f1¦f2»"))[0])
 
+    def test_a_changed_file_in_it_that_may_be_read_is_named(self):
+        for number in "12":
+            self.release(f"f{number}", {"files/main.tf": block("data.archive_file.a", 'source_dir = "${path.module}"'),
+                                        "files/a.py": number})
+        self.assertIn("It may read .terraform/modules/m/files/a.py", self.got(call(f"{self.url}//files?ref=«f1¦f2»"))[1][0])
+
     def test_the_source_of_a_unit_is_fetched(self):
         unit = {"terragrunt.hcl": block("terraform", f'source = "{self.url}//store?ref=«v1.0.0¦v2.0.0»"')}
         self.assertEqual((["replace aws_s3_bucket.b"], []), self.got(unit)[:2])
