@@ -5310,29 +5310,40 @@ def given_value(given: Given, variable: Block) -> Value:
 # --- facts about types ----------------------------------------------------------------
 # type_row("aws_s3_bucket")  ->  {"data": [], "always": ["bucket", ..., "region"], ...}
 
-# A row of TYPE_TABLE has a name and fields, with "|" between them. It goes on over indented lines.
+# A row of TYPE_TABLE is one line. It has a name and fields, with "|" between them.
 # The row "aws" holds for the types of that provider whose rules we know, the row "aws_*" for all of
 # its types, and the row "*" for every type. A path such as disk.size covers all that is below it.
 #
-# The rules say what a provider does when an argument changes:
-#   version     the release of the provider that the rows describe
-#   unrated     the rules of this type are not known; the row has only other facts
+# The rules say what a provider does when an argument changes. PATH@4.10-4.30 holds from the first
+# of these releases until before the second, and either may be left out.
+#   version     the oldest and the newest release of the provider that the rows describe
+#   like        the row is the same as that of this other type
+#   unrated     the rules of this type are not known, or not all of them
 #   always      a change forces a replacement; an argument that no field names is updated in place
 #   sometimes   whether it does depends on the values, or is not known
 #   shrinks     it does only if the number gets smaller
-#   when        PATH=FLAG: it does only if that flag is true
-#   across      PATH=TEXT: it does only if that text enters the value or leaves it
+#   across      PATH=PATTERN,PATTERN: it does only if just one of the two values has such a pattern
+#   when        PATH=FLAG or PATH=ARGUMENT:VALUE,VALUE: it does only if that holds
+#   unless      the same, if it does not hold
+#   counted     it does if the number of these blocks changes
 #   renews      an update makes these attributes unknown
+#   refreshes   an update may do that; with ATTRIBUTE=ARGUMENT,ARGUMENT, only one of those
 #
 # These fields say which values are the same to the provider:
 #   kept        the cloud chooses a value, so it changes nothing to leave the argument out
-#   defaults    PATH=VALUE, unless the default is "", 0 or false; if it is kept, the cloud's default
+#   defaults    PATH=VALUE, unless the default is "", 0 or false. If it is kept, the cloud's
+#               default. A "?" stands for one that we do not know
 #   sets        the order of the elements does not count
 #   json        arguments of these names hold a JSON document, whose layout does not count
 #   caseless    case and spaces do not count, as in "West Europe" and "westeurope"
+#   loose       the provider ignores some differences, so none is sure. With PATH=KIND, only these:
+#               "name" for all before the last slash, "presence" for whether it is set at all,
+#               "cidr" for the notation of a network, and "document" for defaults in a JSON text
+#   synonyms    PATH=VALUE,VALUE: these mean the same
+#   includes    PATH=ARGUMENT: the provider adds the value of that argument to this list
 #   literal     no cloud tidies up the values, so any difference counts
 #   untyped     the arguments have no types, so even 1 and "1" differ
-#   strict      "" is not the same as an argument that is left out
+#   strict      an empty value is not the same as an argument that is left out
 #   renamed     the old and the new name of one argument
 #
 # These describe attributes:
@@ -5357,37 +5368,110 @@ def given_value(given: Given, variable: Block) -> Value:
 #   cluster     each is a Kubernetes cluster
 #   logs        ARGUMENT=PATTERN: AWS creates a log group of this name if there is none
 TypeRow = dict[str, list[str]]
+BY_RELEASE = ("always", "sometimes")  # the fields whose words may name releases
 
 
-@cache
-def rows_by_name() -> dict[str, str]:
-    """Return the text of each row in the table of types, by its name."""
-    lines = TYPE_TABLE.replace("\n    ", " ").strip().split("\n")
-    return {line.partition(" ")[0]: line for line in lines}
+def fields_in(line: str) -> TypeRow:
+    """Return the fields of one row."""
+    row: TypeRow = {}
+    for field, *words in filter(None, map(str.split, line.split("|")[1:])):
+        row.setdefault(field, []).extend(words)
+    return row
+
+
+def line_in_table(name: str) -> str:
+    """Return the row of a name, or "". The table is sorted, so each step halves what is left."""
+    low = 0
+    high = len(TYPE_TABLE) - 1  # the line breaks before the first row and after the last
+    while low < high:
+        start = TYPE_TABLE.rfind("\n", 0, (low + high + 1) // 2)
+        end = TYPE_TABLE.index("\n", start + 1)
+        line = TYPE_TABLE[start + 1:end]
+        found = line.partition(" ")[0]
+        if found == name:
+            return line
+        low, high = (end, high) if found < name else (low, start)
+    return ""
+
+
+@cached_for_one_command
+def team_rows() -> dict[str, TypeRow]:
+    """Return the rows from the settings of the repository. ``use_team_rows`` fills them in."""
+    return {}
+
+
+def use_team_rows(rows: Mapping[str, TypeRow]) -> None:
+    """Let some rows add to the table, for the rest of the command."""
+    team_rows().clear()
+    team_rows().update(rows)
+    for function in (written_row, type_row):
+        cast(Any, function).cache_clear()
+
+
+@cached_for_one_command
+def written_row(name: str) -> TypeRow | None:
+    """Return the fields that stand under one name, or None if it has no row."""
+    line = line_in_table(name)
+    row = fields_in(line)
+    if "like" in row:
+        row = fields_in(line_in_table(row["like"][0]))
+    for field, words in team_rows().get(name, {}).items():
+        row[field] = row.get(field, []) + words
+    if team_rows().get(name, {}).keys() & {"always", "sometimes"} and (
+            "unrated" not in team_rows()[name]):
+        row.pop("unrated", None)
+    return row if line or name in team_rows() else None
 
 
 def has_rules(kind: str) -> bool:
     """Return whether we know which changes replace an object of this type."""
-    own = rows_by_name().get(kind, "")
-    return bool(own) and "| unrated" not in own
+    own = written_row(kind)
+    return own is not None and "unrated" not in own
+
+
+def is_in_span(span: str, constraints: str) -> bool | None:
+    """Return whether the releases that meet some constraints are in "4.10-4.30". None: some are."""
+    start, _, end = span.partition("-")
+    # The answer can change only at a bound of the span or of the constraints.
+    bounds = [version_numbers(each) for each in (start, end, "999", *constraints.split(","))]
+    near = [(major, minor + more, patch + step) for major, minor, patch in bounds
+            for more, step in ((0, 0), (0, 1), (1, -patch))]
+    allowed = [each for each in near if allows(constraints, ".".join(map(str, each)))] or near
+    answers = {version_numbers(start) <= each and (not end or each < version_numbers(end))
+               for each in [*allowed, *[(0, 0, 0)] * allows(constraints, "0.0.0")]}
+    return answers.pop() if len(answers) == 1 else None
 
 
 @cached_for_one_command
-def type_row(kind: str) -> TypeRow:
-    """Return all fields that hold for a type, from its own row and from the rows that it shares."""
+def type_row(kind: str, releases: str = "") -> TypeRow:
+    """Return all fields that hold for a type, from its own row and from the rows that it shares.
+
+    ``releases`` has constraints on the provider's version. A rule that holds in only some of those
+    releases counts as "sometimes", and stands under "by release" too.
+    """
     provider = kind.partition("_")[0]
     names = [kind, provider] if has_rules(kind) else [kind]
     row: TypeRow = {}
     for name in [*names, f"{provider}_*", "*"]:
-        _, *fields = rows_by_name().get(name, "").split("|")
-        for field, *words in map(str.split, fields):
-            row.setdefault(field, []).extend(words)
+        for field, words in (written_row(name) or {}).items():
+            row.setdefault(field, [])
+            for word in words:
+                path, _, span = word.partition("@") if field in BY_RELEASE else (word, "", "")
+                holds = not span or is_in_span(span, releases)
+                for each in [field] if holds else ["sometimes", "by release"] * (holds is None):
+                    row.setdefault(each, []).append(path)
     return row
 
 
 def holds_data(kind: str) -> bool:
     """Return whether data is lost with an object of this type."""
     return "data" in type_row(kind)
+
+
+def may_hold_data(kind: str) -> bool:
+    """Return whether nothing tells us if data is lost with an object of this type."""
+    row = type_row(kind)
+    return kind != "module" and written_row(kind) is None and not row.keys() & {"data", "value"}
 
 
 def may_be_planned(kind: str, name: str) -> bool:
@@ -14729,9 +14813,9 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term, edits: list[E
 # === FORECAST =========================================================================
 # Makes the record of a plan from two revisions of a stack, and says what that leaves open.
 # Other parts use only these names:
-#   the forecast:  Forecast, FORECAST_SOURCE, bodies_of
-#   what is open:  blind_spots, provider_majors, other_majors, gets_values_from_outside,
-#                  behind_switches, missing_releases, PLAN_SETTLES, GET_SETTLES
+#   the forecast:  Forecast, FORECAST_SOURCE, bodies_of, lock_file_of
+#   what is open:  blind_spots, other_majors, gets_values_from_outside, behind_switches,
+#                  missing_releases, unknown_losses, PLAN_SETTLES, GET_SETTLES
 
 
 # --- how two values differ ------------------------------------------------------------
@@ -14855,6 +14939,36 @@ def document_in(value: Value) -> Value:
     return value.recipe[1] if operation_of(value) == "jsonencode" else value
 
 
+def loose_level(kind: str, was: Value, becomes: Value) -> int:
+    """Return the most that two values can differ by, if a provider ignores a kind of difference."""
+    sides = [leaves_of(was), leaves_of(becomes)]
+    if kind == "presence":
+        return DIFFERS if was and becomes else MAY_DIFFER
+    if kind == "name" and was and becomes and is_known(sides):
+        last = [[str(each).rstrip("/").rpartition("/")[2] for each in side] for side in sides]
+        return max(MAY_DIFFER, how_different(*last))
+    if kind == "name":  # the ids of two objects differ in their last part too
+        return DIFFERS if was and becomes else MAY_DIFFER
+    if kind == "cidr" and isinstance(was, str) and isinstance(becomes, str):
+        import ipaddress
+        with suppress(ValueError):
+            is_same = ipaddress.ip_interface(was) == ipaddress.ip_interface(becomes)
+            return SAME if is_same else DIFFERS
+    return DIFFERS if kind in ("cidr", "document") else MAY_DIFFER
+
+
+def without_defaults(kind: str, value: Value, path: Path = ()) -> Value:
+    """Return the arguments of a data source without those that only spell a default out."""
+    if is_block_list(value):
+        return [without_defaults(kind, each, path) for each in value]
+    if not isinstance(value, dict):
+        return value
+    defaults = type_row(kind).get("defaults", ())
+    return {name: without_defaults(kind, each, (*path, name)) for name, each in value.items()
+            if each is not None and not (type(each) is list and not each) and not (
+                isinstance(each, str) and f"{dotted_names((*path, name))}={each}" in defaults)}
+
+
 def dotted_names(path: Path) -> str:
     """Return a path as the table of types writes it, without indexes."""
     return ".".join(step for step in path if isinstance(step, str))
@@ -14871,17 +14985,23 @@ class ArgumentRules(NamedTuple):
     kind: str
     ignored: set[Path]
     arguments: Document  # the new values
+    releases: str = ""  # the constraints on the version of the provider
 
     @property
     def row(self) -> TypeRow:
         """What the table of types says."""
-        return type_row(self.kind)
+        return type_row(self.kind, self.releases)
 
     def field(self, name: str, path: Path) -> list[str]:
         """Return what follows "=" in each word of a field that covers a path."""
         dotted = dotted_names(path)
         words = (word.partition("=") for word in self.row.get(name, ()))
         return [value for start, _, value in words if is_part(dotted, [start])]
+
+    def exact(self, name: str, path: Path) -> list[str]:
+        """Return what follows "=" in each word of a field that names this very path."""
+        words = (word.partition("=") for word in self.row.get(name, ()))
+        return [value for start, _, value in words if start == dotted_names(path)]
 
     def differences(self, path: Path, was: Value, becomes: Value) -> Iterator[Difference]:
         """Yield the smallest parts of a value that change, or may."""
@@ -14895,7 +15015,10 @@ class ArgumentRules(NamedTuple):
         # 2. Without a schema, an argument is compared as a whole, and even 1 and "1" differ.
         if path and not (has_schema or has_ignored_part):
             level = DIFFERS if is_known(sides) else how_different(was, becomes)
-        # 3. An object is compared entry by entry. Only a type with rules is known not to mind
+        # 3. Some providers tell an empty list or map from none.
+        elif path and sides in ([[]], [{}]) and "strict" in self.row:
+            level = MAY_DIFFER
+        # 4. An object is compared entry by entry. Only a type with rules is known not to mind
         #    whether an inner one is empty or is not there.
         elif all(isinstance(side, dict) for side in sides):
             is_empty_entry = len(path) > 1 and not any(sides)
@@ -14904,12 +15027,17 @@ class ArgumentRules(NamedTuple):
             becomes = becomes or {}
             for name in {**becomes, **was}:
                 yield from self.differences((*path, name), was.get(name), becomes.get(name))
-        # 4. Of inner blocks, those that only one side has are paired in their order.
+        # 5. Of inner blocks, those that only one side has are paired in their order.
         elif all(map(is_block_list, sides)):
             gone, came = without_common(was or [], becomes or [])
             for (_, old), (at, new) in itertools.zip_longest(gone, came, fillvalue=(0, None)):
                 yield from self.differences((*path, at), old, new)
             level = self.level_of_blocks(path, was or [], becomes or [])
+            if len(gone) != len(came) and self.exact("counted", path):
+                # The cloud may have made a first block, and the provider may overlook one.
+                is_sure = not (self.exact("loose", path) or self.exact("kept", path) and not was)
+                yield Difference(REPLACES if is_sure else MAY_REPLACE, path, was, becomes)
+                return
         else:
             level = self.level_of(path, was, becomes)
         if level != SAME:
@@ -14920,7 +15048,7 @@ class ArgumentRules(NamedTuple):
         gone, came = without_common(was, becomes)
         if was and becomes and len(gone) != len(came):
             return DIFFERS
-        is_reordered = was and not (gone or came or self.field("sets", path))
+        is_reordered = was and not (gone or came or self.exact("sets", path))
         has_empty_block = {} in dict(gone + came).values()  # one that no other takes the place of
         return MAY_DIFFER if is_reordered or has_empty_block else SAME
 
@@ -14938,20 +15066,45 @@ class ArgumentRules(NamedTuple):
 
     def level_of(self, path: Path, was: Value, becomes: Value) -> int:
         """Return ``how_different`` two values are to the provider."""
+        level = self.plain_level_of(path, was, becomes)
+        kinds = self.exact("loose", path) or [  # of a block, the provider overlooks only the end
+            kind for kind in self.field("loose", path) if kind != "presence" or becomes is None]
+        # A value that is unknown until apply differs, whatever the provider would make of it.
+        if level == SAME or not kinds or is_late(becomes):
+            return level
+        if kinds == ["document"] and self.exact("loose", path):
+            return self.level_of_documents(path, document_in(was), document_in(becomes))
+        return min(level, loose_level(kinds[0], was, becomes))
+
+    def level_of_documents(self, path: Path, was: Value, becomes: Value) -> int:
+        """Compare what two JSON texts hold as if it were blocks, with the defaults of the row."""
+        if not (isinstance(was, COLLECTIONS) and type(was) is type(becomes)):
+            return how_different(was, becomes)
+        weights = {each.weight for each in self.differences(path, was, becomes)}
+        return DIFFERS if weights & {DIFFERS, REPLACES} else MAY_DIFFER if weights else SAME
+
+    def plain_level_of(self, path: Path, was: Value, becomes: Value) -> int:
+        """Return how two values differ, if the provider overlooks only what the row names."""
         # 1. An argument that only one side sets is compared with its default.
         if was is None or becomes is None:
             value = becomes if was is None else was
             if defaults := self.field("defaults", path):
-                return how_different(defaults[0], value)
+                return MAY_DIFFER if defaults[0] == "?" and not is_late(value) else (
+                    self.level_of(path, defaults[0], value))
             is_empty = value in ("", 0, "false", [], {})
             if not self.has_known_default(path, is_empty) and not is_late(value):
                 return MAY_DIFFER
-            if is_empty and not (value == "" and "strict" in self.row):
+            if is_empty:
+                return SAME if "strict" not in self.row else DIFFERS if value == "" else MAY_DIFFER
+        # 2. The order of a set does not count, and neither does what the provider adds to it.
+        added = [self.arguments.get(name) for name in self.field("includes", path)]
+        sides: list[Value] = [[] if side is None else side for side in (was, becomes)]
+        if all(isinstance(side, list) for side in sides) and self.exact("sets", path):
+            if not any(without_common(sides[0] + added, sides[1] + added)):
                 return SAME
-        # 2. The order of a set does not count.
-        if isinstance(was, list) and isinstance(becomes, list) and self.field("sets", path):
-            if not any(without_common(was, becomes)):
-                return SAME
+        if any({str(was), str(becomes)} <= {*words.split(",")}
+               for words in self.field("synonyms", path)):
+            return SAME
         # 3. Neither does the layout of a JSON document.
         if path[-1] in self.row.get("json", ()):
             was = document_in(was)
@@ -14965,32 +15118,45 @@ class ArgumentRules(NamedTuple):
                 return DIFFERS
         return level
 
+    def holds(self, condition: str) -> bool | None:
+        """Return whether FLAG or ARGUMENT:VALUE,VALUE holds in the new revision, or None."""
+        name, _, values = condition.partition(":")
+        value = self.arguments.get(name)
+        if value is None:
+            value = "".join(self.field("defaults", (name,)))
+        return str(value).lower() in (values or "true").split(",") if is_known(value) else None
+
     def forces(self, path: Path, was: Value, becomes: Value) -> bool | None:
         """Return whether a change of an argument replaces the object, or None if that is open."""
         is_all_known = is_known([was, becomes])
-        # 1. A number that may grow in place: 20 -> 10 replaces, and 20 -> 30 does not.
+        # 1. A rule that holds only beside some value, as for the data in an immutable secret.
+        holds = [*map(self.holds, self.field("when", path)),
+                 *(None if each is None else not each
+                   for each in map(self.holds, self.field("unless", path)))]
+        if False in holds:
+            return False
+        # 2. A number that may grow in place: 20 -> 10 replaces, and 20 -> 30 does not.
         if self.field("shrinks", path):
             if not f"{was}{becomes}".isdecimal():
                 return None
             if int(becomes or 0) >= int(was or 0):
                 return False
-        # 2. The rule depends on something that the table does not say.
-        if self.field("sometimes", path) or path[0] == "provider":
+        # 3. The rule depends on something that the table or the files do not say.
+        if self.field("sometimes", path) or path[0] == "provider" or None in holds:
             return None
-        # 3. A change between two families of values, as from "LRS" to the zone-redundant "ZRS".
-        if texts := self.field("across", path):
-            return (texts[-1] in str(was)) != (texts[-1] in str(becomes)) if is_all_known else None
-        # 4. A change while a flag is set, as of the data in an immutable secret.
-        if flags := self.field("when", path):
-            flag = self.arguments.get(flags[-1])
-            return flag in (True, "true") if is_known(flag) else None
-        if self.field("always", path) or self.field("shrinks", path):
+        # 4. A change between two families of values, as from "LRS" to the zone-redundant "ZRS".
+        if patterns := self.field("across", path):
+            inside = {bool(re.search(patterns[-1].replace(",", "|"), str(side)))
+                      for side in (was, becomes)}
+            return len(inside) > 1 if is_all_known and None not in (was, becomes) else None
+        if any(self.field(name, path) for name in ("always", "shrinks", "when")):
             return True
         # 5. An unknown block may hide a part that forces.
-        inside = f"{dotted_names(path)}."
-        has_forcing_part = any(word.startswith(inside)
+        start = f"{dotted_names(path)}."
+        has_forcing_part = any(word.startswith(start)
                                for name in ("always", "sometimes", "shrinks")
                                for word in self.row.get(name, ()))
+        has_forcing_part |= bool(self.exact("counted", path))
         return None if has_forcing_part and not is_all_known else False
 
     def weight_of(self, level: int, path: Path, was: Value, becomes: Value) -> int:
@@ -15242,7 +15408,10 @@ class ForecastInstance(ModuleInstance):
         value = unknown_because(f"{address}.{name}", "only the state has")
         value.exists = True
         if block.kind != "resource":  # a data source is a function of its arguments
-            value.recipe = (address.kind, name, self.arguments(block, key))
+            arguments = self.arguments(block, key)
+            if "faithful" in type_row(address.kind):
+                arguments = without_defaults(address.kind, arguments)
+            value.recipe = (address.kind, name, arguments)
         elif name in ("id", "arn", "self_link"):
             value.recipe = ("id", f"{address.kind}.{name}", str(address))
             value.not_null = True
@@ -15258,7 +15427,9 @@ class ForecastInstance(ModuleInstance):
             self.forecast.asked.setdefault(address, set()).add(name)
             change = self.forecast.change(address)
             former = self.forecast.former(address)
-        survives_update = change.action is Action.UPDATE and name not in row.get("renews", ())
+        may_be_renewed = change.action is Action.UPDATE and is_refreshed(change, name)
+        survives_update = change.action is Action.UPDATE and not (
+            may_be_renewed or name in row.get("renews", ()))
         stays = change.action is Action.NO_OP or survives_update
         is_imported = self.is_new_side and not former and self.forecast.is_imported(address)
         # 1. What the change leaves alone has the value that the old revision gave it.
@@ -15285,7 +15456,8 @@ class ForecastInstance(ModuleInstance):
         # 6. Any other attribute of a new object is a new symbol.
         if not stays:
             is_block = not is_argument and bool(value)
-            symbol = new_attribute(address, name, not is_block and is_surely_unknown(change, name))
+            symbol = new_attribute(address, name, not (is_block or may_be_renewed)
+                                   and is_surely_unknown(change, name))
         # 7. So is an edited argument of which a part is ignored, as with ignore_changes = [tags.a].
         elif is_ignored and former and is_argument:
             symbol = new_attribute(address, name, False)
@@ -15298,6 +15470,14 @@ class ForecastInstance(ModuleInstance):
         return symbol if is_argument else with_written_block(symbol, value)
 
 
+def is_refreshed(change: Planned, name: str) -> bool:
+    """Return whether an update may make an attribute unknown, such as a version."""
+    edited = {each.path[0] for each in change.differences}
+    words = (word.partition("=") for word in type_row(change.kind).get("refreshes", ()))
+    return any(attribute == name and (not causes or not edited.isdisjoint(causes.split(",")))
+               for attribute, _, causes in words)
+
+
 def is_surely_unknown(change: Planned, name: str) -> bool:
     """Return whether an attribute that a new object does not set is unknown in the plan."""
     row = type_row(change.kind)
@@ -15305,7 +15485,7 @@ def is_surely_unknown(change: Planned, name: str) -> bool:
     if change.doubt:
         return False
     # 2. The provider fills it in while it plans, as it does for a region.
-    if may_be_planned(change.kind, name):
+    if may_be_planned(change.kind, name) and not change.is_data:
         return False
     # 3. It is an argument that stays null, because the cloud does not choose a value for it.
     if name in row.get("always", ()) and name not in row.get("kept", ()):
@@ -15428,12 +15608,40 @@ def blocks_with_objects(config: Config) -> list[str]:
     return [node for node in sorted(deps) if is_resource(node) or node in causes.missing]
 
 
+def lock_file_of(config: Config) -> Settings:
+    """Return the lock file of a stack. It has no settings if there is none."""
+    inputs = config.inputs
+    return read_settings(inputs.disk, os.path.join(inputs.directory, ".terraform.lock.hcl"))
+
+
+def provider_releases(config: Config) -> dict[str, str]:
+    """Return the locked release of each provider, or else the constraints on it."""
+    locked = locked_versions(lock_file_of(config).body)
+    constraints: dict[str, str] = dict.fromkeys(locked, "")
+    for scope in scopes_in(config):
+        module = scope.config
+        wanted = [(provider_of(each).partition(".")[0], None)
+                  for each in module.of_kind("resource")]
+        wanted += [(each.name.partition(".")[0], each.body.get("version"))
+                   for each in module.of_kind("provider")]
+        for settings in module.of_kind("terraform"):
+            wanted += [(name, needs.get("version") if isinstance(needs, dict) else needs)
+                       for name, needs in settings_of(settings.body, "required_providers").items()]
+        for name, text in wanted:
+            name = provider_sources(module).get(name, name).rpartition("/")[2]
+            constraints[name] = constraints.get(name, "") + (f",{text}" if text else "")
+    return {name: locked[name] if name in locked and allows(text, locked[name]) else text
+            for name, text in constraints.items()}
+
+
 class Forecast:
     """What a plan of the new configuration will do, if the old one is what was applied."""
 
     def __init__(self, old: Config, new: Config, inputs: Sequence[Inputs], tool: Tool,
                  has_new_data: bool = True) -> None:
         self.tool = tool
+        self.has_new_data = has_new_data
+        self.assumed_replaced: Collection[str] = ()  # blocks whose updates are to count as that
         self.moves = indexed_moves(new)
         self.imports = {read_address(str(each.body.get("to"))) for each in new.of_kind("import")}
         self.broken: list[Origin] = []  # the data files that cannot be decoded
@@ -15465,6 +15673,16 @@ class Forecast:
         running = {start.block for start in self.objects}
         self.switched_off = {block for block in edited.intersection(old_blocks) - running
                              if not is_data(block)}
+
+    @cached_property
+    def releases(self) -> dict[str, str]:
+        """The constraints on the release of each provider with which the plan will be made."""
+        return provider_releases(self.new.config)
+
+    def releases_of(self, kind: str) -> str:
+        """Return the constraints for the provider of a type."""
+        provider = kind.partition("_")[0]
+        return self.releases.get(provider) or self.releases.get(f"{provider}-beta", "")
 
     def former(self, address: Address) -> Term | None:
         """Return the body of the old object that will have an address, or None."""
@@ -15534,9 +15752,10 @@ class Forecast:
         was, becomes = comparable_arguments(former, body)
         # 1. If a moved block converts the object to another type, no rules hold.
         kind = address.kind if former.block.type == address.kind else ""
-        rules = ArgumentRules(kind, ignored_paths(body.block.body), becomes)
+        rules = ArgumentRules(kind, ignored_paths(body.block.body), becomes,
+                              self.releases_of(kind))
         found = sorted([*rules.differences((), was, becomes), *self.triggers(body, former)],
-                       key=lambda each: -each.weight)
+                       key=lambda each: -each.weight) or list(newly_marked(former, body))
         if not found:
             return Planned(address, Action.NO_OP)
         # 2. The weightiest difference decides.
@@ -15547,6 +15766,8 @@ class Forecast:
         is_sure = weight == REPLACES or weight == DIFFERS and not is_restless
         change = Planned(address, Action.UPDATE, differences=found,
                          doubt="" if is_sure else MAY_HAPPEN)
+        if address.block in self.assumed_replaced:
+            return change._replace(action=Action.DELETE_THEN_CREATE, doubt=MAY_HAPPEN)
         if weight < MAY_REPLACE:
             return change
         forced = [each.path for each in found if each.weight == weight]
@@ -15704,6 +15925,15 @@ def comparable_arguments(former: Term, body: Term) -> tuple[Document, Document]:
     return was, becomes
 
 
+def newly_marked(former: Term, body: Term) -> Iterator[Difference]:
+    """Yield each argument that becomes sensitive or stops being so, which counts as an update."""
+    was, becomes = map(arguments_of, (former, body))
+    for name in sorted(was.keys() & becomes.keys() - {*type_row(body.block.type).get("secret",
+                                                                                     ())}):
+        if body.block.kind == "resource" and holds_secret(was[name]) != holds_secret(becomes[name]):
+            yield Difference(MAY_DIFFER, (name,), was[name], becomes[name])
+
+
 def is_set_in(body: Term, name: str) -> bool:
     """Return whether an object sets an argument. One that is written as null is the provider's."""
     with suppress(Undecided):
@@ -15726,6 +15956,9 @@ def attributes_of(body: Term, names: Iterable[str], with_arguments: bool) -> Doc
 
 PLAN_SETTLES = 'Make a real plan, and pass it to "minigraph review -plan".'
 GET_SETTLES = "Add the option -get, which fetches modules with tofu or terraform."
+ROW_SETTLES = ('Describe the type under "types" in .minigraph.hcl. Or make a real plan, and pass it'
+               ' to "minigraph review -plan".')
+LOCK_SETTLES = "That depends on the release of the provider. Commit .terraform.lock.hcl."
 OTHER_RELEASE = "Its source or version has changed, and the files of both are not here."
 
 
@@ -15737,9 +15970,8 @@ class BlindSpot(NamedTuple):
     fix: str = PLAN_SETTLES
 
 
-def blind_spots(forecast: Forecast, plan: RealPlan,
-                locked: Mapping[str, str]) -> Iterator[BlindSpot]:
-    """Yield all that a forecast leaves open. ``locked`` has the version of each provider."""
+def blind_spots(forecast: Forecast, plan: RealPlan) -> Iterator[BlindSpot]:
+    """Yield all that a forecast leaves open."""
     old, then = shared_graph(forecast.old.config)
     new, now = shared_graph(forecast.new.config)
     # 1. Only one side has the files of a module.
@@ -15770,17 +16002,50 @@ def blind_spots(forecast: Forecast, plan: RealPlan,
         if source_words(sources.get(name, source)) != source_words(source):
             yield BlindSpot(f"provider.{name}", f"Its source changes from {source} to"
                             f" {sources[name]}, which may change objects that are not edited.")
+    holders = holders_behind(forecast, plan)
     for change in plan.changes:
-        # 6. The rules are those of another major release than the stack uses.
+        # 6. The stack uses a major release whose rules we do not have.
         provider = change.kind.partition("_")[0]
-        for known in type_row(change.kind).get("version", ()) if change.differences else ():
-            if locked.get(provider, known).partition(".")[0] != known.partition(".")[0]:
-                yield BlindSpot(f"provider.{provider}",
-                                f"The lock file has version {locked[provider]}, but the forecast"
-                                f" follows the rules of {known}.")
+        known = type_row(change.kind).get("version", ()) if change.differences else ()
+        release = forecast.releases_of(change.kind)
+        if known and re.fullmatch(r"[\d.]+", release) and not (
+                highest_major(known[0]) <= highest_major(release) <= highest_major(known[-1])):
+            yield BlindSpot(f"provider.{provider}", f"The lock file has version {release}, but the"
+                            f" forecast follows the rules of {' to '.join(known)}.")
         # 7. The change itself is open.
         if spot := open_change(forecast, change):
-            yield spot
+            lost = some(holders.get(change.block, []), 3)
+            yield spot._replace(
+                reason=spot.reason + (lost and f" If it does, the data in {lost} may be lost too."))
+    # 8. We do not know what is lost. The objects of a removed stack stay behind.
+    if forecast.new.config.sources:
+        yield from unknown_losses(plan)
+
+
+def unknown_losses(plan: RealPlan) -> Iterator[BlindSpot]:
+    """Yield each block whose objects are destroyed, if nothing tells whether they hold data."""
+    for change in plan.changes:
+        if change.action.destroys and not change.is_data and may_hold_data(change.kind):
+            yield BlindSpot(change.block, "It is destroyed, and minigraph does not know whether"
+                            " this type holds data.",
+                            'Describe it under "types" in .minigraph.hcl.')
+
+
+def holders_behind(forecast: Forecast, plan: RealPlan) -> dict[str, list[str]]:
+    """Map each updated block without rules to the data holders that its replacement may replace."""
+    needed_by = invert(shared_graph(forecast.new.config)[0])
+    holders = {block for block in forecast.blocks if holds_data(read_address(block).kind)}
+    behind = {block: reachable(needed_by, block) & holders
+              for block in {each.block for each in plan.changes if each.action is Action.UPDATE
+                            and each.kind != "module" and not has_rules(each.kind)}}
+    if not any(behind.values()):
+        return {}
+    sides = forecast.old, forecast.new
+    other = Forecast(forecast.old.config, forecast.new.config, [side.inputs for side in sides],
+                     forecast.tool, forecast.has_new_data)
+    other.assumed_replaced = behind
+    replaced = {each.block for each in other.plan().changes if each.action.replaces}
+    return {block: sorted(found & replaced) for block, found in behind.items()}
 
 
 @cached_for_one_command
@@ -15841,40 +16106,27 @@ def open_change(forecast: Forecast, change: Planned) -> BlindSpot | None:
         return BlindSpot(block, "It may be destroyed, because the files do not tell which of its"
                          f" objects stay.{needs}")
     if change.action.replaces and change.doubt and holds_data(change.kind):
+        by_release = type_row(change.kind, forecast.releases_of(change.kind)).get("by release", ())
+        is_by_release = any(is_part(dotted_names(path), by_release) for path in change.forced)
         return BlindSpot(block, "It holds data and may be replaced, because of"
-                         f" {some(change.forcing_arguments or names)}.")
+                         f" {some(change.forcing_arguments or names)}.",
+                         LOCK_SETTLES if is_by_release else PLAN_SETTLES)
     if change.action is Action.UPDATE and not has_rules(change.kind):
         return BlindSpot(block,
                          f"minigraph does not know whether a change of {some(names)} replaces"
-                         " this type.")
+                         " this type.", ROW_SETTLES)
     return None
 
 
-def provider_majors(config: Config, locked: Mapping[str, str]) -> dict[str, float]:
-    """Return the major release of each provider that init would choose. Infinity is the newest."""
-    constraints: dict[str, str] = dict.fromkeys(locked, "")
-    for scope in scopes_in(config):
-        module = scope.config
-        wanted = [(provider_of(each).partition(".")[0], None)
-                  for each in module.of_kind("resource")]
-        wanted += [(each.name.partition(".")[0], each.body.get("version"))
-                   for each in module.of_kind("provider")]
-        for settings in module.of_kind("terraform"):
-            wanted += [(name, needs.get("version") if isinstance(needs, dict) else needs)
-                       for name, needs in settings_of(settings.body, "required_providers").items()]
-        for name, text in wanted:
-            name = provider_sources(module).get(name, name).rpartition("/")[2]
-            constraints[name] = constraints.get(name, "") + (f",{text}" if text else "")
-    return {name: version_numbers(locked[name])[0] if name in locked and allows(text, locked[name])
-            else highest_major(text) for name, text in constraints.items()}
-
-
-def other_majors(then: Mapping[str, float], now: Mapping[str, float]) -> Iterator[BlindSpot]:
+def other_majors(old: Config, new: Config) -> Iterator[BlindSpot]:
     """Yield each provider that gets another major release, which may change any of its objects."""
+    then, now = ({name: highest_major(text) for name, text in provider_releases(side).items()}
+                 for side in (old, new))
     for name in sorted(then.keys() & now.keys()):
         if then[name] not in (now[name], math.inf):  # a first constraint is no step
-            new = "the newest one" if now[name] == math.inf else now[name]
-            yield BlindSpot(f"provider.{name}", f"It goes from major release {then[name]} to {new},"
+            target = "the newest one" if now[name] == math.inf else now[name]
+            yield BlindSpot(f"provider.{name}",
+                            f"It goes from major release {then[name]} to {target},"
                             " which may change objects that are not edited.")
 
 
@@ -15892,7 +16144,7 @@ def gets_values_from_outside(config: Config) -> bool:
                for block in config.of_kind("variable"))
 
 
-def behind_switches(forecast: Forecast, plan: RealPlan, has_new_data: bool) -> Iterator[BlindSpot]:
+def behind_switches(forecast: Forecast, plan: RealPlan) -> Iterator[BlindSpot]:
     """Yield what the change may destroy wherever a variable is set that is off by default.
 
     A second forecast finds that, in which those variables are not known.
@@ -15914,7 +16166,7 @@ def behind_switches(forecast: Forecast, plan: RealPlan, has_new_data: bool) -> I
         side.variables = {**opened, **side.variables}
     told = {each.block for each in plan.changes if each.action.destroys}
     changed = {each.block for each in plan.changes if each.action is not Action.NO_OP}
-    for change in Forecast(old, new, inputs, forecast.tool, has_new_data).plan().changes:
+    for change in Forecast(old, new, inputs, forecast.tool, forecast.has_new_data).plan().changes:
         is_open = change.action is Action.UNDECIDED or (
             change.action is Action.UPDATE and not has_rules(change.kind))
         if change.action.destroys and change.block not in told or (
@@ -18294,6 +18546,18 @@ def telling_words(name: str) -> set[str]:
 #   ->  Environment("live", ("../../live/shop.tfvars",)) for the stack in stacks/shop
 
 OWN_SETTINGS = ".minigraph.hcl"
+ROW_EXAMPLE = 'A row looks like this: "acme_volume | data | always name zone".'
+ROW_PATH = r"[\w-]+(\.[\w-]+)*"
+TEAM_FIELDS = {  # the form of each word in a field, and an example
+    **dict.fromkeys(("data", "value", "unique", "unrated", "strict"), ("", "")),
+    **dict.fromkeys(BY_RELEASE, (ROW_PATH + r"(@[\d.]*-[\d.]*)?", " name disk.size")),
+    **dict.fromkeys(("shrinks", "counted", "renews", "kept", "sets", "json", "caseless", "secret"),
+                    (ROW_PATH, " name disk.size")),
+    "refreshes": (ROW_PATH + r"(=[\w,]+)?", " version=content"),
+    "loose": (ROW_PATH + "(=(name|presence|cidr|document))?", " image network=name"),
+    "defaults": (ROW_PATH + r"=\S*", " zone=north"),
+    "across": (ROW_PATH + r"=[\w,-]+", " tier=premium"),
+    **dict.fromkeys(("when", "unless"), (ROW_PATH + r"=\w+(:\S+)?", " size=locked"))}
 
 
 class Environment(NamedTuple):
@@ -18326,6 +18590,19 @@ def matches_pattern(pattern: str, path: str) -> bool:
     return len(names) in ends
 
 
+def mistake_in_row(name: str, row: TypeRow) -> str:
+    """Return what is wrong with a row that a team has written, or ""."""
+    if not re.fullmatch(r"[A-Za-z][\w-]*(_\*)?", name):
+        return f'"{name}" is not the name of a type. {ROW_EXAMPLE}'
+    for field, words in row.items():
+        if field not in TEAM_FIELDS:
+            return f'There is no field "{field}". Use {", ".join(TEAM_FIELDS)}.'
+        form, example = TEAM_FIELDS[field]
+        if not re.fullmatch(form and f"({form})( ({form}))*", " ".join(words)):
+            return f'"{" ".join([field, *words])}" is not valid. Write it as "{field}{example}".'
+    return ""
+
+
 class RepositorySettings:
     """What .minigraph.hcl says. A part with a mistake is left out, and is in ``problems``."""
 
@@ -18338,8 +18615,9 @@ class RepositorySettings:
         if problem:
             self.problems.append(Diagnostic(problem.summary, problem.detail,
                                             Spot(self.path, problem.position)))
-        self.check_names(self.body, (), ("environment", "skip"))
+        self.check_names(self.body, (), ("environment", "skip", "types"))
         self.skip = self.paths(self.body, ("skip",))
+        self.rows = self.read_rows()
         self.environments = nested_blocks(self.body, "environment", 1)
         written = [*blocks_under(Nested((), self.body.get("environment"), ()), 1)]
         if "environment" in self.body and len(self.environments) < len(written):
@@ -18385,6 +18663,25 @@ class RepositorySettings:
                             'Write it from the top of the repository, without ".." or a first "/".')
                 return []
         return found
+
+    def read_rows(self) -> dict[str, TypeRow]:
+        """Return the rows of ``types``, by the name of the type."""
+        text = self.value(self.body.get("types", ""), "")
+        if not isinstance(text, str):
+            self.report(("types",), "Invalid value for types", f"It must be a text. {ROW_EXAMPLE}")
+            return {}
+        rows: dict[str, TypeRow] = {}
+        for line in map(str.strip, text.splitlines()):
+            name = line.partition("|")[0].strip()
+            if not line or line.startswith("#"):
+                continue
+            if mistake := mistake_in_row(name, fields_in(line)) or (
+                    name in rows and f"{name} has a row already."):
+                self.problems.append(Diagnostic("Invalid row of types", mistake,
+                                                Spot(self.path, max(0, self.text.rfind(line)))))
+            else:
+                rows[name] = fields_in(line)
+        return rows
 
     def name_of(self, path: str) -> str:
         """Return a path as the settings write it."""
@@ -18524,13 +18821,14 @@ class Snapshot:
         whole.binding_settings = self.binding_settings
         return whole
 
-    def check_settings(self) -> None:
-        """Raise ConfigError if .minigraph.hcl has a mistake."""
+    def take_settings(self) -> None:
+        """Let the rows of .minigraph.hcl count, or raise ConfigError if it has a mistake."""
         settings = self.own_settings
         if not settings.problems and (settings.environments or settings.skip):
             paths = [os.path.join(place, name) for place, names in self.whole.listed.items()
                      for name in ("", *names)]
             settings.check_against(self.disk, self.whole.all_stacks, paths)
+        use_team_rows(settings.rows)
         if settings.problems:
             name = self.shown(settings.path)
             raise ConfigError(placed(
@@ -18913,7 +19211,7 @@ def stacks_below(directory: str, options: VariableOptions = ()) -> StackOrder | 
     """Order the stacks under a directory. Return None if it has none or is itself a stack."""
     snapshot = Snapshot(directory, options)
     if not snapshot.is_stack:
-        snapshot.check_settings()
+        snapshot.take_settings()
     return stack_order(snapshot) if snapshot.is_above else None
 
 
@@ -20207,8 +20505,8 @@ class StackPair:
         inputs = new.inputs
         is_guess = environment.is_guess
         data = self.data_files(old, new)
-        lock = lock_file_of(new)
-        forecast = Forecast(old, new, (old.inputs, inputs), tool_of(lock.text), bool(data))
+        forecast = Forecast(old, new, (old.inputs, inputs), tool_of(lock_file_of(new).text),
+                            bool(data))
         plan = forecast.plan()
         # 1. A stack that has moved keeps its state only if its backend says so.
         has_moved = self.former not in ("", self.change.in_old(self.stack))
@@ -20227,20 +20525,18 @@ class StackPair:
             plan = plan._replace(changes=self.news_in(plan, old, is_unlikely))
         # 4. A module's callers choose its values, so the blocks that are off by default count too.
         elif self.is_for_callers(old):
-            plan = plan._replace(dormant=dormant_changes(forecast, plan, bool(data)))
+            plan = plan._replace(dormant=dormant_changes(forecast, plan))
         self.environments[environment.name] = environment
         self.forecasts[environment.name] = AskedChange(
             plan, planned_configuration(new, plan.tool), old)
         for side in (old, new):
             self.read.update(map(side.inputs.disk.real, side.inputs.files.asked))
         self.note_unseen_inputs(forecast, data)
-        locked = locked_versions(lock.body)
-        spots = list(blind_spots(forecast, plan, locked))
+        spots = list(blind_spots(forecast, plan))
         if old.sources and new.sources:
-            then = provider_majors(old, locked_versions(lock_file_of(old).body))
-            spots += other_majors(then, provider_majors(new, locked))
+            spots += other_majors(old, new)
             if gets_values_from_outside(old):
-                spots += behind_switches(forecast, plan, bool(data))
+                spots += behind_switches(forecast, plan)
         for spot in spots:
             self.leave_out(*spot)
 
@@ -20437,12 +20733,6 @@ def has_loop(config: Config) -> bool:
     return find_cycle(certain(*shared_graph(config))) is not None
 
 
-def lock_file_of(config: Config) -> Settings:
-    """Return the lock file of a stack. It has no settings if there is none."""
-    inputs = config.inputs
-    return read_settings(inputs.disk, os.path.join(inputs.directory, ".terraform.lock.hcl"))
-
-
 def has_given_values(config: Config) -> bool:
     """Return whether a stack gets any variable from a file, an option or the environment."""
     return any(each.source for each in config.inputs.variables.values())
@@ -20458,12 +20748,12 @@ def changed_outputs(forecast: Forecast) -> Iterator[str]:
                 yield block.name
 
 
-def dormant_changes(forecast: Forecast, plan: RealPlan, has_new_data: bool) -> list[Planned]:
+def dormant_changes(forecast: Forecast, plan: RealPlan) -> list[Planned]:
     """Return what else would come and go if the variables of a module could have any value."""
     old = forecast.old.config
     new = forecast.new.config
     inputs = [reviewed_root(side, True).inputs for side in (old, new)]
-    every = Forecast(old, new, inputs, forecast.tool, has_new_data).plan()
+    every = Forecast(old, new, inputs, forecast.tool, forecast.has_new_data).plan()
     running = {each.block for each in plan.changes}
     return [each for each in every.changes
             if each.block not in running and each.action in (Action.CREATE, Action.DELETE)]
@@ -20509,6 +20799,20 @@ class InputsUsed(NamedTuple):
     skipped: Sequence[str] = ()
 
 
+def rows_of_both(old: Mapping[str, TypeRow], new: Mapping[str, TypeRow]) -> dict[str, TypeRow]:
+    """Return the rows for a change. Of a type that we knew, it can only make the rules stricter."""
+    rows = {name: dict(row) for name, row in old.items()}
+    for name, row in new.items():
+        own = line_in_table(name)
+        is_known_type = name in old or own and "| unrated" not in own
+        for field, words in row.items():
+            if field in ("data", "always") or not is_known_type and "*" not in name:
+                rows.setdefault(name, {})[field] = rows.get(name, {}).get(field, []) + words
+        if not is_known_type:
+            rows.setdefault(name, {})
+    return rows
+
+
 class Comparison:
     """Pairs the stacks of two snapshots."""
 
@@ -20518,7 +20822,8 @@ class Comparison:
         self.downloads = downloads
         # A change cannot weaken its own check, so only what both sides skip is skipped.
         old.binding_settings = new.binding_settings = [old.own_settings, new.own_settings]
-        new.check_settings()
+        new.take_settings()
+        use_team_rows(rows_of_both(old.own_settings.rows, new.own_settings.rows))
         self.changed = self.differing_files()
         self.binder = Binder(old, new, self.changed)
         self.touches = touched_stacks(new, self.changed) if self.changed else {}
@@ -20617,13 +20922,14 @@ class Comparison:
             if stack in users or self.old.own_settings.blocks_for(former):
                 continue
             reached = keys & binder.declared(stack, former).keys()
-            if not reached:
+            is_eligible = loose and stack in loose.eligible and not is_declared
+            if not reached or not is_eligible and self.has_file_beside(stack, path):
                 continue
             close = [file
                      for file in binder.files_of(stack, former) if file.closeness > SHARED_FILE]
             needed = binder.required(stack, former)
             # 1. A shared file may be given to any stack, unless that lacks its own file for it.
-            if loose and stack in loose.eligible and not is_declared:
+            if is_eligible:
                 is_possible = not (variables_of(close) & needed or has_marker(close))
             # 2. Any other file is in doubt only for a stack that has no other source of a value.
             else:
@@ -20631,6 +20937,11 @@ class Comparison:
             if is_possible and not self.is_linked(stack, path):
                 found.append(stack)
         return found
+
+    def has_file_beside(self, stack: str, path: str) -> bool:
+        """Return whether a stack has a file of its own name where another stack has this one."""
+        own = os.path.join(os.path.dirname(path), f"{os.path.basename(stack)}.tfvars")
+        return own != path and self.new.disk.is_file(own)
 
     def is_linked(self, stack: str, path: str) -> bool:
         """Return whether a stack has a link to a file, so that it reads the file as its own."""
@@ -25099,6 +25410,7 @@ def open_in_plan(plan: RealPlan) -> Iterator[NotCompared]:
     if plan.lacking:
         yield NotCompared(".", some(plan.lacking, 3), "The files here lack its block.",
                           "Ask in the directory of the plan, after init.")
+    yield from (NotCompared(".", *spot) for spot in dict.fromkeys(unknown_losses(plan)))
     for change in plan.changes:
         if change.action is Action.UNDECIDED:
             yield NotCompared(".", change.name,
@@ -25108,6 +25420,8 @@ def open_in_plan(plan: RealPlan) -> Iterator[NotCompared]:
 
 def review_plan(context: Setting) -> ReviewAnswer:
     """Check a plan for risky changes, and its configuration for missing dependencies."""
+    if not context.options["since"]:  # a comparison reads the settings of both revisions
+        Snapshot(context.directory).take_settings()
     change = plan, planned, old = asked_change(context)
     way = WayBack(*change)
     result = review_config(change.config, change_findings(way), old,
@@ -25988,6 +26302,8 @@ def run_command(argv: Sequence[str]) -> int:
                 "There is no such directory.")
             raise MinigraphError(f"-chdir={directory} is not a directory", advice)
         view.doing(f"Reading {directory or os.getcwd()}")
+        if "var" in options and found_above(os.path.abspath(directory), OWN_SETTINGS):
+            use_team_rows(Snapshot(directory).own_settings.rows)
         with ExitStack() as opened:
             return COMMANDS[name].run(Setting(options, arguments, directory, view, opened, {}))
     except RecursionError:
@@ -26056,1987 +26372,1925 @@ def command() -> None:
 
 # --- the table of types ---------------------------------------------------------------
 # What we know of each type. It stands last, so that nobody has to scroll through it, and only
-# ``rows_by_name`` reads it. The section "facts about types" explains its fields.
+# ``line_in_table`` reads it. The section "facts about types" explains its fields. Do not edit it:
+# tools/type_table/write.py writes it from the source of the providers and from its corrections.
 
-TYPE_TABLE = """
-* | computed arn arn_suffix execution_arn id invoke_arn qualified_arn self_link unique_id | planned
-    description domain_validation_options effective_labels labels location node_labels project
-    region resource_labels tags tags_all terraform_labels user_labels zone
-aws | version 6.46.0 | always region | kept region
-aws_* | computed dns_name endpoint private_dns private_ip public_dns public_ip | json access_policy
-    archive_policy assume_role_policy container_definitions definition delivery_destination_policy
-    delivery_policy filter_policy inline_policy lifecycle_policy pipeline_definition policy
-    redrive_allow_policy redrive_policy replay_policy repository_policy resource_policy
-    session_policy
-aws_accessanalyzer_analyzer | tagged | always analyzer_name configuration type | defaults
-    type=ACCOUNT
-aws_acm_certificate | tagged | always certificate_authority_arn domain_name key_algorithm
-    subject_alternative_names validation_method validation_option | kept domain_name key_algorithm
-    options subject_alternative_names validation_method | sets subject_alternative_names
-    validation_option | secret private_key
-aws_acm_certificate_validation | always certificate_arn validation_record_fqdns | sets
-    validation_record_fqdns
-aws_acmpca_certificate_authority | tagged | always certificate_authority_configuration
-    key_storage_security_standard type | kept key_storage_security_standard usage_mode | defaults
-    enabled=true permanent_deletion_time_in_days=30 type=SUBORDINATE
-aws_alb | unique | tagged | always customer_owned_ipv4_pool internal load_balancer_type name
-    name_prefix | sometimes secondary_ips_auto_assigned_per_subnet security_groups subnet_mapping
-    subnets | kept enforce_security_group_inbound_rules_on_private_link_traffic internal
-    ip_address_type name name_prefix secondary_ips_auto_assigned_per_subnet security_groups
-    subnet_mapping subnets | defaults client_keep_alive=3600 desync_mitigation_mode=defensive
-    dns_record_client_routing_policy=any_availability_zone enable_http2=true idle_timeout=60
-    load_balancer_type=application xff_header_processing_mode=append | sets security_groups
-    subnet_mapping subnets
-aws_alb_listener | tagged | always load_balancer_arn | kept mutual_authentication protocol
-    routing_http_request_x_amzn_mtls_clientcert_header_name
-    routing_http_request_x_amzn_mtls_clientcert_issuer_header_name
-    routing_http_request_x_amzn_mtls_clientcert_leaf_header_name
-    routing_http_request_x_amzn_mtls_clientcert_serial_number_header_name
-    routing_http_request_x_amzn_mtls_clientcert_subject_header_name
-    routing_http_request_x_amzn_mtls_clientcert_validity_header_name
-    routing_http_request_x_amzn_tls_cipher_suite_header_name
-    routing_http_request_x_amzn_tls_version_header_name
-    routing_http_response_access_control_allow_credentials_header_value
-    routing_http_response_access_control_allow_headers_header_value
-    routing_http_response_access_control_allow_methods_header_value
-    routing_http_response_access_control_allow_origin_header_value
-    routing_http_response_access_control_expose_headers_header_value
-    routing_http_response_access_control_max_age_header_value
-    routing_http_response_content_security_policy_header_value routing_http_response_server_enabled
-    routing_http_response_strict_transport_security_header_value
-    routing_http_response_x_content_type_options_header_value
-    routing_http_response_x_frame_options_header_value ssl_policy tcp_idle_timeout_seconds | secret
-    default_action
-aws_alb_listener_rule | tagged | always listener_arn | kept priority | secret action
-aws_alb_target_group | unique | tagged | always ip_address_type name name_prefix port protocol
-    target_control_port target_type vpc_id | sometimes protocol_version | kept
-    connection_termination health_check ip_address_type load_balancing_algorithm_type
-    load_balancing_anomaly_mitigation load_balancing_cross_zone_enabled name name_prefix
-    preserve_client_ip protocol_version stickiness target_failover target_group_health
-    target_health_state | defaults deregistration_delay=300 target_type=instance
+TYPE_TABLE = r"""
+* | computed arn arn_suffix execution_arn id invoke_arn qualified_arn self_link unique_id | planned description domain_validation_options effective_labels labels location node_labels project region resource_labels tags tags_all terraform_labels user_labels zone
+alicloud_db_instance | unrated | data
+alicloud_disk | unrated | data
+alicloud_ecs_disk | unrated | data
+alicloud_oss_bucket | unrated | data
+auth0 | version 1.0.0 1.55.0
+auth0_action | kept runtime | secret secrets secrets_wo
+auth0_branding | kept colors favicon_url logo_url
+auth0_branding_theme | kept identifiers
+auth0_client | always jwt_configuration.secret_encoded | sometimes addons.samlp.mappings client_metadata | kept callbacks custom_login_page_on default_organization express_configuration grant_types is_first_party is_token_endpoint_ip_header_trusted jwt_configuration jwt_configuration.secret_encoded mobile my_organization_configuration native_social_login oidc_backchannel_logout_urls oidc_conformant organization_require_behavior organization_usage redirection_policy refresh_token third_party_security_mode | secret addons
+auth0_client_credentials | always client_id private_key_jwt.credentials.algorithm@-1.47 private_key_jwt.credentials.credential_type@-1.47 private_key_jwt.credentials.name@-1.47 private_key_jwt.credentials.parse_expiry_from_cert@-1.47 private_key_jwt.credentials.pem@-1.47 self_signed_tls_client_auth.credentials.credential_type self_signed_tls_client_auth.credentials.pem signed_request_object.credentials.algorithm signed_request_object.credentials.credential_type signed_request_object.credentials.name signed_request_object.credentials.parse_expiry_from_cert signed_request_object.credentials.pem tls_client_auth.credentials.credential_type tls_client_auth.credentials.pem tls_client_auth.credentials.subject_dn | kept authentication_method client_secret self_signed_tls_client_auth.credentials.credential_type tls_client_auth.credentials.subject_dn | defaults private_key_jwt.credentials.algorithm=RS256 signed_request_object.credentials.algorithm=RS256 | sets private_key_jwt.credentials | secret client_secret client_secret_wo
+auth0_client_grant | always audience client_id default_for subject_type | kept subject_type
+auth0_connection | always name strategy | sometimes options.configuration | kept authentication connected_accounts cross_app_access_requesting_app display_name is_domain_connection options realms | secret options | data
+auth0_connection_client | always client_id connection_id
+auth0_connection_clients | always connection_id
+auth0_custom_domain | always domain type | kept tls_policy
+auth0_email_provider | kept settings | secret credentials
+auth0_log_stream | always sink.aws_account_id sink.aws_region sink.azure_region sink.azure_resource_group sink.azure_subscription_id type | kept filters status | secret sink
+auth0_prompt | kept identifier_first universal_login_experience webauthn_platform_first_factor
+auth0_prompt_custom_text
+auth0_role | always owner_id type | kept owner_id type
+auth0_tenant | kept acr_values_supported allow_organization_name_in_authentication_api allowed_logout_urls client_id_metadata_document_supported customize_mfa_in_postlogin_action default_audience default_directory disable_acr_values_supported dynamic_client_registration_security_mode enabled_locales ephemeral_session_lifetime flags friendly_name idle_ephemeral_session_lifetime idle_session_lifetime mtls oidc_logout phone_consolidated_experience picture_url pushed_authorization_requests_supported resource_parameter_profile sandbox_version session_cookie session_lifetime sessions support_email support_url
+auth0_trigger_actions | always trigger
+aws | version 5.0.0 6.58.0 | always region | kept region
+aws_* | json access_policy archive_policy assume_role_policy container_definitions definition delivery_destination_policy delivery_policy filter_policy inline_policy lifecycle_policy pipeline_definition policy redrive_allow_policy redrive_policy replay_policy repository_policy resource_policy session_policy | computed dns_name endpoint private_dns private_ip public_dns public_ip
+aws_accessanalyzer_analyzer | always analyzer_name configuration type | defaults type=ACCOUNT | tagged
+aws_account_alternate_contact | always account_id alternate_contact_type
+aws_acm_certificate | always certificate_authority_arn domain_name key_algorithm subject_alternative_names validation_method validation_option | sometimes certificate_body@6.51- | refreshes domain_name=certificate_body,subject_alternative_names pending_renewal=early_renewal_duration subject_alternative_names=certificate_body,domain_name | kept domain_name key_algorithm options subject_alternative_names validation_method | sets subject_alternative_names validation_option | includes subject_alternative_names=domain_name | secret private_key | tagged
+aws_acm_certificate_validation | always certificate_arn validation_record_fqdns | sets validation_record_fqdns
+aws_acmpca_certificate | always api_passthrough certificate_authority_arn certificate_signing_request signing_algorithm template_arn validity | loose api_passthrough
+aws_acmpca_certificate_authority | always certificate_authority_configuration key_storage_security_standard type | kept key_storage_security_standard usage_mode | defaults enabled=true permanent_deletion_time_in_days=30 type=SUBORDINATE | tagged
+aws_acmpca_certificate_authority_certificate | always certificate certificate_authority_arn certificate_chain
+aws_alb | always customer_owned_ipv4_pool internal load_balancer_type name name_prefix | sometimes secondary_ips_auto_assigned_per_subnet security_groups subnet_mapping subnets | when secondary_ips_auto_assigned_per_subnet=load_balancer_type:network security_groups=load_balancer_type:network subnet_mapping=load_balancer_type:network subnets=load_balancer_type:network | refreshes security_groups=secondary_ips_auto_assigned_per_subnet subnet_mapping=load_balancer_type,subnets subnets=load_balancer_type,subnet_mapping | kept enable_prefix_for_ipv6_source_nat enforce_security_group_inbound_rules_on_private_link_traffic internal ip_address_type name name_prefix secondary_ips_auto_assigned_per_subnet security_groups subnet_mapping subnets | defaults client_keep_alive=3600 desync_mitigation_mode=defensive dns_record_client_routing_policy=any_availability_zone enable_http2=true idle_timeout=60 load_balancer_type=application xff_header_processing_mode=append | sets security_groups subnet_mapping subnets | tagged | unique
+aws_alb_listener | always load_balancer_arn | kept mutual_authentication protocol routing_http_request_x_amzn_mtls_clientcert_header_name routing_http_request_x_amzn_mtls_clientcert_issuer_header_name routing_http_request_x_amzn_mtls_clientcert_leaf_header_name routing_http_request_x_amzn_mtls_clientcert_serial_number_header_name routing_http_request_x_amzn_mtls_clientcert_subject_header_name routing_http_request_x_amzn_mtls_clientcert_validity_header_name routing_http_request_x_amzn_tls_cipher_suite_header_name routing_http_request_x_amzn_tls_version_header_name routing_http_response_access_control_allow_credentials_header_value routing_http_response_access_control_allow_headers_header_value routing_http_response_access_control_allow_methods_header_value routing_http_response_access_control_allow_origin_header_value routing_http_response_access_control_expose_headers_header_value routing_http_response_access_control_max_age_header_value routing_http_response_content_security_policy_header_value routing_http_response_server_enabled routing_http_response_strict_transport_security_header_value routing_http_response_x_content_type_options_header_value routing_http_response_x_frame_options_header_value ssl_policy tcp_idle_timeout_seconds | secret default_action | tagged
+aws_alb_listener_rule | always listener_arn | kept priority | secret action | tagged
+aws_alb_target_group | always ip_address_type name name_prefix port protocol protocol_version target_control_port target_type vpc_id | unless port=target_type:lambda protocol=target_type:lambda vpc_id=target_type:lambda | kept connection_termination health_check ip_address_type load_balancing_algorithm_type load_balancing_anomaly_mitigation load_balancing_cross_zone_enabled name name_prefix preserve_client_ip protocol_version stickiness target_failover target_group_health target_health_state | defaults deregistration_delay=300 target_type=instance | loose protocol_version | tagged | unique
+aws_alb_target_group_attachment | always availability_zone port quic_server_id target_group_arn target_id
+aws_amplify_app | always auto_branch_creation_config.enable_performance_mode | sometimes description iam_service_role_arn | kept auto_branch_creation_config build_spec cache_config custom_headers job_config | defaults platform=? | secret access_token auto_branch_creation_config basic_auth_credentials oauth_token | tagged
+aws_amplify_branch | always app_id branch_name | kept display_name | defaults enable_auto_build=true | secret basic_auth_credentials | tagged
 aws_api_gateway_base_path_mapping | always domain_name
 aws_api_gateway_deployment | always rest_api_id triggers variables | redeployed
-aws_api_gateway_domain_name | tagged | always certificate_body certificate_chain
-    certificate_private_key domain_name | kept endpoint_configuration
-    ownership_verification_certificate_arn routing_mode security_policy | secret
-    certificate_private_key
-aws_api_gateway_integration | always credentials http_method integration_http_method
-    passthrough_behavior resource_id rest_api_id type | kept cache_namespace passthrough_behavior
-    response_transfer_mode | defaults connection_type=INTERNET timeout_milliseconds=29000
+aws_api_gateway_domain_name | always certificate_body certificate_chain certificate_private_key domain_name | kept endpoint_configuration ownership_verification_certificate_arn routing_mode security_policy | secret certificate_private_key | tagged
+aws_api_gateway_integration | always credentials http_method integration_http_method passthrough_behavior resource_id rest_api_id type | kept cache_namespace passthrough_behavior response_transfer_mode | defaults connection_type=INTERNET timeout_milliseconds=29000
 aws_api_gateway_method | always http_method resource_id rest_api_id
-aws_api_gateway_resource | always rest_api_id
-aws_api_gateway_rest_api | tagged | kept api_key_source binary_media_types description
-    disable_execute_api_endpoint endpoint_configuration minimum_compression_size policy | defaults
-    put_rest_api_mode=overwrite
-aws_api_gateway_stage | tagged | always rest_api_id stage_name
-aws_apigatewayv2_api | tagged | always credentials_arn protocol_type route_key target | kept
-    ip_address_type route_selection_expression | defaults
-    api_key_selection_expression=$request.header.x-api-key
+aws_api_gateway_resource | always rest_api_id | refreshes path=path_part
+aws_api_gateway_rest_api | kept api_key_source binary_media_types description disable_execute_api_endpoint endpoint_configuration minimum_compression_size policy security_policy | defaults put_rest_api_mode=overwrite | tagged
+aws_api_gateway_stage | always rest_api_id stage_name | tagged
+aws_api_gateway_vpc_link | always target_arns | tagged
+aws_apigatewayv2_api | always credentials_arn protocol_type route_key target | kept ip_address_type | defaults api_key_selection_expression=$request.header.x-api-key route_selection_expression=$request.method$request.path | tagged
 aws_apigatewayv2_api_mapping | always api_id domain_name
-aws_apigatewayv2_domain_name | tagged | always domain_name | kept routing_mode
-aws_apigatewayv2_integration | always api_id integration_subtype integration_type | kept
-    timeout_milliseconds | defaults connection_type=INTERNET passthrough_behavior=WHEN_NO_MATCH
-    payload_format_version=1.0
+aws_apigatewayv2_domain_name | always domain_name | kept routing_mode | tagged
+aws_apigatewayv2_integration | always api_id integration_subtype integration_type | kept timeout_milliseconds | defaults connection_type=INTERNET passthrough_behavior=WHEN_NO_MATCH payload_format_version=1.0
 aws_apigatewayv2_route | always api_id | defaults authorization_type=NONE
-aws_apigatewayv2_stage | tagged | always api_id name | kept deployment_id
-aws_appautoscaling_policy | always name resource_id scalable_dimension service_namespace | defaults
-    policy_type=StepScaling
-aws_appautoscaling_target | tagged | always resource_id scalable_dimension service_namespace | kept
-    role_arn suspended_state
-aws_athena_workgroup | unique | tagged | always name | defaults state=ENABLED | id name
-aws_autoscaling_group | unique | always initial_lifecycle_hook name name_prefix | kept
-    availability_zone_distribution availability_zones capacity_reservation_specification
-    default_cooldown desired_capacity health_check_type initial_lifecycle_hook.default_result
-    launch_template load_balancers mixed_instances_policy name name_prefix service_linked_role_arn
-    target_group_arns traffic_source vpc_zone_identifier | defaults health_check_grace_period=300
-    metrics_granularity=1Minute wait_for_capacity_timeout=10m | sets initial_lifecycle_hook | id
-    name
-aws_autoscaling_policy | always autoscaling_group_name name | kept metric_aggregation_type |
-    defaults enabled=true policy_type=SimpleScaling
-aws_backup_vault | data | unique | tagged | always kms_key_arn name | kept kms_key_arn | id name
-aws_batch_job_definition | unrated | value
-aws_budgets_budget | tagged | always account_id name name_prefix | kept account_id cost_filter
-    cost_types limit_amount limit_unit name name_prefix time_period_start | defaults
-    time_period_end=2087-06-15_00:00
-aws_cloudfront_cache_policy | unique | defaults default_ttl=86400 max_ttl=31536000
-aws_cloudfront_distribution | tagged | always staging | kept continuous_deployment_policy_id |
-    defaults http_version=http2 price_class=PriceClass_All wait_for_deployment=true | slow
-aws_cloudfront_origin_access_control | unique | kept description
+aws_apigatewayv2_stage | always api_id name | kept deployment_id | tagged
+aws_apigatewayv2_vpc_link | always security_group_ids subnet_ids | sets security_group_ids subnet_ids | tagged
+aws_appautoscaling_policy | always name resource_id scalable_dimension service_namespace | defaults policy_type=StepScaling
+aws_appautoscaling_scheduled_action | always name resource_id scalable_dimension service_namespace | defaults timezone=UTC
+aws_appautoscaling_target | always resource_id scalable_dimension service_namespace | kept role_arn suspended_state | tagged
+aws_apprunner_service | always encryption_configuration service_name | kept auto_scaling_configuration_arn health_check_configuration instance_configuration network_configuration | tagged
+aws_appsync_datasource
+aws_appsync_graphql_api | always api_type visibility | defaults api_type=? introspection_config=? visibility=? | tagged
+aws_appsync_resolver | always api_id field type | defaults kind=?
+aws_athena_database | always acl_configuration comment encryption_configuration expected_bucket_owner name properties workgroup | data
+aws_athena_named_query | always database description name query workgroup | defaults workgroup=primary
+aws_athena_workgroup | always name | defaults state=ENABLED | id name | tagged | unique
+aws_autoscaling_attachment | always autoscaling_group_name elb lb_target_group_arn
+aws_autoscaling_group | always initial_lifecycle_hook name name_prefix | kept availability_zone_distribution availability_zones capacity_reservation_specification default_cooldown desired_capacity health_check_type initial_lifecycle_hook.default_result instance_lifecycle_policy launch_template load_balancers mixed_instances_policy name name_prefix service_linked_role_arn target_group_arns traffic_source vpc_zone_identifier | defaults health_check_grace_period=300 metrics_granularity=1Minute wait_for_capacity_timeout=10m | sets initial_lifecycle_hook | id name | unique
+aws_autoscaling_lifecycle_hook | always name | kept default_result
+aws_autoscaling_policy | always autoscaling_group_name name | kept metric_aggregation_type | defaults enabled=true policy_type=SimpleScaling
+aws_autoscaling_schedule | always autoscaling_group_name scheduled_action_name | kept desired_capacity end_time max_size min_size recurrence start_time time_zone
+aws_backup_global_settings
+aws_backup_logically_air_gapped_vault | unrated | always encryption_key_arn max_retention_days min_retention_days name | refreshes encryption_key_arn | kept encryption_key_arn | strict | tagged | data
+aws_backup_plan | always name | tagged
+aws_backup_selection | always condition iam_role_arn name not_resources plan_id resources selection_tag | kept condition not_resources | sets condition condition.string_equals condition.string_like condition.string_not_equals condition.string_not_like not_resources resources selection_tag
+aws_backup_vault | always kms_key_arn name | kept kms_key_arn | id name | tagged | data | unique
+aws_backup_vault_lock_configuration | always backup_vault_name changeable_for_days max_retention_days min_retention_days
+aws_backup_vault_notifications | always backup_vault_events backup_vault_name sns_topic_arn | sets backup_vault_events
+aws_batch_compute_environment | always compute_resources.placement_group compute_resources.spot_iam_fleet_role eks_configuration name name_prefix type | sometimes compute_resources.allocation_strategy compute_resources.bid_percentage compute_resources.ec2_configuration compute_resources.ec2_key_pair compute_resources.image_id compute_resources.instance_role compute_resources.instance_type compute_resources.launch_template compute_resources.security_group_ids compute_resources.subnets compute_resources.tags | kept compute_resources compute_resources.ec2_configuration name name_prefix service_role update_policy | defaults state=? | sets compute_resources.instance_type compute_resources.security_group_ids compute_resources.subnets | tagged
+aws_batch_job_definition | always name | counted retry_strategy.evaluate_on_exit | refreshes arn revision | defaults deregister_on_new_revision=true | tagged | value
+aws_batch_job_queue | always name | strict | tagged
+aws_bedrock_model_invocation_logging_configuration | strict
+aws_bedrockagent_agent_action_group | always agent_id agent_version | refreshes action_group_state | kept action_group_state | defaults prepare_agent=true skip_resource_in_use_check=false | strict
+aws_budgets_budget | always account_id name name_prefix | kept account_id cost_filter cost_types limit_amount limit_unit name name_prefix time_period_start | defaults time_period_end=2087-06-15_00:00 | tagged
+aws_ce_anomaly_monitor | always monitor_dimension monitor_specification monitor_type | loose monitor_specification | tagged
+aws_ce_anomaly_subscription | always account_id name | kept account_id threshold_expression | tagged
+aws_ce_cost_allocation_tag
+aws_chatbot_slack_channel_configuration | always configuration_name@6.15- | refreshes slack_channel_name slack_team_name | kept guardrail_policy_arns sns_topic_arns | defaults logging_level=NONE user_authorization_required=false | strict | tagged
+aws_cloudformation_stack | always disable_rollback name on_failure timeout_in_minutes | refreshes outputs | kept parameters policy_body template_body | tagged
+aws_cloudfront_cache_policy | defaults default_ttl=86400 max_ttl=31536000 | unique
+aws_cloudfront_distribution | always staging | kept continuous_deployment_policy_id | defaults http_version=http2 price_class=PriceClass_All wait_for_deployment=true | tagged | slow
+aws_cloudfront_function | always name | defaults publish=true | tagged
+aws_cloudfront_key_value_store | always name | refreshes etag last_modified_time | strict | tagged | data
+aws_cloudfront_origin_access_control | defaults description=ManagedbyTerraform | unique
 aws_cloudfront_origin_access_identity
 aws_cloudfront_origin_request_policy | unique
-aws_cloudtrail | unique | tagged | always name | defaults enable_logging=true
-    include_global_service_events=true
+aws_cloudfront_response_headers_policy
+aws_cloudhsm_v2_cluster | always hsm_type mode source_backup_identifier subnet_ids | kept mode | sets subnet_ids | tagged | data
+aws_cloudtrail | always name | defaults enable_logging=true include_global_service_events=true | tagged | unique
+aws_cloudtrail_event_data_store | always kms_key_id name | kept advanced_event_selector | defaults billing_mode=? multi_region_enabled=true retention_period=2555 termination_protection_enabled=true | tagged | data
+aws_cloudtrail_organization_delegated_admin_account | always account_id | strict
+aws_cloudwatch_composite_alarm | always actions_enabled alarm_name | defaults actions_enabled=true | tagged
 aws_cloudwatch_dashboard | always dashboard_name
-aws_cloudwatch_event_rule | unique | tagged | always event_bus_name name name_prefix | kept name
-    name_prefix | defaults event_bus_name=default
-aws_cloudwatch_event_target | always event_bus_name rule target_id | kept target_id | defaults
-    event_bus_name=default
-aws_cloudwatch_log_destination | tagged | always name
+aws_cloudwatch_event_api_destination | always name | defaults invocation_rate_limit_per_second=300
+aws_cloudwatch_event_bus | always event_source_name name | tagged
+aws_cloudwatch_event_bus_policy | always event_bus_name | defaults event_bus_name=default
+aws_cloudwatch_event_connection | always name | secret auth_parameters
+aws_cloudwatch_event_rule | always event_bus_name name name_prefix | kept name name_prefix | defaults event_bus_name=default | tagged | unique
+aws_cloudwatch_event_target | always event_bus_name rule target_id | kept target_id | defaults event_bus_name=default
+aws_cloudwatch_log_delivery | always delivery_destination_arn delivery_source_name | kept field_delimiter record_fields s3_delivery_configuration | strict | tagged
+aws_cloudwatch_log_delivery_destination | always name output_format | sometimes delivery_destination_configuration | refreshes delivery_destination_type | kept delivery_destination_type | strict | tagged
+aws_cloudwatch_log_delivery_source | always log_type name resource_arn | strict | tagged
+aws_cloudwatch_log_destination | always name | tagged
 aws_cloudwatch_log_destination_policy | always destination_name
-aws_cloudwatch_log_group | data | unique | tagged | always log_group_class name name_prefix | kept
-    deletion_protection_enabled log_group_class name name_prefix | id name
+aws_cloudwatch_log_group | always log_group_class name name_prefix | kept deletion_protection_enabled log_group_class name name_prefix | id name | tagged | data | unique
 aws_cloudwatch_log_metric_filter | always log_group_name name | kept apply_on_transformed_logs
 aws_cloudwatch_log_resource_policy | always policy_name resource_arn
-aws_cloudwatch_log_subscription_filter | always destination_arn log_group_name name | kept
-    apply_on_transformed_logs role_arn | defaults distribution=ByLogStream
-aws_cloudwatch_metric_alarm | unique | tagged | always alarm_name | kept
-    evaluate_low_sample_count_percentiles | defaults actions_enabled=true treat_missing_data=missing
+aws_cloudwatch_log_stream | always log_group_name name
+aws_cloudwatch_log_subscription_filter | always destination_arn log_group_name name | kept apply_on_transformed_logs role_arn | defaults distribution=ByLogStream
+aws_cloudwatch_metric_alarm | always alarm_name | kept evaluate_low_sample_count_percentiles | defaults actions_enabled=true treat_missing_data=missing | tagged | unique
+aws_cloudwatch_metric_stream | always name name_prefix | kept name name_prefix | tagged
 aws_cloudwatch_query_definition
-aws_codebuild_project | unique | tagged | always name | kept auto_retry_limit description
-    encryption_key | defaults build_timeout=60 project_visibility=PRIVATE queued_timeout=480 | logs
-    name=/aws/codebuild/{}
-aws_codecommit_repository | data | unique | tagged | kept kms_key_id
-aws_codepipeline | unique | tagged | always name | defaults execution_mode=SUPERSEDED
-    pipeline_type=V1
-aws_cognito_user_pool | data | tagged | always alias_attributes username_attributes
-    username_configuration | kept admin_create_user_config email_verification_message
-    email_verification_subject password_policy sign_in_policy sms_configuration
-    sms_verification_message user_pool_tier username_configuration
-    username_configuration.case_sensitive verification_message_template | defaults
-    deletion_protection=INACTIVE mfa_configuration=OFF | sets alias_attributes username_attributes
-aws_cognito_user_pool_client | always generate_secret user_pool_id | kept access_token_validity
-    allowed_oauth_flows allowed_oauth_flows_user_pool_client allowed_oauth_scopes
-    auth_session_validity callback_urls default_redirect_uri
-    enable_propagate_additional_user_context_data enable_token_revocation explicit_auth_flows
-    id_token_validity logout_urls prevent_user_existence_errors read_attributes
-    refresh_token_validity supported_identity_providers write_attributes
-aws_customer_gateway | tagged | always bgp_asn bgp_asn_extended certificate_arn device_name
-    ip_address type
-aws_db_instance | data | unique | tagged | always availability_zone backup_target character_set_name
-    custom_iam_instance_profile db_name engine kms_key_id nchar_character_set_name s3_import
-    snapshot_identifier storage_encrypted timezone username | sometimes restore_to_point_in_time |
-    kept allocated_storage availability_zone backup_retention_period backup_target backup_window
-    ca_cert_identifier character_set_name database_insights_mode db_name db_subnet_group_name
-    domain_fqdn engine engine_lifecycle_support engine_version identifier identifier_prefix iops
-    kms_key_id license_model maintenance_window master_user_secret_kms_key_id monitoring_role_arn
-    multi_az nchar_character_set_name network_type option_group_name parameter_group_name
-    performance_insights_kms_key_id performance_insights_retention_period port replica_mode
-    snapshot_identifier storage_throughput storage_type timezone username vpc_security_group_ids |
-    defaults auto_minor_version_upgrade=true delete_automated_backups=true snapshot_identifier= |
-    secret password password_wo | slow
-aws_db_option_group | unique | tagged | always engine_name major_engine_version name name_prefix
-    option_group_description | kept name name_prefix option_group_description
-aws_db_parameter_group | unique | tagged | always description family name name_prefix | kept
-    description name name_prefix | id name
-aws_db_subnet_group | unique | tagged | always name name_prefix | kept description name name_prefix
-    | id name
-aws_default_network_acl | tagged | always default_network_acl_id
-aws_default_security_group | tagged | always vpc_id | kept egress ingress vpc_id
-aws_default_vpc | unrated | computed default_network_acl_id default_route_table_id
-    default_security_group_id main_route_table_id
-aws_docdb_cluster | data | unique | tagged | always availability_zones cluster_identifier
-    cluster_identifier_prefix db_subnet_group_name engine kms_key_id master_username port
-    restore_to_point_in_time storage_encrypted | sometimes serverless_v2_scaling_configuration
-    snapshot_identifier | kept availability_zones cluster_identifier cluster_identifier_prefix
-    cluster_members db_cluster_parameter_group_name db_subnet_group_name engine_version kms_key_id
-    master_username network_type preferred_backup_window preferred_maintenance_window
-    vpc_security_group_ids | defaults backup_retention_period=1 engine=docdb port=27017 | sets
-    availability_zones | id cluster_identifier | secret master_password
-aws_dynamodb_table | data | unique | tagged | always hash_key local_secondary_index.name name
-    range_key restore_date_time restore_to_latest_time | sometimes
-    local_secondary_index.non_key_attributes local_secondary_index.projection_type
-    local_secondary_index.range_key restore_backup_arn restore_source_name restore_source_table_arn
-    | shrinks warm_throughput.read_units_per_second warm_throughput.write_units_per_second | kept
-    attribute global_secondary_index global_table_witness hash_key point_in_time_recovery
-    read_capacity server_side_encryption stream_view_type ttl warm_throughput
-    warm_throughput.read_units_per_second warm_throughput.write_units_per_second write_capacity |
-    defaults billing_mode=PROVISIONED table_class=STANDARD | sets local_secondary_index | id name
-aws_ebs_volume | data | tagged | always availability_zone encrypted kms_key_id multi_attach_enabled
-    outpost_arn snapshot_id | kept encrypted iops kms_key_id size snapshot_id throughput type |
-    defaults snapshot_id=
+aws_codeartifact_domain | always domain encryption_key | kept encryption_key | tagged | data
+aws_codeartifact_repository | always domain domain_owner repository | kept domain_owner | tagged | data
+aws_codebuild_project | always name | kept auto_retry_limit description encryption_key | defaults build_timeout=60 project_visibility=PRIVATE queued_timeout=480 | tagged | unique | logs name=/aws/codebuild/{}
+aws_codebuild_source_credential | always auth_type server_type token user_name | secret token
+aws_codebuild_webhook | always manual_creation project_name | kept pull_request_build_policy
+aws_codecommit_repository | always repository_name@-5.22 | kept kms_key_id | tagged | data | unique
+aws_codeconnections_connection | unrated | always host_arn name provider_type | refreshes connection_status owner_account_id provider_type | kept provider_type | strict | tagged
+aws_codepipeline | always name | defaults execution_mode=SUPERSEDED pipeline_type=V1 | tagged | unique
+aws_codestarconnections_connection | always host_arn name provider_type | kept provider_type | tagged
+aws_cognito_identity_pool | always developer_provider_name identity_pool_name | tagged
+aws_cognito_identity_pool_provider_principal_tag | always identity_pool_id identity_provider_name | defaults use_defaults=true
+aws_cognito_identity_pool_roles_attachment | always identity_pool_id roles
+aws_cognito_identity_provider | always provider_name provider_type user_pool_id | kept attribute_mapping
+aws_cognito_user_pool | always alias_attributes name@-6.6 username_attributes username_configuration | kept admin_create_user_config email_verification_message email_verification_subject password_policy sign_in_policy sms_configuration sms_verification_message user_pool_tier username_configuration username_configuration.case_sensitive verification_message_template | defaults deletion_protection=INACTIVE mfa_configuration=OFF | sets alias_attributes username_attributes | tagged | data
+aws_cognito_user_pool_client | always generate_secret user_pool_id | kept access_token_validity allowed_oauth_flows allowed_oauth_flows_user_pool_client allowed_oauth_scopes auth_session_validity callback_urls default_redirect_uri enable_propagate_additional_user_context_data enable_token_revocation explicit_auth_flows id_token_validity logout_urls prevent_user_existence_errors read_attributes refresh_token_validity supported_identity_providers write_attributes | strict
+aws_cognito_user_pool_domain | always domain user_pool_id | sometimes certificate_arn | kept managed_login_version
+aws_customer_gateway | always bgp_asn bgp_asn_extended certificate_arn device_name ip_address type | tagged
+aws_datasync_location_s3 | always agent_arns s3_bucket_arn s3_config s3_storage_class subdirectory | kept s3_storage_class | sets agent_arns | loose subdirectory | tagged
+aws_datasync_task | always destination_location_arn source_location_arn task_mode | kept task_mode | tagged
+aws_db_cluster_snapshot | always db_cluster_identifier db_cluster_snapshot_identifier | tagged | data
+aws_db_event_subscription | always name name_prefix | kept name name_prefix | defaults enabled=true | tagged
+aws_db_instance | always availability_zone backup_target character_set_name custom_iam_instance_profile db_name engine kms_key_id nchar_character_set_name s3_import snapshot_identifier storage_encrypted timezone username | counted restore_to_point_in_time | kept allocated_storage availability_zone backup_retention_period backup_target backup_window ca_cert_identifier character_set_name database_insights_mode db_name db_subnet_group_name domain_fqdn engine engine_lifecycle_support engine_version identifier identifier_prefix iops kms_key_id license_model maintenance_window master_user_secret_kms_key_id monitoring_role_arn multi_az nchar_character_set_name network_type option_group_name parameter_group_name performance_insights_kms_key_id performance_insights_retention_period port replica_mode snapshot_identifier storage_throughput storage_type timezone username vpc_security_group_ids | defaults auto_minor_version_upgrade=true delete_automated_backups=true snapshot_identifier= | secret password password_wo | tagged | data | unique | slow
+aws_db_instance_automated_backups_replication | always kms_key_id pre_signed_url retention_period source_db_instance_arn | kept kms_key_id | defaults retention_period=7
+aws_db_instance_role_association | always db_instance_identifier feature_name role_arn
+aws_db_option_group | always engine_name major_engine_version name name_prefix option_group_description | kept name name_prefix | defaults option_group_description=ManagedbyTerraform | tagged | unique
+aws_db_parameter_group | always description family name name_prefix | kept name name_prefix | defaults description=ManagedbyTerraform | id name | tagged | unique
+aws_db_proxy | always endpoint_network_type engine_family target_connection_network_type vpc_subnet_ids | kept default_auth_scheme endpoint_network_type idle_client_timeout target_connection_network_type vpc_security_group_ids | sets vpc_subnet_ids | tagged
+aws_db_snapshot | always db_instance_identifier db_snapshot_identifier | tagged | data
+aws_db_subnet_group | always name name_prefix | kept name name_prefix | defaults description=ManagedbyTerraform | id name | tagged | unique
+aws_default_network_acl | always default_network_acl_id | tagged
+aws_default_route_table | always default_route_table_id | kept route | tagged
+aws_default_security_group | always vpc_id | kept egress ingress vpc_id | tagged
+aws_default_vpc | kept enable_network_address_usage_metrics ipv6_cidr_block ipv6_cidr_block_network_border_group | defaults enable_dns_hostnames=true enable_dns_support=true | computed default_network_acl_id default_route_table_id default_security_group_id main_route_table_id | tagged
+aws_dlm_lifecycle_policy | always policy_details.schedule.copy_tags | kept policy_details.schedule.copy_tags | defaults state=? | tagged
+aws_docdb_cluster | always availability_zones cluster_identifier cluster_identifier_prefix db_subnet_group_name engine kms_key_id master_username port restore_to_point_in_time snapshot_identifier storage_encrypted | sometimes serverless_v2_scaling_configuration | kept availability_zones cluster_identifier cluster_identifier_prefix cluster_members db_cluster_parameter_group_name db_subnet_group_name engine_version kms_key_id master_username network_type preferred_backup_window preferred_maintenance_window vpc_security_group_ids | defaults backup_retention_period=1 engine=docdb port=27017 | sets availability_zones | loose snapshot_identifier=presence | id cluster_identifier | secret master_password | tagged | data | unique
+aws_docdb_cluster_instance | always availability_zone cluster_identifier engine identifier identifier_prefix | kept availability_zone ca_cert_identifier identifier identifier_prefix performance_insights_kms_key_id preferred_maintenance_window | defaults auto_minor_version_upgrade=true engine=docdb | tagged
+aws_docdb_cluster_parameter_group | always description family name name_prefix | kept name name_prefix | defaults description=ManagedbyTerraform | tagged
+aws_docdb_cluster_snapshot | always db_cluster_identifier db_cluster_snapshot_identifier | data
+aws_docdb_subnet_group | always name name_prefix | kept name name_prefix | defaults description=ManagedbyTerraform | tagged
+aws_docdbelastic_cluster | unrated | always admin_user_name auth_type kms_key_id name | kept backup_retention_period kms_key_id preferred_backup_window preferred_maintenance_window shard_instance_count subnet_ids vpc_security_group_ids | strict | secret admin_user_password | tagged | data
+aws_dsql_cluster | always multi_region_properties.witness_region | refreshes encryption_details | kept kms_encryption_key | defaults deletion_protection_enabled=false force_destroy=false | strict | tagged | data
+aws_dx_gateway_association_proposal | always associated_gateway_id dx_gateway_id dx_gateway_owner_account_id | sometimes allowed_prefixes | kept allowed_prefixes | sets allowed_prefixes
+aws_dynamodb_kinesis_streaming_destination | always approximate_creation_date_time_precision stream_arn table_name | kept approximate_creation_date_time_precision
+aws_dynamodb_resource_policy | always resource_arn | refreshes revision_id | defaults confirm_remove_self_resource_access=false | strict
+aws_dynamodb_table | always hash_key local_secondary_index name range_key restore_date_time restore_to_latest_time | sometimes local_secondary_index.non_key_attributes local_secondary_index.projection_type local_secondary_index.range_key restore_backup_arn restore_source_name restore_source_table_arn warm_throughput@-6.57 | shrinks warm_throughput.read_units_per_second warm_throughput.write_units_per_second | counted import_table.s3_bucket_source | refreshes stream_arn=stream_enabled,stream_view_type | kept attribute global_secondary_index global_table_witness hash_key point_in_time_recovery read_capacity server_side_encryption stream_view_type ttl warm_throughput write_capacity | defaults billing_mode=PROVISIONED table_class=STANDARD | sets local_secondary_index | id name | tagged | data | unique
+aws_ebs_encryption_by_default | defaults enabled=true
+aws_ebs_snapshot | always description outpost_arn volume_id | kept storage_tier | tagged | data
+aws_ebs_volume | always availability_zone encrypted kms_key_id multi_attach_enabled outpost_arn snapshot_id | kept encrypted iops kms_key_id size snapshot_id throughput type | defaults snapshot_id= | tagged | data
+aws_ec2_client_vpn_authorization_rule | always access_group_id authorize_all_groups client_vpn_endpoint_id description target_network_cidr
+aws_ec2_client_vpn_endpoint | always authentication_options client_cidr_block endpoint_ip_address_type traffic_ip_address_type transit_gateway_configuration transport_protocol | kept client_connect_options client_login_banner_options client_route_enforcement_options disconnect_on_session_timeout endpoint_ip_address_type security_group_ids traffic_ip_address_type transit_gateway_configuration transit_gateway_configuration.availability_zone_ids vpc_id | defaults self_service_portal=? session_timeout_hours=24 transport_protocol=? vpn_port=443 | sets authentication_options transit_gateway_configuration.availability_zone_ids transit_gateway_configuration.availability_zones | tagged
+aws_ec2_client_vpn_network_association | always client_vpn_endpoint_id subnet_id
+aws_ec2_client_vpn_route | always client_vpn_endpoint_id description destination_cidr_block target_vpc_subnet_id
+aws_ec2_managed_prefix_list | always address_family | refreshes version=entry | kept entry | tagged
+aws_ec2_subnet_cidr_reservation | always cidr_block description reservation_type subnet_id | loose cidr_block=cidr
 aws_ec2_tag | always key resource_id
-aws_ec2_transit_gateway_peering_attachment_accepter | tagged | always transit_gateway_attachment_id
-aws_ec2_transit_gateway_route | always blackhole destination_cidr_block
-    transit_gateway_attachment_id transit_gateway_route_table_id
-aws_ec2_transit_gateway_route_table_association | always transit_gateway_attachment_id
-    transit_gateway_route_table_id
-aws_ecr_lifecycle_policy | always policy repository
-aws_ecr_pull_through_cache_rule | always ecr_repository_prefix upstream_registry_url
-    upstream_repository_prefix
-aws_ecr_repository | data | unique | tagged | always encryption_configuration name | kept
-    encryption_configuration encryption_configuration.kms_key | defaults
-    encryption_configuration.encryption_type=AES256 image_tag_mutability=MUTABLE | id name
+aws_ec2_transit_gateway | always multicast_support | sometimes default_route_table_association default_route_table_propagation | kept encryption_support | defaults amazon_side_asn=64512 auto_accept_shared_attachments=? default_route_table_association=? default_route_table_propagation=? dns_support=? multicast_support=? security_group_referencing_support=? vpn_ecmp_support=? | tagged
+aws_ec2_transit_gateway_peering_attachment | always options peer_account_id peer_region peer_transit_gateway_id transit_gateway_id | kept peer_account_id | tagged
+aws_ec2_transit_gateway_peering_attachment_accepter | always transit_gateway_attachment_id | tagged
+aws_ec2_transit_gateway_route | always blackhole destination_cidr_block transit_gateway_attachment_id transit_gateway_route_table_id | loose destination_cidr_block=cidr
+aws_ec2_transit_gateway_route_table | always transit_gateway_id | tagged
+aws_ec2_transit_gateway_route_table_association | always transit_gateway_attachment_id@6.17- transit_gateway_route_table_id | sometimes transit_gateway_attachment_id@-6.17
+aws_ec2_transit_gateway_route_table_propagation | always transit_gateway_attachment_id@-6.4 transit_gateway_attachment_id@6.17- transit_gateway_route_table_id | sometimes transit_gateway_attachment_id@6.4-6.17
+aws_ec2_transit_gateway_vpc_attachment | always transit_gateway_id vpc_id | kept security_group_referencing_support transit_gateway_default_route_table_association transit_gateway_default_route_table_propagation | defaults appliance_mode_support=? dns_support=? ipv6_support=? | tagged
+aws_ecr_lifecycle_policy | always policy repository | sets policy.rules policy.rules.selection.tagPatternList policy.rules.selection.tagPrefixList | loose policy=document
+aws_ecr_pull_through_cache_rule | always ecr_repository_prefix upstream_registry_url upstream_repository_prefix
+aws_ecr_registry_policy
+aws_ecr_registry_scanning_configuration
+aws_ecr_replication_configuration
+aws_ecr_repository | always encryption_configuration name | kept encryption_configuration.kms_key | defaults encryption_configuration.encryption_type=AES256 image_tag_mutability=MUTABLE | loose encryption_configuration=presence | id name | tagged | data | unique
 aws_ecr_repository_policy | always repository
-aws_ecrpublic_repository | data | unique | tagged | always repository_name
-aws_ecs_cluster | unique | tagged | always name | kept setting
-aws_ecs_service | unique | tagged | always cluster iam_role launch_type name scheduling_strategy |
-    kept availability_zone_rebalancing cluster deployment_configuration iam_role launch_type
-    platform_version triggers | defaults deployment_maximum_percent=200
-    deployment_minimum_healthy_percent=100 scheduling_strategy=REPLICA
-aws_ecs_task_definition | tagged | always container_definitions cpu enable_fault_injection
-    ephemeral_storage execution_role_arn family ipc_mode memory network_mode pid_mode
-    placement_constraints proxy_configuration requires_compatibilities runtime_platform
-    task_role_arn volume | kept enable_fault_injection network_mode volume.configure_at_launch
-    volume.docker_volume_configuration.driver volume.docker_volume_configuration.scope | defaults
-    proxy_configuration.type=APPMESH volume.efs_volume_configuration.root_directory=/
-    volume.s3files_volume_configuration.root_directory=/ | sets placement_constraints
-    requires_compatibilities volume | value
-aws_efs_access_point | tagged | always file_system_id posix_user root_directory | kept
-    root_directory root_directory.creation_info root_directory.path | sets posix_user.secondary_gids
-aws_efs_file_system | data | tagged | always availability_zone_name creation_token encrypted
-    kms_key_id performance_mode | kept availability_zone_name creation_token encrypted kms_key_id
-    performance_mode protection | defaults encrypted=false performance_mode=generalPurpose
-    throughput_mode=bursting
-aws_efs_mount_target | always file_system_id ip_address ip_address_type ipv6_address subnet_id |
-    kept ip_address ip_address_type ipv6_address security_groups
-aws_eip | tagged | always address domain ipam_pool_id network_border_group public_ipv4_pool | kept
-    domain instance ipam_pool_id network_border_group network_interface public_ipv4_pool
-aws_eip_association | always allocation_id allow_reassociation instance_id network_interface_id
-    private_ip_address public_ip | kept allocation_id instance_id network_interface_id
-    private_ip_address public_ip
-aws_eks_access_entry | tagged | always cluster_name principal_arn type | kept kubernetes_groups
-    user_name | defaults type=STANDARD
-aws_eks_access_policy_association | always access_scope cluster_name policy_arn principal_arn | sets
-    access_scope.namespaces
-aws_eks_addon | tagged | always addon_name cluster_name namespace_config | kept addon_version
-    configuration_values namespace_config namespace_config.namespace
-aws_eks_cluster | unique | tagged | always access_config.bootstrap_cluster_creator_admin_permissions
-    bootstrap_self_managed_addons kubernetes_network_config.ip_family
-    kubernetes_network_config.service_ipv4_cidr name outpost_config.control_plane_instance_type
-    outpost_config.control_plane_placement role_arn | sometimes compute_config.node_role_arn
-    encryption_config | kept access_config compute_config control_plane_scaling_config
-    deletion_protection kubernetes_network_config kubernetes_network_config.ip_family
-    kubernetes_network_config.service_ipv4_cidr storage_config upgrade_policy version | defaults
-    bootstrap_self_managed_addons=true | sets encryption_config.resources | id name | slow | cluster
-    | logs name=/aws/eks/{}/cluster
-aws_eks_node_group | unique | tagged | always ami_type capacity_type cluster_name disk_size
-    instance_types launch_template.id launch_template.name node_group_name node_group_name_prefix
-    node_role_arn remote_access subnet_ids | kept ami_type capacity_type disk_size instance_types
-    launch_template.id launch_template.name node_group_name node_group_name_prefix
-    node_repair_config release_version update_config version | sets
-    remote_access.source_security_group_ids subnet_ids | slow
-aws_elasticache_cluster | data | unique | tagged | always availability_zone cluster_id engine
-    network_type outpost_mode preferred_outpost_arn replication_group_id snapshot_arns snapshot_name
-    subnet_group_name transit_encryption_enabled | sometimes engine_version node_type port | kept
-    apply_immediately availability_zone az_mode engine engine_version ip_discovery
-    maintenance_window network_type node_type num_cache_nodes parameter_group_name port
-    preferred_outpost_arn replication_group_id security_group_ids snapshot_window subnet_group_name
-    transit_encryption_enabled | defaults auto_minor_version_upgrade=true | slow
-aws_elasticache_parameter_group | unique | tagged | always description family name | kept
-    description
-aws_elasticache_replication_group | data | unique | tagged | always at_rest_encryption_enabled
-    data_tiering_enabled global_replication_group_id kms_key_id network_type replication_group_id
-    security_group_names snapshot_arns snapshot_name subnet_group_name | sometimes engine
-    engine_version node_group_configuration port transit_encryption_enabled | kept apply_immediately
-    at_rest_encryption_enabled auto_minor_version_upgrade cluster_mode data_tiering_enabled engine
-    engine_version global_replication_group_id ip_discovery maintenance_window network_type
-    node_group_configuration node_group_configuration.primary_availability_zone
-    node_group_configuration.primary_outpost_arn node_group_configuration.replica_availability_zones
-    node_group_configuration.replica_outpost_arns node_type num_cache_clusters num_node_groups
-    parameter_group_name replicas_per_node_group security_group_ids security_group_names
-    snapshot_window subnet_group_name transit_encryption_enabled transit_encryption_mode | sets
-    node_group_configuration security_group_names snapshot_arns | secret auth_token | slow
-aws_elasticache_serverless_cache | data | unique | tagged | always kms_key_id name
-    snapshot_arns_to_restore subnet_ids | sometimes engine major_engine_version | kept
-    daily_snapshot_time description major_engine_version security_group_ids snapshot_retention_limit
-    subnet_ids | sets subnet_ids
-aws_elasticache_subnet_group | unique | tagged | always name | kept description
-aws_elasticsearch_domain | data | unique | tagged | always advanced_security_options.enabled
-    domain_name | sometimes elasticsearch_version encrypt_at_rest node_to_node_encryption
-    vpc_options | kept access_policies advanced_options advanced_security_options auto_tune_options
-    cluster_config domain_endpoint_options ebs_options encrypt_at_rest encrypt_at_rest.kms_key_id
-    node_to_node_encryption | defaults elasticsearch_version=1.5 | sets
-    vpc_options.security_group_ids vpc_options.subnet_ids | secret advanced_security_options | slow
-aws_elb | unique | tagged | always internal name name_prefix | sometimes subnets | kept
-    availability_zones health_check instances internal name name_prefix security_groups
-    source_security_group subnets | defaults connection_draining_timeout=300
-    cross_zone_load_balancing=true desync_mitigation_mode=defensive idle_timeout=60 | sets subnets
-aws_flow_log | tagged | always deliver_cross_account_role destination_options eni_id iam_role_arn
-    log_destination log_destination_type log_format max_aggregation_interval regional_nat_gateway_id
-    subnet_id traffic_type transit_gateway_attachment_id transit_gateway_id vpc_id | kept
-    log_destination log_format | defaults destination_options.file_format=plain-text
-    log_destination_type=cloud-watch-logs max_aggregation_interval=600
-aws_fsx_lustre_file_system | data | tagged | always backup_id copy_tags_to_backups deployment_type
-    drive_cache_type efa_enabled export_path import_path imported_file_chunk_size kms_key_id
-    security_group_ids storage_type subnet_ids | sometimes file_system_type_version
-    metadata_configuration.iops storage_capacity | kept auto_import_policy
-    automatic_backup_retention_days daily_automatic_backup_start_time efa_enabled export_path
-    file_system_type_version imported_file_chunk_size kms_key_id log_configuration
-    metadata_configuration metadata_configuration.iops weekly_maintenance_start_time | defaults
-    data_compression_type=NONE deployment_type=SCRATCH_1 skip_final_backup=true storage_type=SSD |
-    sets security_group_ids
-aws_fsx_ontap_file_system | data | tagged | always deployment_type endpoint_ip_address_range
-    kms_key_id preferred_subnet_id security_group_ids storage_type subnet_ids | sometimes ha_pairs
-    throughput_capacity_per_ha_pair | kept daily_automatic_backup_start_time disk_iops_configuration
-    endpoint_ip_address_range ha_pairs kms_key_id route_table_ids throughput_capacity
-    throughput_capacity_per_ha_pair weekly_maintenance_start_time | defaults storage_type=SSD | sets
-    security_group_ids | secret fsx_admin_password
-aws_fsx_openzfs_file_system | data | tagged | always backup_id deployment_type
-    endpoint_ip_address_range kms_key_id preferred_subnet_id
-    root_volume_configuration.copy_tags_to_snapshots security_group_ids storage_type subnet_ids |
-    kept daily_automatic_backup_start_time disk_iops_configuration endpoint_ip_address_range
-    kms_key_id root_volume_configuration route_table_ids weekly_maintenance_start_time | defaults
-    storage_type=SSD | sets security_group_ids
-aws_fsx_windows_file_system | data | tagged | always active_directory_id backup_id
-    copy_tags_to_backups deployment_type kms_key_id preferred_subnet_id security_group_ids
-    storage_type subnet_ids | kept audit_log_configuration daily_automatic_backup_start_time
-    disk_iops_configuration kms_key_id preferred_subnet_id storage_capacity
-    weekly_maintenance_start_time | defaults automatic_backup_retention_days=7
-    deployment_type=SINGLE_AZ_1 storage_type=SSD | sets security_group_ids | secret
-    self_managed_active_directory
-aws_glacier_vault | data | unique | tagged | always name
-aws_glue_catalog_database | unique | tagged | always catalog_id name | sometimes target_database |
-    kept catalog_id create_table_default_permission location_uri
-aws_glue_catalog_table | unique | always catalog_id database_name name
-    open_table_format_input.iceberg_input.metadata_operation
-    open_table_format_input.iceberg_input.version | sometimes partition_index target_table | kept
-    catalog_id parameters partition_index storage_descriptor table_type
-aws_glue_crawler | unique | tagged | always database_name name
+aws_ecrpublic_repository | always repository_name | tagged | data | unique
+aws_ecs_capacity_provider | always auto_scaling_group_provider.auto_scaling_group_arn cluster managed_instances_provider.instance_launch_template.capacity_option_type name | counted auto_scaling_group_provider managed_instances_provider | kept managed_instances_provider.instance_launch_template.capacity_option_type | tagged
+aws_ecs_cluster | always name | kept setting | tagged | unique
+aws_ecs_cluster_capacity_providers | always cluster_name
+aws_ecs_express_gateway_service | always infrastructure_role_arn service_name | refreshes current_deployment health_check_path ingress_paths service_revision_arn | kept cluster cpu health_check_path memory network_configuration scaling_target service_name | defaults wait_for_steady_state=false | loose service_name=presence | strict | tagged
+aws_ecs_service | always cluster deployment_controller@-6.4 iam_role launch_type name scheduling_strategy | sometimes force_new_deployment@-6.15 | kept availability_zone_rebalancing cluster deployment_configuration iam_role launch_type platform_version triggers | defaults deployment_controller.type=? deployment_maximum_percent=200 deployment_minimum_healthy_percent=100 scheduling_strategy=REPLICA | loose deployment_controller=presence | tagged | unique
+aws_ecs_task_definition | always container_definitions cpu enable_fault_injection ephemeral_storage execution_role_arn family ipc_mode memory network_mode pid_mode placement_constraints proxy_configuration requires_compatibilities runtime_platform task_role_arn volume | kept enable_fault_injection network_mode volume.configure_at_launch volume.docker_volume_configuration.driver volume.docker_volume_configuration.scope | defaults container_definitions.essential=true container_definitions.healthCheck.interval=30 container_definitions.healthCheck.retries=3 container_definitions.healthCheck.timeout=5 container_definitions.portMappings.protocol=tcp proxy_configuration.type=APPMESH volume.efs_volume_configuration.root_directory=/ volume.s3files_volume_configuration.root_directory=/ | sets container_definitions container_definitions.environment container_definitions.secrets placement_constraints requires_compatibilities volume | loose container_definitions.portMappings.hostPort=presence container_definitions=document | tagged | value
+aws_ecs_task_set | always capacity_provider_strategy cluster external_id launch_type load_balancer network_configuration platform_version service service_registries task_definition | kept external_id launch_type platform_version scale | defaults wait_until_stable_timeout=10m | sets capacity_provider_strategy load_balancer network_configuration.security_groups network_configuration.subnets | tagged
+aws_efs_access_point | always file_system_id posix_user root_directory | kept root_directory root_directory.creation_info root_directory.path | sets posix_user.secondary_gids | tagged
+aws_efs_backup_policy | always file_system_id
+aws_efs_file_system | always availability_zone_name creation_token encrypted kms_key_id performance_mode | kept availability_zone_name creation_token encrypted kms_key_id performance_mode protection | defaults encrypted=false performance_mode=generalPurpose throughput_mode=bursting | tagged | data
+aws_efs_file_system_policy | always file_system_id
+aws_efs_mount_target | always file_system_id ip_address ip_address_type ipv6_address subnet_id | kept ip_address ip_address_type ipv6_address security_groups
+aws_egress_only_internet_gateway | always vpc_id | tagged
+aws_eip | always address domain ipam_pool_id network_border_group public_ipv4_pool | kept domain instance ipam_pool_id network_border_group network_interface public_ipv4_pool | tagged
+aws_eip_association | always allocation_id allow_reassociation instance_id network_interface_id private_ip_address public_ip | kept allocation_id instance_id network_interface_id private_ip_address public_ip
+aws_eks_access_entry | always cluster_name principal_arn type | kept kubernetes_groups user_name | defaults type=STANDARD | tagged
+aws_eks_access_policy_association | always access_scope cluster_name policy_arn principal_arn | sets access_scope.namespaces
+aws_eks_addon | always addon_name cluster_name namespace_config | kept addon_version configuration_values namespace_config namespace_config.namespace | tagged
+aws_eks_cluster | always access_config.bootstrap_cluster_creator_admin_permissions bootstrap_self_managed_addons kubernetes_network_config.ip_family kubernetes_network_config.service_ipv4_cidr name outpost_config.control_plane_instance_type outpost_config.control_plane_placement outpost_config.etcd_instance_type outpost_config.etcd_placement remote_network_config@-6.11 role_arn | sometimes compute_config.node_role_arn encryption_config vpc_config.control_plane_egress_mode | kept access_config compute_config control_plane_scaling_config deletion_protection kubernetes_network_config kubernetes_network_config.ip_family kubernetes_network_config.service_ipv4_cidr outpost_config.control_plane_placement.spread_level outpost_config.etcd_instance_type outpost_config.etcd_placement outpost_config.etcd_placement.spread_level storage_config upgrade_policy version | defaults bootstrap_self_managed_addons=true | sets encryption_config.resources remote_network_config.remote_node_networks.cidrs remote_network_config.remote_pod_networks.cidrs | loose outpost_config.control_plane_placement.spread_level=presence | id name | tagged | unique | slow | cluster | logs name=/aws/eks/{}/cluster
+aws_eks_fargate_profile | always cluster_name fargate_profile_name pod_execution_role_arn selector subnet_ids | sets selector subnet_ids | tagged
+aws_eks_identity_provider_config | always cluster_name oidc | tagged
+aws_eks_node_group | always ami_type capacity_type cluster_name disk_size instance_types launch_template.id launch_template.name node_group_name node_group_name_prefix node_role_arn remote_access subnet_ids | kept ami_type capacity_type disk_size instance_types launch_template.id launch_template.name node_group_name node_group_name_prefix node_repair_config release_version update_config version | sets remote_access.source_security_group_ids subnet_ids | tagged | unique | slow
+aws_eks_pod_identity_association | always cluster_name namespace service_account | refreshes external_id | defaults disable_session_tags=false | strict | tagged
+aws_elastic_beanstalk_environment | always cname_prefix name tier | kept cname_prefix platform_arn solution_stack_name version_label | defaults tier=WebServer wait_for_ready_timeout=20m | tagged
+aws_elasticache_cluster | always availability_zone cluster_id engine network_type outpost_mode port preferred_outpost_arn replication_group_id snapshot_arns snapshot_name subnet_group_name transit_encryption_enabled | sometimes engine_version node_type | kept apply_immediately availability_zone az_mode engine engine_version ip_discovery maintenance_window network_type node_type num_cache_nodes parameter_group_name port preferred_outpost_arn replication_group_id security_group_ids snapshot_window subnet_group_name transit_encryption_enabled | defaults auto_minor_version_upgrade=true | loose port | tagged | data | unique | slow
+aws_elasticache_parameter_group | always description family name | defaults description=ManagedbyTerraform | tagged | unique
+aws_elasticache_replication_group | always at_rest_encryption_enabled data_tiering_enabled durability global_replication_group_id kms_key_id network_type port replication_group_id security_group_names snapshot_arns snapshot_name subnet_group_name | sometimes engine engine_version node_group_configuration transit_encryption_enabled | refreshes member_clusters=num_cache_clusters,num_node_groups,replicas_per_node_group | kept apply_immediately at_rest_encryption_enabled auto_minor_version_upgrade cluster_mode data_tiering_enabled durability engine engine_version global_replication_group_id ip_discovery maintenance_window network_type node_group_configuration node_type num_cache_clusters num_node_groups parameter_group_name replicas_per_node_group security_group_ids security_group_names snapshot_window subnet_group_name transit_encryption_enabled transit_encryption_mode | sets node_group_configuration security_group_names snapshot_arns | loose port | secret auth_token | tagged | data | unique | slow
+aws_elasticache_serverless_cache | always cache_usage_limits@5.40-5.58 kms_key_id major_engine_version@-6.31 name network_type snapshot_arns_to_restore subnet_ids | sometimes engine major_engine_version@6.31- | refreshes full_engine_version | kept daily_snapshot_time description major_engine_version network_type security_group_ids snapshot_retention_limit subnet_ids | sets subnet_ids | strict | tagged | data | unique
+aws_elasticache_subnet_group | always name | defaults description=ManagedbyTerraform | tagged | unique
+aws_elasticache_user | always user_id user_name | kept authentication_mode | secret authentication_mode passwords passwords_wo | tagged
+aws_elasticsearch_domain | always advanced_security_options.enabled domain_name encrypt_at_rest.kms_key_id | sometimes elasticsearch_version encrypt_at_rest.enabled node_to_node_encryption | counted vpc_options | kept access_policies advanced_options advanced_security_options auto_tune_options cluster_config domain_endpoint_options ebs_options encrypt_at_rest encrypt_at_rest.kms_key_id node_to_node_encryption | defaults elasticsearch_version=1.5 | loose encrypt_at_rest.kms_key_id | secret advanced_security_options | tagged | data | unique | slow
+aws_elasticsearch_domain_policy | always domain_name
+aws_elasticsearch_vpc_endpoint | always domain_arn
+aws_elb | always internal name name_prefix | sometimes subnets | kept availability_zones health_check instances internal name name_prefix security_groups source_security_group subnets | defaults connection_draining_timeout=300 cross_zone_load_balancing=true desync_mitigation_mode=defensive idle_timeout=60 | sets subnets | tagged | unique
+aws_emr_cluster | always additional_info applications autoscaling_role bootstrap_action.args configurations configurations_json core_instance_fleet core_instance_group.bid_price core_instance_group.ebs_config core_instance_group.instance_type core_instance_group.name custom_ami_id ebs_root_volume_size ec2_attributes keep_job_flow_alive_when_no_steps kerberos_attributes log_encryption_kms_key_id log_uri master_instance_fleet master_instance_group name os_release_label placement_group_config release_label scale_down_behavior security_configuration service_role step | counted bootstrap_action core_instance_group | kept core_instance_fleet core_instance_fleet.instance_type_configs.ebs_config core_instance_group core_instance_group.ebs_config ec2_attributes.emr_managed_master_security_group ec2_attributes.emr_managed_slave_security_group ec2_attributes.service_access_security_group ec2_attributes.subnet_id ec2_attributes.subnet_ids keep_job_flow_alive_when_no_steps master_instance_fleet master_instance_fleet.instance_type_configs.ebs_config master_instance_group master_instance_group.ebs_config placement_group_config.placement_strategy scale_down_behavior step termination_protection | defaults core_instance_fleet.instance_type_configs.bid_price_as_percentage_of_on_demand_price=100 core_instance_fleet.instance_type_configs.ebs_config.volumes_per_instance=1 core_instance_fleet.instance_type_configs.weighted_capacity=1 core_instance_group.ebs_config.volumes_per_instance=1 master_instance_fleet.instance_type_configs.bid_price_as_percentage_of_on_demand_price=100 master_instance_fleet.instance_type_configs.ebs_config.volumes_per_instance=1 master_instance_fleet.instance_type_configs.weighted_capacity=1 master_instance_group.ebs_config.volumes_per_instance=1 master_instance_group.instance_count=1 step_concurrency_level=1 visible_to_all_users=true | sets applications core_instance_fleet.instance_type_configs core_instance_fleet.instance_type_configs.configurations core_instance_fleet.instance_type_configs.ebs_config core_instance_group.ebs_config ec2_attributes.subnet_ids master_instance_fleet.instance_type_configs master_instance_fleet.instance_type_configs.configurations master_instance_fleet.instance_type_configs.ebs_config master_instance_group.ebs_config | loose additional_info configurations_json log_uri | secret kerberos_attributes | tagged
+aws_flow_log | always deliver_cross_account_role destination_options eni_id iam_role_arn log_destination log_destination_type log_format max_aggregation_interval regional_nat_gateway_id subnet_id tag_field_specification traffic_type transit_gateway_attachment_id transit_gateway_id vpc_id | kept log_destination log_format | defaults destination_options.file_format=plain-text log_destination_type=cloud-watch-logs max_aggregation_interval=600 | sets tag_field_specification | loose destination_options=presence | tagged
+aws_fms_admin_account | always account_id | kept account_id
+aws_fsx_backup | always file_system_id volume_id | tagged | data
+aws_fsx_lustre_file_system | always backup_id copy_tags_to_backups deployment_type drive_cache_type efa_enabled export_path file_system_type_version@-6.44 import_path imported_file_chunk_size kms_key_id per_unit_storage_throughput@-5.32 security_group_ids storage_type subnet_ids | sometimes file_system_type_version@6.44- metadata_configuration.iops storage_capacity | kept auto_import_policy automatic_backup_retention_days daily_automatic_backup_start_time efa_enabled export_path file_system_type_version imported_file_chunk_size kms_key_id log_configuration metadata_configuration weekly_maintenance_start_time | defaults data_compression_type=NONE deployment_type=SCRATCH_1 skip_final_backup=true storage_type=SSD | sets security_group_ids | tagged | data
+aws_fsx_ontap_file_system | always deployment_type endpoint_ip_address_range kms_key_id preferred_subnet_id security_group_ids storage_type subnet_ids | sometimes ha_pairs throughput_capacity_per_ha_pair | kept daily_automatic_backup_start_time disk_iops_configuration endpoint_ip_address_range ha_pairs kms_key_id route_table_ids throughput_capacity throughput_capacity_per_ha_pair weekly_maintenance_start_time | defaults storage_type=SSD | sets security_group_ids | secret fsx_admin_password | tagged | data
+aws_fsx_ontap_volume | always aggregate_configuration name ontap_volume_type snaplock_configuration.snaplock_type storage_virtual_machine_id volume_style volume_type | kept aggregate_configuration.aggregates aggregate_configuration.constituents_per_aggregate ontap_volume_type security_style size_in_bytes size_in_megabytes snapshot_policy volume_style | defaults volume_type=? | loose aggregate_configuration=presence | tagged | data
+aws_fsx_openzfs_file_system | always backup_id deployment_type endpoint_ip_address_range kms_key_id preferred_subnet_id root_volume_configuration.copy_tags_to_snapshots security_group_ids storage_type subnet_ids | kept daily_automatic_backup_start_time disk_iops_configuration endpoint_ip_address_range kms_key_id root_volume_configuration route_table_ids weekly_maintenance_start_time | defaults storage_type=SSD | sets security_group_ids | tagged | data
+aws_fsx_openzfs_volume | always copy_tags_to_snapshots volume_type | kept read_only storage_capacity_quota_gib storage_capacity_reservation_gib user_and_group_quotas | defaults data_compression_type=? record_size_kib=128 volume_type=? | tagged | data
+aws_fsx_windows_file_system | always active_directory_id backup_id copy_tags_to_backups deployment_type kms_key_id preferred_subnet_id security_group_ids storage_type subnet_ids | kept audit_log_configuration daily_automatic_backup_start_time disk_iops_configuration kms_key_id preferred_subnet_id storage_capacity weekly_maintenance_start_time | defaults automatic_backup_retention_days=7 deployment_type=SINGLE_AZ_1 storage_type=SSD | sets security_group_ids | secret self_managed_active_directory | tagged | data
+aws_glacier_vault | always name | tagged | data | unique
+aws_glue_catalog_database | always catalog_id name | counted target_database | kept catalog_id create_table_default_permission location_uri | tagged | unique
+aws_glue_catalog_table | always catalog_id database_name name open_table_format_input.iceberg_input.metadata_operation@6.36- open_table_format_input.iceberg_input.version@6.36- | counted partition_index target_table | kept catalog_id parameters partition_index storage_descriptor table_type | unique
+aws_glue_crawler | always database_name name | tagged | unique
+aws_glue_job | always name | kept execution_property glue_version job_mode max_capacity notification_property number_of_workers timeout worker_type | secret source_control_details | tagged
+aws_glue_resource_policy
+aws_glue_security_configuration | always encryption_configuration name | defaults encryption_configuration.cloudwatch_encryption.cloudwatch_encryption_mode=? encryption_configuration.job_bookmarks_encryption.job_bookmarks_encryption_mode=? encryption_configuration.s3_encryption.s3_encryption_mode=?
+aws_grafana_role_association | always workspace_id
+aws_grafana_workspace | always authentication_providers kms_key_id | kept configuration grafana_version kms_key_id name | tagged
+aws_guardduty_malware_protection_plan | always protected_resource.s3_bucket.bucket_name | refreshes status | kept actions | strict | tagged
 aws_iam_access_key | always pgp_key user | defaults status=Active
-aws_iam_group | unique | defaults path=/ | unscoped path
+aws_iam_account_alias | always account_alias
+aws_iam_account_password_policy | kept hard_expiry max_password_age password_reuse_prevention require_lowercase_characters require_numbers require_symbols require_uppercase_characters | defaults allow_users_to_change_password=true minimum_password_length=6
+aws_iam_group | refreshes arn=name,path | defaults path=/ | unique | unscoped path
+aws_iam_group_membership | always group name
+aws_iam_group_policy | always group name name_prefix | kept name name_prefix
 aws_iam_group_policy_attachment | always group policy_arn
-aws_iam_instance_profile | unique | tagged | always name name_prefix path | kept name name_prefix |
-    defaults path=/ | id name | unscoped path
-aws_iam_openid_connect_provider | tagged | sometimes url | kept thumbprint_list
-aws_iam_policy | unique | tagged | always description name name_prefix path | kept name name_prefix
-    | defaults path=/ | unscoped path
+aws_iam_instance_profile | always name name_prefix path | kept name name_prefix | defaults path=/ | id name | tagged | unique | unscoped path
+aws_iam_openid_connect_provider | always url | kept thumbprint_list | loose url | tagged
+aws_iam_policy | always description name name_prefix path | kept name name_prefix | defaults path=/ | tagged | unique | unscoped path
 aws_iam_policy_attachment | always name policy_arn
-aws_iam_role | unique | tagged | always name name_prefix path | kept inline_policy
-    managed_policy_arns name name_prefix | defaults max_session_duration=3600 path=/ | id name |
-    unscoped path
+aws_iam_role | always name name_prefix path | kept inline_policy managed_policy_arns name name_prefix | defaults max_session_duration=3600 path=/ | id name | tagged | unique | unscoped path
+aws_iam_role_policies_exclusive | always role_name | strict
 aws_iam_role_policy | always name name_prefix role | kept name name_prefix
 aws_iam_role_policy_attachment | always policy_arn role
-aws_iam_server_certificate | unrated | unscoped path
-aws_iam_service_linked_role | tagged | always aws_service_name | sometimes custom_suffix
-aws_iam_user | unique | tagged | defaults path=/ | unscoped path
+aws_iam_role_policy_attachments_exclusive | always role_name | strict
+aws_iam_saml_provider | always name | tagged
+aws_iam_server_certificate | always certificate_body certificate_chain private_key | kept name name_prefix | defaults path=/ | loose certificate_body certificate_chain private_key | secret private_key | tagged | unscoped path
+aws_iam_service_linked_role | always aws_service_name custom_suffix | loose custom_suffix | tagged
+aws_iam_user | defaults path=/ | tagged | unique | unscoped path
 aws_iam_user_group_membership | always user
+aws_iam_user_login_profile | always password_length password_reset_required pgp_key user | kept password_reset_required | defaults password_length=20
 aws_iam_user_policy | always name name_prefix user | kept name name_prefix
 aws_iam_user_policy_attachment | always policy_arn user
-aws_iam_virtual_mfa_device | unrated | unscoped path
+aws_iam_user_ssh_key | always encoding public_key username | kept status | loose public_key
+aws_iam_virtual_mfa_device | always path virtual_mfa_device_name | defaults path=/ | tagged | unscoped path
 aws_identitystore_group | always identity_store_id
 aws_identitystore_group_membership | always group_id identity_store_id member_id
 aws_identitystore_user | always identity_store_id user_name
-aws_instance | tagged | always ami associate_public_ip_address availability_zone ebs_optimized
-    enclave_options hibernation host_id instance_market_options.market_type
-    instance_market_options.spot_options.instance_interruption_behavior
-    instance_market_options.spot_options.spot_instance_type
-    instance_market_options.spot_options.valid_until key_name launch_template.id
-    launch_template.name network_interface placement_group placement_group_id
-    placement_partition_number primary_network_interface private_ip root_block_device.encrypted
-    root_block_device.kms_key_id secondary_network_interface security_groups subnet_id tenancy |
-    sometimes cpu_options.amd_sev_snp ebs_block_device enable_primary_ipv6 ephemeral_block_device
-    instance_market_options.spot_options.max_price ipv6_addresses launch_template.version | when
-    user_data=user_data_replace_on_change user_data_base64=user_data_replace_on_change | kept ami
-    associate_public_ip_address availability_zone capacity_reservation_specification cpu_options
-    cpu_options.amd_sev_snp disable_api_stop disable_api_termination ebs_block_device
-    ebs_block_device.encrypted ebs_block_device.iops ebs_block_device.kms_key_id
-    ebs_block_device.snapshot_id ebs_block_device.tags_all ebs_block_device.throughput
-    ebs_block_device.volume_size ebs_block_device.volume_type ebs_optimized enable_primary_ipv6
-    enclave_options enclave_options.enabled ephemeral_block_device host_id host_resource_group_arn
-    iam_instance_profile instance_initiated_shutdown_behavior instance_market_options
-    instance_market_options.market_type instance_market_options.spot_options
-    instance_market_options.spot_options.instance_interruption_behavior
-    instance_market_options.spot_options.max_price
-    instance_market_options.spot_options.spot_instance_type
-    instance_market_options.spot_options.valid_until instance_type ipv6_address_count ipv6_addresses
-    key_name launch_template.id launch_template.name maintenance_options metadata_options monitoring
-    network_interface placement_group placement_group_id placement_partition_number
-    primary_network_interface private_dns_name_options private_ip root_block_device
-    root_block_device.encrypted root_block_device.kms_key_id secondary_network_interface
-    secondary_private_ips security_groups subnet_id tenancy user_data_base64 vpc_security_group_ids
-    | defaults ebs_block_device.delete_on_termination=true launch_template.version=$Default
-    secondary_network_interface.delete_on_termination=true
-    secondary_network_interface.interface_type=secondary
-    secondary_network_interface.private_ip_address_count=1 source_dest_check=true | sets
-    ebs_block_device ephemeral_block_device network_interface secondary_network_interface
-    security_groups
-aws_internet_gateway | tagged | kept vpc_id
-aws_key_pair | unique | tagged | always key_name key_name_prefix public_key | kept key_name
-    key_name_prefix | id key_name | named key_name
-aws_kinesis_firehose_delivery_stream | unique | tagged | always destination
-    elasticsearch_configuration.s3_backup_mode elasticsearch_configuration.vpc_config
-    extended_s3_configuration.dynamic_partitioning_configuration.enabled
-    http_endpoint_configuration.secrets_manager_configuration.enabled
-    iceberg_configuration.append_only iceberg_configuration.catalog_arn kinesis_source_configuration
-    msk_source_configuration name opensearch_configuration.s3_backup_mode
-    opensearch_configuration.vpc_config opensearchserverless_configuration.s3_backup_mode
-    opensearchserverless_configuration.vpc_config
-    redshift_configuration.secrets_manager_configuration.enabled
-    snowflake_configuration.secrets_manager_configuration.enabled
-    splunk_configuration.secrets_manager_configuration.enabled | sometimes
-    extended_s3_configuration.dynamic_partitioning_configuration.retry_duration
-    iceberg_configuration.destination_table_configuration | kept arn destination_id
-    http_endpoint_configuration.secrets_manager_configuration
-    http_endpoint_configuration.secrets_manager_configuration.enabled
-    iceberg_configuration.append_only redshift_configuration.secrets_manager_configuration
-    redshift_configuration.secrets_manager_configuration.enabled
-    snowflake_configuration.secrets_manager_configuration
-    snowflake_configuration.secrets_manager_configuration.enabled
-    splunk_configuration.secrets_manager_configuration
-    splunk_configuration.secrets_manager_configuration.enabled version_id | defaults
-    elasticsearch_configuration.s3_backup_mode=FailedDocumentsOnly
-    extended_s3_configuration.dynamic_partitioning_configuration.retry_duration=300
-    opensearch_configuration.s3_backup_mode=FailedDocumentsOnly
-    opensearchserverless_configuration.s3_backup_mode=FailedDocumentsOnly | sets
-    elasticsearch_configuration.vpc_config.security_group_ids
-    elasticsearch_configuration.vpc_config.subnet_ids
-    opensearch_configuration.vpc_config.security_group_ids
-    opensearch_configuration.vpc_config.subnet_ids
-    opensearchserverless_configuration.vpc_config.security_group_ids
-    opensearchserverless_configuration.vpc_config.subnet_ids | secret http_endpoint_configuration
-    redshift_configuration snowflake_configuration
-aws_kinesis_stream | data | unique | tagged | always name | kept arn max_record_size_in_kib
-    stream_mode_details | defaults encryption_type=NONE retention_period=24
-aws_kms_alias | unique | always name name_prefix | kept name name_prefix | id name
-aws_kms_key | data | tagged | always custom_key_store_id customer_master_key_spec key_usage
-    multi_region xks_key_id | kept description multi_region policy rotation_period_in_days |
-    defaults customer_master_key_spec=SYMMETRIC_DEFAULT is_enabled=true key_usage=ENCRYPT_DECRYPT
-    multi_region=false | computed key_id
+aws_imagebuilder_component | always change_description data description kms_key_id name platform supported_os_versions uri version | kept data | sets supported_os_versions | tagged
+aws_imagebuilder_distribution_configuration | always name | tagged
+aws_imagebuilder_image | always container_recipe_arn distribution_configuration_arn enhanced_image_metadata_enabled image_recipe_arn image_tests_configuration infrastructure_configuration_arn workflow | counted logging_configuration | kept execution_role image_scanning_configuration image_tests_configuration workflow | defaults enhanced_image_metadata_enabled=true image_tests_configuration.image_tests_enabled=true image_tests_configuration.timeout_minutes=720 | sets workflow workflow.parameter | tagged
+aws_imagebuilder_image_pipeline | always name | kept image_scanning_configuration image_tests_configuration workflow | defaults enhanced_image_metadata_enabled=true status=? | tagged
+aws_imagebuilder_image_recipe | always ami_tags block_device_mapping component description name parent_image systems_manager_agent user_data_base64 version working_directory | kept block_device_mapping.no_device systems_manager_agent user_data_base64 | sets block_device_mapping component.parameter | loose block_device_mapping.ebs.delete_on_termination block_device_mapping.ebs.encrypted | tagged
+aws_imagebuilder_infrastructure_configuration | always name | tagged
+aws_instance | always ami associate_public_ip_address availability_zone cpu_options.amd_sev_snp cpu_options.core_count@-6.34 cpu_options.nested_virtualization@-6.34 cpu_options.threads_per_core@-6.34 ebs_block_device.delete_on_termination ebs_block_device.device_name ebs_block_device.encrypted ebs_block_device.iops ebs_block_device.kms_key_id ebs_block_device.snapshot_id ebs_block_device.throughput ebs_block_device.volume_size ebs_block_device.volume_type ebs_optimized enclave_options hibernation host_id instance_market_options ipv6_address_count@-5.41 ipv6_addresses@-6.5 key_name launch_template.id launch_template.name network_interface placement_group placement_group_id placement_partition_number primary_network_interface private_ip root_block_device.encrypted root_block_device.kms_key_id secondary_network_interface security_groups subnet_id tenancy | sometimes ebs_block_device.tags ebs_block_device.tags_all enable_primary_ipv6 ipv6_addresses@6.5- launch_template.version | across instance_type=^a1\.,^[a-z]+\d+g,^mac[2-],-gb\d | when user_data=user_data_replace_on_change user_data_base64=user_data_replace_on_change | counted ephemeral_block_device launch_template private_dns_name_options | refreshes ipv6_addresses=ipv6_address_count public_dns=instance_type,user_data,user_data_base64 public_ip=instance_type,user_data,user_data_base64 | kept ami associate_public_ip_address availability_zone capacity_reservation_specification cpu_options cpu_options.amd_sev_snp cpu_options.core_count cpu_options.nested_virtualization cpu_options.threads_per_core disable_api_stop disable_api_termination ebs_block_device ebs_block_device.encrypted ebs_block_device.iops ebs_block_device.kms_key_id ebs_block_device.snapshot_id ebs_block_device.throughput ebs_block_device.volume_size ebs_block_device.volume_type ebs_optimized enable_primary_ipv6 enclave_options enclave_options.enabled ephemeral_block_device host_id host_resource_group_arn iam_instance_profile instance_initiated_shutdown_behavior instance_market_options instance_market_options.market_type instance_market_options.spot_options instance_market_options.spot_options.instance_interruption_behavior instance_market_options.spot_options.max_price instance_market_options.spot_options.spot_instance_type instance_market_options.spot_options.valid_until instance_type ipv6_address_count ipv6_addresses key_name launch_template.id launch_template.name maintenance_options metadata_options monitoring network_interface placement_group placement_group_id placement_partition_number primary_network_interface private_dns_name_options private_ip root_block_device root_block_device.encrypted root_block_device.kms_key_id secondary_network_interface secondary_private_ips security_groups subnet_id tenancy user_data_base64 vpc_security_group_ids | defaults ebs_block_device.delete_on_termination=true launch_template.version=$Default secondary_network_interface.delete_on_termination=true secondary_network_interface.interface_type=secondary secondary_network_interface.private_ip_address_count=1 source_dest_check=true | sets ebs_block_device network_interface secondary_network_interface security_groups | loose cpu_options.amd_sev_snp cpu_options.nested_virtualization ebs_block_device.iops ebs_block_device.throughput instance_market_options.spot_options.max_price | tagged
+aws_internet_gateway | kept vpc_id | tagged
+aws_kendra_index | always edition server_side_encryption_configuration | kept capacity_units document_metadata_configuration_updates | defaults edition=? user_context_policy=? | tagged | data
+aws_key_pair | always key_name key_name_prefix public_key | kept key_name key_name_prefix | loose public_key=presence | id key_name | tagged | named key_name | unique
+aws_keyspaces_keyspace | always name replication_specification | kept replication_specification replication_specification.replication_strategy | sets replication_specification.region_list | tagged | data
+aws_keyspaces_table | always comment keyspace_name schema_definition.clustering_key schema_definition.partition_key schema_definition.static_column table_name | sometimes client_side_timestamps schema_definition.column | kept capacity_specification comment comment.message encryption_specification point_in_time_recovery | sets schema_definition.column schema_definition.static_column | tagged | data
+aws_kinesis_firehose_delivery_stream | always destination elasticsearch_configuration.s3_backup_mode elasticsearch_configuration.vpc_config extended_s3_configuration.dynamic_partitioning_configuration.enabled http_endpoint_configuration.secrets_manager_configuration.enabled iceberg_configuration.append_only iceberg_configuration.catalog_arn kinesis_source_configuration msk_source_configuration name opensearch_configuration.s3_backup_mode opensearch_configuration.vpc_config opensearchserverless_configuration.s3_backup_mode opensearchserverless_configuration.vpc_config redshift_configuration.secrets_manager_configuration.enabled snowflake_configuration.secrets_manager_configuration.enabled splunk_configuration.secrets_manager_configuration.enabled | counted extended_s3_configuration.dynamic_partitioning_configuration iceberg_configuration.destination_table_configuration | kept arn destination_id http_endpoint_configuration.secrets_manager_configuration.enabled iceberg_configuration.append_only redshift_configuration.secrets_manager_configuration.enabled snowflake_configuration.secrets_manager_configuration.enabled splunk_configuration.secrets_manager_configuration.enabled version_id | defaults elasticsearch_configuration.s3_backup_mode=FailedDocumentsOnly extended_s3_configuration.dynamic_partitioning_configuration.retry_duration=300 opensearch_configuration.s3_backup_mode=FailedDocumentsOnly opensearchserverless_configuration.s3_backup_mode=FailedDocumentsOnly | sets elasticsearch_configuration.vpc_config.security_group_ids elasticsearch_configuration.vpc_config.subnet_ids opensearch_configuration.vpc_config.security_group_ids opensearch_configuration.vpc_config.subnet_ids opensearchserverless_configuration.vpc_config.security_group_ids opensearchserverless_configuration.vpc_config.subnet_ids | secret http_endpoint_configuration redshift_configuration snowflake_configuration | tagged | unique
+aws_kinesis_stream | always name | kept arn max_record_size_in_kib stream_mode_details | defaults encryption_type=NONE retention_period=24 | tagged | data | unique
+aws_kms_alias | always name name_prefix | kept name name_prefix | id name | unique
+aws_kms_ciphertext | always context key_id plaintext plaintext_wo_version | secret plaintext plaintext_wo
+aws_kms_external_key | always key_material_base64 key_spec key_usage multi_region | kept enabled key_spec key_usage multi_region policy | defaults deletion_window_in_days=30 | secret key_material_base64 | tagged | data
+aws_kms_grant | always constraints grant_creation_tokens grantee_principal key_id name operations retire_on_delete retiring_principal | sets constraints grant_creation_tokens operations
+aws_kms_key | always custom_key_store_id customer_master_key_spec key_usage multi_region xks_key_id | kept description multi_region policy rotation_period_in_days | defaults customer_master_key_spec=SYMMETRIC_DEFAULT is_enabled=true key_usage=ENCRYPT_DECRYPT multi_region=false | computed key_id | tagged | data
 aws_kms_key_policy
-aws_lambda_alias | unique | always name | sometimes function_name
-aws_lambda_event_source_mapping | tagged | always amazon_managed_kafka_event_source_config
-    event_source_arn queues self_managed_kafka_event_source_config starting_position
-    starting_position_timestamp topics | sometimes self_managed_event_source | kept
-    amazon_managed_kafka_event_source_config
-    amazon_managed_kafka_event_source_config.consumer_group_id maximum_record_age_in_seconds
-    maximum_retry_attempts parallelization_factor self_managed_kafka_event_source_config
-    self_managed_kafka_event_source_config.consumer_group_id | defaults enabled=true | sets
-    amazon_managed_kafka_event_source_config.schema_registry_config.access_config
-    self_managed_kafka_event_source_config.schema_registry_config.access_config topics
-aws_lambda_function | unique | tagged | always function_name package_type | sometimes durable_config
-    tenancy_config | kept architectures code_sha256 ephemeral_storage logging_config
-    source_code_hash tracing_config | defaults durable_config.retention_period=14 memory_size=128
-    package_type=Zip reserved_concurrent_executions=-1 timeout=3 | id function_name | logs
-    function_name=/aws/lambda/{}
-aws_lambda_layer_version | always compatible_architectures compatible_runtimes description filename
-    layer_name license_info s3_bucket s3_key s3_object_version skip_destroy source_code_hash | kept
-    source_code_hash | sets compatible_architectures compatible_runtimes
-aws_lambda_permission | always action event_source_token function_name function_url_auth_type
-    invoked_via_function_url principal principal_org_id qualifier source_account source_arn
-    statement_id statement_id_prefix | kept statement_id statement_id_prefix
+aws_kms_replica_key | always primary_key_arn | kept policy | defaults deletion_window_in_days=30 enabled=true | tagged | data
+aws_lakeformation_data_lake_settings | always catalog_id | kept admins authorized_session_tag_value_list create_database_default_permissions create_table_default_permissions external_data_filtering_allow_list parameters read_only_admins trusted_resource_owners
+aws_lakeformation_opt_in | always resource_data.database resource_data.lf_tag resource_data.lf_tag_expression resource_data.lf_tag_policy.catalog_id resource_data.table resource_data.table_with_columns | refreshes last_modified last_updated_by | kept resource_data.lf_tag.catalog_id resource_data.lf_tag_policy.catalog_id | sets resource_data.lf_tag.values resource_data.table_with_columns.column_names resource_data.table_with_columns.column_wildcard.excluded_column_names | strict
+aws_lakeformation_permissions | always catalog_id catalog_resource data_location database lf_tag lf_tag_policy.expression lf_tag_policy.resource_type permissions permissions_with_grant_option principal table table_with_columns | counted data_cells_filter lf_tag_policy | kept data_location data_location.catalog_id database database.catalog_id lf_tag lf_tag.catalog_id lf_tag_policy permissions_with_grant_option table table.catalog_id table.name table_with_columns table_with_columns.catalog_id | sets lf_tag.values lf_tag_policy.expression lf_tag_policy.expression.values permissions permissions_with_grant_option table_with_columns.column_names table_with_columns.excluded_column_names
+aws_lakeformation_resource | always arn hybrid_access_enabled role_arn use_service_linked_role with_federation with_privileged_access | kept hybrid_access_enabled role_arn with_federation with_privileged_access
+aws_lambda_alias | always function_name name | loose function_name | unique
+aws_lambda_event_source_mapping | always amazon_managed_kafka_event_source_config event_source_arn queues self_managed_event_source self_managed_kafka_event_source_config starting_position starting_position_timestamp topics | kept amazon_managed_kafka_event_source_config amazon_managed_kafka_event_source_config.consumer_group_id maximum_record_age_in_seconds maximum_retry_attempts parallelization_factor self_managed_kafka_event_source_config self_managed_kafka_event_source_config.consumer_group_id | defaults enabled=true | sets amazon_managed_kafka_event_source_config.schema_registry_config.access_config amazon_managed_kafka_event_source_config.schema_registry_config.schema_validation_config self_managed_kafka_event_source_config.schema_registry_config.access_config self_managed_kafka_event_source_config.schema_registry_config.schema_validation_config topics | loose self_managed_event_source.endpoints | tagged
+aws_lambda_function | always function_name package_type | sometimes durable_config | counted tenancy_config | refreshes last_modified qualified_arn qualified_invoke_arn version | kept architectures code_sha256 ephemeral_storage logging_config source_code_hash tracing_config | defaults durable_config.retention_period=14 memory_size=128 package_type=Zip reserved_concurrent_executions=-1 timeout=3 | id function_name | tagged | unique | logs function_name=/aws/lambda/{}
+aws_lambda_function_event_invoke_config | always function_name qualifier | defaults maximum_retry_attempts=2
+aws_lambda_function_url | always function_name qualifier | defaults invoke_mode=? | loose function_name
+aws_lambda_invocation | always function_name qualifier triggers | sometimes input | refreshes result=input,lifecycle_scope | defaults lifecycle_scope=CREATE_ONLY qualifier=$LATEST terraform_key=tf
+aws_lambda_layer_version | always compatible_architectures compatible_runtimes description filename layer_name license_info s3_bucket s3_key s3_object_version skip_destroy source_code_hash | kept source_code_hash | sets compatible_architectures compatible_runtimes | loose filename=presence s3_bucket=presence s3_key=presence s3_object_version=presence
+aws_lambda_permission | always action event_source_token function_name function_url_auth_type invoked_via_function_url principal principal_org_id qualifier source_account source_arn statement_id statement_id_prefix | kept statement_id statement_id_prefix
 aws_lambda_provisioned_concurrency_config | always function_name qualifier
-aws_launch_configuration | unique | always associate_public_ip_address ebs_block_device
-    ebs_optimized enable_monitoring ephemeral_block_device iam_instance_profile image_id
-    instance_type key_name metadata_options name name_prefix placement_tenancy root_block_device
-    security_groups spot_price user_data user_data_base64 | kept associate_public_ip_address
-    ebs_block_device ebs_block_device.encrypted ebs_block_device.iops ebs_block_device.snapshot_id
-    ebs_block_device.throughput ebs_block_device.volume_size ebs_block_device.volume_type
-    ebs_optimized key_name metadata_options metadata_options.http_endpoint
-    metadata_options.http_put_response_hop_limit metadata_options.http_tokens name name_prefix
-    root_block_device root_block_device.encrypted root_block_device.iops
-    root_block_device.throughput root_block_device.volume_size root_block_device.volume_type |
-    defaults ebs_block_device.delete_on_termination=true enable_monitoring=true
-    root_block_device.delete_on_termination=true | sets ebs_block_device ephemeral_block_device
-    security_groups | id name
-aws_launch_template | unique | tagged | always name name_prefix | kept default_version
-    metadata_options name name_prefix | renews latest_version
-aws_lb | unique | tagged | always customer_owned_ipv4_pool internal load_balancer_type name
-    name_prefix | sometimes secondary_ips_auto_assigned_per_subnet security_groups subnet_mapping
-    subnets | kept enforce_security_group_inbound_rules_on_private_link_traffic internal
-    ip_address_type name name_prefix secondary_ips_auto_assigned_per_subnet security_groups
-    subnet_mapping subnets | defaults client_keep_alive=3600 desync_mitigation_mode=defensive
-    dns_record_client_routing_policy=any_availability_zone enable_http2=true idle_timeout=60
-    load_balancer_type=application xff_header_processing_mode=append | sets security_groups
-    subnet_mapping subnets
-aws_lb_listener | tagged | always load_balancer_arn | kept mutual_authentication protocol
-    routing_http_request_x_amzn_mtls_clientcert_header_name
-    routing_http_request_x_amzn_mtls_clientcert_issuer_header_name
-    routing_http_request_x_amzn_mtls_clientcert_leaf_header_name
-    routing_http_request_x_amzn_mtls_clientcert_serial_number_header_name
-    routing_http_request_x_amzn_mtls_clientcert_subject_header_name
-    routing_http_request_x_amzn_mtls_clientcert_validity_header_name
-    routing_http_request_x_amzn_tls_cipher_suite_header_name
-    routing_http_request_x_amzn_tls_version_header_name
-    routing_http_response_access_control_allow_credentials_header_value
-    routing_http_response_access_control_allow_headers_header_value
-    routing_http_response_access_control_allow_methods_header_value
-    routing_http_response_access_control_allow_origin_header_value
-    routing_http_response_access_control_expose_headers_header_value
-    routing_http_response_access_control_max_age_header_value
-    routing_http_response_content_security_policy_header_value routing_http_response_server_enabled
-    routing_http_response_strict_transport_security_header_value
-    routing_http_response_x_content_type_options_header_value
-    routing_http_response_x_frame_options_header_value ssl_policy tcp_idle_timeout_seconds | secret
-    default_action
+aws_launch_configuration | always associate_public_ip_address ebs_block_device ebs_optimized enable_monitoring ephemeral_block_device iam_instance_profile image_id instance_type key_name metadata_options name name_prefix placement_tenancy root_block_device security_groups spot_price user_data user_data_base64 | kept associate_public_ip_address ebs_block_device ebs_block_device.encrypted ebs_block_device.iops ebs_block_device.snapshot_id ebs_block_device.throughput ebs_block_device.volume_size ebs_block_device.volume_type ebs_optimized key_name metadata_options metadata_options.http_endpoint metadata_options.http_put_response_hop_limit metadata_options.http_tokens name name_prefix root_block_device root_block_device.encrypted root_block_device.iops root_block_device.throughput root_block_device.volume_size root_block_device.volume_type | defaults ebs_block_device.delete_on_termination=true enable_monitoring=true root_block_device.delete_on_termination=true | sets ebs_block_device ephemeral_block_device security_groups | loose user_data | id name | unique
+aws_launch_template | always name name_prefix | renews latest_version | refreshes default_version latest_version | kept default_version metadata_options name name_prefix | tagged | unique
+aws_lb | like aws_alb
+aws_lb_listener | like aws_alb_listener
 aws_lb_listener_certificate | always certificate_arn listener_arn
-aws_lb_listener_rule | tagged | always listener_arn | kept priority | secret action
-aws_lb_target_group | unique | tagged | always ip_address_type name name_prefix port protocol
-    target_control_port target_type vpc_id | sometimes protocol_version | kept
-    connection_termination health_check ip_address_type load_balancing_algorithm_type
-    load_balancing_anomaly_mitigation load_balancing_cross_zone_enabled name name_prefix
-    preserve_client_ip protocol_version stickiness target_failover target_group_health
-    target_health_state | defaults deregistration_delay=300 target_type=instance
-aws_lb_target_group_attachment | always availability_zone port quic_server_id target_group_arn
-    target_id
-aws_memorydb_cluster | data | unique | tagged | always auto_minor_version_upgrade data_tiering
-    kms_key_arn multi_region_cluster_name name name_prefix network_type port snapshot_arns
-    snapshot_name subnet_group_name tls_enabled | kept description engine engine_version
-    ip_discovery maintenance_window name name_prefix network_type parameter_group_name port
-    snapshot_retention_limit snapshot_window subnet_group_name | defaults
-    auto_minor_version_upgrade=true num_replicas_per_shard=1 num_shards=1 tls_enabled=true
-aws_mq_broker | data | unique | tagged | always broker_name data_replication_primary_broker_arn
-    deployment_mode encryption_options engine_type publicly_accessible subnet_ids | sometimes
-    ldap_server_metadata | kept authentication_strategy configuration data_replication_mode
-    encryption_options.kms_key_id maintenance_window_start_time storage_type subnet_ids | defaults
-    deployment_mode=SINGLE_INSTANCE encryption_options.use_aws_owned_key=true | sets subnet_ids |
-    secret ldap_server_metadata user
-aws_msk_cluster | data | unique | tagged | always broker_node_group_info.az_distribution
-    broker_node_group_info.client_subnets broker_node_group_info.security_groups cluster_name
-    encryption_info.encryption_at_rest_kms_key_arn encryption_info.encryption_in_transit.in_cluster
-    | sometimes encryption_info.encryption_in_transit.client_broker kafka_version storage_mode |
-    kept encryption_info.encryption_at_rest_kms_key_arn rebalancing storage_mode | defaults
-    broker_node_group_info.az_distribution=DEFAULT
-    encryption_info.encryption_in_transit.client_broker=TLS
-    encryption_info.encryption_in_transit.in_cluster=true enhanced_monitoring=DEFAULT | sets
-    broker_node_group_info.client_subnets broker_node_group_info.security_groups | slow
-aws_nat_gateway | tagged | always allocation_id availability_mode connectivity_type private_ip
-    subnet_id vpc_id | sometimes availability_zone_address secondary_private_ip_address_count | kept
-    availability_mode availability_zone_address.availability_zone_id private_ip
-    secondary_allocation_ids secondary_private_ip_address_count secondary_private_ip_addresses
-    vpc_id | defaults connectivity_type=public | sets availability_zone_address
-    availability_zone_address.allocation_ids | exclusive allocation_id
-aws_neptune_cluster | data | unique | tagged | always availability_zones cluster_identifier
-    cluster_identifier_prefix engine kms_key_arn neptune_subnet_group_name port storage_encrypted |
-    sometimes snapshot_identifier | kept allow_major_version_upgrade apply_immediately
-    availability_zones cluster_identifier cluster_identifier_prefix engine_version kms_key_arn
-    neptune_cluster_parameter_group_name neptune_subnet_group_name preferred_backup_window
-    preferred_maintenance_window storage_type vpc_security_group_ids | defaults
-    backup_retention_period=1 engine=neptune port=8182 | sets availability_zones | id
-    cluster_identifier
-aws_network_acl | tagged | always vpc_id | kept egress ingress subnet_ids
-aws_network_acl_rule | always cidr_block egress from_port icmp_code icmp_type ipv6_cidr_block
-    network_acl_id rule_action rule_number to_port | sometimes protocol
-aws_network_interface | tagged | always interface_type subnet_id | sometimes enable_primary_ipv6
-    private_ip_list private_ips | kept attachment enable_primary_ipv6 interface_type
-    ipv4_prefix_count ipv4_prefixes ipv6_address_count ipv6_address_list ipv6_addresses
-    ipv6_prefix_count ipv6_prefixes private_ip private_ip_list private_ips private_ips_count
-    security_groups | defaults source_dest_check=true | sets private_ips
-aws_networkfirewall_firewall | tagged | always name transit_gateway_id vpc_id | kept
-    availability_zone_mapping
-aws_networkfirewall_firewall_policy | tagged | always
-    firewall_policy.stateless_custom_action.action_name name | sometimes
-    firewall_policy.stateful_engine_options.rule_order
-    firewall_policy.stateless_custom_action.action_definition | sets
-    firewall_policy.stateless_custom_action
-aws_networkfirewall_rule_group | tagged | always capacity name | sometimes
-    rule_group.rules_source.stateless_rules_and_custom_actions.custom_action
-    rule_group.stateful_rule_options | kept rule_group | sets
-    rule_group.rules_source.stateless_rules_and_custom_actions.custom_action
-aws_opensearch_domain | data | unique | tagged | always domain_name | sometimes
-    advanced_security_options.enabled encrypt_at_rest engine_version ip_address_type
-    node_to_node_encryption vpc_options | kept access_policies advanced_options
-    advanced_security_options aiml_options auto_tune_options cluster_config
-    deployment_strategy_options domain_endpoint_options ebs_options encrypt_at_rest
-    encrypt_at_rest.kms_key_id engine_version ip_address_type node_to_node_encryption
-    off_peak_window_options software_update_options | sets vpc_options.security_group_ids
-    vpc_options.subnet_ids | secret advanced_security_options | slow
-aws_organizations_account | tagged | always email iam_user_access_to_billing role_name | kept
-    parent_id
+aws_lb_listener_rule | always listener_arn | kept priority | secret action | tagged
+aws_lb_target_group | like aws_alb_target_group
+aws_lb_target_group_attachment | always availability_zone port quic_server_id target_group_arn target_id
+aws_lb_trust_store | always name name_prefix | kept name name_prefix | tagged
+aws_lb_trust_store_revocation | always revocations_s3_bucket revocations_s3_key revocations_s3_object_version trust_store_arn
+aws_lightsail_bucket | always name | tagged | data
+aws_lightsail_database | always availability_zone blueprint_id bundle_id master_database_name master_username relational_database_name | kept apply_immediately availability_zone preferred_backup_window preferred_maintenance_window | defaults backup_retention_enabled=true | secret master_password | tagged | data
+aws_lightsail_disk | always availability_zone name size_in_gb | tagged | data
+aws_main_route_table_association
+aws_memorydb_cluster | always auto_minor_version_upgrade data_tiering kms_key_arn multi_region_cluster_name name name_prefix network_type port snapshot_arns snapshot_name subnet_group_name tls_enabled | kept engine engine_version ip_discovery maintenance_window name name_prefix network_type parameter_group_name port snapshot_retention_limit snapshot_window subnet_group_name | defaults auto_minor_version_upgrade=true description=ManagedbyTerraform num_replicas_per_shard=1 num_shards=1 tls_enabled=true | tagged | data | unique
+aws_mq_broker | always broker_name data_replication_primary_broker_arn deployment_mode encryption_options engine_type publicly_accessible subnet_ids | counted ldap_server_metadata | kept authentication_strategy configuration data_replication_mode encryption_options.kms_key_id maintenance_window_start_time storage_type subnet_ids | defaults deployment_mode=SINGLE_INSTANCE encryption_options.use_aws_owned_key=true | sets subnet_ids | loose encryption_options=presence | secret ldap_server_metadata user | tagged | data | unique
+aws_msk_cluster | always broker_node_group_info.az_distribution broker_node_group_info.client_subnets broker_node_group_info.security_groups cluster_name encryption_info.encryption_at_rest_kms_key_arn encryption_info.encryption_in_transit.in_cluster | sometimes kafka_version storage_mode | counted broker_node_group_info encryption_info | kept encryption_info.encryption_at_rest_kms_key_arn rebalancing storage_mode | defaults broker_node_group_info.az_distribution=DEFAULT encryption_info.encryption_in_transit.client_broker=TLS encryption_info.encryption_in_transit.in_cluster=true enhanced_monitoring=DEFAULT | sets broker_node_group_info.client_subnets broker_node_group_info.security_groups | loose encryption_info=presence | tagged | data | unique | slow
+aws_msk_configuration | always kafka_versions name | refreshes latest_revision=server_properties | sets kafka_versions
+aws_msk_serverless_cluster | always client_authentication cluster_name vpc_config | kept vpc_config.security_group_ids | sets vpc_config.security_group_ids vpc_config.subnet_ids | tagged | data
+aws_nat_gateway | always allocation_id availability_mode connectivity_type private_ip subnet_id vpc_id | sometimes availability_zone_address secondary_allocation_ids secondary_private_ip_address_count secondary_private_ip_addresses | refreshes regional_nat_gateway_address regional_nat_gateway_auto_mode secondary_private_ip_address_count=allocation_id,availability_mode,availability_zone_address,connectivity_type,secondary_allocation_ids,secondary_private_ip_addresses secondary_private_ip_addresses=allocation_id,availability_mode,availability_zone_address,connectivity_type,secondary_allocation_ids,secondary_private_ip_address_count | kept availability_mode private_ip secondary_allocation_ids secondary_private_ip_address_count secondary_private_ip_addresses vpc_id | defaults connectivity_type=public | sets secondary_allocation_ids secondary_private_ip_addresses | tagged | exclusive allocation_id
+aws_neptune_cluster | always availability_zones cluster_identifier cluster_identifier_prefix engine kms_key_arn neptune_subnet_group_name port snapshot_identifier storage_encrypted | kept allow_major_version_upgrade apply_immediately availability_zones cluster_identifier cluster_identifier_prefix engine_version kms_key_arn neptune_cluster_parameter_group_name neptune_subnet_group_name preferred_backup_window preferred_maintenance_window storage_type vpc_security_group_ids | defaults backup_retention_period=1 engine=neptune port=8182 | sets availability_zones | loose snapshot_identifier=presence | id cluster_identifier | tagged | data | unique
+aws_neptune_cluster_instance | always availability_zone cluster_identifier engine identifier identifier_prefix neptune_subnet_group_name port publicly_accessible | kept apply_immediately availability_zone engine_version identifier identifier_prefix neptune_parameter_group_name neptune_subnet_group_name preferred_backup_window preferred_maintenance_window | defaults auto_minor_version_upgrade=true engine=neptune port=8182 | tagged
+aws_neptune_cluster_parameter_group | like aws_docdb_cluster_parameter_group
+aws_neptune_parameter_group | like aws_docdb_cluster_parameter_group
+aws_neptune_subnet_group | like aws_docdb_subnet_group
+aws_network_acl | always vpc_id | kept egress ingress subnet_ids | tagged
+aws_network_acl_rule | always cidr_block egress from_port icmp_code icmp_type ipv6_cidr_block network_acl_id protocol rule_action rule_number to_port | loose protocol | synonyms protocol=-1,all protocol=1,icmp protocol=17,udp protocol=6,tcp
+aws_network_interface | always interface_type subnet_id | sometimes enable_primary_ipv6 private_ip_list private_ip_list_enabled private_ips private_ips_count | refreshes ipv6_address_count=ipv6_address_list,ipv6_address_list_enabled,ipv6_addresses ipv6_address_list=ipv6_address_count,ipv6_address_list_enabled,ipv6_addresses ipv6_addresses=ipv6_address_count,ipv6_address_list,ipv6_address_list_enabled,private_ips private_ip_list=private_ip_list_enabled,private_ips,private_ips_count private_ips=private_ip_list,private_ip_list_enabled,private_ips_count private_ips_count=private_ip_list,private_ip_list_enabled,private_ips | kept attachment enable_primary_ipv6 interface_type ipv4_prefix_count ipv4_prefixes ipv6_address_count ipv6_address_list ipv6_addresses ipv6_prefix_count ipv6_prefixes private_ip private_ip_list private_ips private_ips_count security_groups | defaults source_dest_check=true | sets private_ips | tagged
+aws_networkfirewall_firewall | always name transit_gateway_id vpc_id | refreshes firewall_status=subnet_mapping | kept availability_zone_mapping | tagged
+aws_networkfirewall_firewall_policy | always firewall_policy.stateless_custom_action.action_name name | sometimes firewall_policy.stateful_engine_options.rule_order firewall_policy.stateless_custom_action.action_definition | sets firewall_policy.stateless_custom_action | tagged
+aws_networkfirewall_logging_configuration | always firewall_arn | kept enable_monitoring_dashboard
+aws_networkfirewall_rule_group | always capacity name rule_group.rules_source.stateless_rules_and_custom_actions.custom_action.action_name | sometimes rule_group.rules_source.stateless_rules_and_custom_actions.custom_action.action_definition rule_group.stateful_rule_options | kept rule_group | sets rule_group.rules_source.stateless_rules_and_custom_actions.custom_action | tagged
+aws_networkfirewall_vpc_endpoint_association | always description firewall_arn subnet_mapping vpc_id | kept subnet_mapping.ip_address_type | strict | tagged
+aws_networkflowmonitor_monitor | always monitor_name scope_arn | strict | tagged
+aws_networkflowmonitor_scope | strict | tagged
+aws_opensearch_authorize_vpc_endpoint_access | strict
+aws_opensearch_domain | always domain_name encrypt_at_rest.kms_key_id | sometimes advanced_security_options.enabled encrypt_at_rest.enabled engine_version ip_address_type node_to_node_encryption | counted vpc_options | kept access_policies advanced_options advanced_security_options aiml_options auto_tune_options cluster_config deployment_strategy_options domain_endpoint_options ebs_options encrypt_at_rest encrypt_at_rest.kms_key_id engine_version ip_address_type node_to_node_encryption off_peak_window_options software_update_options | loose encrypt_at_rest.kms_key_id | secret advanced_security_options | tagged | data | unique | slow
+aws_opensearch_domain_policy
+aws_opensearch_domain_saml_options | always domain_name | secret saml_options
+aws_opensearch_outbound_connection | always accept_connection connection_alias connection_mode connection_properties local_domain_info remote_domain_info | kept connection_mode connection_properties
+aws_opensearch_vpc_endpoint | always domain_arn
+aws_opensearchserverless_access_policy | always name type | refreshes policy_version | strict
+aws_opensearchserverless_collection | always collection_group_name encryption_config name standby_replicas type | kept encryption_config standby_replicas type vector_options | strict | tagged | data
+aws_opensearchserverless_security_policy | always name type | refreshes policy_version | strict
+aws_organizations_account | always email iam_user_access_to_billing role_name | kept parent_id | tagged | data
+aws_organizations_delegated_administrator | always account_id service_principal
 aws_organizations_organization | sometimes feature_set | defaults feature_set=ALL
-aws_organizations_organizational_unit | tagged | always parent_id
-aws_organizations_policy | tagged | always type | defaults type=SERVICE_CONTROL_POLICY
+aws_organizations_organizational_unit | always parent_id | tagged
+aws_organizations_policy | always type | defaults type=SERVICE_CONTROL_POLICY | tagged
 aws_organizations_policy_attachment | always policy_id target_id
-aws_rds_cluster | data | unique | tagged | always availability_zones cluster_identifier
-    cluster_identifier_prefix cluster_scalability_type database_name db_subnet_group_name
-    db_system_id engine kms_key_id master_username restore_to_point_in_time s3_import source_region
-    storage_encrypted | sometimes engine_mode snapshot_identifier storage_type | kept
-    allocated_storage apply_immediately availability_zones backup_retention_period
-    ca_certificate_identifier cluster_identifier cluster_identifier_prefix cluster_members
-    cluster_scalability_type database_insights_mode database_name db_cluster_parameter_group_name
-    db_subnet_group_name db_system_id engine_lifecycle_support engine_version iam_roles kms_key_id
-    master_user_secret_kms_key_id master_username monitoring_interval monitoring_role_arn
-    network_type performance_insights_kms_key_id performance_insights_retention_period port
-    preferred_backup_window preferred_maintenance_window storage_encrypted storage_type
-    vpc_security_group_ids | defaults delete_automated_backups=true engine_mode=provisioned | sets
-    availability_zones | id cluster_identifier | secret master_password master_password_wo
-aws_rds_cluster_instance | unique | tagged | always availability_zone cluster_identifier
-    custom_iam_instance_profile db_subnet_group_name engine identifier identifier_prefix | kept
-    apply_immediately availability_zone ca_cert_identifier db_parameter_group_name
-    db_subnet_group_name engine_version identifier identifier_prefix monitoring_role_arn
-    performance_insights_enabled performance_insights_kms_key_id
-    performance_insights_retention_period preferred_backup_window preferred_maintenance_window
-    publicly_accessible | defaults auto_minor_version_upgrade=true | slow
-aws_rds_cluster_parameter_group | unique | tagged | always description family name name_prefix |
-    kept description name name_prefix | id name
-aws_redshift_cluster | data | unique | tagged | always cluster_identifier cluster_subnet_group_name
-    master_username snapshot_arn snapshot_cluster_identifier snapshot_identifier | kept
-    aqua_configuration_status availability_zone cluster_parameter_group_name
-    cluster_subnet_group_name cluster_type database_name default_iam_role_arn enhanced_vpc_routing
-    iam_roles kms_key_id master_password_secret_kms_key_id preferred_maintenance_window
-    vpc_security_group_ids | defaults allow_version_upgrade=true
-    automated_snapshot_retention_period=1 cluster_version=1.0 encrypted=true
-    maintenance_track_name=current manual_snapshot_retention_period=-1 number_of_nodes=1 port=5439 |
-    id cluster_identifier | secret master_password master_password_wo
-aws_redshiftserverless_namespace | data | unique | tagged | always db_name namespace_name | kept
-    admin_password_secret_kms_key_id admin_username db_name iam_roles kms_key_id | secret
-    admin_user_password admin_username
-aws_route | always destination_cidr_block destination_ipv6_cidr_block destination_prefix_list_id
-    route_table_id | kept network_interface_id
-aws_route53_health_check | tagged | always measure_latency reference_name request_interval
-    routing_control_arn type | kept enable_sni failure_threshold regions triggers
-aws_route53_record | always name type zone_id | kept allow_overwrite
-aws_route53_zone | tagged | always delegation_set_id name | kept comment enable_accelerated_recovery
-    | computed name_servers zone_id
+aws_pinpoint_app | always name name_prefix | kept name name_prefix | tagged
+aws_pinpoint_sms_channel | always application_id | defaults enabled=true
+aws_placement_group | always name partition_count spread_level strategy | kept partition_count spread_level | tagged
+aws_prometheus_workspace | always kms_key_arn | sometimes alias | tagged | data
+aws_qldb_ledger | always name | kept kms_key name | defaults deletion_protection=true | tagged | data
+aws_quicksight_account_subscription | always account_name active_directory_name admin_group admin_pro_group authentication_method author_group author_pro_group aws_account_id contact_number directory_id edition email_address first_name iam_identity_center_instance_arn last_name notification_email reader_group reader_pro_group realm | kept aws_account_id
+aws_quicksight_data_set | always aws_account_id data_set_id use_as | sometimes column_groups.geo_spatial_column_group.country_code column_groups.geo_spatial_column_group.name field_folders.columns@-6.45 field_folders.description field_folders.field_folders_id@-6.45 logical_table_map permissions physical_table_map refresh_properties.refresh_configuration.incremental_refresh.lookback_window.size_unit row_level_permission_data_set row_level_permission_tag_configuration.status row_level_permission_tag_configuration.tag_rules.match_all_value row_level_permission_tag_configuration.tag_rules.tag_key row_level_permission_tag_configuration.tag_rules.tag_multi_value_delimiter | kept aws_account_id data_set_usage_configuration logical_table_map | sets field_folders logical_table_map permissions permissions.actions physical_table_map | tagged
+aws_quicksight_data_source | always aws_account_id data_source_id type | sometimes permission vpc_connection_properties | kept aws_account_id ssl_properties | sets permission permission.actions | secret credentials | tagged
+aws_quicksight_group | always aws_account_id group_name namespace | kept aws_account_id | defaults namespace=default
+aws_quicksight_refresh_schedule | always aws_account_id data_set_id schedule_id | kept aws_account_id | strict
+aws_quicksight_vpc_connection | always aws_account_id vpc_connection_id | kept aws_account_id | strict | tagged
+aws_ram_principal_association | always principal resource_share_arn
+aws_ram_resource_association | always resource_arn resource_share_arn
+aws_ram_resource_share | always permission_arns resource_share_configuration | kept permission_arns resource_share_configuration resource_share_configuration.retain_sharing_on_account_leave_organization | sets permission_arns | tagged
+aws_rds_cluster | always availability_zones cluster_identifier cluster_identifier_prefix cluster_scalability_type database_name db_subnet_group_name db_system_id engine engine_mode kms_key_id master_username restore_to_point_in_time s3_import snapshot_identifier source_region storage_encrypted | sometimes storage_type | kept allocated_storage apply_immediately auto_minor_version_upgrade availability_zones backup_retention_period ca_certificate_identifier cluster_identifier cluster_identifier_prefix cluster_members cluster_scalability_type database_insights_mode database_name db_cluster_parameter_group_name db_subnet_group_name db_system_id engine_lifecycle_support engine_version iam_roles kms_key_id master_user_secret_kms_key_id master_username monitoring_interval monitoring_role_arn network_type performance_insights_kms_key_id performance_insights_retention_period port preferred_backup_window preferred_maintenance_window storage_encrypted storage_type vpc_security_group_ids | defaults delete_automated_backups=true engine_mode=provisioned | sets availability_zones | loose engine_mode=presence snapshot_identifier=presence | id cluster_identifier | secret master_password master_password_wo | tagged | data | unique
+aws_rds_cluster_instance | always availability_zone cluster_identifier custom_iam_instance_profile db_subnet_group_name engine identifier identifier_prefix | kept apply_immediately availability_zone ca_cert_identifier db_parameter_group_name db_subnet_group_name engine_version identifier identifier_prefix monitoring_role_arn performance_insights_enabled performance_insights_kms_key_id performance_insights_retention_period preferred_backup_window preferred_maintenance_window publicly_accessible | defaults auto_minor_version_upgrade=true | tagged | unique | slow
+aws_rds_cluster_parameter_group | like aws_db_parameter_group
+aws_rds_cluster_role_association | always db_cluster_identifier feature_name role_arn
+aws_rds_global_cluster | always database_name engine global_cluster_identifier source_db_cluster_identifier storage_encrypted | kept database_name engine engine_lifecycle_support engine_version source_db_cluster_identifier storage_encrypted | tagged
+aws_redshift_cluster | always cluster_identifier cluster_subnet_group_name master_username snapshot_arn snapshot_cluster_identifier snapshot_identifier | kept aqua_configuration_status availability_zone cluster_parameter_group_name cluster_subnet_group_name cluster_type database_name default_iam_role_arn enhanced_vpc_routing iam_roles kms_key_id master_password_secret_kms_key_id preferred_maintenance_window vpc_security_group_ids | defaults allow_version_upgrade=true automated_snapshot_retention_period=1 cluster_version=1.0 encrypted=true maintenance_track_name=current manual_snapshot_retention_period=-1 number_of_nodes=1 port=5439 | id cluster_identifier | secret master_password master_password_wo | tagged | data | unique
+aws_redshift_subnet_group | always name | defaults description=ManagedbyTerraform | tagged
+aws_redshiftdata_statement | always cluster_identifier database db_user parameters secret_arn sql statement_name with_event workgroup_name
+aws_redshiftserverless_namespace | always db_name namespace_name | kept admin_password_secret_kms_key_id admin_username db_name iam_roles kms_key_id | secret admin_user_password admin_username | tagged | data | unique
+aws_redshiftserverless_workgroup | always namespace_name workgroup_name | kept base_capacity config_parameter port price_performance_target security_group_ids subnet_ids track_name | tagged
+aws_resourcegroups_group | always name | tagged
+aws_route | always destination_cidr_block destination_ipv6_cidr_block destination_prefix_list_id route_table_id | kept network_interface_id | loose destination_ipv6_cidr_block=cidr
+aws_route53_delegation_set | always reference_name
+aws_route53_health_check | always measure_latency reference_name request_interval routing_control_arn type | kept enable_sni failure_threshold regions triggers | tagged
+aws_route53_hosted_zone_dnssec | always hosted_zone_id | defaults signing_status=SIGNING
+aws_route53_key_signing_key | always hosted_zone_id name | defaults status=ACTIVE
+aws_route53_query_log | always cloudwatch_log_group_arn zone_id
+aws_route53_record | always name type@-6.53 zone_id | kept allow_overwrite
+aws_route53_resolver_dnssec_config | always resource_id
+aws_route53_resolver_endpoint | always direction security_group_ids | kept protocols resolver_endpoint_type rni_enhanced_metrics_enabled target_name_server_metrics_enabled | sets security_group_ids | tagged
+aws_route53_resolver_firewall_domain_list | always name | tagged
+aws_route53_resolver_firewall_rule | always confidence_threshold dns_threat_protection firewall_domain_list_id firewall_rule_group_id | defaults firewall_domain_redirection_action=?
+aws_route53_resolver_firewall_rule_group | always name | tagged
+aws_route53_resolver_firewall_rule_group_association | always firewall_rule_group_id vpc_id | kept mutation_protection | tagged
+aws_route53_resolver_query_log_config | always destination_arn name | tagged
+aws_route53_resolver_query_log_config_association | always resolver_query_log_config_id resource_id
+aws_route53_resolver_rule | always domain_name rule_type | sometimes resolver_endpoint_id | loose domain_name | tagged
+aws_route53_resolver_rule_association | always name resolver_rule_id vpc_id
+aws_route53_vpc_association_authorization | always vpc_id vpc_region zone_id | kept vpc_region
+aws_route53_zone | always delegation_set_id name | kept enable_accelerated_recovery | defaults comment=ManagedbyTerraform | loose name | computed name_servers zone_id | tagged
 aws_route53_zone_association | always vpc_id vpc_region zone_id | kept vpc_region
-aws_route_table | tagged | always vpc_id | kept propagating_vgws route
+aws_route53domains_registered_domain | kept admin_contact billing_contact name_server registrant_contact tech_contact | defaults admin_privacy=true auto_renew=true billing_privacy=true registrant_privacy=true tech_privacy=true transfer_lock=true | tagged
+aws_route53profiles_profile | always name | strict | tagged
+aws_route53profiles_resource_association | always name profile_id resource_arn | refreshes owner_id resource_properties resource_type status status_message | kept resource_properties | strict
+aws_route_table | always vpc_id | kept propagating_vgws route | tagged
 aws_route_table_association | always gateway_id subnet_id
-aws_s3_bucket | data | unique | tagged | always bucket bucket_namespace bucket_prefix
-    object_lock_configuration.object_lock_enabled object_lock_enabled | kept acceleration_status acl
-    bucket bucket_namespace bucket_prefix cors_rule grant lifecycle_rule logging
-    object_lock_configuration object_lock_enabled policy replication_configuration request_payer
-    server_side_encryption_configuration versioning website | id bucket | defaults
-    object_lock_enabled=false
-aws_s3_bucket_acl | always bucket | sometimes expected_bucket_owner | kept access_control_policy
-aws_s3_bucket_cors_configuration | always bucket | sometimes expected_bucket_owner
+aws_s3_account_public_access_block | always account_id | kept account_id
+aws_s3_bucket | always bucket bucket_namespace bucket_prefix object_lock_configuration.object_lock_enabled object_lock_enabled | kept acceleration_status acl bucket bucket_namespace bucket_prefix cors_rule grant lifecycle_rule logging object_lock_configuration object_lock_enabled policy replication_configuration request_payer server_side_encryption_configuration versioning website | defaults object_lock_enabled=false | id bucket | tagged | data | unique
+aws_s3_bucket_accelerate_configuration | always bucket expected_bucket_owner
+aws_s3_bucket_acl | always bucket expected_bucket_owner@-6.31 | sometimes expected_bucket_owner@6.31- | refreshes access_control_policy=acl | kept access_control_policy
+aws_s3_bucket_analytics_configuration | always bucket name
+aws_s3_bucket_cors_configuration | always bucket expected_bucket_owner@-6.31 | sometimes expected_bucket_owner@6.31-
+aws_s3_bucket_intelligent_tiering_configuration | always bucket name | defaults status=?
 aws_s3_bucket_inventory | always bucket name | defaults enabled=true
-aws_s3_bucket_lifecycle_configuration | always bucket | sometimes expected_bucket_owner | kept
-    expected_bucket_owner | defaults transition_default_minimum_object_size=all_storage_classes_128K
-aws_s3_bucket_logging | always bucket | sometimes expected_bucket_owner
+aws_s3_bucket_lifecycle_configuration | always bucket expected_bucket_owner | sometimes expected_bucket_owner | refreshes transition_default_minimum_object_size | kept expected_bucket_owner transition_default_minimum_object_size | defaults transition_default_minimum_object_size=all_storage_classes_128K | strict
+aws_s3_bucket_logging | always bucket expected_bucket_owner@-6.31 | sometimes expected_bucket_owner@6.31-
+aws_s3_bucket_metadata_configuration | always bucket expected_bucket_owner | strict
+aws_s3_bucket_metric | always bucket name
 aws_s3_bucket_notification | always bucket
-aws_s3_bucket_object | tagged | always bucket key | kept bucket_key_enabled content_type etag
-    kms_key_id server_side_encryption storage_class | defaults acl=private
+aws_s3_bucket_object | always bucket key | refreshes etag=source_hash version_id=etag,source_hash | kept bucket_key_enabled content_type etag kms_key_id server_side_encryption storage_class | defaults acl=private | tagged
+aws_s3_bucket_object_lock_configuration | always bucket expected_bucket_owner object_lock_enabled | defaults object_lock_enabled=? | secret token
 aws_s3_bucket_ownership_controls | always bucket | id bucket
 aws_s3_bucket_policy | always bucket | id bucket
 aws_s3_bucket_public_access_block | always bucket | id bucket
 aws_s3_bucket_replication_configuration | always bucket | secret token
-aws_s3_bucket_server_side_encryption_configuration | always bucket | sometimes expected_bucket_owner
-aws_s3_bucket_versioning | always bucket | sometimes expected_bucket_owner
-aws_s3_bucket_website_configuration | always bucket | sometimes expected_bucket_owner | kept
-    routing_rule routing_rules
-aws_s3_object | tagged | always bucket key | kept acl bucket_key_enabled content_type etag
-    kms_key_id server_side_encryption storage_class
-aws_scheduler_schedule | unique | always group_name name name_prefix | kept action_after_completion
-    group_name name name_prefix | defaults schedule_expression_timezone=UTC state=ENABLED
-aws_secretsmanager_secret | data | unique | tagged | always name name_prefix | kept name name_prefix
-    policy replica | defaults recovery_window_in_days=30
-aws_secretsmanager_secret_version | always secret_binary secret_id secret_string | sometimes
-    secret_string_wo secret_string_wo_version | kept secret_string version_stages | secret
-    secret_binary secret_string secret_string_wo
-aws_security_group | unique | tagged | always description name name_prefix vpc_id | kept description
-    egress ingress name name_prefix vpc_id
-aws_security_group_rule | always cidr_blocks from_port ipv6_cidr_blocks prefix_list_ids
-    security_group_id self source_security_group_id to_port type | sometimes protocol | kept
-    source_security_group_id
-aws_service_discovery_service | tagged | always dns_config.dns_records.type dns_config.namespace_id
-    dns_config.routing_policy health_check_config.type health_check_custom_config.failure_threshold
-    name namespace_id | sometimes type | kept namespace_id type
+aws_s3_bucket_request_payment_configuration | always bucket expected_bucket_owner
+aws_s3_bucket_server_side_encryption_configuration | always bucket expected_bucket_owner@-6.31 | sometimes expected_bucket_owner@6.31-
+aws_s3_bucket_versioning | always bucket expected_bucket_owner@-6.31 | sometimes expected_bucket_owner@6.31-
+aws_s3_bucket_website_configuration | always bucket expected_bucket_owner@-6.31 | sometimes expected_bucket_owner@6.31- | kept routing_rule routing_rules
+aws_s3_directory_bucket | unrated | always bucket data_redundancy location type | refreshes data_redundancy | kept data_redundancy | defaults force_destroy=false location.type=? type=? | strict | tagged | data
+aws_s3_object | always bucket key | refreshes etag=source_hash version_id=etag,source_hash | kept acl bucket_key_enabled content_type etag kms_key_id server_side_encryption storage_class | tagged
+aws_s3files_access_point | always file_system_id posix_user root_directory | sets posix_user.secondary_gids | strict | tagged
+aws_s3files_file_system | always bucket kms_key_id prefix role_arn | kept kms_key_id | strict | tagged
+aws_s3files_mount_target | always file_system_id subnet_id | refreshes ipv4_address ipv6_address security_groups status status_message | kept ipv4_address ipv6_address security_groups | strict
+aws_s3tables_table | always encryption_configuration metadata table_bucket_arn | refreshes modified_at modified_by | kept encryption_configuration maintenance_configuration | defaults metadata.iceberg.schema.field=? | strict | tagged | data
+aws_s3tables_table_bucket | always name | kept encryption_configuration maintenance_configuration | defaults force_destroy=false | strict | tagged | data
+aws_s3tables_table_bucket_policy | always table_bucket_arn | strict
+aws_s3tables_table_policy | always name namespace table_bucket_arn | strict
+aws_s3vectors_index | always data_type dimension distance_metric encryption_configuration index_name metadata_configuration vector_bucket_name | kept encryption_configuration | sets metadata_configuration.non_filterable_metadata_keys | strict | tagged | data
+aws_s3vectors_vector_bucket | always encryption_configuration vector_bucket_name | kept encryption_configuration | defaults force_destroy=false | loose encryption_configuration=presence | strict | tagged | data
+aws_s3vectors_vector_bucket_policy | always vector_bucket_arn | strict
+aws_sagemaker_endpoint | always name | counted deployment_config.auto_rollback_configuration | kept name | tagged
+aws_sagemaker_endpoint_configuration | always async_inference_config data_capture_config execution_role_arn kms_key_arn name name_prefix production_variants shadow_production_variants | kept name name_prefix production_variants.variant_name production_variants.volume_size_in_gb shadow_production_variants.variant_name | defaults production_variants.initial_variant_weight=1 shadow_production_variants.initial_variant_weight=1 | sets async_inference_config.output_config.notification_config.include_inference_response_in data_capture_config.capture_content_type_header.csv_content_types data_capture_config.capture_content_type_header.json_content_types | loose production_variants.initial_variant_weight shadow_production_variants.initial_variant_weight | tagged
+aws_sagemaker_model | always container enable_network_isolation execution_role_arn name primary_container vpc_config@6.26- | counted inference_execution_config | kept container.additional_model_data_source container.model_data_source inference_execution_config name primary_container.additional_model_data_source primary_container.model_data_source | defaults container.mode=? primary_container.mode=? | sets vpc_config.security_group_ids vpc_config.subnets | tagged
+aws_scheduler_schedule | always group_name name name_prefix | kept action_after_completion group_name name name_prefix | defaults schedule_expression_timezone=UTC state=ENABLED | unique
+aws_secretsmanager_secret | always name name_prefix type | kept name name_prefix policy replica | defaults recovery_window_in_days=30 | tagged | data | unique
+aws_secretsmanager_secret_policy | always secret_arn
+aws_secretsmanager_secret_rotation | always secret_id | defaults rotate_immediately=true
+aws_secretsmanager_secret_version | always secret_binary secret_id secret_string secret_string_wo_version@-6.45 | sometimes secret_string_wo@6.45- secret_string_wo_version@6.45- | kept version_stages | loose secret_string=presence | secret secret_binary secret_string secret_string_wo
+aws_security_group | always description name name_prefix vpc_id | kept egress ingress name name_prefix vpc_id | defaults description=ManagedbyTerraform | tagged | unique
+aws_security_group_rule | always cidr_blocks from_port ipv6_cidr_blocks prefix_list_ids protocol security_group_id self source_security_group_id to_port type | unless from_port=protocol:-1,all to_port=protocol:-1,all | kept source_security_group_id | synonyms protocol=-1,all protocol=1,icmp protocol=17,udp protocol=58,icmpv6 protocol=6,tcp
+aws_securityhub_configuration_policy
+aws_securityhub_configuration_policy_association | always target_id
+aws_securityhub_finding_aggregator
+aws_securityhub_organization_admin_account | always admin_account_id
+aws_securityhub_organization_configuration | kept auto_enable_standards organization_configuration
+aws_securityhub_standards_control | always standards_control_arn | kept disabled_reason
+aws_securityhub_standards_subscription | always standards_arn
+aws_service_discovery_http_namespace | always description name | tagged
+aws_service_discovery_private_dns_namespace | always name vpc | tagged
+aws_service_discovery_service | always dns_config.dns_records.type dns_config.namespace_id dns_config.routing_policy health_check_config.type health_check_custom_config name namespace_id type | sometimes type | kept namespace_id type | defaults dns_config.routing_policy=? | tagged
+aws_ses_active_receipt_rule_set
+aws_ses_configuration_set | always name | defaults sending_enabled=true
 aws_ses_domain_dkim | always domain
 aws_ses_domain_identity | always domain
-aws_sfn_state_machine | unique | tagged | always name name_prefix type | kept
-    encryption_configuration logging_configuration name name_prefix tracing_configuration | defaults
-    type=STANDARD
-aws_shield_protection | tagged | always name resource_arn
-aws_sns_topic | unique | tagged | always fifo_topic name name_prefix | kept fifo_throughput_scope
-    name name_prefix policy signature_version tracing_config
+aws_ses_domain_identity_verification | always domain
+aws_ses_domain_mail_from | always domain | defaults behavior_on_mx_failure=?
+aws_ses_email_identity | always email
+aws_ses_event_destination | always configuration_set_name enabled matching_types name | counted cloudwatch_destination kinesis_destination sns_destination | sets matching_types
+aws_ses_identity_notification_topic | always identity notification_type
+aws_ses_receipt_rule | always name rule_set_name | kept tls_policy
+aws_ses_receipt_rule_set | always rule_set_name
+aws_sesv2_account_suppression_attributes | strict
+aws_sesv2_configuration_set | always configuration_set_name | kept reputation_options sending_options | tagged
+aws_sesv2_configuration_set_event_destination | always configuration_set_name event_destination_name
+aws_sesv2_email_identity | always email_identity | kept dkim_signing_attributes | secret dkim_signing_attributes | tagged
+aws_sesv2_email_identity_mail_from_attributes | always email_identity | defaults behavior_on_mx_failure=?
+aws_sfn_state_machine | always name name_prefix type | refreshes revision_id=definition,publish,type state_machine_version_arn=definition,publish,type | kept encryption_configuration logging_configuration name name_prefix tracing_configuration | defaults type=STANDARD | tagged | unique
+aws_shield_application_layer_automatic_response | always resource_arn | strict
+aws_shield_drt_access_log_bucket_association | always log_bucket role_arn_association_id | strict
+aws_shield_drt_access_role_arn_association | strict
+aws_shield_proactive_engagement | strict
+aws_shield_protection | always name resource_arn | tagged
+aws_shield_protection_group | always protection_group_id | tagged
+aws_shield_protection_health_check_association | always health_check_arn shield_protection_id
+aws_sns_sms_preferences | kept monthly_spend_limit
+aws_sns_topic | always fifo_topic name name_prefix | kept fifo_throughput_scope name name_prefix policy signature_version tracing_config | tagged | unique
 aws_sns_topic_policy | always arn
-aws_sns_topic_subscription | always endpoint protocol topic_arn | kept filter_policy_scope |
-    defaults confirmation_timeout_in_minutes=1
-aws_sqs_queue | data | unique | tagged | always fifo_queue name name_prefix | kept
-    deduplication_scope fifo_throughput_limit kms_data_key_reuse_period_seconds name name_prefix
-    policy redrive_allow_policy redrive_policy sqs_managed_sse_enabled | defaults
-    max_message_size=262144 message_retention_seconds=345600 visibility_timeout_seconds=30
+aws_sns_topic_subscription | always endpoint protocol topic_arn | kept filter_policy_scope | defaults confirmation_timeout_in_minutes=1
+aws_spot_instance_request | always ami associate_public_ip_address availability_zone cpu_options.amd_sev_snp disable_api_stop disable_api_termination ebs_block_device.delete_on_termination ebs_block_device.device_name ebs_block_device.encrypted ebs_block_device.iops ebs_block_device.kms_key_id ebs_block_device.snapshot_id ebs_block_device.throughput ebs_block_device.volume_size ebs_block_device.volume_type ebs_optimized enable_primary_ipv6 enclave_options force_destroy get_password_data hibernation host_id host_resource_group_arn iam_instance_profile instance_initiated_shutdown_behavior instance_interruption_behavior instance_type ipv6_address_count ipv6_addresses key_name launch_group launch_template.id launch_template.name monitoring network_interface placement_group placement_group_id placement_partition_number private_ip root_block_device.encrypted root_block_device.kms_key_id secondary_network_interface secondary_private_ips security_groups source_dest_check spot_price subnet_id tenancy user_data user_data_base64 user_data_replace_on_change valid_from valid_until vpc_security_group_ids | sometimes ebs_block_device.tags ebs_block_device.tags_all | counted capacity_reservation_specification cpu_options credit_specification ebs_block_device ephemeral_block_device launch_template maintenance_options metadata_options private_dns_name_options root_block_device | kept ami associate_public_ip_address availability_zone capacity_reservation_specification cpu_options cpu_options.amd_sev_snp disable_api_stop disable_api_termination ebs_block_device ebs_block_device.encrypted ebs_block_device.iops ebs_block_device.kms_key_id ebs_block_device.snapshot_id ebs_block_device.throughput ebs_block_device.volume_size ebs_block_device.volume_type ebs_optimized enable_primary_ipv6 enclave_options enclave_options.enabled ephemeral_block_device host_id host_resource_group_arn iam_instance_profile instance_initiated_shutdown_behavior instance_type ipv6_address_count ipv6_addresses key_name launch_template.id launch_template.name maintenance_options metadata_options monitoring network_interface placement_group placement_group_id placement_partition_number private_dns_name_options private_ip root_block_device root_block_device.encrypted root_block_device.kms_key_id secondary_network_interface secondary_private_ips security_groups spot_price subnet_id tenancy user_data_base64 valid_from valid_until vpc_security_group_ids | defaults ebs_block_device.delete_on_termination=true instance_interruption_behavior=? secondary_network_interface.delete_on_termination=true secondary_network_interface.interface_type=secondary secondary_network_interface.private_ip_address_count=1 source_dest_check=true spot_type=? | sets ebs_block_device network_interface secondary_network_interface secondary_private_ips security_groups vpc_security_group_ids | loose cpu_options.amd_sev_snp credit_specification=presence ebs_block_device.iops ebs_block_device.throughput source_dest_check spot_price user_data | tagged
+aws_sqs_queue | always fifo_queue name name_prefix | kept deduplication_scope fifo_throughput_limit kms_data_key_reuse_period_seconds name name_prefix policy redrive_allow_policy redrive_policy sqs_managed_sse_enabled | defaults max_message_size=262144 message_retention_seconds=345600 visibility_timeout_seconds=30 | tagged | data | unique
 aws_sqs_queue_policy | always queue_url
-aws_ssm_parameter | unique | tagged | always data_type name | sometimes tier | kept arn data_type
-    insecure_value key_id tier value | id name | secret value value_wo
-aws_ssoadmin_account_assignment | always instance_arn permission_set_arn principal_id principal_type
-    target_id target_type
-aws_ssoadmin_customer_managed_policy_attachment | always customer_managed_policy_reference
-    instance_arn permission_set_arn | defaults customer_managed_policy_reference.path=/
+aws_sqs_queue_redrive_allow_policy | always queue_url
+aws_ssm_association | always name | kept document_version parameters targets | tagged
+aws_ssm_document | always name | refreshes default_version=content,permissions document_version=content,permissions hash=content,permissions latest_version=content,permissions parameter=content,permissions | defaults document_format=? | tagged
+aws_ssm_parameter | always data_type name | sometimes tier | refreshes has_value_wo=value_wo_version insecure_value=value value=insecure_value version=description,value | kept arn data_type insecure_value key_id tier value | id name | secret value value_wo | tagged | unique
+aws_ssm_resource_data_sync | always name s3_destination | defaults s3_destination.sync_format=?
+aws_ssoadmin_account_assignment | always instance_arn permission_set_arn principal_id principal_type target_id target_type
+aws_ssoadmin_application | kept status | strict | tagged
+aws_ssoadmin_application_assignment | always application_arn principal_id principal_type | strict
+aws_ssoadmin_customer_managed_policy_attachment | always customer_managed_policy_reference instance_arn permission_set_arn | defaults customer_managed_policy_reference.path=/
 aws_ssoadmin_managed_policy_attachment | always instance_arn managed_policy_arn permission_set_arn
-aws_ssoadmin_permission_set | tagged | always instance_arn name | defaults session_duration=PT1H
+aws_ssoadmin_permission_set | always instance_arn name | defaults session_duration=PT1H | tagged
 aws_ssoadmin_permission_set_inline_policy | always instance_arn permission_set_arn
-aws_subnet | tagged | always availability_zone availability_zone_id cidr_block ipv4_ipam_pool_id
-    ipv4_netmask_length ipv6_ipam_pool_id ipv6_native ipv6_netmask_length outpost_arn vpc_id |
-    sometimes ipv6_cidr_block | kept availability_zone availability_zone_id cidr_block
-    ipv6_cidr_block private_dns_hostname_type_on_launch | exclusive cidr_block
-aws_timestreamwrite_table | data | tagged | always database_name schema.composite_partition_key.name
-    schema.composite_partition_key.type table_name | kept magnetic_store_write_properties
-    retention_properties schema schema.composite_partition_key
+aws_subnet | always availability_zone availability_zone_id cidr_block ipv4_ipam_pool_id ipv4_netmask_length ipv6_ipam_pool_id ipv6_native ipv6_netmask_length outpost_arn vpc_id | sometimes ipv6_cidr_block@6.30- | kept availability_zone availability_zone_id cidr_block ipv6_cidr_block private_dns_hostname_type_on_launch | tagged | exclusive cidr_block
+aws_timestreaminfluxdb_db_instance | always bucket name network_type organization password publicly_accessible username vpc_security_group_ids vpc_subnet_ids | sometimes db_parameter_group_identifier | refreshes secondary_availability_zone | kept db_storage_type deployment_type network_type port publicly_accessible | sets vpc_security_group_ids vpc_subnet_ids | loose network_type=presence | strict | secret password | tagged | data
+aws_timestreamwrite_database | always database_name | kept kms_key_id | tagged | data
+aws_timestreamwrite_table | always database_name schema.composite_partition_key.name schema.composite_partition_key.type table_name | counted schema schema.composite_partition_key | kept magnetic_store_write_properties retention_properties schema schema.composite_partition_key | tagged | data
+aws_transfer_server | always domain identity_provider_type | sometimes endpoint_details.vpc_id | kept ip_address_type protocol_details protocols s3_storage_options sftp_authentication_methods | defaults domain=? endpoint_type=? identity_provider_type=? security_policy_name=TransferSecurityPolicy-2018-11 | secret host_key post_authentication_login_banner pre_authentication_login_banner | tagged
 aws_volume_attachment | always device_name instance_id volume_id
-aws_vpc | tagged | always cidr_block ipv4_ipam_pool_id ipv4_netmask_length | sometimes
-    instance_tenancy | kept cidr_block enable_dns_hostnames enable_network_address_usage_metrics
-    ipv6_cidr_block ipv6_cidr_block_network_border_group | defaults enable_dns_support=true
-    instance_tenancy=default | computed default_network_acl_id default_route_table_id
-    default_security_group_id main_route_table_id
-aws_vpc_endpoint | tagged | always dns_options.private_dns_preference
-    dns_options.private_dns_specified_domains resource_configuration_arn service_name
-    service_network_arn service_region vpc_endpoint_type vpc_id | sometimes private_dns_enabled |
-    kept dns_options dns_options.private_dns_preference dns_options.private_dns_specified_domains
-    ip_address_type policy private_dns_enabled route_table_ids security_group_ids service_region
-    subnet_configuration subnet_ids | defaults vpc_endpoint_type=Gateway | sets
-    dns_options.private_dns_specified_domains
+aws_vpc | always cidr_block ipv4_ipam_pool_id ipv4_netmask_length | sometimes instance_tenancy | refreshes ipv6_association_id=assign_generated_ipv6_cidr_block,cidr_block,instance_tenancy,ipv4_netmask_length,ipv6_cidr_block ipv6_cidr_block=assign_generated_ipv6_cidr_block,cidr_block,instance_tenancy,ipv4_netmask_length | kept cidr_block enable_dns_hostnames enable_network_address_usage_metrics ipv6_cidr_block ipv6_cidr_block_network_border_group | defaults enable_dns_support=true instance_tenancy=default | computed default_network_acl_id default_route_table_id default_security_group_id main_route_table_id | tagged
+aws_vpc_block_public_access_exclusion | always subnet_id vpc_id | strict | tagged
+aws_vpc_block_public_access_options | strict
+aws_vpc_dhcp_options | always domain_name domain_name_servers ipv6_address_preferred_lease_time netbios_name_servers netbios_node_type ntp_servers | tagged
+aws_vpc_dhcp_options_association | always vpc_id
+aws_vpc_endpoint | always dns_options.private_dns_preference dns_options.private_dns_specified_domains private_dns_enabled@6.28-6.36 resource_configuration_arn service_name service_network_arn service_region vpc_endpoint_type vpc_id | sometimes private_dns_enabled@6.36- | refreshes network_interface_ids=subnet_configuration,subnet_ids | kept dns_options dns_options.private_dns_preference dns_options.private_dns_specified_domains ip_address_type policy private_dns_enabled route_table_ids security_group_ids service_region subnet_configuration subnet_ids | defaults vpc_endpoint_type=Gateway | sets dns_options.private_dns_specified_domains | tagged
+aws_vpc_endpoint_policy | always vpc_endpoint_id | kept policy
 aws_vpc_endpoint_route_table_association | always route_table_id vpc_endpoint_id
-aws_vpc_peering_connection | tagged | always peer_owner_id peer_region peer_vpc_id vpc_id | kept
-    accepter peer_owner_id peer_region requester
-aws_vpc_security_group_egress_rule | tagged | always security_group_id | sometimes cidr_ipv4
-    cidr_ipv6 prefix_list_id referenced_security_group_id
-aws_vpc_security_group_ingress_rule | tagged | always security_group_id | sometimes cidr_ipv4
-    cidr_ipv6 prefix_list_id referenced_security_group_id
-aws_vpn_connection | tagged | always enable_acceleration static_routes_only tunnel_bandwidth
-    tunnel_inside_ip_version type vpn_concentrator_id | kept enable_acceleration
-    local_ipv4_network_cidr local_ipv6_network_cidr outside_ip_address_type preshared_key_storage
-    remote_ipv4_network_cidr remote_ipv6_network_cidr static_routes_only tunnel1_inside_cidr
-    tunnel1_inside_ipv6_cidr tunnel1_log_options tunnel1_preshared_key tunnel2_inside_cidr
-    tunnel2_inside_ipv6_cidr tunnel2_log_options tunnel2_preshared_key tunnel_bandwidth
-    tunnel_inside_ip_version | secret tunnel1_preshared_key tunnel2_preshared_key
-aws_vpn_gateway | tagged | always amazon_side_asn availability_zone | kept amazon_side_asn vpc_id
+aws_vpc_endpoint_service | kept allowed_principals private_dns_name supported_ip_address_types supported_regions | tagged
+aws_vpc_endpoint_service_private_dns_verification | always service_id | strict
+aws_vpc_ipv4_cidr_block_association | always cidr_block ipv4_ipam_pool_id ipv4_netmask_length vpc_id | kept cidr_block | loose cidr_block
+aws_vpc_peering_connection | always peer_owner_id peer_region peer_vpc_id vpc_id | kept accepter peer_owner_id peer_region requester | tagged
+aws_vpc_peering_connection_accepter | always vpc_peering_connection_id | kept accepter requester | tagged
+aws_vpc_security_group_egress_rule | always security_group_id | sometimes cidr_ipv4 cidr_ipv6 prefix_list_id referenced_security_group_id | strict | tagged
+aws_vpc_security_group_ingress_rule | like aws_vpc_security_group_egress_rule
+aws_vpn_connection | always enable_acceleration static_routes_only tunnel1_inside_cidr@-6.28 tunnel1_inside_ipv6_cidr@-6.28 tunnel2_inside_cidr@-6.28 tunnel2_inside_ipv6_cidr@-6.28 tunnel_bandwidth tunnel_inside_ip_version type vpn_concentrator_id | kept enable_acceleration local_ipv4_network_cidr local_ipv6_network_cidr outside_ip_address_type preshared_key_storage remote_ipv4_network_cidr remote_ipv6_network_cidr static_routes_only tunnel1_inside_cidr tunnel1_inside_ipv6_cidr tunnel1_log_options tunnel1_preshared_key tunnel2_inside_cidr tunnel2_inside_ipv6_cidr tunnel2_log_options tunnel2_preshared_key tunnel_bandwidth tunnel_inside_ip_version | secret tunnel1_preshared_key tunnel2_preshared_key | tagged
+aws_vpn_gateway | always amazon_side_asn availability_zone | kept amazon_side_asn vpc_id | tagged
 aws_vpn_gateway_attachment | always vpc_id vpn_gateway_id
 aws_vpn_gateway_route_propagation | always route_table_id vpn_gateway_id
-aws_wafv2_ip_set | unique | tagged | always ip_address_version name name_prefix scope | kept name
-    name_prefix
-aws_wafv2_regex_pattern_set | unique | tagged | always name name_prefix scope | kept name
-    name_prefix
-aws_wafv2_rule_group | unique | tagged | always capacity name name_prefix scope | kept name
-    name_prefix
-aws_wafv2_web_acl | unique | tagged | always name name_prefix scope | kept name name_prefix
+aws_wafv2_ip_set | always ip_address_version name name_prefix scope | kept name name_prefix | tagged | unique
+aws_wafv2_regex_pattern_set | always name name_prefix scope | kept name name_prefix | tagged | unique
+aws_wafv2_rule_group | always capacity name name_prefix scope | sometimes rule | kept name name_prefix | sets rule rule.rule_label | tagged | unique
+aws_wafv2_web_acl | always name name_prefix scope | sometimes rule | kept name name_prefix | sets rule rule.rule_label | tagged | unique
 aws_wafv2_web_acl_association | always resource_arn web_acl_arn
-aws_wafv2_web_acl_logging_configuration | always log_destination_configs resource_arn | sets
-    log_destination_configs
+aws_wafv2_web_acl_logging_configuration | always log_destination_configs resource_arn | sets log_destination_configs
 azapi_* | caseless location
-azurerm | version 4.74.0
+azuread | version 2.0.0 3.9.0
+azuread_access_package | always catalog_id
+azuread_access_package_assignment_policy
+azuread_access_package_catalog | defaults externally_visible=true published=true
+azuread_access_package_catalog_role_assignment | always catalog_id principal_object_id role_id
+azuread_access_package_resource_catalog_association | always catalog_id resource_origin_id resource_origin_system
+azuread_access_package_resource_package_association | always access_package_id access_type catalog_resource_association_id | defaults access_type=Member
+azuread_administrative_unit | kept members
+azuread_administrative_unit_member | always administrative_unit_object_id member_object_id
+azuread_administrative_unit_role_member | always administrative_unit_object_id member_object_id role_object_id
+azuread_app_role_assignment | always app_role_id principal_object_id resource_object_id
+azuread_application | always template_id | refreshes app_role_ids logo_url oauth2_permission_scope_ids | kept feature_tags tags template_id | defaults sign_in_audience=AzureADMyOrg
+azuread_application_api_access | always api_client_id application_id
+azuread_application_app_role | always application_id role_id
+azuread_application_certificate | always application_id application_object_id encoding end_date end_date_relative key_id start_date type value | kept application_object_id end_date key_id start_date | defaults encoding=pem | loose application_object_id | secret value
+azuread_application_fallback_public_client | always application_id enabled
+azuread_application_federated_identity_credential | always application_id application_object_id display_name | kept application_object_id | loose application_object_id
+azuread_application_flexible_federated_identity_credential | always application_id display_name
+azuread_application_from_template | always template_id
+azuread_application_identifier_uri | always application_id identifier_uri
+azuread_application_known_clients | always application_id
+azuread_application_optional_claims | unrated
+azuread_application_owner | always application_id owner_object_id
+azuread_application_password | always application_id application_object_id display_name end_date end_date_relative keepers rotate_when_changed start_date | kept application_object_id display_name end_date start_date | loose application_object_id
+azuread_application_permission_scope | always application_id scope_id | defaults type=User
+azuread_application_pre_authorized | always application_id application_object_id authorized_app_id authorized_client_id | kept application_object_id authorized_app_id | loose application_object_id
+azuread_application_redirect_uris | always application_id type
+azuread_application_registration | defaults requested_access_token_version=2 sign_in_audience=AzureADMyOrg
+azuread_authentication_strength_policy
+azuread_claims_mapping_policy
+azuread_conditional_access_policy | sometimes conditions.devices@-2.45 session_controls.sign_in_frequency@2.3-2.45
+azuread_custom_directory_role | always template_id | kept template_id
+azuread_directory_role | always display_name template_id | kept display_name template_id
+azuread_directory_role_assignment | always app_scope_id app_scope_object_id directory_scope_id directory_scope_object_id principal_object_id role_id | kept app_scope_id app_scope_object_id directory_scope_id directory_scope_object_id
+azuread_directory_role_eligibility_schedule_request | always directory_scope_id justification principal_id role_definition_id
+azuread_directory_role_member | always member_object_id role_object_id
+azuread_group | always assignable_to_role behaviors mail_nickname provisioning_options types | sometimes visibility | kept auto_subscribe_new_members external_senders_allowed hide_from_address_lists hide_from_outlook_clients mail_nickname members onpremises_group_type owners visibility | sets behaviors provisioning_options types
+azuread_group_member | always group_object_id member_object_id
+azuread_group_role_management_policy | always group_id role_id | kept activation_rules active_assignment_rules eligible_assignment_rules notification_rules
+azuread_group_without_members | always assignable_to_role behaviors mail_nickname provisioning_options types | sometimes visibility | kept auto_subscribe_new_members external_senders_allowed hide_from_address_lists hide_from_outlook_clients mail_nickname onpremises_group_type owners visibility | sets behaviors provisioning_options types
+azuread_invitation | always redirect_url user_display_name user_email_address user_type | counted message | defaults user_type=Guest
+azuread_named_location | counted country ip
+azuread_privileged_access_group_assignment_schedule | always assignment_type group_id principal_id | kept expiration_date permanent_assignment start_date
+azuread_privileged_access_group_eligibility_schedule | always assignment_type group_id principal_id | kept expiration_date permanent_assignment start_date
+azuread_service_principal | always application_id client_id | kept application_id feature_tags features tags | defaults account_enabled=true
+azuread_service_principal_certificate | always encoding end_date end_date_relative key_id service_principal_id start_date type value | kept end_date key_id start_date | defaults encoding=pem | secret value
+azuread_service_principal_claims_mapping_policy_assignment | always claims_mapping_policy_id service_principal_id
+azuread_service_principal_delegated_permission_grant | always resource_service_principal_object_id service_principal_object_id user_object_id
+azuread_service_principal_password | always display_name end_date end_date_relative keepers rotate_when_changed service_principal_id start_date | kept display_name end_date start_date
+azuread_service_principal_token_signing_certificate | always display_name end_date service_principal_id | kept display_name end_date
+azuread_synchronization_job | always service_principal_id template_id | defaults enabled=true
+azuread_synchronization_job_provision_on_demand | always parameter.rule_id service_principal_id synchronization_job_id triggers | counted parameter parameter.subject
+azuread_synchronization_secret | always service_principal_id | secret credential
+azuread_user | always user_principal_name@-2.23 | kept business_phones mail mail_nickname onpremises_immutable_id password | defaults account_enabled=true show_in_address_list=true | secret password
+azuread_user_flow_attribute | always data_type display_name
+azurerm | version 4.0.0 5.2.0
 azurerm_* | caseless location
-azurerm_api_management | unrated | slow
-azurerm_api_management_api | unique | always api_management_name name resource_group_name revision |
-    kept api_type display_name path protocols service_url subscription_key_parameter_names version
-    version_set_id | defaults subscription_required=true
-azurerm_api_management_api_diagnostic | always api_management_name api_name identifier
-    resource_group_name | kept always_log_errors backend_request backend_response frontend_request
-    frontend_response http_correlation_protocol log_client_ip sampling_percentage verbosity |
-    defaults operation_name_format=Name
-azurerm_api_management_api_operation | always api_management_name api_name operation_id
-    resource_group_name | kept request
-azurerm_api_management_api_operation_policy | always api_management_name api_name operation_id
-    resource_group_name | kept xml_content
-azurerm_api_management_api_policy | always api_management_name api_name resource_group_name | kept
-    xml_content
-azurerm_api_management_certificate | unique | always api_management_name name resource_group_name |
-    secret data password
-azurerm_api_management_named_value | unique | always api_management_name name resource_group_name |
-    secret value
-azurerm_api_management_product | always api_management_name product_id resource_group_name |
-    defaults subscription_required=true
-azurerm_api_management_product_api | always api_management_name api_name product_id
-    resource_group_name
-azurerm_api_management_product_policy | always api_management_name product_id resource_group_name |
-    kept xml_content
-azurerm_application_gateway | unique | always location name resource_group_name zones | kept
-    enable_http2 http2_enabled ssl_policy | sets zones | secret authentication_certificate
-    ssl_certificate trusted_client_certificate trusted_root_certificate | slow
-azurerm_application_insights | unique | always application_type location name resource_group_name |
-    kept workspace_id | defaults daily_data_cap_in_gb=100 internet_ingestion_enabled=true
-    internet_query_enabled=true retention_in_days=90 sampling_percentage=100
-azurerm_automation_schedule | unique | always automation_account_name name resource_group_name |
-    kept expiry_time interval start_time | defaults timezone=Etc/UTC
-azurerm_cdn_frontdoor_custom_domain | unique | always cdn_frontdoor_profile_id host_name name
-azurerm_cdn_frontdoor_endpoint | unique | always cdn_frontdoor_profile_id name | defaults
-    enabled=true
-azurerm_cdn_frontdoor_origin | unique | always cdn_frontdoor_origin_group_id name
-    private_link.location | defaults enabled=true http_port=80 https_port=443 priority=1 weight=500
-azurerm_cdn_frontdoor_origin_group | unique | always cdn_frontdoor_profile_id name | defaults
-    restore_traffic_time_to_healed_or_new_endpoint_in_minutes=10 session_affinity_enabled=true
-azurerm_cdn_frontdoor_route | unique | always cdn_frontdoor_endpoint_id name | defaults enabled=true
-    forwarding_protocol=MatchRequest https_redirect_enabled=true link_to_default_domain=true
-azurerm_cdn_frontdoor_rule | unique | always cdn_frontdoor_rule_set_id name | defaults
-    behavior_on_match=Continue
-azurerm_container_app | unique | always container_app_environment_id name resource_group_name |
-    secret secret
-azurerm_container_app_environment | unique | always dapr_application_insights_connection_string
-    infrastructure_subnet_id internal_load_balancer_enabled location name resource_group_name
-    zone_redundancy_enabled | sometimes infrastructure_resource_group_name workload_profile | kept
-    logs_destination public_network_access | sets workload_profile | secret
-    dapr_application_insights_connection_string
-azurerm_container_registry | data | unique | always location name resource_group_name
-    zone_redundancy_enabled | kept encryption network_rule_set | defaults export_policy_enabled=true
-    network_rule_bypass_option=AzureServices public_network_access_enabled=true
-azurerm_cosmosdb_account | data | unique | always create_mode free_tier_enabled kind location name
-    resource_group_name restore | sometimes analytical_storage_enabled backup.type capabilities
-    key_vault_key_id managed_hsm_key_id | kept analytical_storage backup capabilities capacity
-    create_mode mongo_server_version | defaults access_key_metadata_writes_enabled=true
-    default_identity_type=FirstPartyIdentity kind=GlobalDocumentDB minimal_tls_version=Tls12
-    public_network_access_enabled=true | sets capabilities restore.database
-    restore.database.collection_names
-azurerm_cosmosdb_gremlin_database | data | unique | always account_name name resource_group_name |
-    kept throughput
-azurerm_cosmosdb_mongo_collection | data | unique | always account_name database_name name
-    resource_group_name shard_key | kept throughput
-azurerm_cosmosdb_mongo_database | data | unique | always account_name name resource_group_name |
-    kept throughput
-azurerm_cosmosdb_sql_container | data | unique | always account_name database_name name
-    partition_key_kind partition_key_paths resource_group_name unique_key | sometimes
-    analytical_storage_ttl partition_key_version | kept conflict_resolution_policy indexing_policy
-    throughput | defaults partition_key_kind=Hash | sets unique_key unique_key.paths
-azurerm_cosmosdb_sql_database | data | unique | always account_name name resource_group_name | kept
-    throughput
-azurerm_data_factory | unique | always location name resource_group_name | sometimes
-    managed_virtual_network_enabled | kept customer_managed_key_id customer_managed_key_identity_id
-    | defaults public_network_enabled=true
-azurerm_data_factory_custom_dataset | unique | always data_factory_id name type
-azurerm_data_factory_linked_service_azure_blob_storage | unique | always data_factory_id name | kept
-    key_vault_sas_token sas_token_linked_key_vault_key | secret connection_string sas_uri
-    service_endpoint
-azurerm_data_factory_linked_service_kusto | unique | always data_factory_id name | secret
-    service_principal_key
-azurerm_data_factory_pipeline | unique | always data_factory_id name
-azurerm_databricks_access_connector | unique | always location name resource_group_name
-azurerm_databricks_workspace | unique | always custom_parameters.machine_learning_workspace_id
-    custom_parameters.nat_gateway_name custom_parameters.private_subnet_name
-    custom_parameters.public_ip_name custom_parameters.public_subnet_name
-    custom_parameters.storage_account_name custom_parameters.virtual_network_id
-    custom_parameters.vnet_address_prefix infrastructure_encryption_enabled
-    load_balancer_backend_address_pool_id location managed_resource_group_name name
-    resource_group_name | sometimes enhanced_security_compliance.compliance_security_profile_enabled
-    enhanced_security_compliance.compliance_security_profile_standards sku | kept custom_parameters
-    custom_parameters.nat_gateway_name custom_parameters.public_ip_name
-    custom_parameters.storage_account_name custom_parameters.vnet_address_prefix
-    managed_resource_group_name | defaults public_network_access_enabled=true | sets
-    enhanced_security_compliance.compliance_security_profile_standards
-azurerm_disk_encryption_set | unique | always encryption_type location name resource_group_name |
-    sometimes identity.type | kept key_vault_key_id managed_hsm_key_id | defaults
-    encryption_type=EncryptionAtRestWithCustomerKey
-azurerm_dns_a_record | unique | always name resource_group_name zone_name
-azurerm_dns_cname_record | unique | always name resource_group_name zone_name
-azurerm_dns_ns_record | unique | always name resource_group_name zone_name
-azurerm_dns_txt_record | unique | always name resource_group_name zone_name
-azurerm_dns_zone | unique | always name resource_group_name | kept soa_record
-azurerm_eventgrid_event_subscription | unique | always event_delivery_schema name scope | kept
-    eventhub_endpoint_id hybrid_connection_endpoint_id included_event_types retry_policy | defaults
-    event_delivery_schema=EventGridSchema | secret delivery_property
-azurerm_eventgrid_system_topic | unique | always location name resource_group_name
-    source_arm_resource_id source_resource_id topic_type | kept source_arm_resource_id
-    source_resource_id
-azurerm_eventgrid_system_topic_event_subscription | unique | always event_delivery_schema name
-    resource_group_name system_topic | kept eventhub_endpoint_id hybrid_connection_endpoint_id
-    included_event_types retry_policy | defaults event_delivery_schema=EventGridSchema | secret
-    delivery_property
-azurerm_eventgrid_topic | unique | always input_mapping_default_values input_mapping_fields
-    input_schema location name resource_group_name | defaults input_schema=EventGridSchema
-    local_auth_enabled=true public_network_access_enabled=true
-azurerm_eventhub | data | unique | always name retention_description.cleanup_policy | kept
-    message_retention namespace_id namespace_name resource_group_name retention_description |
-    defaults status=Active
-azurerm_eventhub_authorization_rule | unique | always eventhub_name name namespace_name
-    resource_group_name
-azurerm_eventhub_namespace | unique | always dedicated_cluster_id location name resource_group_name
-    | sometimes sku | kept network_rulesets | defaults capacity=1 local_authentication_enabled=true
-    minimum_tls_version=1.2 public_network_access_enabled=true
-azurerm_federated_identity_credential | unique | always name parent_id user_assigned_identity_id |
-    kept parent_id resource_group_name user_assigned_identity_id
-azurerm_firewall | unique | always ip_configuration.subnet_id location
-    management_ip_configuration.subnet_id name resource_group_name sku_name zones | kept
-    dns_proxy_enabled threat_intel_mode | sets zones
-azurerm_firewall_application_rule_collection | unique | always azure_firewall_name name
-    resource_group_name
-azurerm_firewall_network_rule_collection | unique | always azure_firewall_name name
-    resource_group_name
-azurerm_ip_group | unique | always location name resource_group_name
-azurerm_key_vault | data | unique | always location name resource_group_name | kept access_policy
-    contact enable_rbac_authorization network_acls rbac_authorization_enabled | defaults
-    public_network_access_enabled=true soft_delete_retention_days=90
+azurerm_api_connection | always display_name@-4.22 managed_api_id name parameter_values@-4.22 resource_group_name | kept display_name
+azurerm_api_management | always location name resource_group_name | sometimes sku_name@4.36- virtual_network_configuration virtual_network_type | kept delegation hostname_configuration notification_sender_email protocols security sign_in sign_up tenant_access | defaults public_network_access_enabled=true virtual_network_type=None | secret certificate delegation hostname_configuration | slow
+azurerm_api_management_api | always api_management_name name resource_group_name revision | kept api_type display_name path protocols service_url subscription_key_parameter_names version version_set_id | defaults subscription_required=true | unique
+azurerm_api_management_api_diagnostic | always api_management_name api_name identifier resource_group_name | kept always_log_errors backend_request backend_response frontend_request frontend_response http_correlation_protocol log_client_ip sampling_percentage verbosity | defaults operation_name_format=Name
+azurerm_api_management_api_operation | always api_management_name api_name operation_id resource_group_name | kept request
+azurerm_api_management_api_operation_policy | always api_management_name api_name operation_id resource_group_name | kept xml_content
+azurerm_api_management_api_policy | always api_management_name api_name resource_group_name | kept xml_content
+azurerm_api_management_api_version_set | always api_management_name name resource_group_name
+azurerm_api_management_authorization_server | always api_management_name name resource_group_name | secret client_secret resource_owner_password
+azurerm_api_management_backend | always api_management_name name resource_group_name | secret proxy
+azurerm_api_management_certificate | always api_management_name name resource_group_name | secret data password | unique
+azurerm_api_management_group | always api_management_name external_id name resource_group_name type | defaults type=custom
+azurerm_api_management_group_user | always api_management_name group_name resource_group_name user_id
+azurerm_api_management_named_value | always api_management_name name resource_group_name | secret value | unique
+azurerm_api_management_policy_fragment | always api_management_id name | defaults format=xml
+azurerm_api_management_product | always api_management_name product_id resource_group_name | defaults subscription_required=true
+azurerm_api_management_product_api | always api_management_name api_name product_id resource_group_name
+azurerm_api_management_product_group | always api_management_name group_name product_id resource_group_name
+azurerm_api_management_product_policy | always api_management_name product_id resource_group_name | kept xml_content
+azurerm_api_management_subscription | always api_id api_management_name product_id resource_group_name subscription_id user_id | kept primary_key secondary_key subscription_id | defaults allow_tracing=true state=submitted | secret primary_key secondary_key
+azurerm_api_management_user | always api_management_name confirmation resource_group_name user_id | kept state | secret password
+azurerm_app_configuration | always location name resource_group_name soft_delete_retention_days | sometimes sku@4.6- | defaults data_plane_proxy_authentication_mode=Local local_auth_enabled=true sku=free soft_delete_retention_days=7 | loose soft_delete_retention_days=presence
+azurerm_app_configuration_feature | always configuration_store_id key label name | kept etag key
+azurerm_app_configuration_key | always configuration_store_id key label | kept content_type etag | defaults type=kv
+azurerm_app_service_plan | always app_service_environment_id kind location name resource_group_name zone_redundant | kept maximum_elastic_worker_count | defaults kind=Windows
+azurerm_app_service_virtual_network_swift_connection | always app_service_id
+azurerm_application_gateway | always location name resource_group_name zones | kept enable_http2 ssl_policy | sets zones | secret authentication_certificate ssl_certificate trusted_client_certificate trusted_root_certificate | unique | slow
+azurerm_application_insights | always application_type location name resource_group_name | kept daily_data_cap_notifications_disabled disable_ip_masking local_authentication_disabled workspace_id | defaults daily_data_cap_in_gb=100 daily_data_cap_notifications_enabled=true internet_ingestion_enabled=true internet_query_enabled=true ip_masking_enabled=true local_authentication_enabled=true retention_in_days=90 sampling_percentage=100 | unique
+azurerm_application_insights_standard_web_test | always application_insights_id location name resource_group_name | defaults frequency=300 timeout=30
+azurerm_automation_account | always location name resource_group_name | defaults local_authentication_enabled=true public_network_access_enabled=true
+azurerm_automation_schedule | always automation_account_name name resource_group_name | kept expiry_time interval start_time | defaults timezone=Etc/UTC | unique
+azurerm_availability_set | always location managed name platform_fault_domain_count platform_update_domain_count proximity_placement_group_id resource_group_name | defaults managed=true platform_fault_domain_count=3 platform_update_domain_count=5
+azurerm_bastion_host | always ip_configuration location name resource_group_name virtual_network_id zones | sometimes sku | defaults copy_paste_enabled=true scale_units=2 sku=Basic | sets zones
+azurerm_cdn_frontdoor_custom_domain | always cdn_frontdoor_profile_id host_name name | unique
+azurerm_cdn_frontdoor_custom_domain_association | always cdn_frontdoor_custom_domain_id
+azurerm_cdn_frontdoor_endpoint | always cdn_frontdoor_profile_id name | defaults enabled=true | unique
+azurerm_cdn_frontdoor_firewall_policy | always name resource_group_name sku_name | kept captcha_cookie_expiration_in_minutes js_challenge_cookie_expiration_in_minutes | defaults enabled=true request_body_check_enabled=true
+azurerm_cdn_frontdoor_origin | always cdn_frontdoor_origin_group_id name private_link.location | defaults enabled=true http_port=80 https_port=443 priority=1 weight=500 | unique
+azurerm_cdn_frontdoor_origin_group | always cdn_frontdoor_profile_id name | defaults restore_traffic_time_to_healed_or_new_endpoint_in_minutes=10 session_affinity_enabled=true | unique
+azurerm_cdn_frontdoor_profile | always name resource_group_name sku_name | defaults response_timeout_seconds=120
+azurerm_cdn_frontdoor_route | always cdn_frontdoor_endpoint_id name | defaults enabled=true forwarding_protocol=MatchRequest https_redirect_enabled=true link_to_default_domain=true | unique
+azurerm_cdn_frontdoor_rule | always cdn_frontdoor_rule_set_id name | defaults behavior_on_match=Continue behaviour_on_match=Continue | unique
+azurerm_cdn_frontdoor_rule_set | always cdn_frontdoor_profile_id name
+azurerm_cdn_frontdoor_secret | always cdn_frontdoor_profile_id name secret
+azurerm_cdn_frontdoor_security_policy | always cdn_frontdoor_profile_id name security_policies.firewall.association.domain.cdn_frontdoor_domain_id security_policies.firewall.association.patterns_to_match security_policies.firewall.cdn_frontdoor_firewall_policy_id
+azurerm_cognitive_account | always custom_subdomain_name@-4.47 kind@-4.56 location metrics_advisor_aad_client_id metrics_advisor_aad_tenant_id metrics_advisor_super_user_name metrics_advisor_website_name name resource_group_name | sometimes custom_subdomain_name@4.47- customer_managed_key@4.47- kind@4.56- project_management_enabled | defaults local_auth_enabled=true public_network_access_enabled=true | secret custom_question_answering_search_service_key
+azurerm_cognitive_deployment | always cognitive_account_id model.format model.name name sku.family sku.name sku.size sku.tier | counted model | kept rai_policy_name | defaults version_upgrade_option=OnceNewDefaultVersionAvailable
+azurerm_consumption_budget_subscription | always name notification.threshold_type@-4.7 subscription_id time_grain time_period.start_date | sometimes notification.contact_emails@-4.7 notification.contact_groups@-4.7 notification.contact_roles@-4.7 notification.enabled@-4.7 notification.operator@-4.7 notification.threshold@-4.7 | kept etag | defaults notification.threshold_type=Actual time_grain=Monthly | sets notification
+azurerm_container_app | always container_app_environment_id name resource_group_name | secret secret | unique
+azurerm_container_app_environment | always dapr_application_insights_connection_string infrastructure_resource_group_name infrastructure_subnet_id internal_load_balancer_enabled location log_analytics_workspace_id@-4.8 name resource_group_name zone_redundancy_enabled | sometimes workload_profile | kept public_network_access | sets workload_profile | loose infrastructure_resource_group_name | secret dapr_application_insights_connection_string | unique
+azurerm_container_app_job | always container_app_environment_id location name resource_group_name | counted event_trigger_config manual_trigger_config schedule_trigger_config | secret secret
+azurerm_container_group | always container.commands container.cpu container.environment_variables container.image container.liveness_probe container.memory container.name container.ports container.readiness_probe container.secure_environment_variables container.security container.volume diagnostics dns_config dns_name_label dns_name_label_reuse_policy@4.24- exposed_port image_registry_credential init_container ip_address_type key_vault_key_id location name os_type priority resource_group_name restart_policy sku subnet_ids zones | counted container | kept container.commands exposed_port init_container.commands network_profile_id | defaults container.ports.protocol=TCP dns_name_label_reuse_policy=Unsecure exposed_port.protocol=TCP ip_address_type=Public restart_policy=Always sku=Standard | sets container.ports dns_config.options dns_config.search_domains exposed_port subnet_ids zones | secret container diagnostics image_registry_credential init_container
+azurerm_container_registry | always location name resource_group_name zone_redundancy_enabled | kept network_rule_set | defaults azuread_authentication_as_arm_policy_enabled=true export_policy_enabled=true network_rule_bypass_option=AzureServices public_network_access_enabled=true role_assignment_mode=LegacyRegistryPermissions | data | unique
+azurerm_container_registry_cache_rule | always container_registry_id name source_repo target_repo | sometimes credential_set_id
+azurerm_container_registry_credential_set | always container_registry_id login_server name
+azurerm_cosmosdb_account | always create_mode free_tier_enabled key_vault_key_id kind location managed_hsm_key_id name resource_group_name restore | sometimes analytical_storage_enabled backup.type capabilities key_vault_key_id | kept analytical_storage backup capabilities capacity create_mode local_authentication_disabled mongo_server_version | defaults access_key_metadata_writes_enabled=true default_identity_type=FirstPartyIdentity kind=GlobalDocumentDB local_authentication_enabled=true minimal_tls_version=Tls12 public_network_access_enabled=true | sets capabilities restore.database restore.database.collection_names | loose managed_hsm_key_id | data | unique
+azurerm_cosmosdb_cassandra_keyspace | always account_name name resource_group_name | kept throughput | data
+azurerm_cosmosdb_cassandra_table | always analytical_storage_ttl cassandra_keyspace_id name | kept throughput | data
+azurerm_cosmosdb_gremlin_database | always account_name name resource_group_name | kept throughput | data | unique
+azurerm_cosmosdb_gremlin_graph | always account_name database_name name partition_key_path partition_key_version resource_group_name unique_key | sometimes analytical_storage_ttl | counted conflict_resolution_policy | kept conflict_resolution_policy index_policy throughput | sets unique_key unique_key.paths | data
+azurerm_cosmosdb_mongo_collection | always account_name database_name name resource_group_name shard_key | kept throughput | data | unique
+azurerm_cosmosdb_mongo_database | always account_name name resource_group_name | kept throughput | data | unique
+azurerm_cosmosdb_postgresql_cluster | always location name point_in_time_in_utc resource_group_name source_location source_resource_id | kept citus_version node_storage_quota_in_mb node_vcores shards_on_coordinator_enabled sql_version | defaults coordinator_public_ip_access_enabled=true coordinator_server_edition=GeneralPurpose node_server_edition=MemoryOptimized | secret administrator_login_password | data
+azurerm_cosmosdb_sql_container | always account_name database_name name partition_key_kind partition_key_paths partition_key_version@-4.7 resource_group_name unique_key | sometimes analytical_storage_ttl partition_key_version@4.7- | counted conflict_resolution_policy | kept conflict_resolution_policy indexing_policy throughput | defaults partition_key_kind=Hash | sets unique_key unique_key.paths | data | unique
+azurerm_cosmosdb_sql_database | always account_name name resource_group_name | kept throughput | data | unique
+azurerm_cosmosdb_table | always account_name name resource_group_name | kept throughput | data
+azurerm_data_factory | always location name resource_group_name | sometimes managed_virtual_network_enabled | kept customer_managed_key_id customer_managed_key_identity_id | defaults public_network_enabled=true | unique
+azurerm_data_factory_custom_dataset | always data_factory_id name type | unique
+azurerm_data_factory_data_flow | always data_factory_id name
+azurerm_data_factory_dataset_cosmosdb_sqlapi | always data_factory_id name
+azurerm_data_factory_dataset_json | always data_factory_id name
+azurerm_data_factory_integration_runtime_azure | always data_factory_id location name virtual_network_enabled | defaults cleanup_enabled=true compute_type=General core_count=8
+azurerm_data_factory_linked_custom_service | always data_factory_id name type
+azurerm_data_factory_linked_service_azure_blob_storage | always data_factory_id name | kept key_vault_sas_token | secret connection_string sas_uri service_endpoint | unique
+azurerm_data_factory_linked_service_azure_table_storage | always data_factory_id name | secret connection_string
+azurerm_data_factory_linked_service_cosmosdb | always data_factory_id name | secret account_key connection_string
+azurerm_data_factory_linked_service_key_vault | always data_factory_id name
+azurerm_data_factory_linked_service_kusto | always data_factory_id name | secret service_principal_key | unique
+azurerm_data_factory_managed_private_endpoint | always data_factory_id fqdns name subresource_name target_resource_id | kept fqdns
+azurerm_data_factory_pipeline | always data_factory_id name | unique
+azurerm_data_factory_trigger_schedule | always data_factory_id name | kept pipeline pipeline_name pipeline_parameters start_time | defaults activated=true frequency=Minute interval=1
+azurerm_data_protection_backup_vault | always datastore_type location name redundancy resource_group_name | sometimes cross_region_restore_enabled immutability soft_delete | defaults immutability=Disabled retention_duration_in_days=14 soft_delete=On | data
+azurerm_databricks_access_connector | always location name resource_group_name | unique
+azurerm_databricks_workspace | always custom_parameters.machine_learning_workspace_id custom_parameters.nat_gateway_name custom_parameters.private_subnet_name custom_parameters.public_ip_name custom_parameters.public_subnet_name custom_parameters.storage_account_name custom_parameters.virtual_network_id custom_parameters.vnet_address_prefix infrastructure_encryption_enabled load_balancer_backend_address_pool_id location managed_resource_group_name name resource_group_name | sometimes enhanced_security_compliance.compliance_security_profile_enabled enhanced_security_compliance.compliance_security_profile_standards managed_disk_cmk_key_vault_key_id@5.2- managed_services_cmk_key_vault_key_id@5.2- sku | kept custom_parameters custom_parameters.nat_gateway_name custom_parameters.public_ip_name custom_parameters.storage_account_name custom_parameters.vnet_address_prefix managed_resource_group_name | defaults public_network_access_enabled=true | sets enhanced_security_compliance.compliance_security_profile_standards | unique
+azurerm_disk_encryption_set | always encryption_type location name resource_group_name | sometimes identity.type | kept managed_hsm_key_id | defaults encryption_type=EncryptionAtRestWithCustomerKey | unique
+azurerm_dns_a_record | always name resource_group_name zone_name | unique
+azurerm_dns_aaaa_record | always name resource_group_name zone_name
+azurerm_dns_caa_record | always name resource_group_name zone_name
+azurerm_dns_cname_record | always name resource_group_name zone_name | unique
+azurerm_dns_mx_record | always name resource_group_name zone_name | defaults name=@
+azurerm_dns_ns_record | always name resource_group_name zone_name | unique
+azurerm_dns_txt_record | always name resource_group_name zone_name | unique
+azurerm_dns_zone | always name resource_group_name | kept soa_record | unique
+azurerm_elastic_san_volume | always create_source name volume_group_id | data
+azurerm_eventgrid_event_subscription | always event_delivery_schema name scope | kept eventhub_endpoint_id eventhub_id hybrid_connection_endpoint_id hybrid_connection_id included_event_types retry_policy | defaults event_delivery_schema=EventGridSchema | secret delivery_property | unique
+azurerm_eventgrid_system_topic | always location name resource_group_name source_arm_resource_id source_resource_id topic_type | kept source_arm_resource_id | unique
+azurerm_eventgrid_system_topic_event_subscription | always event_delivery_schema name resource_group_name system_topic | kept eventhub_endpoint_id eventhub_id hybrid_connection_endpoint_id hybrid_connection_id included_event_types retry_policy | defaults event_delivery_schema=EventGridSchema | secret delivery_property | unique
+azurerm_eventgrid_topic | always input_mapping_default_values input_mapping_fields input_schema location name resource_group_name | defaults input_schema=EventGridSchema local_auth_enabled=true public_network_access_enabled=true | unique
+azurerm_eventhub | always name namespace_id@5.0- namespace_name@-4.12 resource_group_name@-4.12 retention_description.cleanup_policy | kept message_retention namespace_name resource_group_name retention_description | defaults status=Active | data | unique
+azurerm_eventhub_authorization_rule | always eventhub_name name namespace_name resource_group_name | unique
+azurerm_eventhub_consumer_group | always eventhub_name name namespace_name resource_group_name
+azurerm_eventhub_namespace | always dedicated_cluster_id location name resource_group_name | sometimes sku | kept network_rulesets | defaults capacity=1 local_authentication_enabled=true minimum_tls_version=1.2 public_network_access_enabled=true | data | unique
+azurerm_eventhub_namespace_authorization_rule | always name namespace_name resource_group_name
+azurerm_federated_identity_credential | always name parent_id resource_group_name@-4.60 user_assigned_identity_id | kept parent_id resource_group_name | unique
+azurerm_firewall | always ip_configuration.subnet_id location management_ip_configuration.subnet_id name resource_group_name sku_name zones | counted management_ip_configuration | kept dns_proxy_enabled threat_intel_mode | sets zones | unique
+azurerm_firewall_application_rule_collection | always azure_firewall_name name resource_group_name | unique
+azurerm_firewall_network_rule_collection | always azure_firewall_name name resource_group_name | unique
+azurerm_firewall_policy | always location name resource_group_name sku | defaults sku=Standard threat_intelligence_mode=Alert
+azurerm_firewall_policy_rule_collection_group | always firewall_policy_id name
+azurerm_ip_group | always location name resource_group_name | unique
+azurerm_key_vault | always location name resource_group_name | kept access_policy contact enable_rbac_authorization network_acls | defaults public_network_access_enabled=true soft_delete_retention_days=90 | data | unique
 azurerm_key_vault_access_policy | always application_id key_vault_id object_id tenant_id
-azurerm_key_vault_certificate | unique | always key_vault_id name | kept certificate_policy | secret
-    certificate
-azurerm_key_vault_key | data | unique | always key_size key_type key_vault_id name | sometimes curve
-    expiration_date | kept curve
-azurerm_key_vault_secret | unique | always key_vault_id name | secret value
-azurerm_kubernetes_cluster | unique | always default_node_pool.capacity_reservation_group_id
-    default_node_pool.gpu_driver default_node_pool.gpu_instance default_node_pool.host_group_id
-    default_node_pool.node_network_profile.node_public_ip_tags
-    default_node_pool.node_public_ip_prefix_id default_node_pool.proximity_placement_group_id
-    default_node_pool.type disk_encryption_set_id dns_prefix dns_prefix_private_cluster edge_zone
-    kubelet_identity linux_profile location name network_profile.dns_service_ip
-    network_profile.ip_versions network_profile.load_balancer_sku network_profile.network_mode
-    network_profile.service_cidr network_profile.service_cidrs node_resource_group
-    private_cluster_enabled private_dns_zone_id resource_group_name
-    role_based_access_control_enabled windows_profile.admin_username | sometimes
-    api_server_access_profile.subnet_id default_node_pool.name
-    default_node_pool.upgrade_settings.drain_timeout_in_minutes
-    default_node_pool.upgrade_settings.undrainable_node_behavior network_profile.network_data_plane
-    network_profile.network_plugin network_profile.network_plugin_mode
-    network_profile.network_policy network_profile.pod_cidr network_profile.pod_cidrs
-    oidc_issuer_enabled service_principal.client_id windows_profile.gmsa | kept auto_scaler_profile
-    bootstrap_profile kubelet_identity kubelet_identity.client_id kubelet_identity.object_id
-    kubelet_identity.user_assigned_identity_id kubernetes_version network_profile
-    network_profile.dns_service_ip network_profile.ip_versions network_profile.network_mode
-    network_profile.network_policy network_profile.pod_cidr network_profile.pod_cidrs
-    network_profile.service_cidr network_profile.service_cidrs node_provisioning_profile
-    node_resource_group oidc_issuer_enabled private_dns_zone_id windows_profile | defaults
-    default_node_pool.type=VirtualMachineScaleSets network_profile.load_balancer_sku=standard
-    network_profile.network_data_plane=azure node_os_upgrade_channel=NodeImage
-    role_based_access_control_enabled=true run_command_enabled=true sku_tier=Free
-    support_plan=KubernetesOfficial | secret http_proxy_config service_principal windows_profile |
-    slow | cluster
-azurerm_kubernetes_cluster_node_pool | unique | always capacity_reservation_group_id eviction_policy
-    gpu_driver gpu_instance host_group_id kubernetes_cluster_id name
-    node_network_profile.node_public_ip_tags node_public_ip_prefix_id os_type priority
-    proximity_placement_group_id spot_max_price windows_profile | sometimes os_sku
-    upgrade_settings.drain_timeout_in_minutes upgrade_settings.undrainable_node_behavior | kept
-    kubelet_disk_type max_pods node_count node_labels orchestrator_version os_disk_size_gb os_sku
-    vm_size | defaults mode=User os_disk_type=Managed os_type=Linux priority=Regular
-    scale_down_mode=Delete spot_max_price=-1 windows_profile.outbound_nat_enabled=true
-azurerm_lb | unique | always edge_zone location name resource_group_name sku sku_tier | sometimes
-    frontend_ip_configuration | kept
-    frontend_ip_configuration.gateway_load_balancer_frontend_ip_configuration_id
-    frontend_ip_configuration.private_ip_address
-    frontend_ip_configuration.private_ip_address_allocation
-    frontend_ip_configuration.private_ip_address_version
-    frontend_ip_configuration.public_ip_prefix_id public_ip_address_id subnet_id | defaults
-    sku=Standard sku_tier=Regional | sets frontend_ip_configuration.zones
-azurerm_lb_backend_address_pool | unique | always loadbalancer_id name synchronous_mode
-azurerm_lb_probe | unique | always loadbalancer_id name | defaults interval_in_seconds=15
-    number_of_probes=2 probe_threshold=1 protocol=Tcp
-azurerm_lb_rule | unique | always loadbalancer_id name | kept enable_floating_ip enable_tcp_reset
-    floating_ip_enabled tcp_reset_enabled | defaults idle_timeout_in_minutes=4
-    load_distribution=Default
-azurerm_linux_function_app | unique | always location name resource_group_name | sometimes
-    service_plan_id | kept key_vault_reference_identity_id zip_deploy_file | defaults
-    builtin_logging_enabled=true client_certificate_mode=Optional enabled=true
-    ftp_publish_basic_authentication_enabled=true functions_extension_version=~4
-    public_network_access_enabled=true webdeploy_publish_basic_authentication_enabled=true | secret
-    auth_settings backup connection_string site_config storage_account storage_account_access_key
-azurerm_linux_virtual_machine | unique | always admin_password admin_ssh_key admin_username
-    availability_set_id computer_name custom_data disable_password_authentication edge_zone
-    eviction_policy location name os_disk.diff_disk_settings os_disk.name
-    os_disk.secure_vm_disk_encryption_set_id os_disk.security_encryption_type
-    os_disk.storage_account_type os_managed_disk_id plan platform_fault_domain priority
-    provision_vm_agent resource_group_name secure_boot_enabled source_image_id
-    source_image_reference vtpm_enabled zone | kept allow_extension_operations computer_name
-    disable_password_authentication disk_controller_type os_disk.name os_disk.storage_account_type
-    os_managed_disk_id patch_assessment_mode patch_mode provision_vm_agent termination_notification
-    vm_agent_platform_updates_enabled | defaults extensions_time_budget=PT1H30M max_bid_price=-1
-    os_disk.diff_disk_settings.placement=CacheDisk platform_fault_domain=-1 priority=Regular | sets
-    admin_ssh_key | secret admin_password custom_data
-azurerm_linux_web_app | unique | always location name resource_group_name | kept
-    key_vault_reference_identity_id zip_deploy_file | defaults client_certificate_mode=Required
-    enabled=true ftp_publish_basic_authentication_enabled=true public_network_access_enabled=true
-    webdeploy_publish_basic_authentication_enabled=true | secret auth_settings backup
-    connection_string logs site_config storage_account
-azurerm_log_analytics_linked_storage_account | always data_source_type resource_group_name
-    workspace_id workspace_resource_id | kept workspace_id workspace_resource_id
-azurerm_log_analytics_workspace | data | unique | always location name resource_group_name |
-    sometimes sku | kept local_authentication_disabled local_authentication_enabled
-    retention_in_days sku | defaults allow_resource_only_permissions=true daily_quota_gb=-1
-    internet_ingestion_enabled=true internet_query_enabled=true
-azurerm_managed_disk | data | unique | always create_option edge_zone gallery_image_reference_id
-    hyper_v_generation image_reference_id location logical_sector_size name performance_plus_enabled
-    resource_group_name secure_vm_disk_encryption_set_id security_type source_resource_id source_uri
-    storage_account_id trusted_launch_enabled upload_size_bytes zone | sometimes encryption_settings
-    | kept disk_iops_read_only disk_iops_read_write disk_mbps_read_only disk_mbps_read_write
-    disk_size_gb logical_sector_size max_shares source_uri tier | defaults
-    network_access_policy=AllowAll public_network_access_enabled=true
-azurerm_management_lock | unique | always lock_level name notes scope
-azurerm_monitor_action_group | unique | always location name resource_group_name | defaults
-    enabled=true location=global
-azurerm_monitor_data_collection_rule_association | always name target_resource_id | defaults
-    name=configurationAccessEndpoint
-azurerm_monitor_diagnostic_setting | unique | always name target_resource_id | kept enabled_metric
-    log_analytics_destination_type metric
-azurerm_monitor_metric_alert | unique | always name resource_group_name | kept
-    target_resource_location target_resource_type | defaults auto_mitigate=true enabled=true
-    frequency=PT1M severity=3 window_size=PT5M
-azurerm_monitor_private_link_scoped_service | unique | always linked_resource_id name
-    resource_group_name scope_name
-azurerm_monitor_scheduled_query_rules_alert_v2 | unique | always location name resource_group_name
-    scopes | defaults enabled=true
-azurerm_mssql_database | data | unique | always collation create_mode creation_source_database_id
-    ledger_enabled name secondary_type server_id | sometimes enclave_type sku_name | kept
-    auto_pause_delay_in_minutes collation creation_source_database_id enclave_type ledger_enabled
-    license_type long_term_retention_policy maintenance_configuration_name max_size_gb min_capacity
-    read_replica_count read_scale restore_point_in_time sample_name secondary_type
-    short_term_retention_policy sku_name threat_detection_policy zone_redundant | defaults
-    create_mode=Default geo_backup_enabled=true storage_account_type=Geo
-    transparent_data_encryption_enabled=true | secret import threat_detection_policy
-azurerm_mssql_firewall_rule | unique | always name server_id
-azurerm_mssql_managed_instance | data | unique | always administrator_login collation location name
-    resource_group_name timezone_id | sometimes database_format dns_zone_partner_id identity | kept
-    administrator_login proxy_override | defaults collation=SQL_Latin1_General_CP1_CI_AS
-    database_format=SQLServer2022 hybrid_secondary_usage=Active
-    maintenance_configuration_name=SQL_Default minimum_tls_version=1.2 storage_account_type=GRS
-    timezone_id=UTC | sets identity.identity_ids | secret administrator_login_password
-azurerm_mssql_server | data | unique | always administrator_login location name resource_group_name
-    version | kept administrator_login primary_user_assigned_identity_id | defaults
-    connection_policy=Default minimum_tls_version=1.2 public_network_access_enabled=true | secret
-    administrator_login_password administrator_login_password_wo
-azurerm_mysql_flexible_database | data | unique | always charset collation name resource_group_name
-    server_name
-azurerm_mysql_flexible_server | data | unique | always administrator_login create_mode
-    delegated_subnet_id geo_redundant_backup_enabled location name point_in_time_restore_time_in_utc
-    private_dns_zone_id resource_group_name source_server_id | shrinks storage.size_gb | kept
-    administrator_login public_network_access replication_role sku_name storage storage.size_gb
-    version zone | defaults backup_retention_days=7 | secret administrator_password | slow
-azurerm_nat_gateway | unique | always location name resource_group_name sku_name | sometimes zones |
-    defaults idle_timeout_in_minutes=4 sku_name=Standard | sets zones
+azurerm_key_vault_certificate | always key_vault_id name | kept certificate_policy | secret certificate | unique
+azurerm_key_vault_key | always curve key_size key_type key_vault_id name | sometimes expiration_date release_policy | kept curve | loose curve | data | unique
+azurerm_key_vault_secret | always key_vault_id name | sometimes expiration_date@4.21-4.24 | secret value | unique
+azurerm_kubernetes_cluster | always default_node_pool.capacity_reservation_group_id default_node_pool.fips_enabled@-4.24 default_node_pool.gpu_driver default_node_pool.gpu_instance default_node_pool.host_group_id default_node_pool.node_network_profile.node_public_ip_tags default_node_pool.node_public_ip_prefix_id default_node_pool.proximity_placement_group_id default_node_pool.type disk_encryption_set_id dns_prefix dns_prefix_private_cluster edge_zone kubelet_identity linux_profile location name network_profile.dns_service_ip network_profile.ip_versions network_profile.load_balancer_sku network_profile.network_mode network_profile.network_plugin@-4.66 network_profile.pod_cidr@-4.66 network_profile.pod_cidrs@-4.66 network_profile.service_cidr network_profile.service_cidrs node_resource_group private_cluster_enabled private_dns_zone_id resource_group_name role_based_access_control_enabled windows_profile.admin_username | sometimes api_server_access_profile.subnet_id bootstrap_profile.artifact_source@-4.46 default_node_pool.name default_node_pool.temporary_name_for_rotation@-4.46 default_node_pool.upgrade_settings.drain_timeout_in_minutes default_node_pool.upgrade_settings.undrainable_node_behavior network_profile.network_data_plane network_profile.network_plugin@4.66- network_profile.network_plugin_mode network_profile.network_policy network_profile.outbound_type@4.44-4.46 network_profile.pod_cidr@4.66- network_profile.pod_cidrs@4.66- oidc_issuer_enabled@-4.46 oidc_issuer_enabled@4.68- service_principal.client_id windows_profile.gmsa | counted network_profile network_profile.load_balancer_profile network_profile.nat_gateway_profile | refreshes oidc_issuer_url | kept auto_scaler_profile bootstrap_profile kubelet_identity kubelet_identity.client_id kubelet_identity.object_id kubelet_identity.user_assigned_identity_id kubernetes_version network_profile network_profile.dns_service_ip network_profile.ip_versions network_profile.load_balancer_profile network_profile.nat_gateway_profile network_profile.network_mode network_profile.pod_cidr network_profile.pod_cidrs network_profile.service_cidr network_profile.service_cidrs node_resource_group private_dns_zone_id windows_profile | defaults default_node_pool.type=VirtualMachineScaleSets network_profile.load_balancer_sku=standard network_profile.network_data_plane=azure node_os_upgrade_channel=NodeImage oidc_issuer_enabled=true role_based_access_control_enabled=true run_command_enabled=true sku_tier=Free support_plan=KubernetesOfficial | secret http_proxy_config service_principal windows_profile | unique | slow | cluster
+azurerm_kubernetes_cluster_node_pool | always capacity_reservation_group_id eviction_policy fips_enabled@-4.16 gpu_driver gpu_instance host_encryption_enabled@-4.16 host_group_id kubelet_config.allowed_unsafe_sysctls@-4.16 kubelet_config.container_log_max_line@-4.16 kubelet_config.container_log_max_size_mb@-4.16 kubelet_config.cpu_cfs_quota_enabled@-4.16 kubelet_config.cpu_cfs_quota_period@-4.16 kubelet_config.cpu_manager_policy@-4.16 kubelet_config.image_gc_high_threshold@-4.16 kubelet_config.image_gc_low_threshold@-4.16 kubelet_config.pod_max_pid@-4.16 kubelet_config.topology_manager_policy@-4.16 kubernetes_cluster_id linux_os_config.swap_file_size_mb@-4.16 linux_os_config.sysctl_config@-4.16 linux_os_config.transparent_huge_page_defrag@-4.16 linux_os_config.transparent_huge_page_enabled@-4.16 max_pods@-4.16 name node_network_profile.node_public_ip_tags node_public_ip_enabled@-4.16 node_public_ip_prefix_id os_disk_size_gb@-4.16 os_disk_type@-4.16 os_type pod_subnet_id@-4.16 priority proximity_placement_group_id snapshot_id@-4.16 spot_max_price ultra_ssd_enabled@-4.16 vm_size@-4.16 vnet_subnet_id@-4.16 windows_profile zones@-4.16 | sometimes os_sku upgrade_settings.drain_timeout_in_minutes upgrade_settings.undrainable_node_behavior | kept kubelet_config.container_log_max_line kubelet_disk_type linux_os_config.transparent_huge_page_enabled max_pods node_count node_labels orchestrator_version os_disk_size_gb os_sku vm_size | defaults kubelet_config.cpu_cfs_quota_enabled=true mode=User os_disk_type=Managed os_type=Linux priority=Regular scale_down_mode=Delete spot_max_price=-1.0 windows_profile.outbound_nat_enabled=true | sets kubelet_config.allowed_unsafe_sysctls zones | unique
+azurerm_kusto_cluster | always double_encryption_enabled location name resource_group_name virtual_network_configuration zones | kept language_extensions trusted_external_tenants | defaults auto_stop_enabled=true public_ip_type=IPv4 public_network_access_enabled=true | sets zones | data
+azurerm_kusto_database | always cluster_name location name resource_group_name | data
+azurerm_kusto_database_principal_assignment | always cluster_name database_name name principal_id principal_type resource_group_name role tenant_id
+azurerm_kusto_eventhub_data_connection | always cluster_name compression consumer_group database_name database_routing_type eventhub_id location name resource_group_name | kept event_system_properties retrieval_start_date | defaults compression=None database_routing_type=Single
+azurerm_kusto_script | always database_id name sas_token script_content script_level | kept force_an_update_when_value_changed | defaults principal_permissions_action=RetainPermissionOnScriptCompletion script_level=Database | secret sas_token script_content
+azurerm_lb | always edge_zone location name resource_group_name sku sku_tier | sometimes frontend_ip_configuration.gateway_load_balancer_frontend_ip_configuration_id@4.56- frontend_ip_configuration.name@4.56- frontend_ip_configuration.private_ip_address@4.56- frontend_ip_configuration.private_ip_address_allocation@4.56- frontend_ip_configuration.private_ip_address_version@4.56- frontend_ip_configuration.public_ip_address_id@4.56- frontend_ip_configuration.public_ip_prefix_id@4.56- frontend_ip_configuration.subnet_id@4.56- frontend_ip_configuration.zones | kept public_ip_address_id subnet_id | defaults sku=Standard sku_tier=Regional | sets frontend_ip_configuration.zones | unique
+azurerm_lb_backend_address_pool | always loadbalancer_id name synchronous_mode | unique
+azurerm_lb_probe | always loadbalancer_id name | defaults interval_in_seconds=15 number_of_probes=2 probe_threshold=1 protocol=Tcp | unique
+azurerm_lb_rule | always loadbalancer_id name | kept enable_floating_ip enable_tcp_reset | defaults idle_timeout_in_minutes=4 load_distribution=Default | unique
+azurerm_linux_function_app | always location name resource_group_name | sometimes service_plan_id | kept key_vault_reference_identity_id zip_deploy_file | defaults builtin_logging_enabled=true client_certificate_mode=Optional enabled=true ftp_publish_basic_authentication_enabled=true functions_extension_version=~4 public_network_access_enabled=true webdeploy_publish_basic_authentication_enabled=true | secret auth_settings backup connection_string site_config storage_account storage_account_access_key | unique
+azurerm_linux_virtual_machine | always admin_password admin_ssh_key admin_username availability_set_id computer_name custom_data disable_password_authentication edge_zone eviction_policy location name os_disk.diff_disk_settings os_disk.name os_disk.secure_vm_disk_encryption_set_id os_disk.security_encryption_type os_disk.storage_account_type os_managed_disk_id plan platform_fault_domain priority provision_vm_agent resource_group_name secure_boot_enabled source_image_id source_image_reference vtpm_enabled zone | kept allow_extension_operations computer_name disable_password_authentication disk_controller_type os_disk.name os_disk.storage_account_type os_managed_disk_id patch_assessment_mode patch_mode provision_vm_agent termination_notification | defaults extensions_time_budget=PT1H30M max_bid_price=-1 os_disk.diff_disk_settings.placement=CacheDisk platform_fault_domain=-1 priority=Regular | sets admin_ssh_key | loose admin_password admin_ssh_key.public_key os_disk.storage_account_type | secret admin_password custom_data | unique
+azurerm_linux_virtual_machine_scale_set | always additional_capabilities admin_password admin_username capacity_reservation_group_id computer_name_prefix data_disk.disk_encryption_set_id edge_zone eviction_policy extension_operations_enabled gallery_application host_group_id location name network_interface.ip_configuration.public_ip_address.ip_tag network_interface.ip_configuration.public_ip_address.public_ip_prefix_id network_interface.ip_configuration.public_ip_address.version network_interface.name os_disk.diff_disk_settings os_disk.disk_encryption_set_id os_disk.secure_vm_disk_encryption_set_id os_disk.security_encryption_type os_disk.storage_account_type plan platform_fault_domain_count priority provision_vm_agent proximity_placement_group_id resource_group_name secure_boot_enabled source_image_reference.offer@-4.76 source_image_reference.publisher@-4.76 spot_restore upgrade_mode vtpm_enabled zone_balance zones@-4.3 | sometimes zones@4.3- | counted rolling_upgrade_policy | kept automatic_instance_repair computer_name_prefix extension platform_fault_domain_count spot_restore termination_notification | defaults disable_password_authentication=true extension_operations_enabled=true extensions_time_budget=PT1H30M max_bid_price=-1 network_interface.ip_configuration.public_ip_address.version=IPv4 os_disk.diff_disk_settings.placement=CacheDisk overprovision=true priority=Regular provision_vm_agent=true single_placement_group=true spot_restore.timeout=PT1H upgrade_mode=Manual | sets zones | loose admin_password | secret admin_password custom_data extension
+azurerm_linux_web_app | always location name resource_group_name | kept key_vault_reference_identity_id zip_deploy_file | defaults client_certificate_mode=Required enabled=true ftp_publish_basic_authentication_enabled=true public_network_access_enabled=true webdeploy_publish_basic_authentication_enabled=true | secret auth_settings backup connection_string site_config storage_account | unique
+azurerm_linux_web_app_slot | always name | kept key_vault_reference_identity_id zip_deploy_file | defaults client_certificate_mode=Required enabled=true ftp_publish_basic_authentication_enabled=true public_network_access_enabled=true webdeploy_publish_basic_authentication_enabled=true | secret auth_settings backup connection_string site_config storage_account
+azurerm_load_test | always description@-4.8 encryption location name resource_group_name
+azurerm_log_analytics_linked_storage_account | always data_source_type resource_group_name workspace_id workspace_resource_id | kept workspace_resource_id
+azurerm_log_analytics_workspace | always location name resource_group_name | sometimes sku | kept local_authentication_disabled retention_in_days sku | defaults allow_resource_only_permissions=true daily_quota_gb=-1.0 internet_ingestion_access_type=Enabled internet_ingestion_enabled=true internet_query_access_type=Enabled internet_query_enabled=true local_authentication_enabled=true | data | unique
+azurerm_logic_app_action_custom | always logic_app_id name
+azurerm_logic_app_action_http | always logic_app_id name
+azurerm_logic_app_trigger_http_request | always logic_app_id name
+azurerm_logic_app_workflow | always integration_service_environment_id location name resource_group_name workflow_schema workflow_version | defaults enabled=true workflow_schema=? workflow_version=1.0.0.0
+azurerm_managed_disk | always create_option edge_zone gallery_image_reference_id hyper_v_generation image_reference_id location logical_sector_size name performance_plus_enabled resource_group_name secure_vm_disk_encryption_set_id security_type source_resource_id source_uri storage_account_id trusted_launch_enabled upload_size_bytes zone | sometimes encryption_settings | kept disk_iops_read_only disk_iops_read_write disk_mbps_read_only disk_mbps_read_write disk_size_gb logical_sector_size max_shares source_uri tier | defaults network_access_policy=AllowAll public_network_access_enabled=true | data | unique
+azurerm_managed_lustre_file_system | always hsm_setting identity location name resource_group_name sku_name storage_capacity_in_tb subnet_id zones | sometimes encryption_key | sets identity.identity_ids zones | data
+azurerm_management_group | always name | kept display_name name parent_management_group_id subscription_ids
+azurerm_management_lock | always lock_level name notes scope | unique
+azurerm_mongo_cluster | always administrator_username create_mode@-4.37 location name preview_features resource_group_name restore shard_count source_location source_server_id storage_type | sometimes create_mode@4.37- identity | counted customer_managed_key | kept authentication_methods | defaults create_mode=Default public_network_access=Enabled storage_type=PremiumSSD | sets identity.identity_ids | secret administrator_password | data
+azurerm_monitor_action_group | always location name resource_group_name | defaults enabled=true location=global | unique
+azurerm_monitor_autoscale_setting | always location name resource_group_name target_resource_id | defaults enabled=true
+azurerm_monitor_data_collection_rule | always location name resource_group_name | sometimes kind
+azurerm_monitor_data_collection_rule_association | always name target_resource_id | defaults name=configurationAccessEndpoint
+azurerm_monitor_diagnostic_setting | always name target_resource_id | kept log_analytics_destination_type metric | unique
+azurerm_monitor_metric_alert | always name resource_group_name | kept target_resource_location target_resource_type | defaults auto_mitigate=true enabled=true frequency=PT1M severity=3 window_size=PT5M | unique
+azurerm_monitor_private_link_scoped_service | always linked_resource_id name resource_group_name scope_name | unique
+azurerm_monitor_scheduled_query_rules_alert | always data_source_id location name resource_group_name | defaults enabled=true query_type=ResultCount
+azurerm_monitor_scheduled_query_rules_alert_v2 | always location name resource_group_name scopes | defaults enabled=true | unique
+azurerm_mssql_database | always collation create_mode creation_source_database_id ledger_enabled name secondary_type server_id | sometimes enclave_type sku_name | kept auto_pause_delay_in_minutes collation creation_source_database_id ledger_enabled license_type long_term_retention_policy maintenance_configuration_name max_size_gb min_capacity read_replica_count read_scale restore_point_in_time sample_name secondary_type short_term_retention_policy sku_name threat_detection_policy zone_redundant | defaults create_mode=Default geo_backup_enabled=true storage_account_type=Geo transparent_data_encryption_enabled=true | secret import threat_detection_policy | data | unique
+azurerm_mssql_firewall_rule | always name server_id | unique
+azurerm_mssql_managed_database | always managed_instance_id name point_in_time_restore | kept long_term_retention_policy | defaults short_term_retention_days=7 | loose point_in_time_restore.restore_point_in_time | data
+azurerm_mssql_managed_instance | always administrator_login collation location name resource_group_name storage_account_type@-4.7 subnet_id@-4.15 timezone_id | sometimes database_format dns_zone_partner_id identity | kept administrator_login storage_iops | defaults collation=SQL_Latin1_General_CP1_CI_AS database_format=SQLServer2022 hybrid_secondary_usage=Active maintenance_configuration_name=SQL_Default minimum_tls_version=1.2 proxy_override=Redirect storage_account_type=GRS timezone_id=UTC | sets identity.identity_ids | secret administrator_login_password | data | unique
+azurerm_mssql_server | always administrator_login location name resource_group_name version | kept administrator_login primary_user_assigned_identity_id | defaults connection_policy=Default minimum_tls_version=1.2 public_network_access_enabled=true | secret administrator_login_password administrator_login_password_wo | data | unique
+azurerm_mysql_flexible_database | always charset collation name resource_group_name server_name | data | unique
+azurerm_mysql_flexible_server | always administrator_login create_mode delegated_subnet_id geo_redundant_backup_enabled location name point_in_time_restore_time_in_utc private_dns_zone_id resource_group_name source_server_id version@-4.34 | shrinks storage.size_gb | kept administrator_login public_network_access replication_role sku_name storage version zone | defaults backup_retention_days=7 | secret administrator_password | data | unique | slow
+azurerm_nat_gateway | always location name resource_group_name sku_name@4.67- zones | defaults idle_timeout_in_minutes=4 sku_name=Standard | sets zones | loose zones | unique
 azurerm_nat_gateway_public_ip_association | always nat_gateway_id public_ip_address_id
-azurerm_network_interface | unique | always edge_zone location name resource_group_name
-azurerm_network_interface_security_group_association | always network_interface_id
-    network_security_group_id
-azurerm_network_security_group | unique | always location name resource_group_name | kept
-    security_rule
-azurerm_network_security_rule | unique | always name network_security_group_name resource_group_name
-azurerm_postgresql_database | data | unique | always charset collation name resource_group_name
-    server_name
-azurerm_postgresql_flexible_server | data | unique | always cluster.default_database_name
-    delegated_subnet_id geo_redundant_backup_enabled location name point_in_time_restore_time_in_utc
-    resource_group_name source_server_id | sometimes administrator_login customer_managed_key
-    identity.type version | shrinks cluster.size storage_mb | kept administrator_login
-    authentication backup_retention_days private_dns_zone_id sku_name storage_mb storage_tier
-    version | defaults cluster.default_database_name=postgres public_network_access_enabled=true |
-    secret administrator_password | slow
+azurerm_nat_gateway_public_ip_prefix_association | always nat_gateway_id public_ip_prefix_id
+azurerm_netapp_volume | always accept_grow_capacity_pool_for_short_term_clone_split account_name azure_vmware_data_store_enabled create_from_snapshot_resource_id data_protection_replication.remote_volume_location encryption_key_source kerberos_enabled key_vault_private_endpoint_id location name pool_name@-4.26 protocols@-4.46 resource_group_name security_style service_level@-4.26 smb3_protocol_encryption_enabled smb_continuous_availability_enabled subnet_id volume_path zone | sometimes pool_name@4.26- service_level@4.26- | counted data_protection_replication | kept encryption_key_source key_vault_private_endpoint_id network_features protocols security_style throughput_in_mibps | defaults snapshot_directory_visible=true | sets protocols | data
+azurerm_network_interface | always edge_zone location name resource_group_name | unique
+azurerm_network_interface_security_group_association | always network_interface_id network_security_group_id
+azurerm_network_security_group | always location name resource_group_name | kept security_rule | unique
+azurerm_network_security_rule | always name network_security_group_name resource_group_name | unique
+azurerm_policy_definition | always management_group_id name policy_type | sometimes parameters | kept metadata
+azurerm_portal_dashboard | always location name resource_group_name
+azurerm_postgresql_database | always charset collation name resource_group_name server_name | data | unique
+azurerm_postgresql_flexible_server | always cluster.default_database_name delegated_subnet_id geo_redundant_backup_enabled location name point_in_time_restore_time_in_utc resource_group_name source_server_id | sometimes administrator_login create_mode@-4.27 identity.type@4.33- version | shrinks cluster.size storage_mb | counted cluster customer_managed_key | kept administrator_login authentication backup_retention_days private_dns_zone_id sku_name storage_mb storage_tier version | defaults cluster.default_database_name=postgres public_network_access_enabled=true | secret administrator_password | data | unique | slow
 azurerm_postgresql_flexible_server_configuration | always name server_id
-azurerm_postgresql_flexible_server_database | data | unique | always charset collation name
-    server_id | defaults charset=UTF8 collation=en_US.utf8
-azurerm_postgresql_flexible_server_firewall_rule | unique | always name server_id
-azurerm_postgresql_server | data | unique | always administrator_login geo_redundant_backup_enabled
-    infrastructure_encryption_enabled location name resource_group_name version | sometimes
-    create_mode sku_name | kept administrator_login backup_retention_days storage_mb | defaults
-    auto_grow_enabled=true create_mode=Default public_network_access_enabled=true
-    ssl_minimal_tls_version_enforced=TLS1_2 | secret administrator_login_password
-    threat_detection_policy
-azurerm_private_dns_a_record | unique | always name resource_group_name zone_name
-azurerm_private_dns_zone | unique | always name resource_group_name | kept soa_record
-azurerm_private_dns_zone_virtual_network_link | unique | always name private_dns_zone_name
-    resource_group_name virtual_network_id | kept resolution_policy
-azurerm_private_endpoint | unique | always custom_network_interface_name ip_configuration location
-    name private_service_connection.is_manual_connection private_service_connection.name
-    private_service_connection.private_connection_resource_alias
-    private_service_connection.private_connection_resource_id
-    private_service_connection.subresource_names resource_group_name subnet_id | kept
-    ip_configuration.member_name
-azurerm_public_ip | unique | always edge_zone ip_tags ip_version location name public_ip_prefix_id
-    resource_group_name sku sku_tier zones | sometimes domain_name_label_scope | defaults
-    ddos_protection_mode=VirtualNetworkInherited idle_timeout_in_minutes=4 ip_version=IPv4
-    sku=Standard sku_tier=Regional | sets zones
-azurerm_public_ip_prefix | unique | always custom_ip_prefix_id ip_version location name
-    prefix_length resource_group_name sku sku_tier zones | defaults ip_version=IPv4 prefix_length=28
-    sku=Standard sku_tier=Regional | sets zones
-azurerm_recovery_services_vault | data | unique | always classic_vmware_replication_enabled location
-    name resource_group_name | sometimes cross_region_restore_enabled immutability | kept
-    immutability | defaults public_network_access_enabled=true soft_delete_enabled=true
-    storage_mode_type=GeoRedundant
-azurerm_redis_cache | data | unique | always location name private_static_ip_address
-    resource_group_name subnet_id zones | sometimes sku_name | kept private_static_ip_address
-    redis_configuration replicas_per_master replicas_per_primary | defaults
-    access_keys_authentication_enabled=true minimum_tls_version=1.2
-    public_network_access_enabled=true redis_version=6 | sets zones | secret redis_configuration |
-    slow
-azurerm_resource_group | unique | always location name
-azurerm_role_assignment | always condition condition_version delegated_managed_identity_resource_id
-    description name principal_id principal_type role_definition_id role_definition_name scope |
-    kept condition_version name principal_type role_definition_id role_definition_name
-    skip_service_principal_aad_check
-azurerm_role_definition | always role_definition_id scope | kept assignable_scopes
-    role_definition_id
-azurerm_route | unique | always name resource_group_name route_table_name
-azurerm_route_table | unique | always location name resource_group_name | kept route | defaults
-    bgp_route_propagation_enabled=true
-azurerm_service_plan | unique | always location name os_type resource_group_name | sometimes
-    zone_balancing_enabled | kept maximum_elastic_worker_count worker_count
-azurerm_servicebus_namespace | unique | always
-    customer_managed_key.infrastructure_encryption_enabled location name
-    premium_messaging_partitions resource_group_name | sometimes customer_managed_key.identity_id
-    customer_managed_key.key_vault_key_id sku | kept network_rule_set | defaults
-    local_auth_enabled=true minimum_tls_version=1.2 public_network_access_enabled=true
-azurerm_servicebus_queue | data | unique | always name namespace_id partitioning_enabled
-    requires_duplicate_detection requires_session | kept auto_delete_on_idle default_message_ttl
-    max_message_size_in_kilobytes max_size_in_megabytes | defaults batched_operations_enabled=true
-    duplicate_detection_history_time_window=PT10M lock_duration=PT1M max_delivery_count=10
-    status=Active
-azurerm_servicebus_queue_authorization_rule | unique | always name queue_id
-azurerm_servicebus_subscription | unique | always client_scoped_subscription name requires_session
-    topic_id | defaults auto_delete_on_idle=P10675199DT2H48M5.4775807S
-    client_scoped_subscription.is_client_scoped_subscription_shareable=true
-    dead_lettering_on_filter_evaluation_error=true default_message_ttl=P10675199DT2H48M5.4775807S
-    lock_duration=PT1M status=Active
-azurerm_servicebus_topic | unique | always name namespace_id partitioning_enabled
-    requires_duplicate_detection | kept max_message_size_in_kilobytes max_size_in_megabytes |
-    defaults auto_delete_on_idle=P10675199DT2H48M5.4775807S
-    default_message_ttl=P10675199DT2H48M5.4775807S duplicate_detection_history_time_window=PT10M
-    status=Active
-azurerm_shared_image | unique | always accelerated_network_support_enabled architecture
-    confidential_vm_enabled confidential_vm_supported disk_controller_type_nvme_enabled eula
-    gallery_name hibernation_enabled hyper_v_generation identifier location name os_type
-    privacy_statement_uri purchase_plan resource_group_name specialized trusted_launch_enabled
-    trusted_launch_supported | sometimes end_of_life_date | defaults architecture=x64
-    hyper_v_generation=V1
-azurerm_shared_image_gallery | unique | always location name resource_group_name sharing
-azurerm_storage_account | data | unique | always account_tier dns_endpoint_type edge_zone
-    infrastructure_encryption_enabled is_hns_enabled location name nfsv3_enabled
-    provisioned_billing_model_version queue_encryption_key_type resource_group_name
-    table_encryption_key_type | sometimes account_kind immutability_policy large_file_share_enabled
-    | kept access_tier blob_properties large_file_share_enabled network_rules queue_properties
-    routing share_properties static_website | defaults account_kind=StorageV2
-    allow_nested_items_to_be_public=true dns_endpoint_type=Standard https_traffic_only_enabled=true
-    local_user_enabled=true min_tls_version=TLS1_2 public_network_access_enabled=true
-    queue_encryption_key_type=Service shared_access_key_enabled=true
-    table_encryption_key_type=Service | across account_replication_type=Z
+azurerm_postgresql_flexible_server_database | always charset collation name server_id | defaults charset=UTF8 collation=en_US.utf8 | data | unique
+azurerm_postgresql_flexible_server_firewall_rule | always name server_id | unique
+azurerm_postgresql_flexible_server_virtual_endpoint | always name source_server_id type
+azurerm_postgresql_server | always administrator_login geo_redundant_backup_enabled infrastructure_encryption_enabled location name resource_group_name version | sometimes create_mode sku_name | kept administrator_login backup_retention_days storage_mb | defaults auto_grow_enabled=true create_mode=Default public_network_access_enabled=true ssl_minimal_tls_version_enforced=TLS1_2 | secret administrator_login_password threat_detection_policy | data | unique
+azurerm_private_dns_a_record | always name private_dns_zone_id resource_group_name zone_name | unique
+azurerm_private_dns_cname_record | always name private_dns_zone_id resource_group_name zone_name
+azurerm_private_dns_zone | always name resource_group_name | counted soa_record | kept soa_record | unique
+azurerm_private_dns_zone_virtual_network_link | always name private_dns_zone_id private_dns_zone_name resource_group_name virtual_network_id | kept resolution_policy | unique
+azurerm_private_endpoint | always custom_network_interface_name edge_zone ip_configuration location name private_service_connection.is_manual_connection private_service_connection.name private_service_connection.private_connection_resource_alias private_service_connection.private_connection_resource_id private_service_connection.subresource_names resource_group_name subnet_id | kept ip_configuration.member_name | unique
+azurerm_public_ip | always edge_zone ip_tags ip_version location name public_ip_prefix_id resource_group_name sku sku_tier zones | sometimes domain_name_label_scope | defaults ddos_protection_mode=VirtualNetworkInherited idle_timeout_in_minutes=4 ip_version=IPv4 sku=Standard sku_tier=Regional | sets zones | unique
+azurerm_public_ip_prefix | always custom_ip_prefix_id ip_version location name prefix_length resource_group_name sku sku_tier zones | defaults ip_version=IPv4 prefix_length=28 sku=Standard sku_tier=Regional | sets zones | unique
+azurerm_recovery_services_vault | always classic_vmware_replication_enabled location name resource_group_name | sometimes cross_region_restore_enabled immutability | kept immutability | defaults public_network_access_enabled=true soft_delete_enabled=true storage_mode_type=GeoRedundant | data | unique
+azurerm_redis_cache | always location name private_static_ip_address resource_group_name subnet_id zones | sometimes sku_name | kept private_static_ip_address redis_configuration replicas_per_master replicas_per_primary | defaults access_keys_authentication_enabled=true minimum_tls_version=1.2 public_network_access_enabled=true redis_version=6 | sets zones | secret redis_configuration | data | unique | slow
+azurerm_resource_group | always location name | unique
+azurerm_role_assignment | always condition@-5.2 condition_version@-5.2 delegated_managed_identity_resource_id description@-5.2 name principal_id principal_type role_definition_id role_definition_name scope | kept condition_version name principal_type role_definition_id role_definition_name skip_service_principal_aad_check
+azurerm_role_definition | always role_definition_id scope | kept assignable_scopes role_definition_id
+azurerm_route | always name resource_group_name route_table_name | unique
+azurerm_route_table | always location name resource_group_name | kept route | defaults bgp_route_propagation_enabled=true | unique
+azurerm_search_service | always hosting_mode location name resource_group_name sku@-4.49 | sometimes sku@4.49- | defaults hosting_mode=Default local_authentication_enabled=true network_rule_bypass_option=None partition_count=1 public_network_access_enabled=true replica_count=1
+azurerm_security_center_storage_defender | always storage_account_id | defaults malware_scanning_on_upload_cap_gb_per_month=-1
+azurerm_service_plan | always location name os_type resource_group_name zone_balancing_enabled@-4.36 | sometimes zone_balancing_enabled@4.36- | kept maximum_elastic_worker_count worker_count | unique
+azurerm_servicebus_namespace | always customer_managed_key.infrastructure_encryption_enabled location name premium_messaging_partitions resource_group_name | sometimes customer_managed_key.identity_id customer_managed_key.key_vault_key_id sku | kept network_rule_set | defaults local_auth_enabled=true minimum_tls_version=1.2 public_network_access_enabled=true | data | unique
+azurerm_servicebus_queue | always name namespace_id partitioning_enabled requires_duplicate_detection requires_session | kept auto_delete_on_idle default_message_ttl max_message_size_in_kilobytes max_size_in_megabytes | defaults batched_operations_enabled=true duplicate_detection_history_time_window=PT10M lock_duration=PT1M max_delivery_count=10 status=Active | data | unique
+azurerm_servicebus_queue_authorization_rule | always name queue_id | unique
+azurerm_servicebus_subscription | always client_scoped_subscription name requires_session topic_id | defaults auto_delete_on_idle=P10675199DT2H48M5.4775807S client_scoped_subscription.is_client_scoped_subscription_shareable=true dead_lettering_on_filter_evaluation_error=true default_message_ttl=P10675199DT2H48M5.4775807S lock_duration=PT1M status=Active | unique
+azurerm_servicebus_topic | always name namespace_id partitioning_enabled requires_duplicate_detection | kept max_message_size_in_kilobytes max_size_in_megabytes | defaults auto_delete_on_idle=P10675199DT2H48M5.4775807S default_message_ttl=P10675199DT2H48M5.4775807S duplicate_detection_history_time_window=PT10M status=Active | unique
+azurerm_shared_image | always accelerated_network_support_enabled architecture confidential_vm_enabled confidential_vm_supported disk_controller_type_nvme_enabled eula gallery_name hibernation_enabled hyper_v_generation identifier location name os_type privacy_statement_uri purchase_plan resource_group_name specialized trusted_launch_enabled trusted_launch_supported | sometimes end_of_life_date | defaults architecture=x64 hyper_v_generation=V1 | unique
+azurerm_shared_image_gallery | always location name resource_group_name sharing | unique
+azurerm_snapshot | always incremental_enabled location name resource_group_name source_resource_id source_uri storage_account_id | sometimes encryption_settings | kept disk_size_gb | defaults network_access_policy=AllowAll public_network_access_enabled=true | data
+azurerm_static_web_app | always location name resource_group_name | defaults configuration_file_changes_enabled=true preview_environments_enabled=true public_network_access_enabled=true sku_size=Free sku_tier=Free | secret basic_auth repository_token
+azurerm_storage_account | always account_tier dns_endpoint_type edge_zone infrastructure_encryption_enabled is_hns_enabled location name nfsv3_enabled provisioned_billing_model_version queue_encryption_key_type resource_group_name table_encryption_key_type | sometimes account_kind immutability_policy.state@4.21- large_file_share_enabled | across account_replication_type=Z | counted immutability_policy | kept access_tier blob_properties large_file_share_enabled network_rules queue_properties routing share_properties static_website | defaults account_kind=StorageV2 allow_nested_items_to_be_public=true dns_endpoint_type=Standard https_traffic_only_enabled=true local_user_enabled=true min_tls_version=TLS1_2 public_network_access_enabled=true queue_encryption_key_type=Service shared_access_key_enabled=true table_encryption_key_type=Service | data | unique
 azurerm_storage_account_network_rules | always storage_account_id | kept bypass
-azurerm_storage_blob | unique | always content_md5 encryption_scope name parallelism size source
-    source_content source_uri storage_account_name storage_container_name type | kept access_tier
-    metadata | defaults content_type=application/octet-stream parallelism=8
-azurerm_storage_container | data | unique | always default_encryption_scope
-    encryption_scope_override_enabled name | sometimes storage_account_id storage_account_name |
-    kept default_encryption_scope metadata | defaults container_access_type=private
-    encryption_scope_override_enabled=true
-azurerm_storage_data_lake_gen2_filesystem | data | unique | always default_encryption_scope name
-    storage_account_id | kept ace default_encryption_scope group owner
+azurerm_storage_blob | always content_md5 encryption_scope name parallelism size source source_content@-4.3 source_content@4.4- source_uri storage_account_name storage_container_id storage_container_name type | kept access_tier metadata storage_account_name storage_container_name | defaults content_type=application/octet-stream parallelism=8 | unique
+azurerm_storage_container | always default_encryption_scope encryption_scope_override_enabled name storage_account_id@-4.20 storage_account_id@5.0- storage_account_name@-4.20 | sometimes storage_account_id@4.20-5.0 storage_account_name@4.20- | kept default_encryption_scope metadata | defaults container_access_type=private encryption_scope_override_enabled=true | data | unique
+azurerm_storage_data_lake_gen2_filesystem | always default_encryption_scope name storage_account_id | kept ace default_encryption_scope group owner | data | unique
+azurerm_storage_encryption_scope | always infrastructure_encryption_required name storage_account_id
 azurerm_storage_management_policy | always storage_account_id
-azurerm_storage_queue | data | unique | always name | sometimes storage_account_id
-    storage_account_name
-azurerm_storage_share | data | unique | always enabled_protocol name | sometimes storage_account_id
-    storage_account_name | kept access_tier metadata | defaults enabled_protocol=SMB
-azurerm_storage_table | data | unique | always name storage_account_name
-azurerm_subnet | unique | always name resource_group_name virtual_network_name | defaults
-    default_outbound_access_enabled=true private_endpoint_network_policies=Disabled
-    private_link_service_network_policies_enabled=true | exclusive address_prefixes
+azurerm_storage_object_replication | always destination_storage_account_id rules.destination_container_name@-4.3 rules.source_container_name@-4.3 source_storage_account_id | sometimes rules.copy_blobs_created_after@-4.3 rules.filter_out_blobs_with_prefix@-4.3 | sets rules rules.filter_out_blobs_with_prefix
+azurerm_storage_queue | always name storage_account_id@-4.49 storage_account_id@5.0- storage_account_name@-4.49 | sometimes storage_account_id@4.49-5.0 storage_account_name@4.49- | data | unique
+azurerm_storage_share | always enabled_protocol name storage_account_id@-4.20 storage_account_id@5.0- storage_account_name@-4.20 | sometimes storage_account_id@4.20-5.0 storage_account_name@4.20- | kept access_tier metadata | defaults enabled_protocol=SMB | data | unique
+azurerm_storage_share_directory | always name storage_share_id storage_share_url | kept storage_share_id
+azurerm_storage_share_file | always content_md5 name path source source_content storage_share_id storage_share_url | kept storage_share_id | defaults content_type=application/octet-stream
+azurerm_storage_table | always name storage_account_id@-4.81 storage_account_id@5.0- storage_account_name@-4.81 | sometimes storage_account_id@4.81-5.0 storage_account_name@4.81- | data | unique
+azurerm_subnet | always default_outbound_access_enabled@-4.9 name resource_group_name virtual_network_name | defaults default_outbound_access_enabled=true private_endpoint_network_policies=Disabled private_link_service_network_policies_enabled=true | unique | exclusive address_prefixes
 azurerm_subnet_nat_gateway_association | always nat_gateway_id subnet_id
 azurerm_subnet_network_security_group_association | always network_security_group_id subnet_id
 azurerm_subnet_route_table_association | always route_table_id subnet_id
-azurerm_user_assigned_identity | unique | always location name resource_group_name | computed
-    client_id principal_id
-azurerm_virtual_machine | unique | always additional_capabilities availability_set_id location name
-    os_profile.computer_name os_profile.custom_data os_profile_windows_config.timezone
-    proximity_placement_group_id resource_group_name storage_image_reference
-    storage_os_disk.managed_disk_id storage_os_disk.vhd_uri zones | sometimes
-    os_profile.admin_password os_profile.admin_username
-    os_profile_windows_config.additional_unattend_config
-    os_profile_windows_config.enable_automatic_upgrades os_profile_windows_config.provision_vm_agent
-    os_profile_windows_config.winrm | kept availability_set_id license_type os_profile.custom_data
-    storage_data_disk storage_image_reference storage_image_reference.version
-    storage_os_disk.managed_disk_id | sets os_profile os_profile_windows_config
-    storage_image_reference | secret os_profile os_profile_windows_config
-azurerm_virtual_machine_data_disk_attachment | always create_option lun managed_disk_id
-    virtual_machine_id | defaults create_option=Attach
-azurerm_virtual_machine_extension | unique | always name publisher virtual_machine_id | secret
-    protected_settings
-azurerm_virtual_network | unique | always edge_zone location name resource_group_name | kept
-    dns_servers subnet | defaults private_endpoint_vnet_policies=Disabled
-azurerm_virtual_network_gateway | unrated | slow
-azurerm_virtual_network_peering | unique | always name only_ipv6_peering_enabled
-    peer_complete_virtual_networks_enabled remote_virtual_network_id resource_group_name
-    virtual_network_name | defaults allow_virtual_network_access=true
-    peer_complete_virtual_networks_enabled=true
-azurerm_web_application_firewall_policy | unique | always location name resource_group_name
-azurerm_windows_virtual_machine | unique | always additional_unattend_content admin_password
-    admin_username automatic_updates_enabled availability_set_id computer_name custom_data edge_zone
-    eviction_policy location name os_disk.diff_disk_settings os_disk.name
-    os_disk.secure_vm_disk_encryption_set_id os_disk.security_encryption_type
-    os_disk.storage_account_type os_managed_disk_id plan platform_fault_domain priority
-    provision_vm_agent resource_group_name secure_boot_enabled source_image_id
-    source_image_reference timezone vtpm_enabled winrm_listener zone | sometimes
-    enable_automatic_updates | kept allow_extension_operations automatic_updates_enabled
-    computer_name disk_controller_type enable_automatic_updates hotpatching_enabled os_disk.name
-    os_disk.storage_account_type os_managed_disk_id patch_assessment_mode patch_mode
-    provision_vm_agent termination_notification vm_agent_platform_updates_enabled | defaults
-    extensions_time_budget=PT1H30M max_bid_price=-1 os_disk.diff_disk_settings.placement=CacheDisk
-    platform_fault_domain=-1 priority=Regular | sets winrm_listener | secret
-    additional_unattend_content admin_password custom_data
-azurerm_windows_web_app | unique | always location name resource_group_name | kept
-    key_vault_reference_identity_id virtual_network_image_pull_enabled zip_deploy_file | defaults
-    client_certificate_mode=Required enabled=true ftp_publish_basic_authentication_enabled=true
-    public_network_access_enabled=true webdeploy_publish_basic_authentication_enabled=true | secret
-    auth_settings backup connection_string logs site_config storage_account
+azurerm_synapse_sql_pool | always collation create_mode name recovery_database_id restore storage_account_type synapse_workspace_id | kept collation | defaults create_mode=Default geo_backup_policy_enabled=true | data
+azurerm_user_assigned_identity | always location name resource_group_name | computed client_id principal_id | unique
+azurerm_virtual_machine | always additional_capabilities availability_set_id location name os_profile.computer_name os_profile.custom_data os_profile_windows_config.timezone proximity_placement_group_id resource_group_name storage_image_reference storage_os_disk.managed_disk_id storage_os_disk.vhd_uri zones | sometimes os_profile.admin_password os_profile.admin_username os_profile_windows_config.additional_unattend_config os_profile_windows_config.enable_automatic_upgrades os_profile_windows_config.provision_vm_agent os_profile_windows_config.winrm | kept availability_set_id license_type os_profile.custom_data storage_data_disk storage_image_reference storage_image_reference.version storage_os_disk.managed_disk_id | sets os_profile os_profile_windows_config storage_image_reference | loose os_profile.custom_data | secret os_profile os_profile_windows_config | unique
+azurerm_virtual_machine_data_disk_attachment | always create_option lun managed_disk_id virtual_machine_id | defaults create_option=Attach
+azurerm_virtual_machine_extension | always name publisher virtual_machine_id | secret protected_settings | unique
+azurerm_virtual_machine_scale_set_extension | always name publisher type virtual_machine_scale_set_id | defaults auto_upgrade_minor_version=true | secret protected_settings
+azurerm_virtual_network | always edge_zone location name resource_group_name | kept dns_servers subnet | defaults private_endpoint_vnet_policies=Disabled | unique
+azurerm_virtual_network_gateway | always edge_zone generation location name private_ip_address_enabled resource_group_name type vpn_type | sometimes sku@4.79- | counted ip_configuration | kept active_active bgp_settings enable_bgp generation maximum_scale_unit minimum_scale_unit | defaults ip_sec_replay_protection_enabled=true vpn_type=RouteBased | secret vpn_client_configuration | slow
+azurerm_virtual_network_peering | always name only_ipv6_peering_enabled peer_complete_virtual_networks_enabled remote_virtual_network_id resource_group_name virtual_network_name | defaults allow_virtual_network_access=true peer_complete_virtual_networks_enabled=true | unique
+azurerm_web_application_firewall_policy | always location name resource_group_name | unique
+azurerm_windows_function_app | always location name resource_group_name | sometimes service_plan_id | kept https_only key_vault_reference_identity_id zip_deploy_file | defaults builtin_logging_enabled=true client_certificate_mode=Optional enabled=true ftp_publish_basic_authentication_enabled=true functions_extension_version=~4 public_network_access_enabled=true webdeploy_publish_basic_authentication_enabled=true | secret auth_settings backup connection_string site_config storage_account storage_account_access_key
+azurerm_windows_virtual_machine | always additional_unattend_content admin_password admin_username automatic_updates_enabled availability_set_id computer_name custom_data edge_zone enable_automatic_updates eviction_policy location name os_disk.diff_disk_settings os_disk.name os_disk.secure_vm_disk_encryption_set_id os_disk.security_encryption_type os_disk.storage_account_type os_managed_disk_id plan platform_fault_domain priority provision_vm_agent resource_group_name secure_boot_enabled source_image_id source_image_reference timezone vtpm_enabled winrm_listener zone | kept allow_extension_operations automatic_updates_enabled computer_name disk_controller_type enable_automatic_updates hotpatching_enabled os_disk.name os_disk.storage_account_type os_managed_disk_id patch_assessment_mode patch_mode provision_vm_agent termination_notification | defaults extensions_time_budget=PT1H30M max_bid_price=-1 os_disk.diff_disk_settings.placement=CacheDisk platform_fault_domain=-1 priority=Regular | sets winrm_listener | loose admin_password enable_automatic_updates os_disk.storage_account_type | secret additional_unattend_content admin_password custom_data | unique
+azurerm_windows_web_app | like azurerm_linux_web_app
+b2_bucket | unrated | data
 civo_kubernetes_cluster | unrated | cluster
+cloudflare | version 4.0.0 5.22.0
+cloudflare_access_application | always saas_app.auth_type@4.35- | kept account_id domain domain_type name zone_id | defaults app_launcher_visible=true session_duration=24h type=self_hosted
+cloudflare_access_ca_certificate | kept account_id zone_id
+cloudflare_access_custom_page | always account_id zone_id
+cloudflare_access_group | always account_id | kept zone_id
+cloudflare_access_identity_provider | always account_id zone_id | kept config scim_config | secret scim_config
+cloudflare_access_keys_configuration | kept key_rotation_interval_days
+cloudflare_access_mutual_tls_certificate | kept account_id zone_id
+cloudflare_access_mutual_tls_hostname_settings | strict
+cloudflare_access_organization | kept account_id zone_id
+cloudflare_access_policy | always account_id@4.33-4.41 application_id@4.33- zone_id@4.33-4.41
+cloudflare_access_rule | always account_id configuration@-5.0 zone_id | refreshes allowed_modes created_on modified_on scope | defaults notes= | strict
+cloudflare_access_service_token | kept duration
+cloudflare_access_tag | always account_id zone_id | kept app_count
+cloudflare_account | always type@-5.2 unit@-5.2 unit@5.17- | refreshes created_on managed_by settings | kept managed_by settings type unit unit.id | loose unit=presence | strict
+cloudflare_account_dns_settings | always account_id zone_defaults@-5.3 | strict
+cloudflare_account_dns_settings_internal_view | always account_id | refreshes created_time modified_time | strict
+cloudflare_account_member | always account_id@5.0- email status@5.0- | refreshes policies roles status user | kept policies roles status | loose status=presence | strict
+cloudflare_account_subscription | always account_id subscription_identifier | refreshes currency current_period_end current_period_start frequency price rate_plan state | kept frequency rate_plan | strict
+cloudflare_account_token | always account_id | refreshes issued_on last_used_on modified_on status | kept status | strict
+cloudflare_address_map | always account_id@5.0- ips memberships@5.0- | refreshes can_delete can_modify_ips created_at modified_at | defaults enabled=false | strict
+cloudflare_ai_gateway | always account_id id | refreshes created_at is_default modified_at otel spend_limits | kept otel spend_limits | defaults workers_ai_billing_mode=postpaid | strict
+cloudflare_ai_gateway_dynamic_routing | always account_id elements gateway_id | refreshes created_at deployment modified_at route success version | strict
+cloudflare_ai_search_instance | always account_id hybrid_search_enabled@5.19- id source type | refreshes account_tag internal_id vectorize_active_namespace | kept ai_gateway_id aisearch_model embedding_model index_method indexing_options public_endpoint_params reranking_model retrieval_options rewrite_model source_params | defaults cache=true cache_threshold=close_enough cache_ttl=172800 chunk=true chunk_overlap=10 chunk_size=256 fusion_method=rrf hybrid_search_enabled=false max_num_results=10 paused=false reranking=false rewrite_query=false score_threshold=0.4 summarization=false sync_interval=21600 | loose hybrid_search_enabled=presence | strict
+cloudflare_ai_search_namespace | always account_id name | refreshes created_at | strict
+cloudflare_ai_search_token | always account_id | refreshes account_tag created_at created_by modified_at modified_by synced_at | defaults legacy=true | strict | secret cf_api_key
+cloudflare_api_shield | always zone_id | refreshes errors messages success | strict
+cloudflare_api_shield_discovery_operation | always operation_id zone_id | strict
+cloudflare_api_shield_operation | always endpoint@-5.3 endpoint@5.14- host@-5.3 host@5.14- method@-5.3 method@5.14- zone_id | refreshes features last_updated schemas | strict
+cloudflare_api_shield_operation_schema_validation_settings | always operation_id zone_id | strict
+cloudflare_api_shield_schema | always file kind name schema_id source zone_id | refreshes created_at schema source upload_details | strict
+cloudflare_api_shield_schema_validation_settings | always zone_id | strict
+cloudflare_api_token | refreshes issued_on last_used_on modified_on status value | kept status | strict
+cloudflare_argo
+cloudflare_argo_smart_routing | always zone_id | refreshes editable modified_on | strict
+cloudflare_argo_tiered_caching | always zone_id | refreshes editable modified_on | strict
+cloudflare_authenticated_origin_pulls | always config@-5.3 hostname@5.0- zone_id | refreshes cert_id cert_status cert_updated_at cert_uploaded_on certificate created_at enabled expires_on issuer private_key serial_number signature status updated_at | strict
+cloudflare_authenticated_origin_pulls_certificate | always certificate@-5.17 certificate_id private_key@-5.2 type zone_id | sometimes certificate@5.17- | refreshes enabled expires_on id issuer serial_number signature status uploaded_on | strict | secret private_key
+cloudflare_authenticated_origin_pulls_hostname_certificate | always private_key zone_id | sometimes certificate | refreshes expires_on issuer serial_number signature status uploaded_on | strict | secret private_key
+cloudflare_authenticated_origin_pulls_settings | always enabled@-5.3 zone_id | strict
+cloudflare_bot_management | always zone_id | refreshes ai_bots_protection auto_update_model bm_cookie_enabled cf_robots_variant crawler_protection enable_js fight_mode optimize_wordpress sbfm_definitely_automated sbfm_likely_automated sbfm_static_resource_protection sbfm_verified_bots stale_zone_configuration suppress_session_score using_latest_model | kept ai_bots_protection auto_update_model bm_cookie_enabled cf_robots_variant content_bots_protection crawler_protection enable_js fight_mode optimize_wordpress sbfm_definitely_automated sbfm_likely_automated sbfm_static_resource_protection sbfm_verified_bots suppress_session_score | defaults is_robots_txt_managed=false | strict
+cloudflare_byo_ip_prefix | always account_id@5.0- asn cidr delegate_loa_creation loa_document_id prefix_id | refreshes advertised advertised_modified_at approved created_at irr_validation_state modified_at on_demand_enabled on_demand_locked ownership_validation_state ownership_validation_token rpki_validation_state | kept advertisement | defaults delegate_loa_creation=false | loose delegate_loa_creation=presence | strict
+cloudflare_calls_sfu_app | always account_id app_id | refreshes created modified secret uid | defaults name= | strict
+cloudflare_calls_turn_app | always account_id key_id | refreshes created key modified uid | defaults name= | strict
+cloudflare_certificate_authorities_hostname_associations | always zone_id | strict
+cloudflare_certificate_pack | always certificate_authority cloudflare_branding@-5.0 cloudflare_branding@5.15- hosts type validation_method validity_days wait_for_active_status zone_id | refreshes hosts | kept hosts | sets hosts | loose hosts=presence | strict
+cloudflare_client_certificate | always csr@-5.19 validity_days zone_id | sometimes csr@5.19- | refreshes certificate certificate_authority common_name country expires_on fingerprint_sha256 issued_on location organization organizational_unit serial_number signature ski state status | strict
+cloudflare_cloud_connector_rules | always rules.cloud_provider@-5.3 rules.description@5.0-5.3 rules.enabled@5.0-5.3 rules.expression@5.0-5.3 rules.id@-5.3 rules.parameters@5.0-5.3 zone_id | refreshes cloud_provider description enabled expression parameters | strict
+cloudflare_cloudforce_one_request | always account_id account_identifier | refreshes completed created message_tokens readable_id request status tokens updated | strict
+cloudflare_cloudforce_one_request_asset | always account_id account_identifier asset_identifer page per_page request_id request_identifier | refreshes created description file_type name | strict
+cloudflare_cloudforce_one_request_message | always account_id account_identifier request_id request_identifier | refreshes author created is_follow_on_request updated | strict
+cloudflare_cloudforce_one_request_priority | always account_id account_identifier | refreshes completed content created message_tokens readable_id request status summary tokens updated | strict
+cloudflare_connectivity_directory_service | always account_id | refreshes created_at updated_at | strict
+cloudflare_content_scanning | always zone_id@5.12- | refreshes modified | strict
+cloudflare_content_scanning_expression | always body expression_id zone_id@5.0- | refreshes payload | strict
+cloudflare_custom_csr | always account_id common_name country description key_type locality name organization organizational_unit sans state zone_id | refreshes account_tag created_at csr | defaults key_type=rsa2048 | loose key_type=presence | strict
+cloudflare_custom_hostname | always hostname zone_id | refreshes created_at ownership_verification ownership_verification_http status verification_errors | strict | secret ssl
+cloudflare_custom_hostname_fallback_origin | always zone_id | refreshes created_at errors status updated_at | strict
+cloudflare_custom_origin_trust_store | always certificate@-5.19 zone_id | sometimes certificate@5.19- | refreshes expires_on issuer signature status updated_at uploaded_on | strict
+cloudflare_custom_page_asset | always account_id name zone_id | refreshes last_updated size_bytes | strict
+cloudflare_custom_pages | always account_id@5.2- identifier zone_id@5.2- | refreshes created_on description modified_on preview_target required_tokens url | kept url | strict
+cloudflare_custom_ssl | always certificate@5.19- private_key@5.19- type zone_id@5.0- | counted custom_ssl_options | refreshes expires_on hosts issuer keyless_server modified_on policy_restrictions signature status uploaded_on | defaults bundle_method=ubiquitous type=legacy_custom | loose type=presence | strict | secret custom_ssl_options private_key
+cloudflare_d1_database | always account_id jurisdiction name primary_location_hint | refreshes created_at file_size num_tables version | strict | data
+cloudflare_device_dex_test | always account_id
+cloudflare_device_managed_networks
+cloudflare_device_policy_certificates
+cloudflare_device_posture_integration | secret config
+cloudflare_device_posture_rule | kept input
+cloudflare_device_settings_policy | defaults allowed_to_leave=true captive_portal=180 enabled=true service_mode_v2_mode=warp tunnel_protocol=wireguard
+cloudflare_dlp_profile | always account_id name type | kept context_awareness
+cloudflare_dls_prefix_binding | always account_id cidr prefix_id | strict
+cloudflare_dns_firewall | always account_id dns_firewall_ip_count | refreshes attack_mitigation dns_firewall_ips modified_on | kept attack_mitigation | defaults dns_firewall_ip_count=2 maximum_cache_ttl=900 minimum_cache_ttl=60 retries=2 | loose dns_firewall_ip_count=presence | strict
+cloudflare_dns_record | always type zone_id | refreshes comment_modified_on content created_on meta modified_on proxiable settings tags tags_modified_on | kept content settings tags | defaults proxied=false | strict
+cloudflare_dns_settings | always account_id zone_defaults zone_id | refreshes zone_defaults | kept zone_defaults zone_defaults.internal_dns zone_defaults.nameservers zone_defaults.soa | strict
+cloudflare_dns_settings_internal_view | always account_id | refreshes created_time modified_time | strict
+cloudflare_dns_zone_transfers_acl | always account_id | strict
+cloudflare_dns_zone_transfers_incoming | always zone_id | refreshes checked_time created_time modified_time soa_serial | defaults auto_refresh_seconds=86400 | strict
+cloudflare_dns_zone_transfers_outgoing | always zone_id | refreshes checked_time created_time last_transferred_time soa_serial | strict
+cloudflare_dns_zone_transfers_peer | always account_id | strict
+cloudflare_dns_zone_transfers_tsig | always account_id | strict | secret secret
+cloudflare_email_routing_address | always account_id email | refreshes created modified tag verified | strict
+cloudflare_email_routing_catch_all | always zone_id@5.0- | refreshes tag | defaults enabled=true source=api | strict
+cloudflare_email_routing_dns | always zone_id | refreshes created enabled errors messages modified result result_info skip_wizard status success tag | strict
+cloudflare_email_routing_rule | always zone_id@4.23- | refreshes tag | defaults enabled=true priority=0 source=api | strict
+cloudflare_email_routing_settings | always enabled zone_id | refreshes created enabled modified name skip_wizard status tag | strict
+cloudflare_email_security_block_sender | always account_id | refreshes created_at last_modified modified_at | strict
+cloudflare_email_security_impersonation_registry | always account_id | refreshes created_at last_modified modified_at | strict
+cloudflare_email_security_trusted_domains | always account_id body | refreshes created_at last_modified modified_at | strict
+cloudflare_example | strict
+cloudflare_fallback_domain
+cloudflare_filter | always body expression@5.0-5.9 filter_id zone_id | strict
+cloudflare_firewall_rule | always rule_id zone_id | refreshes description paused priority products ref | strict
+cloudflare_flagship_app | always account_id | refreshes created_at updated_at updated_by | strict
+cloudflare_flagship_flag | always account_id app_id flag_key | refreshes updated_at updated_by | strict
+cloudflare_google_tag_gateway | always zone_id | strict
+cloudflare_gre_tunnel | always account_id | kept health_check_enabled health_check_target health_check_type mtu ttl
+cloudflare_healthcheck | always zone_id | refreshes created_on failure_reason http_config modified_on status tcp_config | kept http_config method tcp_config | defaults consecutive_fails=1 consecutive_successes=1 description= interval=60 path=/ port=80 retries=2 suspended=false timeout=5 type=HTTP | strict
+cloudflare_hostname_tls_setting | always hostname setting setting_id zone_id | refreshes created_at status updated_at | strict
+cloudflare_hostname_tls_setting_ciphers | always hostname zone_id
+cloudflare_hyperdrive_config | always account_id@5.0- | refreshes created_on modified_on | strict | secret origin
+cloudflare_image | always account_id file@5.7- id url | refreshes filename meta uploaded variants | defaults require_signed_urls=false | strict
+cloudflare_image_variant | always account_id id | refreshes variant | defaults never_require_signed_urls=false | strict
+cloudflare_infrastructure_access_target | always account_id | refreshes modified_at | strict
+cloudflare_ipsec_tunnel | always account_id | kept fqdn_id health_check_direction health_check_enabled health_check_rate health_check_target health_check_type hex_id psk remote_id user_id | secret psk
+cloudflare_keyless_certificate | always bundle_method certificate zone_id@5.0- | refreshes created_on modified_on permissions status | defaults bundle_method=ubiquitous port=24008 | loose bundle_method=presence | strict
+cloudflare_leaked_credential_check | always enabled@5.0-5.3 zone_id@5.0- | strict
+cloudflare_leaked_credential_check_rule | always zone_id@5.0- | strict
+cloudflare_list | always account_id@5.0- kind@4.2- name | refreshes created_on modified_on num_items num_referencing_filters | strict
+cloudflare_list_item | always account_id@4.23- asn@-5.0 asn@5.9- comment@5.9- hostname.exclude_exact_hostname@5.9- hostname.url_hostname@4.23-5.0 hostname.url_hostname@5.9- ip@-5.0 ip@5.9- list_id@5.0- redirect@4.23-5.0 redirect@5.9- | refreshes created_on item_id modified_on operation_id | defaults redirect.include_subdomains=false redirect.preserve_path_suffix=false redirect.preserve_query_string=false redirect.status_code=301 redirect.subpath_matching=false | loose comment=presence hostname.exclude_exact_hostname=presence redirect.include_subdomains=presence redirect.preserve_path_suffix=presence redirect.preserve_query_string=presence redirect.status_code=presence redirect.subpath_matching=presence | strict
+cloudflare_load_balancer | always zone_id | refreshes adaptive_routing country_pools created_on description location_strategy modified_on networks pop_pools random_steering region_pools rules session_affinity_attributes session_affinity_ttl ttl zone_name | kept adaptive_routing country_pools description location_strategy networks pop_pools random_steering region_pools rules session_affinity_attributes session_affinity_ttl ttl | defaults enabled=true proxied=false session_affinity=none steering_policy= | strict
+cloudflare_load_balancer_monitor | always account_id@5.0- | refreshes created_on method modified_on path | kept method path | defaults allow_insecure=false description= expected_body= expected_codes= follow_redirects=false interval=60 probe_zone= retries=2 timeout=5 type=http | strict
+cloudflare_load_balancer_monitor_group | always account_id | refreshes created_on modified_on | strict
+cloudflare_load_balancer_pool | always account_id@5.0- | refreshes disabled_at modified_on networks notification_filter origin_steering | kept load_shedding notification_filter origin_steering | defaults description= enabled=true minimum_origins=1 notification_email= | strict
+cloudflare_logpull_retention | always flag zone_id | strict
+cloudflare_logpush_job | always account_id@5.0- dataset@5.0- zone_id@5.0- | refreshes error_message last_complete last_error | defaults dataset=http_requests enabled=false filter= frequency=high kind= logpull_options= max_upload_bytes=0 max_upload_interval_seconds=0 max_upload_records=0 name= | loose dataset=presence | strict | secret destination_conf ownership_challenge
+cloudflare_logpush_ownership_challenge | always account_id@5.0- destination_conf zone_id@5.0- | refreshes filename message valid | strict | secret destination_conf
+cloudflare_magic_firewall_ruleset | always name
+cloudflare_magic_network_monitoring_configuration | always account_id | defaults default_sampling=1 | strict
+cloudflare_magic_network_monitoring_rule | always account_id id | defaults duration=1m | strict
+cloudflare_magic_transit_cf1_site | always account_id body | refreshes created_on modified_on | strict
+cloudflare_magic_transit_connector | always account_id activated@-5.3 connector_id device.id device.serial_number interrupt_window_duration_hours@-5.3 interrupt_window_hour_of_day@-5.3 notes@-5.3 timezone@-5.3 | refreshes activated interrupt_window_duration_hours interrupt_window_hour_of_day last_heartbeat last_seen_version last_updated notes timezone | kept activated device.id device.serial_number interrupt_window_duration_hours interrupt_window_hour_of_day notes timezone | loose device.id=presence device.serial_number=presence | strict
+cloudflare_magic_transit_site | always account_id ha_mode | strict
+cloudflare_magic_transit_site_acl | always account_id site_id | strict
+cloudflare_magic_transit_site_lan | always account_id ha_link lan_id site_id | strict
+cloudflare_magic_transit_site_wan | always account_id site_id wan_id | strict
+cloudflare_magic_wan_gre_tunnel | always account_id gre_tunnel_id | refreshes bgp_status created_on gre_tunnel gre_tunnels health_check modified modified_gre_tunnel modified_on | kept automatic_return_routing description health_check health_check_enabled health_check_target health_check_type | defaults mtu=1476 ttl=64 | strict
+cloudflare_magic_wan_ipsec_tunnel | always account_id ipsec_tunnel_id | refreshes allow_null_cipher bgp_status created_on health_check ipsec_tunnel ipsec_tunnels modified modified_ipsec_tunnel modified_on psk_metadata | kept automatic_return_routing description fqdn_id health_check health_check_direction health_check_enabled health_check_rate health_check_target health_check_type hex_id remote_id replay_protection user_id | strict | secret psk
+cloudflare_magic_wan_static_route | always account_id route_id weight@-5.0 | refreshes created_on modified modified_on modified_route route routes | kept description route routes | strict
+cloudflare_managed_headers
+cloudflare_managed_transforms | always zone_id | strict
+cloudflare_moq_relay | always account_id | refreshes config created modified status token_publish_subscribe token_subscribe | kept config | strict
+cloudflare_mtls_certificate | always account_id ca certificates@-5.17 name private_key | sometimes certificates@5.17- | refreshes expires_on issuer serial_number signature updated_at uploaded_on | strict | secret private_key
+cloudflare_notification_policy | always account_id@5.0- | refreshes created modified | defaults enabled=true | strict
+cloudflare_notification_policy_webhooks | always account_id@5.0- url@4.2-5.0 | refreshes created_at last_failure last_success type | strict | secret secret
+cloudflare_oauth_client | always account_id oauth_client_id | refreshes updated_at | strict
+cloudflare_observatory_scheduled_test | always frequency@-5.19 region@-5.19 url zone_id | refreshes frequency schedule test | kept frequency | defaults region=us-central1 | strict
+cloudflare_organization | refreshes create_time meta parent | kept parent | strict
+cloudflare_organization_profile | always organization_id | strict
+cloudflare_origin_ca_certificate | always csr hostnames request_type requested_validity | sometimes min_days_for_renewal | refreshes certificate expires_on | defaults requested_validity=5475 | loose requested_validity=presence | strict
+cloudflare_origin_cloud_region | always origin_ip zone_id | refreshes modified_on | strict
+cloudflare_origin_tls_compliance_modes | always zone_id | refreshes editable modified_on | strict
+cloudflare_page_rule | always zone_id | refreshes created_on modified_on | defaults priority=1 status=disabled | strict
+cloudflare_page_shield_policy | always zone_id | strict
+cloudflare_pages_domain | always account_id domain name project_name | refreshes certificate_authority created_on domain_id status validation_data verification_data zone_tag | strict
+cloudflare_pages_project | always account_id@5.0- name@-4.12 name@5.0- source.config.owner@4.15-5.4 source.config.repo_name@4.15-5.4 | refreshes build_config canonical_deployment deployment_configs latest_deployment | kept build_config deployment_configs source.config.owner source.config.repo_name | strict | secret build_config deployment_configs
+cloudflare_pipeline | always account_id name sql | refreshes created_at failure_reason modified_at status tables | strict
+cloudflare_pipeline_sink | always account_id config format name schema type | refreshes created_at modified_at | strict | secret config
+cloudflare_pipeline_stream | always account_id format name schema | refreshes created_at endpoint http modified_at version worker_binding | kept http worker_binding | strict
+cloudflare_queue | always account_id@5.0- | refreshes consumers consumers_total_count created_on modified_on producers producers_total_count settings | kept settings | strict | data
+cloudflare_queue_consumer | always account_id consumer_id queue_id | refreshes script | kept script_name settings | strict
+cloudflare_r2_bucket | always account_id location@-5.0 location@5.5- name | kept location | defaults jurisdiction=default storage_class=Standard | loose location=presence | strict | data
+cloudflare_r2_bucket_cors | always account_id bucket_name rules@-5.3 | defaults jurisdiction=default | strict
+cloudflare_r2_bucket_event_notification | always account_id bucket_name queue_id rules@-5.3 | refreshes queue_name queues | defaults jurisdiction=default | strict
+cloudflare_r2_bucket_lifecycle | always account_id bucket_name rules@-5.3 | defaults jurisdiction=default | strict
+cloudflare_r2_bucket_lock | always account_id bucket_name rules@-5.3 | defaults jurisdiction=default | strict
+cloudflare_r2_bucket_sippy | always account_id bucket_name destination.access_key_id@-5.3 destination.provider@-5.3 destination.secret_access_key@-5.3 source.access_key_id@-5.3 source.bucket@-5.3 source.client_email@-5.3 source.private_key@-5.3 source.provider@-5.3 source.region@-5.3 source.secret_access_key@-5.3 | refreshes enabled | defaults jurisdiction=default | strict | secret destination source
+cloudflare_r2_custom_domain | always account_id bucket_name domain domain_name zone_id | refreshes status zone_name | defaults jurisdiction=default | strict
+cloudflare_r2_data_catalog | always account_id bucket_name | refreshes bucket credential_status maintenance_config name status | strict
+cloudflare_r2_managed_domain | always account_id bucket_name enabled@-5.3 | refreshes bucket_id domain | defaults jurisdiction=default | strict
+cloudflare_rate_limit | always zone_id | refreshes bypass description disabled | strict
+cloudflare_record | always name type zone_id | kept content ttl value
+cloudflare_regional_hostname | always hostname@5.0- routing zone_id@5.0- | refreshes created_on | defaults routing=dns | loose routing=presence | strict
+cloudflare_regional_tiered_cache | always zone_id@5.0- | refreshes editable modified_on | defaults value=off | strict
+cloudflare_registrar_domain | always account_id auto_renew@-5.3 domain_name locked@-5.3 privacy@-5.3 | strict
+cloudflare_risk_behavior | always account_id | strict
+cloudflare_ruleset | always account_id@5.0- kind@5.9- name@-5.0 name@5.9- phase@4.2-5.0 phase@5.9- shareable_entitlement_name@4.8- zone_id@5.0- | refreshes last_updated version | defaults description= rules=? | strict
+cloudflare_schema_validation_operation_settings | always operation_id zone_id | strict
+cloudflare_schema_validation_schemas | always kind name source zone_id | refreshes created_at | strict
+cloudflare_schema_validation_settings | always zone_id | strict
+cloudflare_secrets_store | always account_id name | refreshes created modified | strict | data
+cloudflare_secrets_store_secret | always account_id name store_id | refreshes created modified status | strict | secret value
+cloudflare_share | always account_id recipients resources | refreshes account_name associated_recipient_count associating_recipient_count created disassociated_recipient_count disassociating_recipient_count kind modified organization_id status target_type | strict
+cloudflare_share_recipient | always account_id organization_id recipient_account_id share_id | refreshes association_status created modified resources | strict
+cloudflare_share_resource | always account_id resource_account_id resource_id resource_type share_id | refreshes created modified resource_version status | strict
+cloudflare_snippet | always name snippet_name zone_id | refreshes modified_on | strict
+cloudflare_snippet_rules | always rules@5.0-5.3 zone_id | refreshes expression last_updated snippet_name | defaults rules.description= rules.enabled=false | strict
+cloudflare_snippets | always files@-5.3 metadata@-5.3 snippet_name zone_id | refreshes created_on modified_on | strict
+cloudflare_spectrum_application | always id zone_id@5.0- | refreshes created_on edge_ips modified_on | kept edge_ips | defaults argo_smart_routing=false ip_firewall=false proxy_protocol=off tls=off traffic_type=direct | strict
+cloudflare_split_tunnel
+cloudflare_sso_connector | always account_id begin_verification email_domain | refreshes created_on updated_on verification | defaults begin_verification=true use_fedramp_language=false | loose begin_verification=presence | strict
+cloudflare_static_route | always account_id weight
+cloudflare_stream | always account_id identifier | refreshes clipped_from created duration input live_input max_size_bytes modified playback preview ready_to_stream ready_to_stream_at size status thumbnail uploaded watermark | defaults require_signed_urls=false thumbnail_timestamp_pct=0 | strict
+cloudflare_stream_audio_track | always account_id audio_identifier default@-5.3 identifier label@-5.3 | refreshes audio status uid | defaults default=false | strict
+cloudflare_stream_caption_language | always account_id identifier language | refreshes generated label status | strict
+cloudflare_stream_download | always account_id identifier | refreshes audio default | strict
+cloudflare_stream_key | always account_id | refreshes created jwk key_id pem | strict
+cloudflare_stream_live_input | always account_id live_input_identifier | refreshes created keys_rotated_at modified recording rtmps rtmps_playback srt srt_playback status uid web_rtc web_rtc_playback | kept recording | defaults enabled=true prefer_low_latency=false | strict
+cloudflare_stream_watermark | always account_id file identifier name opacity padding position scale url | refreshes created downloaded_from height size uid width | defaults name= opacity=1 padding=0.05 position=upperRight scale=0.15 | loose name=presence opacity=presence padding=presence position=presence scale=presence | strict
+cloudflare_stream_webhook | always account_id notification_url@-5.3 | refreshes modified secret | strict
+cloudflare_teams_account | kept extended_email_matching
+cloudflare_teams_list
+cloudflare_teams_location | kept dns_destination_ips_id dns_destination_ipv6_block_id
+cloudflare_teams_proxy_endpoint
+cloudflare_teams_rule | kept device_posture identity rule_settings traffic
+cloudflare_tiered_cache | always zone_id | refreshes editable modified_on | strict
+cloudflare_token_validation_config | always credentials token_type zone_id | refreshes created_at last_updated | strict
+cloudflare_token_validation_rules | always zone_id | refreshes created_at last_updated | strict
+cloudflare_total_tls | always certificate_authority@5.3-5.17 enabled@5.3-5.17 zone_id | refreshes validity_period | strict
+cloudflare_tunnel | always account_id config_src name secret | secret secret
+cloudflare_tunnel_config
+cloudflare_tunnel_route | always account_id virtual_network_id
+cloudflare_tunnel_virtual_network | always account_id
+cloudflare_turnstile_widget | always account_id@5.0- region@4.46-5.5 | refreshes bot_fight_mode clearance_level created_on ephemeral_id modified_on offlabel secret | kept bot_fight_mode clearance_level ephemeral_id offlabel | defaults region=world | strict
+cloudflare_universal_ssl_setting | always zone_id | strict
+cloudflare_url_normalization_settings | always zone_id | strict
+cloudflare_user | always country@-5.3 first_name@-5.3 last_name@-5.3 telephone@-5.3 zipcode@-5.3 | refreshes betas email organizations | strict
+cloudflare_user_agent_blocking_rule | always ua_rule_id zone_id | defaults paused=false | strict
+cloudflare_user_group | always account_id | refreshes created_on modified_on | strict
+cloudflare_user_group_members | always account_id user_group_id | strict
+cloudflare_vulnerability_scanner_credential | always account_id credential_set_id | strict | secret value
+cloudflare_vulnerability_scanner_credential_set | always account_id | strict
+cloudflare_vulnerability_scanner_target_environment | always account_id | strict
+cloudflare_waiting_room | always name@-5.0 zone_id | refreshes additional_routes cookie_attributes created_on enabled_origin_commands modified_on next_event_prequeue_start_time next_event_start_time | kept additional_routes cookie_attributes enabled_origin_commands | defaults cookie_suffix= custom_page_html= default_template_language=en-US description= disable_session_renewal=false json_response_enabled=false path=/ queue_all=false queueing_method=fifo queueing_status_code=200 session_duration=5 suspended=false turnstile_action=log turnstile_mode=invisible | strict
+cloudflare_waiting_room_event | always event_end_time@-5.0 event_start_time@-5.0 name@-5.0 waiting_room_id zone_id | refreshes created_on modified_on | defaults description= shuffle_at_event_start=false suspended=false | strict
+cloudflare_waiting_room_rules | always rule_id rules.action@5.0-5.3 rules.description@5.0-5.3 rules.enabled@-5.3 rules.expression@5.0-5.3 waiting_room_id zone_id | refreshes action expression last_updated version | defaults rules.description= rules.enabled=true | strict
+cloudflare_waiting_room_settings | always zone_id | defaults search_engine_crawler_bypass=false | strict
+cloudflare_web3_hostname | always name@5.0- target@5.0- zone_id@5.0- | refreshes created_on modified_on status | strict
+cloudflare_web_analytics_rule | always account_id ruleset_id | refreshes created priority | strict
+cloudflare_web_analytics_site | always account_id auto_install@-5.0 host@-5.0 zone_tag@-5.0 | refreshes created rules ruleset site_token snippet | strict
+cloudflare_worker | always account_id | refreshes references updated_on | defaults logpush=false observability=? subdomain=? tags=? tail_consumers=? | strict
+cloudflare_worker_cron_trigger
+cloudflare_worker_domain | always account_id zone_id | defaults environment=production
+cloudflare_worker_route | always zone_id
+cloudflare_worker_script | always name | kept compatibility_flags tags | secret secret_text_binding
+cloudflare_worker_secret | always name script_name secret_text | secret secret_text
+cloudflare_worker_version | always account_id annotations@-5.16 assets bindings.algorithm@-5.16 bindings.allowed_destination_addresses@-5.16 bindings.allowed_sender_addresses@-5.16 bindings.bucket_name@-5.16 bindings.certificate_id@-5.16 bindings.class_name@-5.16 bindings.dataset@-5.16 bindings.destination_address@-5.16 bindings.environment@-5.16 bindings.format@-5.16 bindings.id@-5.16 bindings.index_name@-5.16 bindings.json@-5.16 bindings.jurisdiction@-5.16 bindings.key_base64@-5.16 bindings.key_jwk@-5.16 bindings.name@-5.16 bindings.namespace@-5.16 bindings.namespace_id@-5.16 bindings.old_name@-5.16 bindings.outbound.params@-5.16 bindings.outbound.worker.environment@-5.16 bindings.outbound.worker.service@-5.16 bindings.part@-5.16 bindings.pipeline@-5.16 bindings.queue_name@-5.16 bindings.script_name@-5.16 bindings.secret_name@-5.16 bindings.service@-5.16 bindings.store_id@-5.16 bindings.text@-5.16 bindings.type@-5.16 bindings.usages@-5.16 bindings.version_id@-5.16 bindings.workflow_name@-5.16 cache_options compatibility_date compatibility_flags containers limits main_module migrations modules.content_file@-5.13 modules.content_type modules.name package_dependencies placement usage_model worker_id | sometimes annotations@5.16- bindings.algorithm@5.16- bindings.allowed_destination_addresses@5.16- bindings.allowed_sender_addresses@5.16- bindings.app_id bindings.bucket_name@5.16- bindings.certificate_id@5.16- bindings.class_name@5.16- bindings.database_id bindings.dataset@5.16- bindings.destination_address@5.16- bindings.dispatch_namespace bindings.entrypoint bindings.environment@5.16- bindings.format@5.16- bindings.id@5.16- bindings.index_name@5.16- bindings.instance_name bindings.json@5.16- bindings.jurisdiction@5.16- bindings.key_base64@5.16- bindings.key_jwk@5.16- bindings.name@5.16- bindings.namespace@5.16- bindings.namespace_id@5.16- bindings.network_id bindings.old_name@5.16- bindings.outbound.params.name bindings.outbound.params@5.16- bindings.outbound.worker.entrypoint bindings.outbound.worker.environment@5.16- bindings.outbound.worker.service@5.16- bindings.part@5.16- bindings.pipeline@5.16- bindings.queue_name@5.16- bindings.script_name@5.16- bindings.secret_name@5.16- bindings.service@5.16- bindings.service_id bindings.simple bindings.store_id@5.16- bindings.text@5.16- bindings.tunnel_id bindings.type@5.16- bindings.usages@5.16- bindings.version_id@5.16- bindings.workflow_name@5.16- | refreshes cache_options compatibility_flags created_on limits main_script_base64 migration_tag number source startup_time_ms urls | kept annotations bindings.class_name bindings.namespace_id bindings.script_name cache_options compatibility_flags limits | defaults cache_options.cross_version_cache=false cache_options.enabled=false usage_model=standard | sets bindings.usages compatibility_flags containers modules | loose assets.config.run_worker_first assets=presence bindings.class_name bindings.namespace_id bindings.script_name cache_options=presence compatibility_flags=presence limits=presence usage_model=presence | strict | secret assets bindings
+cloudflare_workers_cron_trigger | always account_id@5.0- script_name@5.0- | strict
+cloudflare_workers_custom_domain | always account_id environment@-5.3 environment@5.12- hostname@-5.3 hostname@5.12- service@-5.3 service@5.12- zone_id@-5.3 zone_id@5.12- zone_name | refreshes cert_id environment zone_id zone_name | kept environment zone_id zone_name | loose environment=presence zone_id=presence zone_name=presence | strict
+cloudflare_workers_deployment | always account_id annotations script_name strategy versions | refreshes annotations author_email created_on deployments source | kept annotations | loose annotations=presence | strict
+cloudflare_workers_domain | always account_id zone_id | defaults environment=production
+cloudflare_workers_for_platforms_dispatch_namespace | always account_id name | refreshes created_by created_on modified_by modified_on namespace_id script_count trusted_workers | strict
+cloudflare_workers_for_platforms_namespace | always account_id name | refreshes id | strict
+cloudflare_workers_for_platforms_script_secret | always account_id dispatch_namespace name script_name | strict | secret text
+cloudflare_workers_kv | always account_id@5.0- key key_name namespace_id | strict
+cloudflare_workers_kv_namespace | always account_id@5.0- | refreshes beta supports_url_encoding | strict | data
+cloudflare_workers_route | always route_id zone_id | refreshes errors messages success | strict
+cloudflare_workers_script | always account_id@5.0- name script_name | refreshes annotations bindings compatibility_flags etag handlers has_assets has_modules last_deployed_from migration_tag modified_on named_handlers placement placement_mode placement_status startup_time_ms tail_consumers | kept annotations bindings compatibility_flags placement tags tail_consumers | defaults compatibility_date= logpush=false usage_model=standard | strict | secret assets bindings secret_text_binding
+cloudflare_workers_script_subdomain | always account_id enabled@-5.5 previews_enabled@-5.5 script_name | refreshes previews_enabled | kept previews_enabled | strict
+cloudflare_workers_secret | always account_id@5.0- dispatch_namespace name script_name secret_text | strict | secret secret_text text
+cloudflare_workflow | always account_id workflow_name | refreshes created_on instances is_deleted modified_on terminator_running triggered_on version_id | strict
+cloudflare_zero_trust_access_ai_controls_mcp_portal | always account_id id | refreshes created_at created_by modified_at modified_by servers | kept servers | defaults allow_code_mode=true secure_web_gateway=false | strict
+cloudflare_zero_trust_access_ai_controls_mcp_server | always account_id auth_type hostname id | refreshes error_details last_successful_sync prompts tools | defaults secure_web_gateway=false | strict | secret auth_credentials
+cloudflare_zero_trust_access_application | always account_id@5.0- saas_app.auth_type@-5.0 zone_id@5.0- | refreshes app_launcher_visible created_at destinations domain http_only_cookie_attribute self_hosted_domains session_duration skip_app_launcher_login_page type updated_at | kept app_launcher_visible destinations domain domain_type http_only_cookie_attribute name self_hosted_domains session_duration skip_app_launcher_login_page type | defaults saas_app.auth_type=saml | strict | secret scim_config
+cloudflare_zero_trust_access_custom_page | always account_id zone_id | refreshes created_at updated_at | strict
+cloudflare_zero_trust_access_group | always account_id zone_id@5.0- | refreshes created_at updated_at | strict
+cloudflare_zero_trust_access_identity_provider | always account_id type@5.7- zone_id | kept scim_config | strict | secret config
+cloudflare_zero_trust_access_infrastructure_target | always account_id | refreshes created_at modified_at | strict
+cloudflare_zero_trust_access_key_configuration | always account_id | refreshes days_until_next_rotation last_key_rotation_at | strict
+cloudflare_zero_trust_access_mtls_certificate | always account_id@5.0- certificate@5.0- zone_id@5.0- | refreshes created_at updated_at | defaults associated_hostnames=? | strict
+cloudflare_zero_trust_access_mtls_hostname_settings | always account_id@5.0- settings@5.0-5.3 zone_id@5.0- | refreshes china_network client_certificate_forwarding hostname | strict
+cloudflare_zero_trust_access_organization | kept account_id zone_id
+cloudflare_zero_trust_access_policy | always account_id@-4.41 account_id@5.0- application_id zone_id@-4.41 | refreshes app_count created_at include reusable updated_at | kept include | defaults session_duration=24h | strict
+cloudflare_zero_trust_access_service_token | always account_id@5.0- zone_id@5.0- | refreshes created_at expires_at last_seen_at updated_at | defaults client_secret_version=1 duration=8760h | strict
+cloudflare_zero_trust_access_short_lived_certificate | always account_id@5.0- app_id zone_id@5.0- | refreshes aud public_key | strict
+cloudflare_zero_trust_access_tag | always account_id name@5.0- zone_id | refreshes app_count created_at updated_at | strict
+cloudflare_zero_trust_device_certificates
+cloudflare_zero_trust_device_custom_profile | always account_id lan_allow_minutes@-5.4 lan_allow_subnet_size@-5.4 | refreshes default dns_search_suffixes | kept dns_search_suffixes exclude include precedence service_mode_v2 tunnel_protocol | defaults allow_mode_switch=false allow_updates=false allowed_to_leave=true auto_connect=0 captive_portal=180 description= disable_auto_fallback=false enabled=true exclude_office_ips=false register_interface_ip_with_dns=true sccm_vpn_boundary_support=false support_url= switch_locked=false | strict
+cloudflare_zero_trust_device_custom_profile_local_domain_fallback | always account_id policy_id | refreshes description dns_server suffix | strict
+cloudflare_zero_trust_device_default_profile | always account_id allow_mode_switch@-5.1 allow_updates@-5.1 allowed_to_leave@-5.1 auto_connect@-5.1 captive_portal@-5.1 disable_auto_fallback@-5.1 exclude_office_ips@-5.1 service_mode_v2@-5.1 support_url@-5.1 switch_locked@-5.1 tunnel_protocol@-5.1 | refreshes dns_search_suffixes policy_id | kept dns_search_suffixes exclude include service_mode_v2 | defaults allow_mode_switch=false allow_updates=false allowed_to_leave=true auto_connect=0 captive_portal=180 disable_auto_fallback=false exclude_office_ips=false register_interface_ip_with_dns=true sccm_vpn_boundary_support=false support_url= switch_locked=false tunnel_protocol= | strict
+cloudflare_zero_trust_device_default_profile_certificates | always enabled@-5.3 zone_id | strict
+cloudflare_zero_trust_device_default_profile_local_domain_fallback | always account_id domains@-5.3 | refreshes description dns_server suffix | sets domains | strict
+cloudflare_zero_trust_device_deployment_groups | always account_id | refreshes created_at updated_at | strict
+cloudflare_zero_trust_device_ip_profile | always account_id | refreshes created_at updated_at | defaults enabled=true | strict
+cloudflare_zero_trust_device_managed_networks | always account_id@5.0- | strict
+cloudflare_zero_trust_device_posture_integration | always account_id@5.0- | strict | secret config
+cloudflare_zero_trust_device_posture_rule | always account_id@5.0- | refreshes description | kept description | strict
+cloudflare_zero_trust_device_profiles | like cloudflare_device_settings_policy
+cloudflare_zero_trust_device_settings | always account_id | strict
+cloudflare_zero_trust_device_subnet | always account_id | refreshes created_at deleted_at subnet_type | defaults comment= is_default_network=false | strict
+cloudflare_zero_trust_dex_rule | always account_id | refreshes created_at targeted_tests updated_at | strict
+cloudflare_zero_trust_dex_test | always account_id data@5.11- | defaults target_policies=? | strict
+cloudflare_zero_trust_dlp_custom_entry | always account_id profile_id | refreshes case_sensitive confidence created_at profiles secret type updated_at upload_status variant word_list | strict
+cloudflare_zero_trust_dlp_custom_profile | always account_id profiles | refreshes open_access profiles updated_at | kept profiles | defaults ai_context_enabled=false allowed_match_count=0 confidence_threshold=low context_awareness=? ocr_enabled=false profiles.allowed_match_count=0 | strict
+cloudflare_zero_trust_dlp_data_class | always account_id | refreshes created_at updated_at | strict
+cloudflare_zero_trust_dlp_data_tag | always account_id category_id | refreshes created_at updated_at | strict
+cloudflare_zero_trust_dlp_data_tag_category | always account_id | refreshes created_at tags template_id updated_at | strict
+cloudflare_zero_trust_dlp_dataset | always account_id dataset_id encoding_version secret | refreshes columns created_at dataset id max_cells num_cells status updated_at uploads version | strict
+cloudflare_zero_trust_dlp_entry | always account_id profile_id | refreshes case_sensitive confidence created_at profiles secret updated_at upload_status variant word_list | strict
+cloudflare_zero_trust_dlp_integration_entry | always account_id entry_id profile_id | refreshes case_sensitive confidence created_at description name pattern profiles secret type updated_at upload_status variant word_list | strict
+cloudflare_zero_trust_dlp_predefined_entry | always account_id entry_id profile_id | refreshes case_sensitive confidence created_at description name pattern profile_id profiles secret type updated_at upload_status variant word_list | kept profile_id | strict
+cloudflare_zero_trust_dlp_predefined_profile | always account_id profile_id | refreshes created_at description entries name open_access type updated_at | kept entries | defaults ai_context_enabled=false allowed_match_count=0 confidence_threshold=low ocr_enabled=false | strict
+cloudflare_zero_trust_dlp_profile | always account_id name type | kept context_awareness
+cloudflare_zero_trust_dlp_sensitivity_group | always account_id | refreshes created_at levels template_id updated_at | strict
+cloudflare_zero_trust_dlp_sensitivity_level | always account_id sensitivity_group_id | refreshes created_at updated_at | strict
+cloudflare_zero_trust_dlp_sensitivity_level_order | always account_id sensitivity_group_id | strict
+cloudflare_zero_trust_dlp_settings | always account_id | refreshes payload_logging | kept payload_logging | defaults ai_context_analysis=false ocr=false | strict
+cloudflare_zero_trust_dns_location | always account_id@5.0- | refreshes created_at dns_destination_ips_id dns_destination_ipv6_block_id doh_subdomain ip ipv4_destination ipv4_destination_backup max_ttl networks updated_at | kept dns_destination_ips_id max_ttl networks | defaults client_default=false ecs_support=false | strict
+cloudflare_zero_trust_gateway_certificate | always account_id@5.0- validity_period_days | refreshes binding_status certificate created_at expires_on fingerprint in_use issuer_org issuer_raw type updated_at uploaded_on | strict
+cloudflare_zero_trust_gateway_logging | always account_id redact_pii@-5.3 settings_by_rule_type.dns settings_by_rule_type.http settings_by_rule_type.l4 | refreshes settings_by_rule_type | kept settings_by_rule_type settings_by_rule_type.dns settings_by_rule_type.http settings_by_rule_type.l4 | defaults redact_pii=false settings_by_rule_type.dns.log_all=false settings_by_rule_type.dns.log_blocks=false settings_by_rule_type.http.log_all=false settings_by_rule_type.http.log_blocks=false settings_by_rule_type.l4.log_all=false settings_by_rule_type.l4.log_blocks=false | strict
+cloudflare_zero_trust_gateway_pacfile | always account_id slug | refreshes created_at updated_at url | strict
+cloudflare_zero_trust_gateway_policy | always account_id@5.0- | refreshes created_at deleted_at expiration filters not_sharable precedence read_only rule_settings schedule sharable source_account updated_at version warning_status | kept expiration filters precedence rule_settings schedule | defaults device_posture= enabled=false identity= traffic= | strict
+cloudflare_zero_trust_gateway_proxy_endpoint | always account_id@5.0- kind | refreshes created_at kind subdomain updated_at | kept kind | strict
+cloudflare_zero_trust_gateway_settings | always account_id@5.0- | refreshes created_at updated_at | kept extended_email_matching | strict
+cloudflare_zero_trust_infrastructure_access_target | always account_id | refreshes modified_at | strict
+cloudflare_zero_trust_key_access_key_configuration | kept key_rotation_interval_days
+cloudflare_zero_trust_list | always account_id@5.0- type@5.0- | refreshes created_at description list_count updated_at | kept description | strict
+cloudflare_zero_trust_local_fallback_domain
+cloudflare_zero_trust_network_hostname_route | always account_id | refreshes created_at deleted_at tun_type tunnel_name | strict
+cloudflare_zero_trust_organization | always account_id allow_authenticate_via_warp@-5.3 auth_domain@-5.3 auto_redirect_to_identity@-5.3 custom_pages@-5.3 is_ui_read_only@-5.3 login_design@-5.3 name@-5.3 session_duration@-5.3 ui_read_only_toggle_reason@-5.3 user_seat_expiration_inactive_time@-5.3 warp_auth_session_duration@-5.3 zone_id | refreshes created_at mfa_configuration_allowed mfa_required_for_all_apps ui_read_only_toggle_reason updated_at | kept mfa_configuration_allowed mfa_required_for_all_apps ui_read_only_toggle_reason | defaults allow_authenticate_via_warp=false auto_redirect_to_identity=false is_ui_read_only=false | strict
+cloudflare_zero_trust_risk_behavior | always account_id behaviors@-5.3 | strict
+cloudflare_zero_trust_risk_score_integration | always account_id | refreshes id reference_id well_known_url | kept reference_id | defaults active=true | strict
+cloudflare_zero_trust_risk_scoring_integration | always account_id integration_type | refreshes account_tag created_at well_known_url | strict
+cloudflare_zero_trust_split_tunnel
+cloudflare_zero_trust_tunnel_cloudflared | always account_id config_src name@-5.0 secret | refreshes account_tag connections conns_active_at conns_inactive_at created_at deleted_at metadata remote_config status tun_type | defaults config_src=local | loose config_src=presence | strict | secret secret tunnel_secret
+cloudflare_zero_trust_tunnel_cloudflared_config | always account_id@5.0- tunnel_id@5.0- | refreshes config created_at source version | kept config source | defaults warp_routing_enabled=false | strict
+cloudflare_zero_trust_tunnel_cloudflared_route | always account_id | refreshes created_at deleted_at virtual_network_id | kept virtual_network_id | defaults comment= | strict
+cloudflare_zero_trust_tunnel_cloudflared_virtual_network | always account_id is_default | refreshes created_at deleted_at | defaults comment= is_default_network=false | strict
+cloudflare_zero_trust_tunnel_route | always account_id virtual_network_id
+cloudflare_zero_trust_tunnel_virtual_network | always account_id
+cloudflare_zero_trust_tunnel_warp_connector | always account_id ha | refreshes account_tag connections conns_active_at conns_inactive_at created_at deleted_at metadata remote_config status tun_type | defaults ha=false | loose ha=presence | strict | secret tunnel_secret
+cloudflare_zero_trust_tunnel_warp_connector_config | always account_id tunnel_id | refreshes configuration_version created_at updated_at | strict
+cloudflare_zone | always account name zone | refreshes activated_on cname_suffix created_on development_mode meta modified_on name_servers original_dnshost original_name_servers original_registrar owner permissions plan status tenant tenant_unit vanity_name_servers verification_key | kept vanity_name_servers | defaults paused=false type=full | loose zone | strict
+cloudflare_zone_auto_origin_tls_kex | always zone_id | refreshes modified_on | strict
+cloudflare_zone_cache_reserve | always zone_id | refreshes editable modified_on zone_setting_id | defaults value=off | strict
+cloudflare_zone_cache_variants | always zone_id | refreshes editable modified_on | strict
+cloudflare_zone_dns_settings | always flatten_all_cnames@-5.3 foundation_dns@-5.3 internal_dns@-5.3 multi_provider@-5.3 nameservers@-5.3 ns_ttl@-5.3 secondary_overrides@-5.3 soa@-5.3 zone_id zone_mode@-5.3 | strict
+cloudflare_zone_dnssec | always zone_id | refreshes algorithm digest digest_algorithm digest_type ds flags key_tag key_type modified_on public_key | strict
+cloudflare_zone_hold | always zone_id@5.0- | refreshes hold hold_after | kept hold_after | defaults include_subdomains=false | strict
+cloudflare_zone_lockdown | always description@5.6- paused@5.6- priority@5.6- zone_id | refreshes created_on modified_on | defaults paused=false | loose paused=presence | strict
+cloudflare_zone_setting | always setting_id zone_id | refreshes editable enabled modified_on time_remaining | kept enabled | strict
+cloudflare_zone_settings_override | always zone_id | kept settings
+cloudflare_zone_subscription | always identifier zone_id | refreshes currency current_period_end current_period_start frequency price rate_plan state | kept frequency rate_plan | strict
 data.aws_availability_zones | distinct names zone_ids
-data.aws_iam_policy_document | faithful
+data.aws_iam_policy_document | defaults statement.effect=Allow version=2012-10-17 | faithful
 data.google_compute_zones | distinct names
-digitalocean_kubernetes_cluster | unrated | cluster
-google | version 7.33.0
+databricks_catalog | unrated | data
+databricks_schema | unrated | data
+databricks_sql_table | unrated | data
+databricks_volume | unrated | data
+datadog | version 3.0.0 4.19.0
+datadog_api_key | refreshes remote_config_read_enabled | kept remote_config_read_enabled | strict
+datadog_application_key | strict
+datadog_dashboard | always layout_type | kept url
+datadog_dashboard_json | kept url
+datadog_datastore | unrated | data
+datadog_integration_aws_account | refreshes account_tags | kept account_tags | strict | secret auth_config
+datadog_integration_fastly_account | always name | strict | secret api_key api_key_wo
+datadog_integration_fastly_service | always account_id service_id | strict
+datadog_logs_index | always name@3.40- | kept daily_limit_reset daily_limit_warning_threshold_percentage disable_daily_limit flex_retention_days retention_days tags | data
+datadog_monitor | always type | kept evaluation_delay restricted_roles tags | defaults draft_status=? include_tags=true new_host_delay=300 no_data_timeframe=10 require_full_window=true | loose type
+datadog_monitor_config_policy
+datadog_role
+datadog_service_level_objective | always type | kept tags target_threshold timeframe warning_threshold
+datadog_synthetics_test | secret api_step options_list request_basicauth request_client_certificate
+datadog_team | refreshes link_count summary user_count | strict
+datadog_team_membership | always team_id user_id | strict
+datadog_user | kept name roles | defaults send_user_invitation=true
+datadog_webhook | refreshes encode_as id payload | kept encode_as payload | strict
+digitalocean | version 1.0.0 2.99.1
+digitalocean_app | always project_id | kept dedicated_ips project_id | defaults deployment_per_page=20 | secret spec
+digitalocean_byoip_prefix
+digitalocean_cdn | always origin | kept certificate_id certificate_name ttl
+digitalocean_certificate | always certificate_chain domains leaf_certificate name private_key type | defaults type=custom | sets domains | loose certificate_chain domains leaf_certificate private_key | secret private_key
+digitalocean_container_registries | always name region | kept region
+digitalocean_container_registry | always name region | kept region | data
+digitalocean_container_registry_docker_credentials | always registry_name | defaults expiry_seconds=1576800000
+digitalocean_custom_image | always url | sometimes regions@2.8- | defaults distribution=Unknown | sets regions
+digitalocean_database_advanced_mysql_config | always cluster_id
+digitalocean_database_advanced_postgresql_config | always cluster_id
+digitalocean_database_cluster | always engine name private_network_uuid project_id version@-2.26 | kept private_network_uuid project_id storage_size_mib | loose engine version | data
+digitalocean_database_connection_pool | always cluster_id db_name mode name size user
+digitalocean_database_db | always cluster_id name | data
+digitalocean_database_firewall | always cluster_id
+digitalocean_database_kafka_config | always cluster_id | kept auto_create_topics_enable group_initial_rebalance_delay_ms group_max_session_timeout_ms group_min_session_timeout_ms log_cleaner_delete_retention_ms log_cleaner_min_compaction_lag_ms log_flush_interval_ms log_index_interval_bytes log_message_downconversion_enable log_message_timestamp_difference_max_ms log_preallocate log_retention_bytes log_retention_hours log_retention_ms log_roll_jitter_ms log_segment_delete_delay_ms message_max_bytes
+digitalocean_database_kafka_schema_registry | always cluster_id schema schema_type subject_name
+digitalocean_database_kafka_topic | always cluster_id name | kept config | defaults partition_count=3 replication_factor=2 | data
+digitalocean_database_logsink_opensearch | always cluster_id name | secret ca_cert
+digitalocean_database_logsink_rsyslog | always cluster_id name | defaults format=rfc5424 | secret ca_cert client_key
+digitalocean_database_mongodb_config | always cluster_id | kept default_read_concern default_write_concern slow_op_threshold_ms transaction_lifetime_limit_seconds verbosity
+digitalocean_database_mysql_config | always cluster_id | kept backup_hour backup_minute binlog_retention_period connect_timeout default_time_zone group_concat_max_len information_schema_stats_expiry innodb_ft_min_token_size innodb_ft_server_stopword_table innodb_lock_wait_timeout innodb_log_buffer_size innodb_online_alter_log_max_size innodb_print_all_deadlocks innodb_rollback_on_timeout interactive_timeout internal_tmp_mem_storage_engine long_query_time max_allowed_packet max_heap_table_size net_read_timeout net_write_timeout slow_query_log sort_buffer_size sql_mode sql_require_primary_key tmp_table_size wait_timeout
+digitalocean_database_online_migration | always cluster_id
+digitalocean_database_opensearch_config | always cluster_id | kept action_auto_create_index_enabled action_destructive_requires_name cluster_max_shards_per_node cluster_routing_allocation_node_concurrent_recoveries enable_security_audit http_max_content_length_bytes http_max_header_size_bytes http_max_initial_line_length_bytes indices_fielddata_cache_size_percentage indices_memory_index_buffer_size_percentage indices_memory_max_index_buffer_size_mb indices_memory_min_index_buffer_size_mb indices_queries_cache_size_percentage indices_query_bool_max_clause_count indices_recovery_max_concurrent_file_chunks indices_recovery_max_mb_per_sec ism_enabled ism_history_enabled ism_history_max_age_hours ism_history_max_docs ism_history_rollover_check_period_hours ism_history_rollover_retention_period_days override_main_response_version plugins_alerting_filter_by_backend_roles_enabled script_max_compilations_rate search_max_buckets thread_pool_analyze_queue_size thread_pool_analyze_size thread_pool_force_merge_size thread_pool_get_queue_size thread_pool_get_size thread_pool_search_queue_size thread_pool_search_size thread_pool_search_throttled_queue_size thread_pool_search_throttled_size thread_pool_write_queue_size thread_pool_write_size
+digitalocean_database_postgresql_config | always cluster_id | kept autovacuum_analyze_scale_factor autovacuum_analyze_threshold autovacuum_freeze_max_age autovacuum_max_workers autovacuum_naptime autovacuum_vacuum_cost_delay autovacuum_vacuum_cost_limit autovacuum_vacuum_scale_factor autovacuum_vacuum_threshold backup_hour backup_minute bgwriter_delay bgwriter_flush_after bgwriter_lru_maxpages bgwriter_lru_multiplier deadlock_timeout default_toast_compression idle_in_transaction_session_timeout jit log_autovacuum_min_duration log_error_verbosity log_line_prefix log_min_duration_statement max_files_per_process max_locks_per_transaction max_logical_replication_workers max_parallel_workers max_parallel_workers_per_gather max_pred_locks_per_transaction max_prepared_transactions max_replication_slots max_stack_depth max_standby_archive_delay max_standby_streaming_delay max_wal_senders max_worker_processes pg_partman_bgw_interval pg_partman_bgw_role pg_stat_statements_track pgbouncer shared_buffers_percentage temp_file_limit timescaledb timezone track_activity_query_size track_commit_timestamp track_functions track_io_timing wal_sender_timeout wal_writer_delay work_mem
+digitalocean_database_redis_config | always cluster_id | kept acl_channels_default io_threads lfu_decay_time lfu_log_factor maxmemory_policy notify_keyspace_events number_of_databases persistence pubsub_client_output_buffer_limit ssl timeout
+digitalocean_database_replica | always cluster_id name private_network_uuid region size@-2.28 tags | kept private_network_uuid storage_size_mib | sets tags
+digitalocean_database_user | always cluster_id name settings.acl@-2.34
+digitalocean_database_valkey_config | always cluster_id | kept acl_channels_default frequent_snapshots io_threads lfu_decay_time lfu_log_factor notify_keyspace_events number_of_databases persistence pubsub_client_output_buffer_limit ssl timeout valkey_active_expire_effort valkey_maxmemory_policy
+digitalocean_dedicated_inference | always enable_public_endpoint region vpc_uuid | secret hugging_face_token
+digitalocean_dedicated_inference_token | always dedicated_inference_id name
+digitalocean_domain | always ip_address name
+digitalocean_droplet | always droplet_agent gpu_partition_mode image monitoring public_networking region ssh_keys@2.9- user_data vpc_uuid | sometimes ipv6@2.35- | kept ipv6_address private_networking public_networking region volume_ids vpc_uuid | defaults resize_disk=true | sets ssh_keys | loose user_data
+digitalocean_droplet_autoscale
+digitalocean_droplet_snapshot | always droplet_id name | data
+digitalocean_firewall
+digitalocean_floating_ip | always region | kept ip_address
+digitalocean_floating_ip_assignment | always droplet_id ip_address
+digitalocean_genai_agent | kept child_agents knowledge_bases model parent_agents
+digitalocean_genai_agent_knowledge_base_attachment | always agent_uuid knowledge_base_uuid
+digitalocean_genai_agent_route
+digitalocean_genai_function
+digitalocean_genai_indexing_job_cancel | always uuid
+digitalocean_genai_knowledge_base | always embedding_model_uuid vpc_uuid | counted datasources
+digitalocean_genai_knowledge_base_data_source | always knowledge_base_uuid | counted spaces_data_source web_crawler_data_source
+digitalocean_genai_openai_api_key | kept model
+digitalocean_gradientai_agent | kept child_agents knowledge_bases model parent_agents
+digitalocean_gradientai_agent_knowledge_base_attachment | always agent_uuid knowledge_base_uuid
+digitalocean_gradientai_agent_route
+digitalocean_gradientai_custom_model | kept input_modalities license output_modalities parameters | secret source_ref
+digitalocean_gradientai_function
+digitalocean_gradientai_indexing_job_cancel | always uuid
+digitalocean_gradientai_knowledge_base | always embedding_model_uuid vpc_uuid | counted datasources
+digitalocean_gradientai_knowledge_base_data_source | always knowledge_base_uuid | counted spaces_data_source web_crawler_data_source
+digitalocean_gradientai_openai_api_key | kept model
+digitalocean_kubernetes_cluster | always cluster_subnet ha@-2.32 isolated_workers node_pool.gpu_partition_mode node_pool.size region service_subnet version@-1.11 vpc_uuid@1.19- worker_subnet_uuid | sometimes version@1.11- | kept amd_gpu_device_metrics_exporter_plugin amd_gpu_device_plugin amd_gpu_dra_driver cluster_subnet control_plane_firewall coredns_autoscaler ha maintenance_policy nvidia_gpu_device_plugin nvidia_gpu_dra_driver p2p_oci_registry_plugin rdma_shared_device_plugin routing_agent service_subnet sso vpc_uuid worker_subnet_uuid | defaults surge_upgrade=true | cluster
+digitalocean_kubernetes_node_pool | always cluster_id gpu_partition_mode size
+digitalocean_loadbalancer | always ip network network_stack region size@-2.7 subnet_uuid tls_cipher_policy@-2.56 type vpc_uuid | kept domains droplet_ids firewall glb_settings healthcheck http_idle_timeout_seconds ip project_id size_unit sticky_sessions subnet_uuid target_load_balancer_ids type vpc_uuid | defaults algorithm=round_robin | loose size
+digitalocean_microdroplet | always auto_pause auto_resume environment http_port http_protocol image name networking region size tags vpc_uuid | kept auto_pause auto_pause.idle_timeout auto_resume networking vpc_uuid | defaults state=? | sets tags
+digitalocean_microdroplet_image | always name source
+digitalocean_monitor_alert | defaults enabled=true
+digitalocean_nfs | always name region vpc_id | defaults performance_tier=high | data
+digitalocean_nfs_access_point | always name path share_id vpc_id | counted access_policy
+digitalocean_nfs_attachment | always region share_id vpc_id
+digitalocean_nfs_snapshot | always name region share_id
+digitalocean_partner_attachment | always connection_bandwidth_in_mbps naas_provider redundancy_zone@-2.58 region | kept bgp redundancy_zone | secret bgp
+digitalocean_project | kept resources | defaults purpose=WebApplication
+digitalocean_project_resources | always project
+digitalocean_record | always domain type | kept ttl
+digitalocean_reserved_ip | always region | kept ip_address
+digitalocean_reserved_ip_assignment | always droplet_id ip_address
+digitalocean_reserved_ipv6 | always region_slug | kept droplet_id ip
+digitalocean_reserved_ipv6_assignment | always droplet_id ip
+digitalocean_spaces_bucket | always region@1.16- | defaults acl=private region=nyc3 | data
+digitalocean_spaces_bucket_cors_configuration | always region
+digitalocean_spaces_bucket_logging | always bucket region
+digitalocean_spaces_bucket_object | always bucket key region | refreshes version_id=etag | kept content_type etag | defaults acl=private
+digitalocean_spaces_bucket_policy | always bucket region
+digitalocean_spaces_key
+digitalocean_ssh_key | always public_key
+digitalocean_tag | always name
+digitalocean_uptime_alert
+digitalocean_uptime_check | defaults enabled=true type=https
+digitalocean_vector_database | always name project_id region | kept config project_id | data
+digitalocean_volume | always description initial_filesystem_label initial_filesystem_type name region snapshot_id | kept filesystem_type | data
+digitalocean_volume_attachment | always droplet_id volume_id
+digitalocean_volume_snapshot | always name volume_id | data
+digitalocean_vpc | always ip_range region | kept ip_range
+digitalocean_vpc_nat_gateway | always vpcs.subnet_uuid vpcs.vpc_uuid@2.66- | sometimes vpcs.default_gateway@2.66- | kept egresses icmp_timeout_seconds project_id tcp_timeout_seconds udp_timeout_seconds vpcs.subnet_uuid | sets vpcs
+digitalocean_vpc_peering | always vpc_ids | sets vpc_ids
+docker_volume | unrated | data
+ec_deployment | unrated | data
+elasticsearch_index | unrated | data
+elasticstack_elasticsearch_index | unrated | data
+fastly | version 8.0.0 9.5.1
+fastly_alert | always service_id source
+fastly_api_security_operation | always domain method path service_id
+fastly_api_security_operation_tag | always service_id
+fastly_compute_acl | always name
+fastly_compute_acl_entries | sometimes entries
+fastly_configstore | always name
+fastly_configstore_entries | sometimes entries
+fastly_custom_dashboard
+fastly_dns_zone
+fastly_domain | always fqdn
+fastly_domain_service_link
+fastly_domain_v1 | always fqdn
+fastly_domain_v1_service_link
+fastly_integration | sometimes config | secret config
+fastly_kvstore | always name | data
+fastly_ngwaf_account_list | always name type
+fastly_ngwaf_account_rule | always type
+fastly_ngwaf_account_signal | always name
+fastly_ngwaf_alert_datadog_integration | secret key
+fastly_ngwaf_alert_jira_integration | secret key
+fastly_ngwaf_alert_mailing_list_integration
+fastly_ngwaf_alert_microsoft_teams_integration | secret webhook
+fastly_ngwaf_alert_opsgenie_integration | secret key
+fastly_ngwaf_alert_pagerduty_integration | secret key
+fastly_ngwaf_alert_slack_integration | secret webhook
+fastly_ngwaf_alert_webhook_integration | secret webhook
+fastly_ngwaf_redaction
+fastly_ngwaf_thresholds | defaults duration=86400
+fastly_ngwaf_virtual_patches
+fastly_ngwaf_workspace | defaults default_blocking_response_code=406
+fastly_ngwaf_workspace_list | always name type
+fastly_ngwaf_workspace_rule | sometimes action condition description enabled group_condition group_operator multival_condition rate_limit request_logging type workspace_id | sets rate_limit.client_identifiers
+fastly_ngwaf_workspace_signal | always name
+fastly_object_storage_access_keys | always buckets description permission
+fastly_secretstore | always name | data
+fastly_service_acl_entries | always acl_id service_id
+fastly_service_authorization | always service_id user_id
+fastly_service_compute | refreshes active_version=activate cloned_version staged_version=stage | defaults activate=true comment=ManagedbyTerraform | secret backend logging_bigquery logging_blobstorage logging_cloudfiles logging_datadog logging_digitalocean logging_elasticsearch logging_ftp logging_gcs logging_googlepubsub logging_grafanacloudlogs logging_heroku logging_honeycomb logging_https logging_kafka logging_kinesis logging_loggly logging_logshuttle logging_newrelic logging_newrelicotlp logging_openstack logging_s3 logging_scalyr logging_sftp logging_splunk logging_syslog
+fastly_service_dictionary_items | always dictionary_id service_id | sometimes items
+fastly_service_dynamic_snippet_content
+fastly_service_vcl | refreshes active_version=activate cloned_version staged_version=stage | defaults activate=true comment=ManagedbyTerraform default_ttl=3600 stale_if_error_ttl=43200 | secret backend logging_bigquery logging_blobstorage logging_cloudfiles logging_datadog logging_digitalocean logging_elasticsearch logging_ftp logging_gcs logging_googlepubsub logging_grafanacloudlogs logging_heroku logging_honeycomb logging_https logging_kafka logging_kinesis logging_loggly logging_logshuttle logging_newrelic logging_newrelicotlp logging_openstack logging_s3 logging_scalyr logging_sftp logging_splunk logging_syslog
+fastly_tls_activation | always configuration_id domain | kept configuration_id mutual_authentication_id
+fastly_tls_certificate | kept name
+fastly_tls_mutual_authentication | kept enforced name
+fastly_tls_platform_certificate | always configuration_id
+fastly_tls_private_key | always key_pem name | secret key_pem
+fastly_tls_subscription | always certificate_authority | sometimes common_name configuration_id domains | refreshes managed_dns_challenges=domains managed_http_challenges=domains | kept common_name configuration_id | sets domains
+fastly_tls_subscription_validation | always subscription_id
+fastly_tsig_key | secret secret
+fastly_user | always login | defaults role=user
+github | version 5.0.0 6.13.0
+github_actions_environment_secret | always encrypted_value@-6.11 environment plaintext_value@-6.11 repository@-6.11 secret_name | sometimes repository@6.11- | refreshes updated_at | kept key_id | secret encrypted_value plaintext_value value value_encrypted
+github_actions_environment_variable | always environment variable_name | sometimes repository@6.11-
+github_actions_hosted_runner | always image_gen | counted image | kept maximum_runners
+github_actions_organization_oidc_subject_claim_customization_template
+github_actions_organization_permissions | kept sha_pinning_required
+github_actions_organization_secret | always destroy_on_drift@6.9-6.11 encrypted_value@-6.11 plaintext_value@-6.11 secret_name selected_repository_ids@6.9-6.11 visibility@-6.11 | refreshes updated_at | kept key_id | sets selected_repository_ids | secret encrypted_value plaintext_value value value_encrypted
+github_actions_organization_secret_repositories | always secret_name
+github_actions_organization_secret_repository | always repository_id secret_name
+github_actions_organization_variable | always variable_name visibility@-6.11
+github_actions_organization_variable_repositories | always variable_name
+github_actions_organization_variable_repository | always repository_id variable_name
+github_actions_organization_workflow_permissions | always organization_slug | defaults default_workflow_permissions=read
+github_actions_repository_access_level
+github_actions_repository_oidc_subject_claim_customization_template
+github_actions_repository_permissions | kept sha_pinning_required | defaults enabled=true
+github_actions_runner_group
+github_actions_secret | always destroy_on_drift@6.9-6.11 encrypted_value@-6.11 plaintext_value@-6.11 repository@5.30-6.11 secret_name | sometimes repository@6.11- | refreshes updated_at | kept key_id | secret encrypted_value plaintext_value value value_encrypted
+github_actions_variable | always variable_name | sometimes repository@6.11-
+github_app_installation_repositories | always installation_id
+github_app_installation_repository | always installation_id repository
+github_branch | always branch@-6.9 repository source_branch source_sha | kept etag source_sha | defaults source_branch=main
+github_branch_default | always repository@-6.13 | sometimes repository@6.13- | kept etag
+github_branch_protection | always repository_id
+github_branch_protection_v3 | always branch repository
+github_codespaces_organization_secret | always encrypted_value plaintext_value secret_name selected_repository_ids@6.9- visibility | sets selected_repository_ids | secret encrypted_value plaintext_value
+github_codespaces_organization_secret_repositories | always secret_name
+github_codespaces_secret | always encrypted_value plaintext_value repository@5.30- secret_name | secret encrypted_value plaintext_value
+github_codespaces_user_secret | always encrypted_value plaintext_value secret_name selected_repository_ids@6.9- | sets selected_repository_ids | secret encrypted_value plaintext_value
+github_dependabot_organization_secret | always encrypted_value@-6.11 plaintext_value@-6.11 secret_name selected_repository_ids@6.9-6.11 visibility@-6.11 | refreshes updated_at | kept key_id | sets selected_repository_ids | secret encrypted_value plaintext_value value value_encrypted
+github_dependabot_organization_secret_repositories | always secret_name
+github_dependabot_organization_secret_repository | always repository_id secret_name
+github_dependabot_secret | always encrypted_value@-6.11 plaintext_value@-6.11 repository@5.30-6.11 secret_name | sometimes repository@6.11- | refreshes updated_at | kept key_id | secret encrypted_value plaintext_value value value_encrypted
+github_emu_group_mapping | always group_id@6.11- | sometimes team_slug@6.11-
+github_enterprise_actions_permissions | always enterprise_id enterprise_slug
+github_enterprise_actions_runner_group
+github_enterprise_actions_workflow_permissions | always enterprise_slug | defaults default_workflow_permissions=read
+github_enterprise_ip_allow_list_entry | always enterprise_slug ip | defaults is_active=true
+github_enterprise_organization | always enterprise_id name
+github_enterprise_security_analysis_settings | always enterprise_slug
+github_issue | always repository
+github_issue_label | always repository | kept etag
+github_issue_labels | always repository
+github_membership | always username | defaults role=member
+github_organization_block | always username
+github_organization_custom_properties | kept allowed_values default_value description values_editable_by
+github_organization_custom_role
+github_organization_project
+github_organization_repository_role
+github_organization_role | defaults base_role=none
+github_organization_role_team | always role_id team_slug
+github_organization_role_team_assignment | always role_id team_slug
+github_organization_role_user | always login role_id
+github_organization_ruleset
+github_organization_security_manager
+github_organization_settings | defaults default_repository_permission=read has_organization_projects=true has_repository_projects=true members_can_create_pages=true members_can_create_private_pages=true members_can_create_private_repositories=true members_can_create_public_pages=true members_can_create_public_repositories=true members_can_create_repositories=true
+github_organization_webhook | defaults active=true | secret configuration
+github_project_card | always column_id
+github_project_column | always project_id
+github_release | always discussion_category_name draft repository tag_name target_commitish | defaults draft=true prerelease=true target_commitish=main
+github_repository | always fork@-6.9 source_owner@-6.9 source_repo@-6.9 | sometimes fork@6.9- source_owner@6.9- source_repo@6.9- | refreshes full_name=name | kept allow_forking default_branch etag fork private security_and_analysis source_owner source_repo topics visibility vulnerability_alerts web_commit_signoff_required | defaults allow_merge_commit=true allow_rebase_merge=true allow_squash_merge=true merge_commit_message=PR_TITLE merge_commit_title=MERGE_MESSAGE squash_merge_commit_message=COMMIT_MESSAGES squash_merge_commit_title=COMMIT_OR_PR_TITLE | data
+github_repository_autolink_reference | always is_alphanumeric key_prefix repository target_url_template | defaults is_alphanumeric=true
+github_repository_collaborator | always permission repository username | defaults permission=push | loose permission
+github_repository_collaborators | always repository@-6.12 | sometimes repository@6.12- | refreshes invitation_ids=team,user owner_configured=team,user
+github_repository_custom_property | always property_name property_type property_value@-6.13 repository@-6.13 | sometimes repository@6.13- | sets property_value
+github_repository_dependabot_security_updates | always repository
+github_repository_deploy_key | always key read_only repository title | defaults read_only=true | loose key
+github_repository_deployment_branch_policy | always environment_name repository | kept etag
+github_repository_environment | always environment repository@-6.12 | sometimes repository@6.12- | defaults can_admins_bypass=true
+github_repository_environment_deployment_policy | always environment repository@-6.12 | sometimes branch_pattern@6.4- repository@6.12- tag_pattern
+github_repository_file | always branch file repository@-6.12 | sometimes repository@6.12- | kept autocreate_branch_source_sha branch commit_message | defaults autocreate_branch_source_branch=main
+github_repository_milestone | defaults state=open
+github_repository_pages | always repository | kept https_enforced public | defaults build_type=legacy
+github_repository_project | always repository | kept etag
+github_repository_pull_request | always base_repository head_ref owner
+github_repository_ruleset
+github_repository_tag_protection | always pattern repository
+github_repository_topics
+github_repository_vulnerability_alerts | always repository | defaults enabled=true
+github_repository_webhook | always repository | kept etag | defaults active=true | secret configuration
+github_team | refreshes slug=name | kept parent_team_read_id parent_team_read_slug | defaults notification_setting=notifications_enabled privacy=secret
+github_team_members | always team_id@-6.13 | sometimes team_id@6.13- team_slug | refreshes team_id | kept team_id team_slug
+github_team_membership | always team_id username | defaults role=member
+github_team_repository | always repository team_id | defaults permission=pull
+github_team_settings | always team_id
+github_team_sync_group_mapping | counted group
+github_user_gpg_key | always armored_public_key
+github_user_invitation_accepter | always allow_empty_id invitation_id
+github_user_ssh_key | always key title
+github_workflow_repository_permissions
+gitlab_group | unrated | data
+gitlab_project | unrated | data
+google | version 6.0.0 7.45.0
 google_* | caseless location
-google_access_context_manager_access_level | unique | always name parent | kept deletion_policy
-google_access_context_manager_access_policy | always parent scopes | kept deletion_policy
-google_access_context_manager_access_policy_iam_binding | unique | always condition name role
-google_access_context_manager_access_policy_iam_member | unique | always condition member name role
-google_access_context_manager_gcp_user_access_binding | always group_key organization_id | kept
-    deletion_policy
-google_access_context_manager_service_perimeter | unique | always name parent perimeter_type | kept
-    deletion_policy | defaults perimeter_type=PERIMETER_TYPE_REGULAR
-google_access_context_manager_service_perimeter_dry_run_resource | always perimeter_name resource |
-    kept deletion_policy
-google_access_context_manager_service_perimeter_resource | always perimeter_name resource | kept
-    deletion_policy
-google_alloydb_cluster | data | unique | tagged | always cluster_id encryption_config location
-    project restore_backup_source restore_backupdr_backup_source restore_backupdr_pitr_source
-    restore_continuous_backup_source | kept automated_backup_policy continuous_backup_config
-    database_version dataplex_config deletion_policy network_config project subscription_type |
-    defaults cluster_type=PRIMARY deletion_protection=true skip_await_major_version_upgrade=true |
-    secret initial_user
+google_access_context_manager_access_level | always name parent | kept deletion_policy | unique
+google_access_context_manager_access_policy | always parent scopes@6.48- | kept deletion_policy
+google_access_context_manager_access_policy_iam_binding | always condition name role | loose name=name | unique
+google_access_context_manager_access_policy_iam_member | always condition member name role | loose name=name | unique
+google_access_context_manager_gcp_user_access_binding | always group_key organization_id principal | kept deletion_policy
+google_access_context_manager_service_perimeter | always name parent perimeter_type | kept deletion_policy | defaults perimeter_type=PERIMETER_TYPE_REGULAR | unique
+google_access_context_manager_service_perimeter_dry_run_resource | always perimeter_name resource | kept deletion_policy | loose perimeter_name=name
+google_access_context_manager_service_perimeter_resource | always perimeter_name resource | kept deletion_policy | loose perimeter_name=name
+google_alloydb_cluster | always cluster_id encryption_config location project restore_backup_source restore_backupdr_backup_source restore_backupdr_pitr_source restore_continuous_backup_source | kept automated_backup_policy continuous_backup_config database_version dataplex_config deletion_policy network_config project subscription_type | defaults cluster_type=PRIMARY deletion_protection=true skip_await_major_version_upgrade=true | secret initial_user | tagged | data | unique
 google_apigee_addons_config | always org | kept deletion_policy
-google_apigee_dns_zone | always description dns_zone_id domain org_id peering_config | kept
-    deletion_policy
-google_apigee_endpoint_attachment | always endpoint_attachment_id location org_id service_attachment
-    | kept deletion_policy
-google_apigee_envgroup | unique | always name org_id | kept deletion_policy
+google_apigee_dns_zone | always description dns_zone_id domain org_id peering_config | kept deletion_policy
+google_apigee_endpoint_attachment | always endpoint_attachment_id location org_id service_attachment | kept deletion_policy
+google_apigee_envgroup | always name org_id | kept deletion_policy | unique
 google_apigee_envgroup_attachment | always envgroup_id environment | kept deletion_policy
-google_apigee_environment | unique | always api_proxy_type deployment_type name org_id | kept
-    api_proxy_type deletion_policy deployment_type node_config type
-google_apigee_environment_iam_binding | always condition env_id org_id role
-google_apigee_environment_iam_member | always condition env_id member org_id role
-google_apigee_instance | unique | always access_logging_config description disk_encryption_key_name
-    display_name ip_range location name org_id peering_cidr_range | kept consumer_accept_list
-    deletion_policy peering_cidr_range
+google_apigee_environment | always api_proxy_type deployment_type description@-6.11 display_name@-6.11 name org_id | kept api_proxy_type deletion_policy deployment_type node_config type | unique
+google_apigee_environment_iam_binding | always condition env_id org_id role | loose env_id=name
+google_apigee_environment_iam_member | always condition env_id member org_id role | loose env_id=name
+google_apigee_instance | always access_logging_config consumer_accept_list@-6.4 description disk_encryption_key_name display_name ip_range location name org_id peering_cidr_range | kept consumer_accept_list deletion_policy peering_cidr_range | loose consumer_accept_list | unique
 google_apigee_instance_attachment | always environment instance_id | kept deletion_policy
-google_apigee_nat_address | unique | always instance_id name | kept deletion_policy
-google_apigee_organization | always analytics_region api_consumer_data_encryption_key_name
-    api_consumer_data_location billing_type control_plane_encryption_key_name project_id
-    runtime_database_encryption_key_name runtime_type | kept billing_type deletion_policy properties
-    | defaults retention=DELETION_RETENTION_UNSPECIFIED runtime_type=CLOUD
-google_apikeys_key | unique | always name project service_account_email | kept deletion_policy
-    project
-google_artifact_registry_repository | data | unique | tagged | always format kms_key_name location
-    maven_config mode project remote_repository_config.apt_repository
-    remote_repository_config.common_repository remote_repository_config.description
-    remote_repository_config.docker_repository remote_repository_config.maven_repository
-    remote_repository_config.npm_repository remote_repository_config.python_repository
-    remote_repository_config.upstream_credentials remote_repository_config.yum_repository
-    repository_id | sometimes remote_repository_config.disable_upstream_validation | kept
-    deletion_policy location project vulnerability_scanning_config | defaults
-    maven_config.version_policy=VERSION_POLICY_UNSPECIFIED mode=STANDARD_REPOSITORY
-google_artifact_registry_repository_iam_member | always condition location member project repository
-    role | kept location project
-google_artifact_registry_repository_iam_policy | always location project repository | kept location
-    project
-google_assured_workloads_workload | tagged | always billing_account compliance_regime
-    enable_sovereign_controls kms_settings location organization partner partner_permissions
-    partner_services_billing_account provisioned_resources_parent resource_settings
-    violation_notifications_enabled workload_options | kept deletion_policy
-    violation_notifications_enabled
-google_bigquery_connection | always configuration.connector_id connection_id location project | kept
-    connection_id deletion_policy project | secret cloud_sql configuration
-google_bigquery_connection_iam_policy | always connection_id location project | kept location
-    project
-google_bigquery_data_transfer_config | always data_source_id location project | sometimes params |
-    kept deletion_policy project | defaults location=US | secret sensitive_params
-google_bigquery_dataset | data | unique | tagged | always dataset_id external_dataset_reference
-    location project | kept access default_collation deletion_policy is_case_insensitive
-    max_time_travel_hours project storage_billing_model | defaults location=US
-google_bigquery_dataset_access | always condition dataset dataset_id project routine view |
-    sometimes domain group_by_email iam_member role special_group user_by_email | kept
-    deletion_policy project
+google_apigee_nat_address | always instance_id name | kept deletion_policy | unique
+google_apigee_organization | always analytics_region api_consumer_data_encryption_key_name api_consumer_data_location billing_type control_plane_encryption_key_name project_id runtime_database_encryption_key_name runtime_type | kept billing_type deletion_policy properties | defaults retention=DELETION_RETENTION_UNSPECIFIED runtime_type=CLOUD
+google_apikeys_key | always name project service_account_email | kept deletion_policy project | loose project=name service_account_email=name | unique
+google_artifact_registry_repository | always format kms_key_name location maven_config mode project remote_repository_config.apt_repository remote_repository_config.common_repository remote_repository_config.description remote_repository_config.docker_repository remote_repository_config.maven_repository remote_repository_config.npm_repository remote_repository_config.python_repository remote_repository_config.upstream_credentials@-7.38 remote_repository_config.yum_repository repository_id | counted remote_repository_config remote_repository_config.no_cache | kept deletion_policy location project vulnerability_scanning_config | defaults maven_config.version_policy=VERSION_POLICY_UNSPECIFIED mode=STANDARD_REPOSITORY | loose maven_config | tagged | data | unique
+google_artifact_registry_repository_iam_member | always condition location member project repository role | kept location project | loose repository=name
+google_artifact_registry_repository_iam_policy | always location project repository | kept location project | loose repository=name
+google_assured_workloads_workload | always billing_account compliance_regime enable_sovereign_controls kms_settings location organization partner partner_permissions partner_services_billing_account provisioned_resources_parent resource_settings violation_notifications_enabled workload_options | kept deletion_policy violation_notifications_enabled | loose billing_account=name organization=name | tagged
+google_backup_dr_backup_vault | always access_restriction@-7.41 backup_vault_id location project | kept deletion_policy project | defaults access_restriction=WITHIN_ORGANIZATION | tagged | data
+google_bigquery_connection | always configuration.connector_id connection_id location project | kept connection_id deletion_policy project | secret cloud_sql
+google_bigquery_connection_iam_policy | always connection_id location project | kept location project | loose connection_id=name
+google_bigquery_data_transfer_config | always data_source_id location project | sometimes params | kept deletion_policy project | defaults location=US | secret sensitive_params
+google_bigquery_dataset | always dataset_id external_dataset_reference location project | kept access default_collation deletion_policy is_case_insensitive max_time_travel_hours project storage_billing_model | defaults location=US | tagged | data | unique
+google_bigquery_dataset_access | always condition dataset dataset_id domain group_by_email iam_member project role routine special_group user_by_email view | kept deletion_policy project | loose domain group_by_email iam_member role special_group user_by_email
 google_bigquery_dataset_iam_binding | always condition dataset_id project role | kept project
 google_bigquery_dataset_iam_member | always condition dataset_id member project role | kept project
 google_bigquery_dataset_iam_policy | always dataset_id project | kept project
-google_bigquery_job | tagged | always copy extract job_id job_timeout_ms load location project query
-    | kept copy.destination_table.dataset_id copy.destination_table.project_id
-    copy.source_tables.dataset_id copy.source_tables.project_id extract.destination_format
-    extract.field_delimiter extract.source_table.dataset_id extract.source_table.project_id
-    load.destination_table.dataset_id load.destination_table.project_id load.field_delimiter
-    load.quote project query.default_dataset.project_id query.destination_table
-    query.destination_table.dataset_id query.destination_table.project_id | defaults
-    copy.create_disposition=CREATE_IF_NEEDED copy.write_disposition=WRITE_EMPTY
-    extract.compression=NONE extract.print_header=true load.create_disposition=CREATE_IF_NEEDED
-    load.encoding=UTF-8 load.source_format=CSV load.write_disposition=WRITE_EMPTY location=US
-    query.create_disposition=CREATE_IF_NEEDED query.priority=INTERACTIVE query.use_query_cache=true
-    query.write_disposition=WRITE_EMPTY
-google_bigquery_reservation | unique | always edition location name project | kept deletion_policy
-    edition project | defaults location=US
-google_bigquery_reservation_assignment | always assignee job_type location project reservation |
-    kept deletion_policy location project
-google_bigquery_routine | always dataset_id project routine_id routine_type | kept deletion_policy
-    project
-google_bigquery_table | data | unique | tagged | always biglake_configuration.file_format
-    biglake_configuration.storage_uri biglake_configuration.table_format dataset_id
-    materialized_view.allow_non_incremental_definition materialized_view.query project
-    range_partitioning.field table_id table_replication_info time_partitioning.field | sometimes
-    biglake_configuration.connection_id encryption_configuration external_data_configuration.schema
-    schema schema_foreign_type_info | kept deletion_policy expiration_time
-    external_data_configuration.schema max_staleness project schema | defaults
-    deletion_protection=true table_replication_info.replication_interval_ms=300000
-google_bigtable_instance | data | unique | tagged | always name project tags | sometimes
-    cluster.cluster_id cluster.kms_key_name cluster.node_scaling_factor cluster.storage_type
-    cluster.zone | kept cluster cluster.kms_key_name cluster.zone deletion_policy display_name
-    project | defaults cluster.node_scaling_factor=NodeScalingFactor1X cluster.storage_type=SSD
-    deletion_protection=true instance_type=PRODUCTION
-google_bigtable_table | data | unique | always name project split_keys | sometimes instance_name |
-    kept automated_backup_policy change_stream_retention deletion_policy deletion_protection project
+google_bigquery_job | always copy extract job_id job_timeout_ms load location project query | sometimes labels | kept copy.destination_table.dataset_id copy.destination_table.project_id copy.source_tables.dataset_id copy.source_tables.project_id extract.destination_format extract.field_delimiter extract.source_table.dataset_id extract.source_table.project_id load.destination_table.dataset_id load.destination_table.project_id load.field_delimiter load.quote project query.default_dataset.project_id query.destination_table query.destination_table.dataset_id query.destination_table.project_id | defaults copy.create_disposition=CREATE_IF_NEEDED copy.write_disposition=WRITE_EMPTY extract.compression=NONE extract.print_header=true load.create_disposition=CREATE_IF_NEEDED load.encoding=UTF-8 load.source_format=CSV load.write_disposition=WRITE_EMPTY location=US query.create_disposition=CREATE_IF_NEEDED query.priority=INTERACTIVE query.use_query_cache=true query.write_disposition=WRITE_EMPTY | loose copy.destination_table.table_id=name copy.source_tables.table_id=name extract.source_table.table_id=name load.destination_table.table_id=name query.default_dataset.dataset_id=name query.destination_table.table_id=name | tagged
+google_bigquery_reservation | always edition location name project | kept deletion_policy edition project | defaults location=US | tagged | unique
+google_bigquery_reservation_assignment | always assignee job_type location principal project reservation | kept deletion_policy location project | loose assignee=name reservation=name
+google_bigquery_routine | always dataset_id project routine_id routine_type | kept deletion_policy project
+google_bigquery_table | always biglake_configuration dataset_id external_data_configuration.schema materialized_view.allow_non_incremental_definition materialized_view.query project range_partitioning.field table_id table_replication_info time_partitioning.field | sometimes ignore_auto_generated_schema@7.31- ignore_schema_changes@7.16- schema | counted encryption_configuration schema_foreign_type_info | kept deletion_policy expiration_time external_data_configuration.schema max_staleness project schema | defaults deletion_protection=true table_replication_info.replication_interval_ms=300000 | loose biglake_configuration.connection_id external_data_configuration.schema | tagged | data | unique
+google_bigtable_instance | always cluster.node_scaling_factor@-7.4 name project tags | sometimes cluster.cluster_id cluster.kms_key_name cluster.node_scaling_factor@7.4- cluster.storage_type cluster.zone | kept cluster deletion_policy display_name project | defaults cluster.node_scaling_factor=NodeScalingFactor1X cluster.storage_type=SSD deletion_protection=true edition=ENTERPRISE instance_type=PRODUCTION | tagged | data | unique
+google_bigtable_table | always instance_name name project split_keys | kept automated_backup_policy change_stream_retention deletion_policy deletion_protection project | loose instance_name=name | data | unique
 google_billing_account_iam_binding | always billing_account_id condition role
 google_billing_account_iam_member | always billing_account_id condition member role
 google_billing_budget | always billing_account | kept budget_filter deletion_policy
 google_billing_project_info | always project | kept deletion_policy project
-google_certificate_manager_trust_config | unique | tagged | always location name project | kept
-    deletion_policy project | secret trust_stores
-google_chronicle_data_access_label | always data_access_label_id instance location project | kept
-    deletion_policy project
-google_chronicle_data_access_scope | always data_access_scope_id instance location project | kept
-    deletion_policy project
+google_certificate_manager_trust_config | always location name project | kept deletion_policy project | secret trust_stores | tagged | unique
+google_chronicle_data_access_label | always data_access_label_id instance location project | kept deletion_policy project
+google_chronicle_data_access_scope | always data_access_scope_id instance location project | kept deletion_policy project
 google_chronicle_reference_list | always instance location project reference_list_id | kept project
 google_chronicle_rule | always instance location project | kept deletion_policy etag project rule_id
 google_chronicle_rule_deployment | always instance location project rule | kept project
 google_cloud_asset_folder_feed | always billing_project feed_id folder | kept deletion_policy
 google_cloud_asset_organization_feed | always billing_project feed_id org_id | kept deletion_policy
-google_cloud_asset_project_feed | always billing_project feed_id project | kept deletion_policy
-    project
-google_cloud_quotas_quota_preference | always parent | kept dimensions name parent quota_id service
-    | defaults ignore_safety_checks=QUOTA_SAFETY_CHECK_UNSPECIFIED
-google_cloud_run_service | unique | always location name project
-    template.spec.containers.working_dir | sometimes template.spec.containers.env_from | kept
-    deletion_policy metadata project template.spec template.spec.containers traffic
-google_cloud_run_service_iam_binding | always condition location project role service | kept
-    location project
-google_cloud_run_service_iam_member | always condition location member project role service | kept
-    location project
-google_cloud_run_service_iam_policy | always location project service | kept location project
-google_cloud_run_v2_job | unique | tagged | always location name project | kept deletion_policy
-    launch_stage project | defaults deletion_protection=true
-google_cloud_run_v2_job_iam_binding | unique | always condition location name project role | kept
-    location project
-google_cloud_run_v2_service | unique | tagged | always location name project | kept deletion_policy
-    ingress launch_stage project scaling traffic | defaults deletion_protection=true
-google_cloud_run_v2_service_iam_binding | unique | always condition location name project role |
-    kept location project
-google_cloud_run_v2_service_iam_policy | unique | always location name project | kept location
-    project
-google_cloud_run_v2_worker_pool | unique | tagged | always location name project
-    template.containers.depends_on | kept deletion_policy instance_splits launch_stage project
-    scaling | defaults deletion_protection=true
-google_cloud_run_v2_worker_pool_iam_binding | unique | always condition location name project role |
-    kept location project
-google_cloud_scheduler_job | unique | always name project region | kept deletion_policy paused
-    project region | defaults attempt_deadline=180s time_zone=Etc/UTC
-google_cloudbuild_worker_pool | unique | always location name network_config private_service_connect
-    project | kept deletion_policy project worker_config
-google_cloudfunctions2_function | unique | tagged | always
-    build_config.source.repo_source.project_id location name project | kept deletion_policy project
-google_cloudfunctions_function | unique | tagged | always entry_point event_trigger.event_type name
-    project region service_account_email trigger_http | kept automatic_update_policy
-    build_service_account deletion_policy docker_registry event_trigger https_trigger_security_level
-    https_trigger_url max_instances project region service_account_email
-    vpc_connector_egress_settings | defaults available_memory_mb=256 ingress_settings=ALLOW_ALL
-    timeout=60
-google_compute_address | unique | tagged | always address address_type description
-    ipv6_endpoint_type name network network_tier prefix_length project purpose region subnetwork |
-    sometimes ip_collection ip_version | kept address deletion_policy network_tier prefix_length
-    project purpose region subnetwork | defaults address_type=EXTERNAL
-google_compute_backend_bucket | unique | always name params project | kept cdn_policy
-    deletion_policy project
-google_compute_backend_service | unique | always name params project | kept cdn_policy
-    deletion_policy iap log_config port_name project protocol session_affinity timeout_sec |
-    defaults connection_draining_timeout_sec=300 load_balancing_scheme=EXTERNAL | secret iap
-    security_settings
-google_compute_disk | data | unique | tagged | always architecture async_primary_disk description
-    disk_encryption_key.kms_key_service_account disk_encryption_key.raw_key
-    disk_encryption_key.rsa_encrypted_key enable_confidential_compute guest_os_features name params
-    physical_block_size_bytes project source_image_encryption_key.kms_key_service_account
-    source_image_encryption_key.raw_key source_snapshot_encryption_key.kms_key_service_account
-    source_snapshot_encryption_key.raw_key source_storage_object type zone | sometimes
-    disk_encryption_key.kms_key_self_link image licenses provisioned_iops snapshot source_disk
-    source_image_encryption_key.kms_key_self_link source_instant_snapshot
-    source_snapshot_encryption_key.kms_key_self_link storage_pool | shrinks size | kept access_mode
-    deletion_policy enable_confidential_compute guest_os_features licenses physical_block_size_bytes
-    project provisioned_iops provisioned_throughput size zone | defaults type=pd-standard | sets
-    guest_os_features | secret disk_encryption_key source_image_encryption_key
-    source_snapshot_encryption_key
-google_compute_disk_resource_policy_attachment | unique | always disk name project zone | kept
-    deletion_policy project zone
-google_compute_external_vpn_gateway | unique | tagged | always description interface name params
-    project redundancy_type | kept deletion_policy project
-google_compute_firewall | unique | always direction name project | sometimes params | kept
-    deletion_policy destination_ranges direction enable_logging project | defaults priority=1000
-google_compute_firewall_policy | always parent short_name | kept deletion_policy
-google_compute_firewall_policy_association | unique | always attachment_target name | kept
-    deletion_policy
-google_compute_firewall_policy_rule | always firewall_policy priority | kept deletion_policy
-google_compute_forwarding_rule | unique | tagged | always all_ports backend_service description
-    ip_protocol ip_version is_mirroring_collector load_balancing_scheme name network network_tier
-    no_automate_dns_zone ports project region service_directory_registrations service_label
-    source_ip_ranges subnetwork | sometimes allow_global_access ip_address ip_collection port_range
-    target | kept deletion_policy ip_address ip_protocol ip_version network network_tier port_range
-    project region service_directory_registrations service_directory_registrations.namespace
-    subnetwork | defaults load_balancing_scheme=EXTERNAL | sets ports
-google_compute_global_address | unique | tagged | always address description name network
-    prefix_length project purpose | sometimes address_type ip_version | kept address deletion_policy
-    prefix_length project | defaults address_type=EXTERNAL
-google_compute_global_forwarding_rule | unique | tagged | always description ip_protocol ip_version
-    metadata_filters name network network_tier no_automate_dns_zone project
-    service_directory_registrations source_ip_ranges subnetwork | sometimes ip_address port_range |
-    kept deletion_policy ip_address ip_protocol network network_tier project
-    service_directory_registrations service_directory_registrations.namespace subnetwork | defaults
-    load_balancing_scheme=EXTERNAL
-google_compute_global_network_endpoint | always fqdn global_network_endpoint_group ip_address port
-    project | kept deletion_policy project
-google_compute_global_network_endpoint_group | unique | always default_port description name
-    network_endpoint_type project | kept deletion_policy project
-google_compute_ha_vpn_gateway | unique | tagged | always description gateway_ip_version name network
-    params project region stack_type vpn_interfaces | kept deletion_policy project region
-    vpn_interfaces | defaults gateway_ip_version=IPV4 stack_type=IPV4_ONLY
-google_compute_health_check | unique | always name project | kept deletion_policy log_config project
-    | defaults check_interval_sec=5 healthy_threshold=2 timeout_sec=5 unhealthy_threshold=2
-google_compute_instance | unique | tagged | always advanced_machine_features.enable_uefi_networking
-    boot_disk.device_name boot_disk.disk_encryption_key_raw boot_disk.disk_encryption_key_rsa
-    boot_disk.disk_encryption_service_account boot_disk.guest_os_features
-    boot_disk.initialize_params.architecture boot_disk.initialize_params.enable_confidential_compute
-    boot_disk.initialize_params.provisioned_iops boot_disk.initialize_params.provisioned_throughput
-    boot_disk.initialize_params.replica_zones boot_disk.initialize_params.resource_manager_tags
-    boot_disk.initialize_params.resource_policies boot_disk.initialize_params.snapshot
-    boot_disk.initialize_params.source_image_encryption_key.kms_key_service_account
-    boot_disk.initialize_params.source_image_encryption_key.raw_key
-    boot_disk.initialize_params.source_image_encryption_key.rsa_encrypted_key
-    boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_service_account
-    boot_disk.initialize_params.source_snapshot_encryption_key.raw_key
-    boot_disk.initialize_params.source_snapshot_encryption_key.rsa_encrypted_key
-    boot_disk.initialize_params.storage_pool boot_disk.initialize_params.type
-    boot_disk.kms_key_self_link boot_disk.mode boot_disk.source guest_accelerator hostname
-    instance_encryption_key.kms_key_service_account key_revocation_action_type name
-    network_interface.ipv6_access_config.external_ipv6_prefix_length
-    network_interface.ipv6_access_config.name network_interface.network_attachment
-    network_interface.nic_type network_interface.queue_count network_interface.vlan
-    network_performance_config project reservation_affinity scheduling.local_ssd_recovery_timeout
-    scheduling.max_run_duration scheduling.on_instance_stop_action scheduling.preemptible
-    scheduling.provisioning_model scheduling.termination_time scratch_disk.size zone | sometimes
-    attached_disk.force_attach boot_disk.force_attach boot_disk.initialize_params.image
-    boot_disk.initialize_params.source_image_encryption_key.kms_key_self_link
-    boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_self_link
-    instance_encryption_key.kms_key_self_link metadata_startup_script
-    network_interface.ipv6_access_config.external_ipv6 network_interface.network
-    network_interface.network_ip network_interface.subnetwork params scratch_disk.device_name
-    scratch_disk.interface | kept boot_disk.device_name boot_disk.guest_os_features
-    boot_disk.initialize_params boot_disk.initialize_params.architecture
-    boot_disk.initialize_params.image boot_disk.initialize_params.provisioned_iops
-    boot_disk.initialize_params.provisioned_throughput boot_disk.initialize_params.resource_policies
-    boot_disk.initialize_params.snapshot
-    boot_disk.initialize_params.source_image_encryption_key.kms_key_self_link
-    boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_self_link
-    boot_disk.initialize_params.type boot_disk.kms_key_self_link boot_disk.source
-    confidential_instance_config deletion_policy guest_accelerator
-    instance_encryption_key.kms_key_self_link min_cpu_platform
-    network_interface.ipv6_access_config.external_ipv6
-    network_interface.ipv6_access_config.external_ipv6_prefix_length
-    network_interface.ipv6_access_config.name network_interface.network
-    network_interface.network_attachment network_interface.network_ip network_interface.subnetwork
-    project reservation_affinity scheduling scheduling.provisioning_model scratch_disk.device_name
-    shielded_instance_config zone | defaults boot_disk.mode=READ_WRITE scratch_disk.size=375 |
-    secret attached_disk boot_disk
-google_compute_instance_group | unique | always description name network project zone | kept
-    deletion_policy instances network project zone
-google_compute_instance_template | unique | tagged | always
-    advanced_machine_features.enable_nested_virtualization
-    advanced_machine_features.enable_uefi_networking
-    advanced_machine_features.performance_monitoring_unit advanced_machine_features.threads_per_core
-    advanced_machine_features.visible_core_count can_ip_forward confidential_instance_config
-    description disk.architecture disk.auto_delete disk.boot disk.device_name
-    disk.disk_encryption_key disk.disk_name disk.disk_size_gb disk.disk_type disk.guest_os_features
-    disk.interface disk.labels disk.mode disk.provisioned_iops disk.provisioned_throughput
-    disk.resource_manager_tags disk.resource_policies disk.source disk.source_image_encryption_key
-    disk.source_snapshot disk.source_snapshot_encryption_key disk.storage_pool disk.type
-    guest_accelerator instance_description key_revocation_action_type machine_type metadata
-    metadata_startup_script min_cpu_platform name name_prefix network_interface.access_config
-    network_interface.alias_ip_range.subnetwork_range_name
-    network_interface.internal_ipv6_prefix_length network_interface.ipv6_access_config
-    network_interface.network network_interface.network_attachment network_interface.network_ip
-    network_interface.nic_type network_interface.queue_count network_interface.stack_type
-    network_interface.subnetwork network_interface.subnetwork_project network_interface.vlan
-    network_performance_config project region reservation_affinity resource_manager_tags
-    resource_policies scheduling.automatic_restart scheduling.availability_domain
-    scheduling.instance_termination_action scheduling.local_ssd_recovery_timeout
-    scheduling.max_run_duration scheduling.min_node_cpus scheduling.on_host_maintenance
-    scheduling.on_instance_stop_action scheduling.preemptible scheduling.provisioning_model
-    scheduling.termination_time service_account shielded_instance_config tags | sometimes
-    advanced_machine_features.turbo_mode disk.source_image
-    network_interface.alias_ip_range.ip_cidr_range network_interface.igmp_query
-    network_interface.ipv6_address scheduling.node_affinities | kept confidential_instance_config
-    disk.architecture disk.boot disk.device_name disk.disk_size_gb disk.disk_type disk.interface
-    disk.mode disk.provisioned_iops disk.provisioned_throughput disk.source_image disk.type name
-    name_prefix network_interface.access_config.nat_ip network_interface.access_config.network_tier
-    network_interface.igmp_query network_interface.internal_ipv6_prefix_length
-    network_interface.ipv6_address network_interface.network network_interface.network_attachment
-    network_interface.stack_type network_interface.subnetwork network_interface.subnetwork_project
-    project region scheduling scheduling.on_host_maintenance scheduling.provisioning_model
-    service_account.email shielded_instance_config | defaults disk.auto_delete=true
-    scheduling.automatic_restart=true shielded_instance_config.enable_integrity_monitoring=true
-    shielded_instance_config.enable_vtpm=true | sets scheduling.node_affinities
-    scheduling.node_affinities.values service_account.scopes tags | secret disk
-google_compute_interconnect_attachment | unique | tagged | always candidate_cloud_router_ip_address
-    candidate_cloud_router_ipv6_address candidate_customer_router_ip_address
-    candidate_customer_router_ipv6_address candidate_subnets edge_availability_domain encryption
-    interconnect ipsec_internal_addresses name project router subnet_length type vlan_tag8021q |
-    sometimes params | kept bandwidth deletion_policy edge_availability_domain mtu project region
-    stack_type type vlan_tag8021q | defaults admin_enabled=true encryption=NONE
-google_compute_managed_ssl_certificate | always description managed name project type | kept
-    deletion_policy project | defaults type=MANAGED
-google_compute_network | unique | always auto_create_subnetworks description internal_ipv6_range
-    name network_profile params project | kept bgp_always_compare_med bgp_best_path_selection_mode
-    bgp_inter_region_cost deletion_policy internal_ipv6_range mtu project routing_mode | defaults
-    auto_create_subnetworks=true network_firewall_policy_enforcement_order=AFTER_CLASSIC_FIREWALL
-google_compute_network_attachment | unique | always connection_preference name project region | kept
-    deletion_policy project region
-google_compute_network_firewall_policy_association | unique | always attachment_target
-    firewall_policy name project | kept deletion_policy project
-google_compute_network_firewall_policy_rule | always firewall_policy priority project | kept
-    deletion_policy project
-google_compute_network_peering | unique | always export_subnet_routes_with_public_ip
-    import_subnet_routes_with_public_ip name network peer_network | kept deletion_policy | defaults
-    export_subnet_routes_with_public_ip=true stack_type=IPV4_ONLY update_strategy=INDEPENDENT
-google_compute_network_peering_routes_config | always project | kept
-    export_subnet_routes_with_public_ip import_subnet_routes_with_public_ip project
+google_cloud_asset_project_feed | always billing_project feed_id project | kept deletion_policy project
+google_cloud_quotas_quota_preference | always parent | kept dimensions name parent quota_id service | defaults ignore_safety_checks=QUOTA_SAFETY_CHECK_UNSPECIFIED
+google_cloud_run_service | always location name project template.spec.containers.working_dir | counted template.spec.containers.env_from | kept deletion_policy metadata project traffic | unique
+google_cloud_run_service_iam_binding | always condition location project role service | kept location project | loose service=name
+google_cloud_run_service_iam_member | always condition location member project role service | kept location project | loose service=name
+google_cloud_run_service_iam_policy | always location project service | kept location project | loose service=name
+google_cloud_run_v2_job | always location name project tags | kept deletion_policy launch_stage project | defaults deletion_protection=true | loose name=name | tagged | unique
+google_cloud_run_v2_job_iam_binding | always condition location name project role | kept location project | loose name=name | unique
+google_cloud_run_v2_service | always location name project tags | kept deletion_policy ingress launch_stage project scaling traffic | defaults deletion_protection=true | loose name=name | tagged | unique
+google_cloud_run_v2_service_iam_binding | always condition location name project role | kept location project | loose name=name | unique
+google_cloud_run_v2_service_iam_member | always condition location member name project role | kept location project | loose name=name
+google_cloud_run_v2_service_iam_policy | always location name project | kept location project | loose name=name | unique
+google_cloud_run_v2_worker_pool | always location name project template.containers.depends_on@7.10- | kept deletion_policy instance_splits launch_stage project scaling | defaults deletion_protection=true | loose name=name | tagged | unique
+google_cloud_run_v2_worker_pool_iam_binding | always condition location name project role | kept location project | loose name=name | unique
+google_cloud_scheduler_job | always name project region | kept deletion_policy paused project region | defaults attempt_deadline=180s time_zone=Etc/UTC | unique
+google_cloud_tasks_queue | always location name project | kept deletion_policy project rate_limits retry_config | defaults desired_state=RUNNING | data
+google_cloudbuild_trigger | always location project | kept approval_config deletion_policy name project | defaults location=global
+google_cloudbuild_worker_pool | always location name network_config private_service_connect project | kept deletion_policy project worker_config | loose network_config.peered_network=name private_service_connect.network_attachment=name project=name | unique
+google_cloudfunctions2_function | always build_config.source.repo_source.project_id location name project | kept deletion_policy project | tagged | unique
+google_cloudfunctions_function | always entry_point event_trigger.event_type name project region service_account_email trigger_http | kept automatic_update_policy build_service_account deletion_policy docker_registry event_trigger https_trigger_security_level https_trigger_url max_instances project region service_account_email vpc_connector_egress_settings | defaults available_memory_mb=256 ingress_settings=ALLOW_ALL timeout=60 | tagged | unique
+google_composer_environment | always config.database_config.zone config.encryption_config config.node_config.composer_internal_ipv4_cidr_block config.node_config.disk_size_gb config.node_config.enable_ip_masq_agent config.node_config.ip_allocation_policy config.node_config.machine_type config.node_config.network@-6.13 config.node_config.oauth_scopes config.node_config.service_account config.node_config.subnetwork@-6.13 config.node_config.tags config.node_config.zone config.private_environment_config config.software_config.python_version name project region storage_config | sometimes config.node_config.network@6.13- config.node_config.subnetwork@6.13- | kept config config.encryption_config config.node_config.composer_internal_ipv4_cidr_block config.node_config.disk_size_gb config.node_config.enable_ip_masq_agent config.node_config.ip_allocation_policy config.node_config.machine_type config.node_config.network config.node_config.oauth_scopes config.node_config.service_account config.node_config.subnetwork config.node_config.zone config.private_environment_config config.private_environment_config.cloud_composer_connection_subnetwork config.private_environment_config.cloud_composer_network_ipv4_cidr_block config.private_environment_config.cloud_sql_ipv4_cidr_block config.private_environment_config.connection_type config.private_environment_config.enable_privately_used_public_ips config.private_environment_config.master_ipv4_cidr_block config.private_environment_config.web_server_ipv4_cidr_block config.software_config.python_version deletion_policy project region storage_config | defaults config.private_environment_config.enable_private_endpoint=true | sets config.node_config.oauth_scopes config.node_config.tags | loose config.node_config.ip_allocation_policy.cluster_ipv4_cidr_block=cidr config.node_config.ip_allocation_policy.services_ipv4_cidr_block=cidr config.node_config.machine_type=name config.node_config.network=name config.node_config.service_account config.node_config.subnetwork=name config.node_config.zone=name config.private_environment_config.cloud_composer_connection_subnetwork=name storage_config.bucket | tagged
+google_compute_address | always address address_type description ip_collection ip_version ipv6_endpoint_type name network network_tier prefix_length project purpose region subnetwork | kept address deletion_policy network_tier prefix_length project purpose region subnetwork | defaults address_type=EXTERNAL | loose ip_collection ip_version=presence network=name region=name subnetwork=name | tagged | unique
+google_compute_backend_bucket | always name params project | kept cdn_policy deletion_policy project | unique
+google_compute_backend_service | always load_balancing_scheme@-6.36 name params project | kept cdn_policy deletion_policy iap log_config port_name project protocol session_affinity timeout_sec | defaults connection_draining_timeout_sec=300 load_balancing_scheme=EXTERNAL | secret iap security_settings | unique
+google_compute_disk | always architecture async_primary_disk description disk_encryption_key enable_confidential_compute guest_os_features image licenses name params physical_block_size_bytes project snapshot source_disk source_image_encryption_key source_instant_snapshot source_snapshot_encryption_key source_storage_object storage_pool type zone | sometimes provisioned_iops | shrinks size | kept access_mode deletion_policy enable_confidential_compute guest_os_features licenses physical_block_size_bytes project provisioned_iops provisioned_throughput size zone | defaults type=pd-standard | sets guest_os_features | loose async_primary_disk=name disk_encryption_key.kms_key_self_link=name image licenses=name snapshot=name source_disk source_image_encryption_key.kms_key_self_link=name source_instant_snapshot=name source_snapshot_encryption_key.kms_key_self_link=name storage_pool=name type=name zone=name | secret disk_encryption_key source_image_encryption_key source_snapshot_encryption_key | tagged | data | unique
+google_compute_disk_resource_policy_attachment | always disk name project zone | kept deletion_policy project zone | loose disk=name zone=name | unique
+google_compute_external_vpn_gateway | always description interface name params project redundancy_type | kept deletion_policy project | tagged | unique
+google_compute_firewall | always direction name project | counted params | kept deletion_policy destination_ranges direction enable_logging project | defaults priority=1000 | unique
+google_compute_firewall_policy | always parent short_name | kept deletion_policy | loose parent=name
+google_compute_firewall_policy_association | always attachment_target firewall_policy@-6.25 name | kept deletion_policy | loose attachment_target=name firewall_policy=name | unique
+google_compute_firewall_policy_rule | always firewall_policy priority | kept deletion_policy | loose firewall_policy=name
+google_compute_forwarding_rule | always all_ports backend_service description ip_address ip_collection ip_protocol ip_version is_mirroring_collector load_balancing_scheme name network network_tier no_automate_dns_zone port_range ports project region service_directory_registrations service_label source_ip_ranges subnetwork | sometimes allow_global_access@7.3- recreate_closed_psc target | refreshes psc_connection_status=allow_global_access,load_balancing_scheme,recreate_closed_psc,target | kept deletion_policy ip_address ip_protocol ip_version network network_tier port_range project region service_directory_registrations service_directory_registrations.namespace subnetwork | defaults load_balancing_scheme=EXTERNAL | sets ports | loose backend_service=name ip_address ip_collection network=name port_range region=name subnetwork=name | tagged | unique
+google_compute_global_address | always address address_type description ip_version name network prefix_length project purpose | kept address deletion_policy prefix_length project | defaults address_type=EXTERNAL | loose address_type=presence ip_version=presence network=name | tagged | unique
+google_compute_global_forwarding_rule | always description ip_address ip_protocol ip_version load_balancing_scheme@-6.36 metadata_filters name network network_tier no_automate_dns_zone port_range project service_directory_registrations source_ip_ranges subnetwork | kept deletion_policy ip_address ip_protocol network network_tier project service_directory_registrations service_directory_registrations.namespace subnetwork | defaults load_balancing_scheme=EXTERNAL | loose ip_address network=name port_range subnetwork=name | tagged | unique
+google_compute_global_network_endpoint | always fqdn global_network_endpoint_group ip_address port project | kept deletion_policy project | loose global_network_endpoint_group=name
+google_compute_global_network_endpoint_group | always default_port description name network_endpoint_type project | kept deletion_policy project | unique
+google_compute_ha_vpn_gateway | always description gateway_ip_version name network params project region stack_type vpn_interfaces | kept deletion_policy project region vpn_interfaces | defaults gateway_ip_version=IPV4 stack_type=IPV4_ONLY | loose network=name region=name vpn_interfaces.interconnect_attachment=name | tagged | unique
+google_compute_health_check | always name project | kept deletion_policy log_config project | defaults check_interval_sec=5 healthy_threshold=2 timeout_sec=5 unhealthy_threshold=2 | unique
+google_compute_http_health_check | always name project | kept deletion_policy project | defaults check_interval_sec=5 healthy_threshold=2 port=80 request_path=/ timeout_sec=5 unhealthy_threshold=2
+google_compute_instance | always advanced_machine_features.enable_uefi_networking attached_disk.force_attach boot_disk.auto_delete@-6.14 boot_disk.device_name boot_disk.disk_encryption_key_raw boot_disk.disk_encryption_key_rsa boot_disk.disk_encryption_service_account boot_disk.force_attach boot_disk.guest_os_features boot_disk.initialize_params.architecture boot_disk.initialize_params.enable_confidential_compute boot_disk.initialize_params.image boot_disk.initialize_params.labels@-7.3 boot_disk.initialize_params.provisioned_iops boot_disk.initialize_params.provisioned_throughput boot_disk.initialize_params.replica_zones boot_disk.initialize_params.resource_manager_tags boot_disk.initialize_params.resource_policies boot_disk.initialize_params.size@-7.22 boot_disk.initialize_params.snapshot boot_disk.initialize_params.source_image_encryption_key boot_disk.initialize_params.source_snapshot_encryption_key boot_disk.initialize_params.storage_pool boot_disk.initialize_params.type boot_disk.kms_key_self_link boot_disk.mode boot_disk.source guest_accelerator hostname instance_encryption_key key_revocation_action_type metadata_startup_script@-6.14 name network_interface.ipv6_access_config.external_ipv6 network_interface.ipv6_access_config.external_ipv6_prefix_length network_interface.ipv6_access_config.name network_interface.network_attachment network_interface.nic_type network_interface.queue_count network_interface.vlan network_performance_config project reservation_affinity scheduling.local_ssd_recovery_timeout scheduling.max_run_duration scheduling.on_instance_stop_action scheduling.preemptible scheduling.provisioning_model scheduling.termination_time scratch_disk.size workload_identity_config zone | sometimes metadata_startup_script@6.14- network_interface.network_ip | counted boot_disk boot_disk.initialize_params confidential_instance_config network_interface params scratch_disk | kept boot_disk.device_name boot_disk.guest_os_features boot_disk.initialize_params boot_disk.initialize_params.architecture boot_disk.initialize_params.image boot_disk.initialize_params.labels boot_disk.initialize_params.provisioned_iops boot_disk.initialize_params.provisioned_throughput boot_disk.initialize_params.resource_policies boot_disk.initialize_params.size boot_disk.initialize_params.snapshot boot_disk.initialize_params.source_image_encryption_key.kms_key_self_link boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_self_link boot_disk.initialize_params.type boot_disk.kms_key_self_link boot_disk.source confidential_instance_config deletion_policy guest_accelerator instance_encryption_key.kms_key_self_link min_cpu_platform network_interface.ipv6_access_config.external_ipv6 network_interface.ipv6_access_config.external_ipv6_prefix_length network_interface.ipv6_access_config.name network_interface.network_attachment project reservation_affinity scheduling scheduling.provisioning_model shielded_instance_config zone | defaults boot_disk.auto_delete=true boot_disk.mode=READ_WRITE scratch_disk.size=375 | loose attached_disk.force_attach boot_disk.force_attach boot_disk.initialize_params.image boot_disk.initialize_params.replica_zones=name boot_disk.initialize_params.resource_policies=name boot_disk.initialize_params.snapshot=name boot_disk.initialize_params.source_image_encryption_key.kms_key_self_link boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_self_link boot_disk.initialize_params.storage_pool=name boot_disk.kms_key_self_link=name boot_disk.source=name guest_accelerator guest_accelerator.type=name instance_encryption_key.kms_key_self_link network_interface.ipv6_access_config.external_ipv6 network_interface.network_attachment=name | secret attached_disk boot_disk | tagged | unique
+google_compute_instance_group | always description name network project zone | kept deletion_policy instances network project zone | loose network=name | unique
+google_compute_instance_group_manager | always base_instance_name name project target_size_policy zone | sometimes resource_policies | kept deletion_policy instance_lifecycle_policy project standby_policy target_size target_size_policy target_stopped_size target_suspended_size update_policy zone | defaults list_managed_instances_results=PAGELESS wait_for_instances_status=STABLE
+google_compute_instance_template | always advanced_machine_features.enable_nested_virtualization advanced_machine_features.enable_uefi_networking advanced_machine_features.performance_monitoring_unit advanced_machine_features.threads_per_core advanced_machine_features.visible_core_count can_ip_forward confidential_instance_config description disk guest_accelerator instance_description key_revocation_action_type machine_type metadata metadata_startup_script min_cpu_platform name name_prefix network_interface.access_config network_interface.alias_ip_range network_interface.internal_ipv6_prefix_length network_interface.ipv6_access_config network_interface.ipv6_address network_interface.network network_interface.network_attachment network_interface.network_ip network_interface.nic_type network_interface.queue_count network_interface.stack_type network_interface.subnetwork network_interface.subnetwork_project network_interface.vlan network_performance_config project region reservation_affinity resource_manager_tags resource_policies scheduling.automatic_restart scheduling.availability_domain scheduling.host_error_timeout_seconds scheduling.instance_termination_action scheduling.local_ssd_recovery_timeout scheduling.max_run_duration scheduling.min_node_cpus scheduling.on_host_maintenance scheduling.on_instance_stop_action scheduling.preemptible scheduling.provisioning_model scheduling.termination_time service_account shielded_instance_config tags workload_identity_config | sometimes labels | counted advanced_machine_features network_interface scheduling scheduling.node_affinities | kept confidential_instance_config disk.architecture disk.boot disk.device_name disk.disk_size_gb disk.disk_type disk.interface disk.mode disk.provisioned_iops disk.provisioned_throughput disk.source_image disk.type name name_prefix network_interface.access_config.nat_ip network_interface.access_config.network_tier network_interface.internal_ipv6_prefix_length network_interface.ipv6_address network_interface.network network_interface.network_attachment network_interface.stack_type network_interface.subnetwork network_interface.subnetwork_project project region scheduling scheduling.on_host_maintenance scheduling.provisioning_model service_account.email shielded_instance_config | defaults disk.auto_delete=true scheduling.automatic_restart=true shielded_instance_config.enable_integrity_monitoring=true shielded_instance_config.enable_vtpm=true | sets service_account.scopes tags | loose advanced_machine_features.performance_monitoring_unit=presence disk.disk_encryption_key.kms_key_self_link=name disk.resource_policies=name disk.source_image disk.storage_pool=name guest_accelerator.type=name network_interface.alias_ip_range.ip_cidr_range=cidr network_interface.ipv6_address network_interface.network=name network_interface.network_attachment=name network_interface.subnetwork=name resource_policies=name scheduling.node_affinities=presence service_account.scopes shielded_instance_config=presence | secret disk | tagged | unique
+google_compute_interconnect_attachment | always candidate_cloud_router_ip_address candidate_cloud_router_ipv6_address candidate_customer_router_ip_address candidate_customer_router_ipv6_address candidate_subnets edge_availability_domain encryption interconnect ipsec_internal_addresses name project router subnet_length type vlan_tag8021q | counted params | kept bandwidth deletion_policy edge_availability_domain mtu project region stack_type type vlan_tag8021q | defaults admin_enabled=true encryption=NONE | loose interconnect=name ipsec_internal_addresses=name router=name | tagged | unique
+google_compute_managed_ssl_certificate | always description managed name project type | kept deletion_policy project | defaults type=MANAGED | loose managed.domains
+google_compute_network | always auto_create_subnetworks description enable_ula_internal_ipv6@-7.14 internal_ipv6_range mtu@-6.37 name network_profile params project | kept bgp_always_compare_med bgp_best_path_selection_mode bgp_inter_region_cost deletion_policy internal_ipv6_range mtu project routing_mode | defaults auto_create_subnetworks=true network_firewall_policy_enforcement_order=AFTER_CLASSIC_FIREWALL | loose network_profile=name | unique
+google_compute_network_attachment | always connection_preference description@-6.35 name producer_accept_lists@-6.35 producer_reject_lists@-6.35 project region subnetworks@-6.35 | kept deletion_policy project region | loose region=name subnetworks=name | unique
+google_compute_network_firewall_policy_association | always attachment_target firewall_policy name project | kept deletion_policy project | loose attachment_target=name firewall_policy=name | unique
+google_compute_network_firewall_policy_rule | always firewall_policy priority project | kept deletion_policy project target_type | loose firewall_policy=name
+google_compute_network_peering | always export_subnet_routes_with_public_ip import_subnet_routes_with_public_ip name network peer_network | kept deletion_policy | defaults export_subnet_routes_with_public_ip=true stack_type=IPV4_ONLY update_strategy=INDEPENDENT | loose network=name peer_network=name | unique
+google_compute_network_peering_routes_config | always project | kept export_subnet_routes_with_public_ip import_subnet_routes_with_public_ip project
 google_compute_project_default_network_tier | always project | kept project
 google_compute_project_metadata | always project | kept deletion_policy project
 google_compute_project_metadata_item | always key project | kept deletion_policy project
-google_compute_region_disk | data | unique | tagged | always async_primary_disk description
-    disk_encryption_key guest_os_features name physical_block_size_bytes project region
-    source_image_encryption_key source_snapshot_encryption_key type | sometimes image licenses
-    provisioned_iops replica_zones snapshot source_disk | shrinks size | kept access_mode
-    deletion_policy guest_os_features licenses physical_block_size_bytes project provisioned_iops
-    provisioned_throughput region size | defaults type=pd-standard | sets guest_os_features | secret
-    disk_encryption_key source_image_encryption_key source_snapshot_encryption_key
-google_compute_region_network_endpoint_group | unique | always app_engine cloud_function cloud_run
-    description name network network_endpoint_type project psc_data psc_target_service region
-    subnetwork | kept deletion_policy network project psc_data | defaults
-    network_endpoint_type=SERVERLESS
-google_compute_resource_policy | always disk_consistency_group_policy
-    group_placement_policy.gpu_topology project region workload_policy | kept deletion_policy
-    project region
-google_compute_route | unique | always description dest_range name network next_hop_gateway
-    next_hop_instance next_hop_instance_zone next_hop_ip next_hop_vpn_tunnel params priority project
-    tags | sometimes next_hop_ilb | kept deletion_policy next_hop_instance_zone next_hop_ip project
-    | defaults priority=1000 | sets tags
-google_compute_router | unique | always encrypted_interconnect_router name network project region |
-    sometimes params | kept deletion_policy project region
-google_compute_router_interface | unique | always interconnect_attachment ip_range ip_version name
-    private_ip_address project redundant_interface region router subnetwork vpn_tunnel | kept
-    deletion_policy ip_range ip_version project redundant_interface region
-google_compute_router_nat | unique | always endpoint_types initial_nat_ips name project region
-    router type | kept auto_network_tier deletion_policy drain_nat_ips
-    enable_dynamic_port_allocation enable_endpoint_independent_mapping endpoint_types
-    min_ports_per_vm nat_ips project region | defaults icmp_idle_timeout_sec=30
-    tcp_established_idle_timeout_sec=1200 tcp_time_wait_timeout_sec=120
-    tcp_transitory_idle_timeout_sec=30 type=PUBLIC udp_idle_timeout_sec=30 | sets initial_nat_ips
-google_compute_router_peer | unique | always interface name project region router | kept bfd
-    deletion_policy enable_ipv4 ip_address ipv4_nexthop_address ipv6_nexthop_address peer_ip_address
-    peer_ipv4_nexthop_address peer_ipv6_nexthop_address project region | defaults
-    advertise_mode=DEFAULT enable=true | secret md5_authentication_key
-google_compute_service_attachment | unique | always domain_names name project region | kept
-    deletion_policy project propagated_connection_limit reconcile_connections region
+google_compute_region_autoscaler | always name project region | kept deletion_policy project region | loose region=name
+google_compute_region_backend_service | always ha_policy.fast_ip_move load_balancing_scheme name network@7.4- params project | kept cdn_policy deletion_policy iap log_config port_name project protocol region session_affinity timeout_sec | defaults connection_draining_timeout_sec=300 load_balancing_scheme=INTERNAL | loose network=name | secret iap
+google_compute_region_disk | always async_primary_disk description disk_encryption_key guest_os_features image licenses name physical_block_size_bytes project provisioned_iops@-6.46 provisioned_throughput@-6.46 region replica_zones snapshot source_disk source_image_encryption_key source_snapshot_encryption_key type | sometimes access_mode@-6.44 create_snapshot_before_destroy@-6.44 create_snapshot_before_destroy_prefix@-6.44 labels@-6.44 provisioned_iops@6.46- | shrinks size | kept access_mode deletion_policy guest_os_features licenses physical_block_size_bytes project provisioned_iops provisioned_throughput region size | defaults type=pd-standard | sets guest_os_features | loose async_primary_disk=name image licenses=name region=name replica_zones=name snapshot=name source_disk type=name | secret disk_encryption_key source_image_encryption_key source_snapshot_encryption_key | tagged | data | unique
+google_compute_region_instance_group_manager | always base_instance_name description distribution_policy_zones name project region target_size_policy | sometimes resource_policies | kept deletion_policy distribution_policy_target_shape distribution_policy_zones instance_lifecycle_policy project region standby_policy target_size target_size_policy target_stopped_size target_suspended_size update_policy | defaults list_managed_instances_results=PAGELESS wait_for_instances_status=STABLE | sets distribution_policy_zones | loose distribution_policy_zones=name
+google_compute_region_network_endpoint_group | always app_engine cloud_function cloud_run description name network network_endpoint_type project psc_data psc_target_service region subnetwork | kept deletion_policy network project psc_data | defaults network_endpoint_type=SERVERLESS | loose network=name region=name subnetwork=name | unique
+google_compute_resource_policy | always disk_consistency_group_policy group_placement_policy.gpu_topology project region workload_policy | kept deletion_policy project region | loose region=name
+google_compute_route | always description dest_range name network next_hop_gateway next_hop_ilb next_hop_instance next_hop_instance_zone next_hop_ip next_hop_vpn_tunnel params priority project tags | kept deletion_policy next_hop_instance_zone next_hop_ip project | defaults priority=1000 | sets tags | loose network=name next_hop_gateway=name next_hop_ilb=name next_hop_instance=name next_hop_vpn_tunnel=name | unique
+google_compute_router | always encrypted_interconnect_router name ncc_gateway network project region | counted params | kept deletion_policy project region | loose ncc_gateway=name network=name region=name | unique
+google_compute_router_interface | always interconnect_attachment ip_range ip_version name private_ip_address project redundant_interface region router subnetwork vpn_tunnel | kept deletion_policy ip_range ip_version project redundant_interface region | loose interconnect_attachment=name subnetwork=name vpn_tunnel=name | unique
+google_compute_router_nat | always endpoint_types initial_nat_ips name project region router type | kept auto_network_tier deletion_policy drain_nat_ips enable_dynamic_port_allocation enable_endpoint_independent_mapping endpoint_types min_ports_per_vm nat_ips project region | defaults icmp_idle_timeout_sec=30 tcp_established_idle_timeout_sec=1200 tcp_time_wait_timeout_sec=120 tcp_transitory_idle_timeout_sec=30 type=PUBLIC udp_idle_timeout_sec=30 | sets initial_nat_ips | loose initial_nat_ips=name region=name router=name | unique
+google_compute_router_peer | always interface name project region router | kept bfd deletion_policy enable_ipv4 ip_address ipv4_nexthop_address ipv6_nexthop_address peer_ip_address peer_ipv4_nexthop_address peer_ipv6_nexthop_address project region | defaults advertise_mode=DEFAULT enable=true | loose region=name router=name | secret md5_authentication_key | unique
+google_compute_security_policy | always name project type@6.12- | kept advanced_options_config deletion_policy project rule type | tagged
+google_compute_service_attachment | always domain_names name project region target_service@-7.18 | kept deletion_policy project propagated_connection_limit reconcile_connections region | loose region=name target_service=name | unique
 google_compute_shared_vpc_host_project | always project | kept deletion_policy
 google_compute_shared_vpc_service_project | always host_project service_project
-google_compute_subnetwork | unique | always description external_ipv6_prefix name network params
-    project region reserved_internal_range resolve_subnet_mask | sometimes internal_ipv6_prefix
-    ip_cidr_range | kept allow_subnet_cidr_routes_overlap deletion_policy external_ipv6_prefix
-    internal_ipv6_prefix ip_cidr_range private_ip_google_access private_ipv6_google_access project
-    purpose region secondary_ip_range stack_type | exclusive ip_cidr_range
-google_compute_subnetwork_iam_binding | always condition project region role subnetwork | kept
-    project region
-google_compute_subnetwork_iam_member | always condition member project region role subnetwork | kept
-    project region
-google_compute_target_http_proxy | unique | always description http_keep_alive_timeout_sec name
-    project proxy_bind | kept deletion_policy project proxy_bind
-google_compute_target_https_proxy | unique | always description http_keep_alive_timeout_sec name
-    project proxy_bind tls_early_data | kept deletion_policy project proxy_bind tls_early_data |
-    defaults quic_override=NONE
-google_compute_url_map | unique | always name project | kept deletion_policy project
-google_compute_vpn_tunnel | unique | tagged | always cipher_suite description ike_version
-    local_traffic_selector name params peer_external_gateway peer_external_gateway_interface
-    peer_gcp_gateway peer_ip project region remote_traffic_selector router shared_secret
-    shared_secret_wo_version target_vpn_gateway vpn_gateway vpn_gateway_interface | kept
-    deletion_policy local_traffic_selector peer_ip project region remote_traffic_selector | defaults
-    ike_version=2 | sets local_traffic_selector remote_traffic_selector | secret shared_secret
-google_container_cluster | unique | tagged | always
-    cluster_autoscaling.auto_provisioning_defaults.boot_disk_kms_key cluster_ipv4_cidr
-    confidential_nodes.enabled default_max_pods_per_node description enable_autopilot
-    enable_kubernetes_alpha enable_tpu initial_node_count
-    ip_allocation_policy.cluster_secondary_range_name
-    ip_allocation_policy.services_secondary_range_name location master_auth name network
-    networking_mode node_config.advanced_machine_features.enable_nested_virtualization
-    node_config.advanced_machine_features.threads_per_core node_config.boot_disk_kms_key
-    node_config.enable_confidential_storage node_config.ephemeral_storage_local_ssd_config
-    node_config.flex_start node_config.guest_accelerator node_config.host_maintenance_policy
-    node_config.local_nvme_ssd_block_config node_config.local_ssd_count
-    node_config.local_ssd_encryption_mode node_config.max_run_duration node_config.metadata
-    node_config.min_cpu_platform node_config.node_group node_config.preemptible
-    node_config.reservation_affinity node_config.secondary_boot_disks node_config.service_account
-    node_config.shielded_instance_config node_config.sole_tenant_config.node_affinity
-    node_config.spot node_pool.initial_node_count node_pool.max_pods_per_node node_pool.name
-    node_pool.name_prefix node_pool.network_config.accelerator_network_profile
-    node_pool.network_config.additional_node_network_configs
-    node_pool.network_config.additional_pod_network_configs
-    node_pool.network_config.create_pod_range node_pool.network_config.pod_range
-    node_pool.network_config.subnetwork
-    node_pool.node_config.advanced_machine_features.enable_nested_virtualization
-    node_pool.node_config.advanced_machine_features.threads_per_core
-    node_pool.node_config.boot_disk_kms_key node_pool.node_config.enable_confidential_storage
-    node_pool.node_config.ephemeral_storage_local_ssd_config node_pool.node_config.flex_start
-    node_pool.node_config.guest_accelerator node_pool.node_config.host_maintenance_policy
-    node_pool.node_config.local_nvme_ssd_block_config node_pool.node_config.local_ssd_count
-    node_pool.node_config.local_ssd_encryption_mode node_pool.node_config.max_run_duration
-    node_pool.node_config.metadata node_pool.node_config.min_cpu_platform
-    node_pool.node_config.node_group node_pool.node_config.preemptible
-    node_pool.node_config.reservation_affinity node_pool.node_config.secondary_boot_disks
-    node_pool.node_config.service_account node_pool.node_config.shielded_instance_config
-    node_pool.node_config.sole_tenant_config.node_affinity node_pool.node_config.spot
-    node_pool.placement_policy.policy_name node_pool.queued_provisioning
-    private_cluster_config.master_ipv4_cidr_block project subnetwork
-    user_managed_keys_config.aggregation_ca user_managed_keys_config.cluster_ca
-    user_managed_keys_config.etcd_api_ca user_managed_keys_config.etcd_peer_ca | sometimes
-    confidential_nodes.confidential_instance_type datapath_provider
-    dns_config.additive_vpc_scope_dns_domain enable_fqdn_network_policy enable_k8s_beta_apis
-    enable_l4_ilb_subsetting ip_allocation_policy.cluster_ipv4_cidr_block
-    ip_allocation_policy.services_ipv4_cidr_block
-    node_config.confidential_nodes.confidential_instance_type node_config.oauth_scopes
-    node_config.sandbox_config node_pool.autoscaling node_pool.management
-    node_pool.network_config.enable_private_nodes
-    node_pool.network_config.network_performance_config
-    node_pool.network_config.pod_cidr_overprovision_config
-    node_pool.network_config.pod_ipv4_cidr_block
-    node_pool.node_config.advanced_machine_features.performance_monitoring_unit
-    node_pool.node_config.boot_disk node_pool.node_config.confidential_nodes
-    node_pool.node_config.containerd_config node_pool.node_config.disk_size_gb
-    node_pool.node_config.disk_type node_pool.node_config.fast_socket
-    node_pool.node_config.gcfs_config node_pool.node_config.gvnic node_pool.node_config.image_type
-    node_pool.node_config.kubelet_config node_pool.node_config.labels
-    node_pool.node_config.linux_node_config node_pool.node_config.logging_variant
-    node_pool.node_config.machine_type node_pool.node_config.oauth_scopes
-    node_pool.node_config.resource_labels node_pool.node_config.resource_manager_tags
-    node_pool.node_config.sandbox_config node_pool.node_config.sole_tenant_config.min_node_cpus
-    node_pool.node_config.storage_pools node_pool.node_config.tags node_pool.node_config.taint
-    node_pool.node_config.windows_node_config node_pool.node_config.workload_metadata_config
-    node_pool.node_count node_pool.node_drain_config node_pool.node_locations
-    node_pool.placement_policy.tpu_topology node_pool.placement_policy.type
-    node_pool.upgrade_settings node_pool.version private_cluster_config.private_endpoint_subnetwork
-    | kept addons_config anonymous_authentication_config authenticator_groups_config
-    autopilot_cluster_policy_config autopilot_privileged_admission cluster_autoscaling
-    cluster_autoscaling.auto_provisioning_defaults cluster_ipv4_cidr confidential_nodes
-    control_plane_endpoints_config cost_management_config database_encryption datapath_provider
-    default_max_pods_per_node default_snat_status deletion_policy enable_intranode_visibility
-    enable_l4_ilb_subsetting enterprise_config gateway_api_config gke_auto_upgrade_config
-    identity_service_config ip_allocation_policy ip_allocation_policy.cluster_ipv4_cidr_block
-    ip_allocation_policy.cluster_secondary_range_name ip_allocation_policy.services_ipv4_cidr_block
-    ip_allocation_policy.services_secondary_range_name location logging_config logging_service
-    master_auth master_authorized_networks_config mesh_certificates monitoring_config
-    monitoring_service networking_mode node_config node_config.confidential_nodes
-    node_config.guest_accelerator node_config.guest_accelerator.gpu_driver_installation_config
-    node_config.local_ssd_count node_config.metadata node_config.min_cpu_platform
-    node_config.oauth_scopes node_config.service_account node_config.shielded_instance_config
-    node_locations node_pool node_pool.autoscaling.location_policy node_pool.initial_node_count
-    node_pool.management node_pool.max_pods_per_node node_pool.name node_pool.name_prefix
-    node_pool.network_config node_pool.network_config.additional_node_network_configs
-    node_pool.network_config.additional_node_network_configs.network
-    node_pool.network_config.additional_node_network_configs.subnetwork
-    node_pool.network_config.additional_pod_network_configs.max_pods_per_node
-    node_pool.network_config.enable_private_nodes
-    node_pool.network_config.pod_cidr_overprovision_config
-    node_pool.network_config.pod_ipv4_cidr_block node_pool.network_config.pod_range
-    node_pool.network_config.subnetwork node_pool.node_config node_pool.node_config.boot_disk
-    node_pool.node_config.boot_disk.disk_type node_pool.node_config.boot_disk.provisioned_iops
-    node_pool.node_config.boot_disk.provisioned_throughput node_pool.node_config.boot_disk.size_gb
-    node_pool.node_config.confidential_nodes node_pool.node_config.containerd_config
-    node_pool.node_config.disk_size_gb node_pool.node_config.disk_type
-    node_pool.node_config.gcfs_config node_pool.node_config.guest_accelerator
-    node_pool.node_config.guest_accelerator.gpu_driver_installation_config
-    node_pool.node_config.image_type node_pool.node_config.kubelet_config
-    node_pool.node_config.kubelet_config.cpu_cfs_quota
-    node_pool.node_config.kubelet_config.insecure_kubelet_readonly_port_enabled
-    node_pool.node_config.kubelet_config.max_parallel_image_pulls
-    node_pool.node_config.kubelet_config.memory_manager.policy
-    node_pool.node_config.kubelet_config.topology_manager.policy
-    node_pool.node_config.kubelet_config.topology_manager.scope node_pool.node_config.labels
-    node_pool.node_config.linux_node_config node_pool.node_config.linux_node_config.cgroup_mode
-    node_pool.node_config.linux_node_config.transparent_hugepage_enabled
-    node_pool.node_config.local_ssd_count node_pool.node_config.logging_variant
-    node_pool.node_config.machine_type node_pool.node_config.metadata
-    node_pool.node_config.min_cpu_platform node_pool.node_config.oauth_scopes
-    node_pool.node_config.service_account node_pool.node_config.shielded_instance_config
-    node_pool.node_config.windows_node_config node_pool.node_config.workload_metadata_config
-    node_pool.node_count node_pool.node_drain_config node_pool.node_locations
-    node_pool.upgrade_settings node_pool.upgrade_settings.blue_green_settings
-    node_pool.upgrade_settings.blue_green_settings.node_pool_soak_duration
-    node_pool.upgrade_settings.max_surge node_pool.upgrade_settings.max_unavailable
-    node_pool.version node_pool_auto_config node_pool_defaults node_version notification_config
-    pod_autoscaling private_cluster_config private_cluster_config.master_ipv4_cidr_block
-    private_ipv6_google_access project rbac_binding_config release_channel security_posture_config
-    service_external_ips_config subnetwork vertical_pod_autoscaling workload_identity_config |
-    defaults deletion_protection=true enable_shielded_nodes=true network=default
-    node_config.shielded_instance_config.enable_integrity_monitoring=true
-    node_pool.management.auto_repair=true node_pool.management.auto_upgrade=true
-    node_pool.node_config.shielded_instance_config.enable_integrity_monitoring=true
-    node_pool.node_config.windows_node_config.osversion=OS_VERSION_UNSPECIFIED
-    node_pool.upgrade_settings.strategy=SURGE | sets enable_k8s_beta_apis.enabled_apis
-    node_config.oauth_scopes node_config.reservation_affinity.values
-    node_config.sole_tenant_config.node_affinity node_pool.node_config.oauth_scopes
-    node_pool.node_config.reservation_affinity.values
-    node_pool.node_config.sole_tenant_config.node_affinity node_pool.node_locations | slow | cluster
-google_container_node_pool | unique | always cluster initial_node_count location max_pods_per_node
-    name name_prefix network_config.accelerator_network_profile
-    network_config.additional_node_network_configs network_config.additional_pod_network_configs
-    network_config.create_pod_range network_config.pod_range network_config.subnetwork
-    node_config.advanced_machine_features.enable_nested_virtualization
-    node_config.advanced_machine_features.threads_per_core node_config.boot_disk_kms_key
-    node_config.enable_confidential_storage node_config.ephemeral_storage_local_ssd_config
-    node_config.flex_start node_config.guest_accelerator node_config.host_maintenance_policy
-    node_config.local_nvme_ssd_block_config node_config.local_ssd_count
-    node_config.local_ssd_encryption_mode node_config.max_run_duration node_config.metadata
-    node_config.min_cpu_platform node_config.node_group node_config.preemptible
-    node_config.reservation_affinity node_config.secondary_boot_disks node_config.service_account
-    node_config.shielded_instance_config node_config.sole_tenant_config.node_affinity
-    node_config.spot placement_policy.policy_name project queued_provisioning | sometimes
-    network_config.pod_ipv4_cidr_block node_config.confidential_nodes.confidential_instance_type
-    node_config.oauth_scopes node_config.sandbox_config placement_policy.tpu_topology
-    placement_policy.type | kept deletion_policy initial_node_count location management
-    max_pods_per_node name name_prefix network_config network_config.additional_node_network_configs
-    network_config.additional_node_network_configs.network
-    network_config.additional_node_network_configs.subnetwork
-    network_config.additional_pod_network_configs.max_pods_per_node
-    network_config.pod_ipv4_cidr_block network_config.pod_range network_config.subnetwork
-    node_config node_config.confidential_nodes node_config.guest_accelerator
-    node_config.guest_accelerator.gpu_driver_installation_config node_config.local_ssd_count
-    node_config.metadata node_config.min_cpu_platform node_config.oauth_scopes
-    node_config.service_account node_config.shielded_instance_config node_count node_drain_config
-    node_locations project upgrade_settings version | defaults
-    node_config.shielded_instance_config.enable_integrity_monitoring=true | sets
-    node_config.oauth_scopes node_config.reservation_affinity.values
-    node_config.sole_tenant_config.node_affinity | slow
-google_data_catalog_policy_tag_iam_binding | always condition policy_tag role
-google_data_catalog_taxonomy_iam_binding | always condition project region role taxonomy | kept
-    project region
-google_dataplex_aspect_type_iam_binding | always aspect_type_id condition location project role |
-    kept location project
-google_discovery_engine_data_store | always content_config data_store_id industry_vertical location
-    project solution_types | sometimes document_processing_config | kept advanced_site_search_config
-    deletion_policy project | sets document_processing_config.parsing_config_overrides
-google_discovery_engine_search_engine | always app_type collection_id common_config engine_id
-    industry_vertical location project search_engine_config.required_subscription_tier | kept
-    deletion_policy features knowledge_graph_config project
-    search_engine_config.required_subscription_tier | defaults industry_vertical=GENERIC
-google_dns_managed_zone | unique | tagged | always dns_name name project visibility | kept
-    cloud_logging_config deletion_policy description dnssec_config project | defaults
-    visibility=public
-google_dns_policy | unique | always dns64_config name project | kept deletion_policy description
-    dns64_config project
-google_dns_record_set | unique | always managed_zone name project routing_policy.health_check | kept
-    deletion_policy project
+google_compute_snapshot | always chain_name description name params project snapshot_encryption_key snapshot_type source_disk source_disk_encryption_key source_instant_snapshot storage_locations zone | kept deletion_policy project source_disk storage_locations zone | loose source_disk=name source_instant_snapshot=name zone=name | secret snapshot_encryption_key source_disk_encryption_key | tagged | data
+google_compute_ssl_policy | always description name project | kept deletion_policy project | defaults min_tls_version=TLS_1_0 profile=COMPATIBLE
+google_compute_subnetwork | always description enable_flow_logs@6.28- external_ipv6_prefix internal_ipv6_prefix ip_collection@-7.32 name network params project purpose@-6.25 region reserved_internal_range resolve_subnet_mask | sometimes ip_cidr_range | kept allow_subnet_cidr_routes_overlap deletion_policy enable_flow_logs external_ipv6_prefix internal_ipv6_prefix ip_cidr_range private_ip_google_access private_ipv6_google_access project purpose region secondary_ip_range stack_type | loose internal_ipv6_prefix ip_collection=name network=name region=name reserved_internal_range=name | unique | exclusive ip_cidr_range
+google_compute_subnetwork_iam_binding | always condition project region role subnetwork | kept project region | loose subnetwork=name
+google_compute_subnetwork_iam_member | always condition member project region role subnetwork | kept project region | loose subnetwork=name
+google_compute_target_http_proxy | always description http_keep_alive_timeout_sec name project proxy_bind | kept deletion_policy project proxy_bind | unique
+google_compute_target_https_proxy | always description http_keep_alive_timeout_sec name project proxy_bind tls_early_data | kept deletion_policy project proxy_bind tls_early_data | defaults quic_override=NONE | unique
+google_compute_url_map | always name project | kept deletion_policy project | unique
+google_compute_vpn_tunnel | always cipher_suite description ike_version local_traffic_selector name params peer_external_gateway peer_external_gateway_interface peer_gcp_gateway peer_ip project region remote_traffic_selector router shared_secret shared_secret_wo_version target_vpn_gateway vpn_gateway vpn_gateway_interface | kept deletion_policy local_traffic_selector peer_ip project region remote_traffic_selector | defaults ike_version=2 | sets local_traffic_selector remote_traffic_selector | loose peer_external_gateway=name peer_gcp_gateway=name region=name router=name target_vpn_gateway=name vpn_gateway=name | secret shared_secret | tagged | unique
+google_container_cluster | always cluster_autoscaling.auto_provisioning_defaults.boot_disk_kms_key cluster_ipv4_cidr confidential_nodes datapath_provider dataplane_optimization_mode default_max_pods_per_node description enable_autopilot enable_kubernetes_alpha enable_multi_networking@-6.37 enable_tpu initial_node_count ip_allocation_policy.cluster_ipv4_cidr_block ip_allocation_policy.cluster_secondary_range_name ip_allocation_policy.services_ipv4_cidr_block ip_allocation_policy.services_secondary_range_name ip_allocation_policy.stack_type@-6.37 location master_auth name network networking_mode node_config.advanced_machine_features.enable_nested_virtualization node_config.advanced_machine_features.threads_per_core node_config.boot_disk_kms_key node_config.confidential_nodes.confidential_instance_type node_config.confidential_nodes.enabled@-6.31 node_config.enable_confidential_storage node_config.ephemeral_storage_local_ssd_config node_config.flex_start node_config.gcfs_config@-6.2 node_config.guest_accelerator node_config.gvnic@-6.33 node_config.host_maintenance_policy node_config.labels@-6.10 node_config.local_nvme_ssd_block_config node_config.local_ssd_count node_config.local_ssd_encryption_mode node_config.max_run_duration node_config.metadata node_config.min_cpu_platform node_config.node_group node_config.oauth_scopes node_config.preemptible node_config.reservation_affinity node_config.resource_manager_tags@-6.10 node_config.secondary_boot_disks node_config.service_account node_config.shielded_instance_config node_config.sole_tenant_config.node_affinity node_config.spot node_config.storage_pools@-6.36 node_config.windows_node_config@-6.36 node_config.workload_metadata_config@-6.10 node_pool.initial_node_count node_pool.max_pods_per_node node_pool.name node_pool.name_prefix node_pool.network_config.accelerator_network_profile node_pool.network_config.additional_node_network_configs node_pool.network_config.additional_pod_network_configs node_pool.network_config.create_pod_range node_pool.network_config.pod_ipv4_cidr_block node_pool.network_config.pod_range node_pool.network_config.subnetwork node_pool.node_config.advanced_machine_features.enable_nested_virtualization node_pool.node_config.advanced_machine_features.threads_per_core node_pool.node_config.boot_disk_kms_key node_pool.node_config.confidential_nodes.confidential_instance_type node_pool.node_config.confidential_nodes.enabled@-6.31 node_pool.node_config.enable_confidential_storage node_pool.node_config.ephemeral_storage_local_ssd_config node_pool.node_config.flex_start node_pool.node_config.gcfs_config@-6.2 node_pool.node_config.guest_accelerator node_pool.node_config.gvnic@-6.33 node_pool.node_config.host_maintenance_policy node_pool.node_config.local_nvme_ssd_block_config node_pool.node_config.local_ssd_count node_pool.node_config.local_ssd_encryption_mode node_pool.node_config.max_run_duration node_pool.node_config.metadata node_pool.node_config.min_cpu_platform node_pool.node_config.node_group node_pool.node_config.oauth_scopes node_pool.node_config.preemptible node_pool.node_config.reservation_affinity node_pool.node_config.secondary_boot_disks node_pool.node_config.service_account node_pool.node_config.shielded_instance_config node_pool.node_config.sole_tenant_config.node_affinity node_pool.node_config.spot node_pool.node_config.storage_pools@-6.36 node_pool.node_config.windows_node_config@-6.36 node_pool.placement_policy.policy_name node_pool.queued_provisioning private_cluster_config.enable_private_nodes@-7.13 private_cluster_config.master_ipv4_cidr_block private_cluster_config.private_endpoint_subnetwork project subnetwork user_managed_keys_config.aggregation_ca@6.48- user_managed_keys_config.cluster_ca@6.48- user_managed_keys_config.etcd_api_ca@6.48- user_managed_keys_config.etcd_peer_ca@6.48- | sometimes dns_config.additive_vpc_scope_dns_domain@6.18- enable_fqdn_network_policy enable_intranode_visibility enable_k8s_beta_apis enable_l4_ilb_subsetting | counted ip_allocation_policy ip_allocation_policy.pod_cidr_overprovision_config node_config node_config.advanced_machine_features node_config.sandbox_config node_config.sole_tenant_config node_pool node_pool.network_config.pod_cidr_overprovision_config node_pool.node_config node_pool.node_config.advanced_machine_features node_pool.node_config.sandbox_config node_pool.node_config.sole_tenant_config node_pool.placement_policy | refreshes network_policy | kept addons_config anonymous_authentication_config authenticator_groups_config autopilot_cluster_policy_config autopilot_privileged_admission cluster_autoscaling cluster_ipv4_cidr confidential_nodes control_plane_endpoints_config cost_management_config database_encryption datapath_provider default_max_pods_per_node default_snat_status deletion_policy enable_intranode_visibility enable_l4_ilb_subsetting enterprise_config gateway_api_config gke_auto_upgrade_config identity_service_config ip_allocation_policy ip_allocation_policy.cluster_ipv4_cidr_block ip_allocation_policy.cluster_secondary_range_name ip_allocation_policy.pod_cidr_overprovision_config ip_allocation_policy.services_ipv4_cidr_block ip_allocation_policy.services_secondary_range_name location logging_config logging_service master_auth master_authorized_networks_config mesh_certificates monitoring_config monitoring_service networking_mode node_config node_config.gcfs_config node_config.guest_accelerator node_config.guest_accelerator.gpu_driver_installation_config node_config.labels node_config.local_ssd_count node_config.metadata node_config.min_cpu_platform node_config.oauth_scopes node_config.service_account node_config.shielded_instance_config node_config.windows_node_config node_config.workload_metadata_config node_creation_config node_locations node_pool node_pool.initial_node_count node_pool.max_pods_per_node node_pool.name node_pool.name_prefix node_pool.network_config.additional_node_network_configs node_pool.network_config.additional_node_network_configs.network node_pool.network_config.additional_node_network_configs.subnetwork node_pool.network_config.additional_pod_network_configs.max_pods_per_node node_pool.network_config.pod_cidr_overprovision_config node_pool.network_config.pod_ipv4_cidr_block node_pool.network_config.pod_range node_pool.network_config.subnetwork node_pool.node_config node_pool.node_config.gcfs_config node_pool.node_config.guest_accelerator node_pool.node_config.guest_accelerator.gpu_driver_installation_config node_pool.node_config.local_ssd_count node_pool.node_config.metadata node_pool.node_config.min_cpu_platform node_pool.node_config.oauth_scopes node_pool.node_config.service_account node_pool.node_config.shielded_instance_config node_pool.node_config.windows_node_config node_pool_auto_config node_pool_defaults node_version notification_config pod_autoscaling private_cluster_config private_cluster_config.master_ipv4_cidr_block private_ipv6_google_access project rbac_binding_config release_channel security_posture_config service_external_ips_config subnetwork vertical_pod_autoscaling workload_identity_config | defaults deletion_protection=true enable_shielded_nodes=true ip_allocation_policy.stack_type=IPV4 network=default node_config.shielded_instance_config.enable_integrity_monitoring=true node_config.windows_node_config.osversion=OS_VERSION_UNSPECIFIED node_pool.management.auto_repair=true node_pool.management.auto_upgrade=true node_pool.node_config.shielded_instance_config.enable_integrity_monitoring=true node_pool.node_config.windows_node_config.osversion=OS_VERSION_UNSPECIFIED node_pool.upgrade_settings.strategy=SURGE | sets enable_k8s_beta_apis.enabled_apis node_config.oauth_scopes node_config.reservation_affinity.values node_config.sole_tenant_config.node_affinity node_pool.node_config.oauth_scopes node_pool.node_config.reservation_affinity.values node_pool.node_config.sole_tenant_config.node_affinity | loose confidential_nodes.confidential_instance_type datapath_provider=presence ip_allocation_policy.cluster_ipv4_cidr_block=cidr ip_allocation_policy.services_ipv4_cidr_block=cidr network=name node_config.confidential_nodes.confidential_instance_type node_config.guest_accelerator node_config.guest_accelerator.type=name node_config.labels node_config.oauth_scopes node_pool.network_config.pod_ipv4_cidr_block=cidr node_pool.network_config.subnetwork=name node_pool.node_config.confidential_nodes.confidential_instance_type node_pool.node_config.guest_accelerator.type=name node_pool.node_config.oauth_scopes private_cluster_config.enable_private_nodes private_cluster_config.private_endpoint_subnetwork subnetwork=name | tagged | unique | slow | cluster
+google_container_node_pool | always cluster initial_node_count location max_pods_per_node name name_prefix network_config.accelerator_network_profile network_config.additional_node_network_configs network_config.additional_pod_network_configs network_config.create_pod_range network_config.pod_ipv4_cidr_block network_config.pod_range network_config.subnetwork node_config.advanced_machine_features.enable_nested_virtualization node_config.advanced_machine_features.threads_per_core node_config.boot_disk_kms_key node_config.confidential_nodes.confidential_instance_type node_config.confidential_nodes.enabled@-6.31 node_config.enable_confidential_storage node_config.ephemeral_storage_local_ssd_config node_config.flex_start node_config.gcfs_config@-6.2 node_config.guest_accelerator node_config.gvnic@-6.33 node_config.host_maintenance_policy node_config.local_nvme_ssd_block_config node_config.local_ssd_count node_config.local_ssd_encryption_mode node_config.max_run_duration node_config.metadata node_config.min_cpu_platform node_config.node_group node_config.oauth_scopes node_config.preemptible node_config.reservation_affinity node_config.secondary_boot_disks node_config.service_account node_config.shielded_instance_config node_config.sole_tenant_config.node_affinity node_config.spot node_config.storage_pools@-6.36 node_config.windows_node_config@-6.36 placement_policy.policy_name project queued_provisioning | counted network_config.pod_cidr_overprovision_config node_config node_config.advanced_machine_features node_config.sandbox_config node_config.sole_tenant_config placement_policy | kept deletion_policy initial_node_count location management max_pods_per_node name name_prefix network_config network_config.additional_node_network_configs network_config.additional_node_network_configs.network network_config.additional_node_network_configs.subnetwork network_config.additional_pod_network_configs.max_pods_per_node network_config.pod_cidr_overprovision_config network_config.pod_ipv4_cidr_block network_config.pod_range network_config.subnetwork node_config node_config.gcfs_config node_config.guest_accelerator node_config.guest_accelerator.gpu_driver_installation_config node_config.local_ssd_count node_config.metadata node_config.min_cpu_platform node_config.oauth_scopes node_config.service_account node_config.shielded_instance_config node_config.windows_node_config node_count node_drain_config node_locations project upgrade_settings version | defaults node_config.shielded_instance_config.enable_integrity_monitoring=true node_config.windows_node_config.osversion=OS_VERSION_UNSPECIFIED | sets node_config.oauth_scopes node_config.reservation_affinity.values node_config.sole_tenant_config.node_affinity | loose network_config.pod_ipv4_cidr_block=cidr network_config.subnetwork=name node_config.confidential_nodes.confidential_instance_type node_config.guest_accelerator node_config.guest_accelerator.type=name node_config.oauth_scopes | unique | slow
+google_data_catalog_policy_tag_iam_binding | always condition policy_tag role | loose policy_tag=name
+google_data_catalog_taxonomy_iam_binding | always condition project region role taxonomy | kept project region | loose taxonomy=name
+google_dataform_repository | always name project region | kept deletion_policy project | tagged
+google_dataplex_aspect_type_iam_binding | always aspect_type_id condition location project role | kept location project | loose aspect_type_id=name
+google_dataproc_cluster | always cluster_config.auxiliary_node_groups cluster_config.cluster_tier cluster_config.cluster_type cluster_config.dataproc_metric_config cluster_config.endpoint_config cluster_config.engine cluster_config.gce_cluster_config cluster_config.initialization_action cluster_config.master_config cluster_config.metastore_config cluster_config.preemptible_worker_config.disk_config cluster_config.preemptible_worker_config.instance_flexibility_policy cluster_config.preemptible_worker_config.preemptibility cluster_config.software_config.image_version cluster_config.software_config.override_properties cluster_config.staging_bucket cluster_config.temp_bucket cluster_config.worker_config.accelerators cluster_config.worker_config.disk_config cluster_config.worker_config.image_uri cluster_config.worker_config.instance_flexibility_policy cluster_config.worker_config.machine_type cluster_config.worker_config.min_cpu_platform name project region virtual_cluster_config | kept cluster_config cluster_config.auxiliary_node_groups cluster_config.auxiliary_node_groups.node_group.node_group_config cluster_config.auxiliary_node_groups.node_group_id cluster_config.cluster_tier cluster_config.cluster_type cluster_config.dataproc_metric_config cluster_config.endpoint_config cluster_config.engine cluster_config.gce_cluster_config cluster_config.gce_cluster_config.confidential_instance_config cluster_config.gce_cluster_config.metadata cluster_config.gce_cluster_config.network cluster_config.gce_cluster_config.node_group_affinity cluster_config.gce_cluster_config.reservation_affinity cluster_config.gce_cluster_config.resource_manager_tags cluster_config.gce_cluster_config.service_account_scopes cluster_config.gce_cluster_config.shielded_instance_config cluster_config.gce_cluster_config.zone cluster_config.master_config cluster_config.master_config.disk_config cluster_config.master_config.disk_config.boot_disk_size_gb cluster_config.master_config.disk_config.num_local_ssds cluster_config.master_config.image_uri cluster_config.master_config.instance_flexibility_policy cluster_config.master_config.instance_flexibility_policy.instance_selection_list cluster_config.master_config.machine_type cluster_config.master_config.min_cpu_platform cluster_config.master_config.num_instances cluster_config.preemptible_worker_config.disk_config cluster_config.preemptible_worker_config.disk_config.boot_disk_size_gb cluster_config.preemptible_worker_config.disk_config.num_local_ssds cluster_config.preemptible_worker_config.instance_flexibility_policy cluster_config.preemptible_worker_config.instance_flexibility_policy.instance_selection_list cluster_config.software_config.image_version cluster_config.temp_bucket cluster_config.worker_config.disk_config cluster_config.worker_config.disk_config.boot_disk_size_gb cluster_config.worker_config.disk_config.num_local_ssds cluster_config.worker_config.image_uri cluster_config.worker_config.instance_flexibility_policy cluster_config.worker_config.instance_flexibility_policy.instance_selection_list cluster_config.worker_config.machine_type cluster_config.worker_config.min_cpu_platform deletion_policy project virtual_cluster_config virtual_cluster_config.auxiliary_services_config virtual_cluster_config.kubernetes_cluster_config virtual_cluster_config.kubernetes_cluster_config.kubernetes_software_config.properties | defaults cluster_config.auxiliary_node_groups.node_group.node_group_config=? cluster_config.initialization_action.timeout_sec=300 cluster_config.master_config.disk_config.boot_disk_type=pd-standard cluster_config.master_config.instance_flexibility_policy.instance_selection_list=? cluster_config.preemptible_worker_config.disk_config.boot_disk_type=pd-standard cluster_config.preemptible_worker_config.instance_flexibility_policy.instance_selection_list=? cluster_config.preemptible_worker_config.preemptibility=PREEMPTIBLE cluster_config.worker_config.disk_config.boot_disk_type=pd-standard cluster_config.worker_config.instance_flexibility_policy.instance_selection_list=? graceful_decommission_timeout=0s region=global virtual_cluster_config.kubernetes_cluster_config.gke_cluster_config.node_pool_target=? | sets cluster_config.auxiliary_node_groups.node_group.node_group_config.accelerators cluster_config.dataproc_metric_config.metrics.metric_overrides cluster_config.gce_cluster_config.reservation_affinity.values cluster_config.gce_cluster_config.service_account_scopes cluster_config.gce_cluster_config.tags cluster_config.master_config.accelerators cluster_config.worker_config.accelerators virtual_cluster_config.kubernetes_cluster_config.gke_cluster_config.node_pool_target.node_pool_config.locations virtual_cluster_config.kubernetes_cluster_config.gke_cluster_config.node_pool_target.roles | loose cluster_config.gce_cluster_config.network=name cluster_config.gce_cluster_config.node_group_affinity.node_group_uri=name cluster_config.gce_cluster_config.service_account_scopes cluster_config.gce_cluster_config.subnetwork=name cluster_config.software_config.image_version virtual_cluster_config.kubernetes_cluster_config.kubernetes_software_config.properties | tagged
+google_discovery_engine_data_store | always acl_enabled content_config data_store_id industry_vertical location project solution_types | counted advanced_site_search_config document_processing_config | kept advanced_site_search_config deletion_policy project
+google_discovery_engine_search_engine | always app_type collection_id common_config data_store_ids@-6.26 engine_id industry_vertical location project search_engine_config.required_subscription_tier | kept deletion_policy features knowledge_graph_config project search_engine_config.required_subscription_tier | defaults industry_vertical=GENERIC
+google_dns_managed_zone | always dns_name name project visibility | kept cloud_logging_config deletion_policy dnssec_config project | defaults description=ManagedbyTerraform visibility=public | tagged | unique
+google_dns_policy | always dns64_config name project | kept deletion_policy dns64_config project | defaults description=ManagedbyTerraform | unique
+google_dns_record_set | always managed_zone name project routing_policy.health_check | kept deletion_policy project | loose managed_zone=name | unique
 google_essential_contacts_contact | always email parent | kept deletion_policy
-google_eventarc_trigger | unique | tagged | always channel location matching_criteria.attribute
-    matching_criteria.value name project transport | sometimes matching_criteria.operator | kept
-    deletion_policy event_data_content_type project transport | sets matching_criteria
-google_filestore_instance | data | tagged | always file_shares.name file_shares.source_backup
-    file_shares.source_backupdr_backup kms_key_name location networks.connect_mode networks.modes
-    networks.psc_config networks.reserved_ip_range project protocol tags tier zone | sometimes
-    initial_replication networks.network | kept deletion_policy location networks.reserved_ip_range
-    project zone | defaults desired_replica_state=READY initial_replication.role=STANDBY
-    networks.connect_mode=DIRECT_PEERING protocol=NFS_V3
-google_firestore_database | data | unique | always cmek_config database_edition
-    firestore_data_access_mode location_id mongodb_compatible_data_access_mode name project
-    realtime_updates_mode tags | kept app_engine_integration_mode concurrency_mode database_edition
-    delete_protection_state deletion_policy firestore_data_access_mode
-    mongodb_compatible_data_access_mode project realtime_updates_mode | defaults
-    point_in_time_recovery_enablement=POINT_IN_TIME_RECOVERY_DISABLED
+google_eventarc_trigger | always channel location matching_criteria.attribute@6.21- matching_criteria.value@6.21- name project transport | sometimes matching_criteria.operator@6.21- | kept deletion_policy event_data_content_type project transport | sets matching_criteria | loose channel=name name=name transport.pubsub.topic=name | tagged | unique
+google_filestore_backup | always location name project source_file_share tags | kept deletion_policy project | tagged | data
+google_filestore_instance | always file_shares.name file_shares.source_backup file_shares.source_backupdr_backup kms_key_name location networks project protocol tags tier zone | counted initial_replication | kept deletion_policy location networks.reserved_ip_range project zone | defaults desired_replica_state=READY initial_replication.role=STANDBY networks.connect_mode=DIRECT_PEERING protocol=NFS_V3 | loose networks.network=name | tagged | data
+google_firestore_database | always cmek_config database_edition firestore_data_access_mode location_id mongodb_compatible_data_access_mode name project realtime_updates_mode tags | kept app_engine_integration_mode concurrency_mode database_edition delete_protection_state deletion_policy firestore_data_access_mode mongodb_compatible_data_access_mode project realtime_updates_mode | defaults point_in_time_recovery_enablement=POINT_IN_TIME_RECOVERY_DISABLED | data | unique
 google_folder | always tags | kept deletion_policy | defaults deletion_protection=true
 google_folder_iam_binding | always condition folder role
 google_folder_iam_member | always condition folder member role
-google_iam_deny_policy | unique | always name parent | kept deletion_policy
-google_iam_workload_identity_pool | always project workload_identity_pool_id | kept deletion_policy
-    mode project
-google_iam_workload_identity_pool_provider | always project workload_identity_pool_id
-    workload_identity_pool_provider_id | kept deletion_policy project
-google_kms_crypto_key | data | unique | tagged | always crypto_key_backend
-    destroy_scheduled_duration import_only name purpose version_template.protection_level |
-    sometimes key_ring | kept crypto_key_backend deletion_policy destroy_scheduled_duration
-    import_only version_template | defaults purpose=ENCRYPT_DECRYPT
-    version_template.protection_level=SOFTWARE
+google_healthcare_dataset | always encryption_spec location name project | kept deletion_policy encryption_spec project time_zone | data
+google_healthcare_dicom_store | always dataset name | kept deletion_policy | loose dataset=name | tagged | data
+google_healthcare_fhir_store | always dataset disable_referential_integrity disable_resource_versioning enable_history_import name version | kept complex_data_type_reference_parsing deletion_policy | loose dataset=name | tagged | data
+google_iam_deny_policy | always name parent | kept deletion_policy | unique
+google_iam_workload_identity_pool | always project workload_identity_pool_id | kept deletion_policy mode project
+google_iam_workload_identity_pool_provider | always project workload_identity_pool_id workload_identity_pool_provider_id | kept deletion_policy project
+google_iap_web_backend_service_iam_policy | always project web_backend_service | kept project | loose web_backend_service=name
+google_kms_crypto_key | always crypto_key_backend destroy_scheduled_duration import_only key_ring name purpose skip_initial_version_creation@-6.49 version_template.protection_level | kept crypto_key_backend deletion_policy destroy_scheduled_duration import_only version_template | defaults purpose=ENCRYPT_DECRYPT version_template.protection_level=SOFTWARE | loose key_ring | tagged | data | unique
 google_kms_crypto_key_iam_binding | always condition crypto_key_id role
 google_kms_crypto_key_iam_member | always condition crypto_key_id member role
-google_kms_key_handle | unique | always location name project resource_type_selector | kept project
-google_kms_key_ring | unique | always location name project | kept project
+google_kms_key_handle | always location name project resource_type_selector | kept project | unique
+google_kms_key_ring | always location name project | kept project | unique
 google_kms_key_ring_iam_binding | always condition key_ring_id role
-google_logging_linked_dataset | always bucket description link_id location parent | kept
-    bigquery_dataset deletion_policy location parent
-google_logging_log_view_iam_binding | unique | always bucket condition location name parent role |
-    kept location
-google_logging_metric | always metric_descriptor.labels.key metric_descriptor.labels.value_type
-    project | sometimes metric_descriptor.labels.description | kept deletion_policy
-    metric_descriptor project | defaults metric_descriptor.labels.value_type=STRING | sets
-    metric_descriptor.labels
-google_logging_organization_sink | unique | always name | kept bigquery_options deletion_policy
-google_logging_project_bucket_config | data | always bucket_id location project | kept
-    deletion_policy description | defaults retention_days=30
-google_logging_project_exclusion | unique | always name project | kept project
-google_logging_project_sink | unique | always name project | kept bigquery_options deletion_policy
-    project | defaults unique_writer_identity=true
-google_monitoring_alert_policy | always project | kept deletion_policy project | defaults
-    enabled=true
-google_monitoring_notification_channel | always project | kept deletion_policy project | defaults
-    enabled=true | secret sensitive_labels
-google_network_connectivity_spoke | unique | tagged | always group hub
-    linked_interconnect_attachments.site_to_site_data_transfer linked_interconnect_attachments.uris
-    linked_producer_vpc_network.network linked_producer_vpc_network.peering
-    linked_router_appliance_instances.site_to_site_data_transfer linked_vpc_network.uri
-    linked_vpn_tunnels.site_to_site_data_transfer linked_vpn_tunnels.uris location name project |
-    kept deletion_policy group project
-google_network_security_security_profile | unique | tagged | always location name parent type | kept
-    deletion_policy | defaults location=global
-google_network_security_tls_inspection_policy | always project | kept deletion_policy project |
-    defaults min_tls_version=TLS_VERSION_UNSPECIFIED tls_feature_profile=PROFILE_UNSPECIFIED
-google_org_policy_policy | unique | always name parent | kept deletion_policy
+google_kms_key_ring_iam_policy | always key_ring_id
+google_logging_linked_dataset | always bucket description link_id location parent | kept bigquery_dataset deletion_policy location parent | loose bucket=name parent=name
+google_logging_log_view_iam_binding | always bucket condition location name parent role | kept location | loose name=name | unique
+google_logging_metric | always metric_descriptor.labels.key metric_descriptor.labels.value_type project | sometimes metric_descriptor.labels.description | kept deletion_policy metric_descriptor project | defaults metric_descriptor.labels.value_type=STRING | sets metric_descriptor.labels
+google_logging_organization_sink | always name | kept bigquery_options deletion_policy | unique
+google_logging_project_bucket_config | always bucket_id location project | kept deletion_policy description | defaults retention_days=30 | data
+google_logging_project_exclusion | always name project | kept project | unique
+google_logging_project_sink | always name project | refreshes writer_identity=bigquery_options,unique_writer_identity | kept bigquery_options deletion_policy project | defaults unique_writer_identity=true | unique
+google_managed_kafka_cluster | always cluster_id gcp_config.kms_key location project | kept deletion_policy project tls_config | loose gcp_config.kms_key | tagged | data
+google_monitoring_alert_policy | always project | kept deletion_policy project | defaults enabled=true
+google_monitoring_notification_channel | always project | kept deletion_policy project | defaults enabled=true | secret sensitive_labels
+google_monitoring_service | always basic_service.service_labels project service_id | counted basic_service | kept deletion_policy project
+google_monitoring_slo | always project service slo_id | kept deletion_policy project slo_id
+google_monitoring_uptime_check_config | always checker_type http_check.auth_info.password_wo_version@-6.49 http_check.auth_info.password_wo_version@6.50- http_check.request_method monitored_resource project resource_group synthetic_monitor | kept checker_type deletion_policy project | defaults http_check.request_method=GET period=300s | loose monitored_resource.labels resource_group.group_id=name | secret http_check
+google_netapp_volume | always block_devices.os_type kerberos_enabled large_capacity@6.49- location name project protocols restore_parameters security_style share_name | kept deletion_policy project security_style smb_settings throughput_mibps unix_permissions | tagged | data
+google_network_connectivity_spoke | always gateway.ip_range_reservations group hub linked_interconnect_attachments.site_to_site_data_transfer linked_interconnect_attachments.uris linked_producer_vpc_network.exclude_export_ranges@-6.15 linked_producer_vpc_network.include_export_ranges@-6.15 linked_producer_vpc_network.network linked_producer_vpc_network.peering linked_router_appliance_instances.instances@-6.46 linked_router_appliance_instances.site_to_site_data_transfer linked_vpc_network.exclude_export_ranges@-6.15 linked_vpc_network.include_export_ranges@-6.15 linked_vpc_network.uri linked_vpn_tunnels.site_to_site_data_transfer linked_vpn_tunnels.uris location name project | counted gateway linked_producer_vpc_network | kept deletion_policy group project | loose group=name hub=name linked_producer_vpc_network.network=name linked_router_appliance_instances.instances.virtual_machine=name linked_vpc_network.uri=name name=name | tagged | unique
+google_network_security_security_profile | always location name parent type | kept deletion_policy | defaults location=global | tagged | unique
+google_network_security_tls_inspection_policy | always project | kept deletion_policy project | defaults min_tls_version=TLS_VERSION_UNSPECIFIED tls_feature_profile=PROFILE_UNSPECIFIED
+google_org_policy_policy | always name parent | kept deletion_policy | loose name=name parent=name | unique
 google_organization_iam_binding | always condition org_id role
 google_organization_iam_member | always condition member org_id role
-google_privateca_ca_pool_iam_binding | always ca_pool condition location project role | kept
-    location project
-google_privileged_access_manager_entitlement | always entitlement_id location parent | sometimes
-    approval_workflow | kept deletion_policy | sets
-    approval_workflow.manual_approvals.steps.approver_email_recipients
-    approval_workflow.manual_approvals.steps.approvers.principals
-google_project | data | tagged | always project_id tags | kept deletion_policy | defaults
-    auto_create_network=true | computed number
-google_project_iam_audit_config | always project
-google_project_iam_binding | always condition project role
-google_project_iam_custom_role | always project role_id | kept deletion_policy project | defaults
-    stage=GA
-google_project_iam_member | always condition member project role
-google_project_service | always project service | kept deletion_policy project
-google_pubsub_subscription | unique | tagged | always enable_message_ordering filter name project
-    tags topic | kept ack_deadline_seconds deletion_policy expiration_policy project | defaults
-    message_retention_duration=604800s
-google_pubsub_subscription_iam_binding | always condition project role subscription | kept project
-google_pubsub_topic | unique | tagged | always name project tags | kept deletion_policy
-    message_storage_policy project
-google_pubsub_topic_iam_binding | always condition project role topic | kept project
-google_pubsub_topic_iam_member | always condition member project role topic | kept project
-google_redis_instance | data | unique | tagged | always alternative_location_id connect_mode
-    customer_managed_key location_id name project region reserved_ip_range tier
-    transit_encryption_mode | sometimes authorized_network redis_version | kept
-    alternative_location_id authorized_network deletion_policy location_id maintenance_version
-    persistence_config project read_replicas_mode redis_version region replica_count
-    reserved_ip_range secondary_ip_range | defaults connect_mode=DIRECT_PEERING tier=BASIC
-    transit_encryption_mode=DISABLED | slow
-google_secret_manager_regional_secret_iam_binding | always condition location project role secret_id
-    | kept location project
-google_secret_manager_secret | data | unique | tagged | always project
-    replication.user_managed.replicas.location secret_id tags | sometimes replication.auto | kept
-    deletion_policy expire_time project
-google_secret_manager_secret_iam_binding | always condition project role secret_id | kept project
-google_secret_manager_secret_iam_member | always condition member project role secret_id | kept
-    project
-google_secret_manager_secret_iam_policy | always project secret_id | kept project
-google_secret_manager_secret_version | always is_secret_data_base64 project secret secret_data
-    secret_data_wo_version | kept deletion_policy project | defaults enabled=true | secret
-    secret_data
-google_service_account | unique | always account_id project | kept deletion_policy project | planned
-    email member
+google_privateca_ca_pool_iam_binding | always ca_pool condition location project role | kept location project | loose ca_pool=name
+google_privileged_access_manager_entitlement | always entitlement_id location parent | counted approval_workflow | kept deletion_policy
+google_project | always project_id tags | kept deletion_policy | defaults auto_create_network=true | computed number | tagged | data
+google_project_iam_audit_config | always project | loose project
+google_project_iam_binding | always condition project role | loose project
+google_project_iam_custom_role | always project role_id | kept deletion_policy project | defaults stage=GA
+google_project_iam_member | always condition member project role | loose project
+google_project_iam_policy | always project | loose project
+google_project_service | always project service | kept deletion_policy project | loose project=name
+google_pubsub_subscription | always enable_message_ordering filter name project tags topic | kept ack_deadline_seconds deletion_policy expiration_policy project | defaults message_retention_duration=604800s | loose topic=name | tagged | unique
+google_pubsub_subscription_iam_binding | always condition project role subscription | kept project | loose subscription=name
+google_pubsub_subscription_iam_member | always condition member project role subscription | kept project | loose subscription=name
+google_pubsub_topic | always name project tags | kept deletion_policy message_storage_policy project | loose name=name | tagged | unique
+google_pubsub_topic_iam_binding | always condition project role topic | kept project | loose topic=name
+google_pubsub_topic_iam_member | always condition member project role topic | kept project | loose topic=name
+google_pubsub_topic_iam_policy | always project topic | kept project | loose topic=name
+google_redis_cluster | always allow_fewer_zones_deployment authorization_mode gcs_source managed_backup_source name node_type@-6.27 project region transit_encryption_mode | counted zone_distribution_config | kept cross_cluster_replication_config deletion_policy name node_type persistence_config project region server_ca_mode zone_distribution_config | defaults authorization_mode=AUTH_MODE_DISABLED deletion_protection_enabled=true transit_encryption_mode=TRANSIT_ENCRYPTION_MODE_DISABLED | sets gcs_source.uris | tagged | data
+google_redis_instance | always alternative_location_id authorized_network connect_mode customer_managed_key location_id name project region reserved_ip_range tags tier transit_encryption_mode | sometimes redis_version | kept alternative_location_id authorized_network deletion_policy location_id maintenance_version persistence_config project read_replicas_mode redis_version region replica_count reserved_ip_range secondary_ip_range | defaults connect_mode=DIRECT_PEERING tier=BASIC transit_encryption_mode=DISABLED | loose authorized_network=name | tagged | data | unique | slow
+google_secret_manager_regional_secret_iam_binding | always condition location project role secret_id | kept location project | loose secret_id=name
+google_secret_manager_secret | always project replication.user_managed.replicas.location secret_id tags | sometimes replication.auto | counted replication replication.user_managed replication.user_managed.replicas | kept deletion_policy expire_time project | tagged | data | unique
+google_secret_manager_secret_iam_binding | always condition project role secret_id | kept project | loose secret_id=name
+google_secret_manager_secret_iam_member | always condition member project role secret_id | kept project | loose secret_id=name
+google_secret_manager_secret_iam_policy | always project secret_id | kept project | loose secret_id=name
+google_secret_manager_secret_version | always is_secret_data_base64 project secret secret_data secret_data_wo_version | kept deletion_policy project | defaults enabled=true | loose secret=name | secret secret_data
+google_secure_source_manager_repository | always description@-6.44 initial_config instance location project repository_id | kept deletion_policy project | loose instance | data
+google_service_account | always account_id project | kept deletion_policy project | planned email member | unique
 google_service_account_iam_binding | always condition role service_account_id
 google_service_account_iam_member | always condition member role service_account_id
 google_service_account_iam_policy | always service_account_id
-google_service_account_key | always keepers key_algorithm private_key_type public_key_data
-    public_key_type service_account_id | kept deletion_policy | defaults
-    key_algorithm=KEY_ALG_RSA_2048 private_key_type=TYPE_GOOGLE_CREDENTIALS_FILE
-    public_key_type=TYPE_X509_PEM_FILE
-google_service_networking_connection | always network service | kept deletion_policy
-google_sourcerepo_repository | unique | always name project | kept deletion_policy project
-google_sourcerepo_repository_iam_member | always condition member project role | sometimes
-    repository | kept project
-google_spanner_database | data | unique | always database_dialect encryption_config.kms_key_name
-    name project | sometimes ddl encryption_config.kms_key_names instance | kept database_dialect
-    deletion_policy encryption_config.kms_key_names project version_retention_period | defaults
-    deletion_protection=true
-google_spanner_instance | data | unique | tagged | always name project | sometimes config | kept
-    default_backup_schedule_type deletion_policy edition instance_type name num_nodes
-    processing_units project
-google_sql_database | data | unique | always instance name project | kept charset collation
-    deletion_policy project
-google_sql_database_instance | data | unique | always encryption_key_name name project region
-    replica_configuration.ca_certificate replica_configuration.client_certificate
-    replica_configuration.client_key replica_configuration.connect_retry_interval
-    replica_configuration.dump_file_path replica_configuration.failover_target
-    replica_configuration.master_heartbeat_period replica_configuration.password
-    replica_configuration.ssl_cipher replica_configuration.username
-    replica_configuration.verify_server_certificate settings.collation settings.disk_type |
-    sometimes master_instance_name replica_configuration.cascadable_replica
-    settings.auto_upgrade_enabled settings.disk_size settings.ip_configuration.private_network |
-    kept deletion_policy encryption_key_name instance_type maintenance_version master_instance_name
-    name node_count project region replica_configuration replica_names replication_cluster settings
-    settings.disk_size settings.disk_type settings.ip_configuration | defaults
-    deletion_protection=true | id name | secret replica_configuration root_password | shrinks
-    settings.disk_size | slow
+google_service_account_key | always keepers key_algorithm private_key_type public_key_data public_key_type service_account_id | kept deletion_policy | defaults key_algorithm=KEY_ALG_RSA_2048 private_key_type=TYPE_GOOGLE_CREDENTIALS_FILE public_key_type=TYPE_X509_PEM_FILE
+google_service_networking_connection | always network service | kept deletion_policy | loose network=name
+google_sourcerepo_repository | always name project | kept deletion_policy project | data | unique
+google_sourcerepo_repository_iam_member | always condition member project repository role | kept project | loose repository
+google_spanner_database | always database_dialect encryption_config instance name project | sometimes ddl | kept database_dialect deletion_policy encryption_config.kms_key_names project version_retention_period | defaults deletion_protection=true | loose encryption_config.kms_key_names instance=name | data | unique
+google_spanner_instance | always config name project | kept default_backup_schedule_type deletion_policy edition instance_type name num_nodes processing_units project | loose config=name | tagged | data | unique
+google_sql_database | always instance name project | kept charset collation deletion_policy project | data | unique
+google_sql_database_instance | always encryption_key_name name project region replica_configuration.ca_certificate replica_configuration.client_certificate replica_configuration.client_key replica_configuration.connect_retry_interval replica_configuration.dump_file_path replica_configuration.failover_target replica_configuration.master_heartbeat_period replica_configuration.password replica_configuration.ssl_cipher replica_configuration.username replica_configuration.verify_server_certificate settings.collation settings.disk_type@-7.44 settings.time_zone@-6.6 | sometimes instance_type master_instance_name replica_configuration.cascadable_replica settings.auto_upgrade_enabled settings.disk_size settings.ip_configuration.private_network | shrinks settings.disk_size | kept deletion_policy encryption_key_name enforce_new_sql_network_architecture instance_type maintenance_version master_instance_name name node_count project region replica_configuration replica_names replication_cluster settings settings.disk_type | defaults deletion_protection=true | id name | secret replica_configuration root_password | data | unique | slow
 google_sql_ssl_cert | always common_name instance project | kept deletion_policy project
-google_sql_user | unique | always host instance project | sometimes name type | kept deletion_policy
-    host project | secret password
-google_storage_bucket | data | unique | tagged | always custom_placement_config
-    enable_object_retention hierarchical_namespace location name project | sometimes
-    retention_policy.is_locked | kept deletion_policy project public_access_prevention rpo
-    soft_delete_policy uniform_bucket_level_access versioning website | defaults
-    storage_class=STANDARD | sets custom_placement_config.data_locations | id name
+google_sql_user | always host instance name project type | kept deletion_policy host project | loose name type=presence | secret password | unique
+google_storage_bucket | always custom_placement_config enable_object_retention hierarchical_namespace location name project | sometimes retention_policy.is_locked | kept deletion_policy project public_access_prevention rpo soft_delete_policy uniform_bucket_level_access versioning website | defaults storage_class=STANDARD | sets custom_placement_config.data_locations | loose hierarchical_namespace | id name | tagged | data | unique
+google_storage_bucket_access_control | always bucket entity | kept deletion_policy | loose bucket=name
 google_storage_bucket_acl | always bucket predefined_acl | kept deletion_policy role_entity
-google_storage_bucket_iam_binding | always bucket condition role
-google_storage_bucket_iam_member | always bucket condition member role
-google_storage_bucket_iam_policy | always bucket
-google_storage_bucket_object | always bucket cache_control content_disposition content_encoding
-    content_language content_type customer_encryption force_empty_content_type metadata name source
-    storage_class | sometimes kms_key_name | kept content content_type deletion_policy
-    detect_md5hash kms_key_name storage_class | defaults
-    customer_encryption.encryption_algorithm=AES256 | secret content customer_encryption
+google_storage_bucket_iam_binding | always bucket condition role | loose bucket
+google_storage_bucket_iam_member | always bucket condition member role | loose bucket
+google_storage_bucket_iam_policy | always bucket | loose bucket
+google_storage_bucket_object | always bucket cache_control content_disposition content_encoding content_language content_type customer_encryption force_empty_content_type kms_key_name metadata name source storage_class | refreshes crc32c=content,source,source_md5hash generation=content,source,source_md5hash md5hash=content,source,source_md5hash | kept content content_type deletion_policy kms_key_name storage_class | defaults customer_encryption.encryption_algorithm=AES256 detect_md5hash=differenthash | loose kms_key_name | secret content customer_encryption
 google_storage_default_object_acl | always bucket | kept deletion_policy role_entity
-google_storage_managed_folder_iam_binding | always bucket condition managed_folder role
-google_tags_location_tag_binding | always location tag_value | sometimes parent | kept
-    deletion_policy
+google_storage_managed_folder_iam_binding | always bucket condition managed_folder role | loose managed_folder=name
+google_storage_notification | always bucket custom_attributes event_types object_name_prefix payload_format topic | refreshes id notification_id self_link | sets event_types | strict
+google_storage_transfer_job | always project transfer_spec.sink_agent_pool_name transfer_spec.source_agent_pool_name | kept deletion_policy name project transfer_spec.sink_agent_pool_name transfer_spec.source_agent_pool_name | defaults status=ENABLED
+google_tags_location_tag_binding | always location parent tag_value | kept deletion_policy | loose parent
 google_tags_tag_binding | always parent tag_value | kept deletion_policy
-google_tags_tag_key | always purpose purpose_data short_name | sometimes parent | kept
-    deletion_policy
-google_tags_tag_key_iam_binding | always condition role tag_key
-google_tags_tag_key_iam_member | always condition member role tag_key
+google_tags_tag_key | always parent purpose purpose_data short_name | kept deletion_policy | loose parent
+google_tags_tag_key_iam_binding | always condition role tag_key | loose tag_key=name
+google_tags_tag_key_iam_member | always condition member role tag_key | loose tag_key=name
 google_tags_tag_value | always parent short_name | kept deletion_policy
-google_tags_tag_value_iam_binding | always condition role tag_value
-google_tags_tag_value_iam_member | always condition member role tag_value
-google_vpc_access_connector | unique | always ip_cidr_range max_throughput min_throughput name
-    network project region subnet | shrinks max_instances min_instances | kept deletion_policy
-    max_instances max_throughput min_instances min_throughput network project region
-    subnet.project_id | defaults machine_type=e2-micro
-google_workflows_workflow | tagged | always name name_prefix project region tags | kept
-    deletion_policy description name name_prefix project service_account | defaults
-    deletion_protection=true
+google_tags_tag_value_iam_binding | always condition role tag_value | loose tag_value=name
+google_tags_tag_value_iam_member | always condition member role tag_value | loose tag_value=name
+google_vertex_ai_dataset | always encryption_spec metadata_schema_uri project region | kept deletion_policy project region | tagged | data
+google_vpc_access_connector | always ip_cidr_range machine_type@-6.34 max_instances@-6.34 max_throughput min_instances@-6.34 min_throughput name network project region subnet | shrinks max_instances min_instances | kept deletion_policy max_instances max_throughput min_instances min_throughput network project region subnet.project_id | defaults machine_type=e2-micro | loose network=name | unique
+google_workflows_workflow | always name name_prefix project region tags | kept deletion_policy description name name_prefix project service_account | defaults deletion_protection=true | tagged
+hcloud | version 1.2.0 1.68.0
+hcloud_certificate | always certificate@1.21- private_key@1.21- | sometimes labels | loose certificate | secret private_key
+hcloud_firewall | kept apply_to labels
+hcloud_firewall_attachment | always firewall_id@1.37-
+hcloud_floating_ip | always home_location type | kept home_location name server_id
+hcloud_floating_ip_assignment | always floating_ip_id server_id@-1.34
+hcloud_load_balancer | always location network_zone | kept algorithm labels location network_zone target
+hcloud_load_balancer_network | always enable_public_interface@-1.31 ip load_balancer_id network_id subnet_id | kept ip network_id | defaults enable_public_interface=true | strict
+hcloud_load_balancer_service | always listen_port load_balancer_id protocol | kept destination_port health_check http listen_port proxyprotocol
+hcloud_load_balancer_target | always ip@1.25- label_selector@1.25- load_balancer_id@1.37- server_id@1.25- | kept use_private_ip
+hcloud_managed_certificate | always domain_names | sometimes labels | sets domain_names
+hcloud_network | always ip_range@1.19-
+hcloud_network_route | always destination gateway network_id
+hcloud_network_subnet | always ip_range network_id network_zone type vswitch_id
+hcloud_placement_group
+hcloud_primary_ip | always datacenter@-1.67 location type | refreshes assignee_id assignee_type datacenter | kept assignee_id assignee_type datacenter location | defaults auto_delete=false delete_protection=false labels=? | strict
+hcloud_rdns | always floating_ip_id ip_address load_balancer_id primary_ip_id server_id | strict
+hcloud_server | always datacenter@-1.67 image location ssh_keys user_data | kept datacenter firewall_ids image location | loose user_data
+hcloud_server_network | always ip network_id server_id subnet_id | kept ip network_id | defaults alias_ips=? | strict
+hcloud_snapshot | always server_id | data
+hcloud_ssh_key | always public_key | defaults labels=? | strict
+hcloud_storage_box | always location ssh_keys@1.58- | defaults access_settings=? delete_protection=false labels=? ssh_keys=? | sets ssh_keys | strict | secret password | data
+hcloud_storage_box_snapshot | always storage_box_id | defaults description= labels=? | strict
+hcloud_storage_box_subaccount | always storage_box_id | refreshes name | kept name | defaults access_settings=? description= labels=? | strict | secret password
+hcloud_uploaded_certificate | always certificate private_key | sometimes labels | loose certificate | secret private_key
+hcloud_volume | always location | kept location server_id | data
+hcloud_volume_attachment | always server_id volume_id | kept automount
+hcloud_zone | always mode name | refreshes authoritative_nameservers delete_protection primary_nameservers registrar | kept delete_protection primary_nameservers | defaults labels=? ttl=3600 | strict
+hcloud_zone_record | always name type value zone | refreshes comment | kept comment | strict
+hcloud_zone_rrset | always name type zone | refreshes change_protection | kept change_protection | defaults labels=? | strict
+helm | version 2.0.0 3.1.2
+helm_release | always name namespace | refreshes id manifest metadata resources status version | kept description version | defaults atomic=false cleanup_on_fail=false create_namespace=false dependency_update=false disable_crd_hooks=false disable_openapi_validation=false disable_webhooks=false force_update=false lint=false max_history=0 namespace=? pass_credentials=false recreate_pods=false render_subchart_notes=true replace=false reset_values=false reuse_values=false skip_crds=false take_ownership=false timeout=300 upgrade_install=false verify=false wait=true wait_for_jobs=false | strict | secret repository_password set_sensitive
+keycloak | version 4.0.0 5.9.0
+keycloak_authentication_execution | always authenticator parent_flow_alias realm_id | defaults requirement=DISABLED
+keycloak_authentication_execution_config | always alias execution_id realm_id
+keycloak_authentication_flow | always realm_id | defaults provider_id=basic-flow
+keycloak_authentication_subflow | always authenticator parent_flow_alias realm_id | defaults provider_id=basic-flow requirement=DISABLED
+keycloak_group | always organization_id parent_id realm_id
+keycloak_group_roles | always group_id realm_id | defaults exhaustive=true
+keycloak_oidc_identity_provider | always add_read_token_role_on_create alias realm | kept display_name | defaults backchannel_supported=true default_scopes=openid enabled=true first_broker_login_flow_alias=firstbrokerlogin provider_id=oidc store_token=true sync_mode=LEGACY | secret client_secret client_secret_wo
+keycloak_openid_client | always import realm_id | refreshes client_secret=client_secret_regenerate_when_changed service_account_user_id=service_accounts_enabled | kept access_token_lifespan client_offline_session_idle_timeout client_offline_session_max_lifespan client_secret client_session_idle_timeout client_session_max_lifespan consent_required direct_access_grants_enabled display_on_consent_screen exclude_issuer_from_auth_response exclude_session_state_from_auth_response frontchannel_logout_enabled implicit_flow_enabled require_dpop_bound_tokens service_accounts_enabled standard_flow_enabled valid_post_logout_redirect_uris valid_redirect_uris web_origins | defaults backchannel_logout_session_required=true client_authenticator_type=client-secret enabled=true full_scope_allowed=true use_refresh_tokens=true | secret client_secret client_secret_wo
+keycloak_openid_client_optional_scopes | always client_id realm_id
+keycloak_openid_client_scope | always realm_id | defaults include_in_openid_provider_metadata=true include_in_token_scope=true
+keycloak_openid_group_membership_protocol_mapper | always client_id client_scope_id name realm_id | defaults add_to_access_token=true add_to_id_token=true add_to_userinfo=true full_path=true
+keycloak_openid_user_realm_role_protocol_mapper | always client_id client_scope_id realm_id | defaults add_to_access_token=true add_to_id_token=true add_to_token_introspection=true add_to_userinfo=true claim_value_type=String
+keycloak_realm | always internal_id realm | kept access_code_lifespan access_code_lifespan_login access_code_lifespan_user_action access_token_lifespan access_token_lifespan_for_implicit_flow action_token_generated_by_admin_lifespan action_token_generated_by_user_lifespan browser_flow client_authentication_flow client_session_idle_timeout client_session_max_lifespan direct_grant_flow docker_authentication_flow duplicate_emails_allowed edit_username_allowed first_broker_login_flow internal_id login_with_email_allowed oauth2_device_code_lifespan oauth2_device_polling_interval offline_session_idle_timeout offline_session_max_lifespan otp_policy registration_allowed registration_email_as_username registration_flow remember_me reset_credentials_flow reset_password_allowed sso_session_idle_timeout sso_session_idle_timeout_remember_me sso_session_max_lifespan sso_session_max_lifespan_remember_me verify_email web_authn_passwordless_policy web_authn_policy | defaults enabled=true ssl_required=external | secret smtp_server | data
+keycloak_realm_events | always realm_id
+keycloak_realm_user_profile | always realm_id | defaults unmanaged_attribute_policy=DISABLED
+keycloak_required_action | kept priority
+keycloak_role | always client_id import realm_id | kept attributes composite_roles description
+keycloak_saml_client | always realm_id | kept consent_required encryption_certificate encryption_digest_method encryption_key_algorithm encryption_mask_generation_function name_id_format signature_algorithm signing_certificate signing_private_key | defaults canonicalization_method=EXCLUSIVE client_signature_required=true enabled=true force_post_binding=true front_channel_logout=true full_scope_allowed=true include_authn_statement=true sign_documents=true signature_key_name=KEY_ID
+keycloak_saml_user_property_protocol_mapper | always client_id client_scope_id realm_id
 kind_cluster | unrated | cluster
-kubernetes_manifest | unrated | named manifest.metadata.name
-kubernetes_namespace | data | always metadata.name metadata.namespace | sometimes spec
-kubernetes_namespace_v1 | data | always metadata.name metadata.namespace | sometimes spec
-kubernetes_persistent_volume | data | always metadata.name metadata.namespace | sometimes spec
-kubernetes_persistent_volume_claim | data | always metadata.name metadata.namespace | sometimes spec
-    | defaults metadata.namespace=default
-kubernetes_persistent_volume_claim_v1 | data | always metadata.name metadata.namespace | sometimes
-    spec | defaults metadata.namespace=default
-kubernetes_persistent_volume_v1 | data | always metadata.name metadata.namespace | sometimes spec
-kubernetes_secret | always metadata.name metadata.namespace type | sometimes immutable | when
-    binary_data=immutable data=immutable | defaults metadata.namespace=default type=Opaque | secret
-    binary_data data
-kubernetes_secret_v1 | always metadata.name metadata.namespace type | sometimes immutable | when
-    binary_data=immutable data=immutable | defaults metadata.namespace=default type=Opaque | secret
-    binary_data data
+kubernetes | version 2.0.0 3.2.1
+kubernetes_annotations | always api_version kind metadata | defaults field_manager=Terraform
+kubernetes_api_service | always metadata.generate_name metadata.name | counted spec.service | kept metadata.name
+kubernetes_api_service_v1 | always metadata.generate_name metadata.name | counted spec.service | kept metadata.name
+kubernetes_certificate_signing_request | always auto_approve metadata.generate_name metadata.name spec | counted metadata | kept metadata.name | defaults auto_approve=true | sets spec.usages
+kubernetes_certificate_signing_request_v1 | like kubernetes_certificate_signing_request
+kubernetes_cluster_role | always metadata.generate_name metadata.name | kept metadata.name rule
+kubernetes_cluster_role_binding | always metadata.generate_name metadata.name role_ref | kept metadata.name
+kubernetes_cluster_role_binding_v1 | always metadata.generate_name metadata.name role_ref | kept metadata.name
+kubernetes_cluster_role_v1 | always metadata.generate_name metadata.name | kept metadata.name rule
+kubernetes_config_map | always metadata.generate_name metadata.name metadata.namespace | sometimes binary_data@2.14- data@2.14- immutable | kept metadata.name | defaults metadata.namespace=default
+kubernetes_config_map_v1 | like kubernetes_config_map
+kubernetes_config_map_v1_data | always metadata | defaults field_manager=Terraform metadata.namespace=default
+kubernetes_cron_job | always metadata.generate_name metadata.name metadata.namespace spec.job_template.metadata.generate_name spec.job_template.metadata.name spec.job_template.metadata.namespace spec.job_template.spec.backoff_limit_per_index spec.job_template.spec.completion_mode spec.job_template.spec.completions spec.job_template.spec.selector spec.job_template.spec.template.metadata.generate_name spec.job_template.spec.template.metadata.name spec.job_template.spec.template.spec.affinity.node_affinity.preferred_during_scheduling_ignored_during_execution.preference.match_fields spec.job_template.spec.template.spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution.node_selector_term.match_fields spec.job_template.spec.template.spec.automount_service_account_token@-2.1 spec.job_template.spec.template.spec.container.args spec.job_template.spec.template.spec.container.command spec.job_template.spec.template.spec.container.env.name spec.job_template.spec.template.spec.container.env.value spec.job_template.spec.template.spec.container.env.value_from.config_map_key_ref spec.job_template.spec.template.spec.container.env.value_from.field_ref spec.job_template.spec.template.spec.container.env.value_from.resource_field_ref.container_name spec.job_template.spec.template.spec.container.env.value_from.resource_field_ref.resource spec.job_template.spec.template.spec.container.env.value_from.secret_key_ref spec.job_template.spec.template.spec.container.env_from spec.job_template.spec.template.spec.container.image spec.job_template.spec.template.spec.container.image_pull_policy spec.job_template.spec.template.spec.container.name spec.job_template.spec.template.spec.container.port spec.job_template.spec.template.spec.container.security_context spec.job_template.spec.template.spec.container.stdin spec.job_template.spec.template.spec.container.stdin_once spec.job_template.spec.template.spec.container.termination_message_path spec.job_template.spec.template.spec.container.termination_message_policy spec.job_template.spec.template.spec.container.tty spec.job_template.spec.template.spec.container.working_dir spec.job_template.spec.template.spec.dns_config.nameservers spec.job_template.spec.template.spec.dns_config.option spec.job_template.spec.template.spec.dns_policy@-2.1 spec.job_template.spec.template.spec.enable_service_links@-2.1 spec.job_template.spec.template.spec.host_aliases.hostnames spec.job_template.spec.template.spec.host_aliases.ip spec.job_template.spec.template.spec.host_ipc@-2.1 spec.job_template.spec.template.spec.host_network@-2.1 spec.job_template.spec.template.spec.host_pid@-2.1 spec.job_template.spec.template.spec.hostname@-2.1 spec.job_template.spec.template.spec.image_pull_secrets.name spec.job_template.spec.template.spec.init_container.args spec.job_template.spec.template.spec.init_container.command spec.job_template.spec.template.spec.init_container.env.name spec.job_template.spec.template.spec.init_container.env.value spec.job_template.spec.template.spec.init_container.env.value_from.config_map_key_ref spec.job_template.spec.template.spec.init_container.env.value_from.field_ref spec.job_template.spec.template.spec.init_container.env.value_from.resource_field_ref.container_name spec.job_template.spec.template.spec.init_container.env.value_from.resource_field_ref.resource spec.job_template.spec.template.spec.init_container.env.value_from.secret_key_ref spec.job_template.spec.template.spec.init_container.env_from spec.job_template.spec.template.spec.init_container.image spec.job_template.spec.template.spec.init_container.image_pull_policy spec.job_template.spec.template.spec.init_container.name spec.job_template.spec.template.spec.init_container.port spec.job_template.spec.template.spec.init_container.security_context spec.job_template.spec.template.spec.init_container.stdin spec.job_template.spec.template.spec.init_container.stdin_once spec.job_template.spec.template.spec.init_container.termination_message_path spec.job_template.spec.template.spec.init_container.termination_message_policy spec.job_template.spec.template.spec.init_container.tty spec.job_template.spec.template.spec.init_container.working_dir spec.job_template.spec.template.spec.node_name@-2.1 spec.job_template.spec.template.spec.node_selector@-2.1 spec.job_template.spec.template.spec.priority_class_name@-2.1 spec.job_template.spec.template.spec.readiness_gate.condition_type spec.job_template.spec.template.spec.restart_policy@-2.1 spec.job_template.spec.template.spec.security_context.fs_group spec.job_template.spec.template.spec.security_context.run_as_group spec.job_template.spec.template.spec.security_context.run_as_non_root spec.job_template.spec.template.spec.security_context.run_as_user spec.job_template.spec.template.spec.security_context.se_linux_options spec.job_template.spec.template.spec.security_context.supplemental_groups spec.job_template.spec.template.spec.security_context.sysctl spec.job_template.spec.template.spec.service_account_name@-2.1 spec.job_template.spec.template.spec.share_process_namespace@-2.1 spec.job_template.spec.template.spec.subdomain@-2.1 spec.job_template.spec.template.spec.termination_grace_period_seconds@-2.1 spec.job_template.spec.template.spec.toleration.effect spec.job_template.spec.template.spec.toleration.key spec.job_template.spec.template.spec.toleration.operator spec.job_template.spec.template.spec.toleration.toleration_seconds spec.job_template.spec.template.spec.toleration.value spec.job_template.spec.template.spec.volume.azure_file.secret_namespace spec.job_template.spec.template.spec.volume.empty_dir.medium spec.job_template.spec.template.spec.volume.empty_dir.size_limit spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.access_modes spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.resources.limits spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.selector spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.storage_class_name spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.volume_mode spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.volume_name spec.job_template.spec.ttl_seconds_after_finished@2.34-2.36 | counted spec.job_template.spec.pod_failure_policy spec.job_template.spec.template spec.job_template.spec.template.spec spec.job_template.spec.template.spec.container.lifecycle.post_start spec.job_template.spec.template.spec.container.lifecycle.pre_stop spec.job_template.spec.template.spec.container.liveness_probe spec.job_template.spec.template.spec.container.readiness_probe spec.job_template.spec.template.spec.container.resources spec.job_template.spec.template.spec.container.startup_probe spec.job_template.spec.template.spec.container.volume_mount spec.job_template.spec.template.spec.init_container.lifecycle.post_start spec.job_template.spec.template.spec.init_container.lifecycle.pre_stop spec.job_template.spec.template.spec.init_container.liveness_probe spec.job_template.spec.template.spec.init_container.readiness_probe spec.job_template.spec.template.spec.init_container.resources spec.job_template.spec.template.spec.init_container.startup_probe spec.job_template.spec.template.spec.init_container.volume_mount | kept metadata.name spec.job_template.metadata.name spec.job_template.spec.completion_mode spec.job_template.spec.selector | defaults metadata.namespace=default spec.job_template.spec.completions=1 spec.job_template.spec.template=? | sets spec.job_template.spec.selector.match_expressions.values spec.job_template.spec.template.spec.affinity.node_affinity.preferred_during_scheduling_ignored_during_execution.preference.match_fields.values spec.job_template.spec.template.spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution.node_selector_term.match_fields.values spec.job_template.spec.template.spec.security_context.supplemental_groups spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.access_modes spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.selector.match_expressions.values | loose spec.job_template.spec.template.spec.volume.empty_dir.size_limit spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.resources.limits
+kubernetes_cron_job_v1 | always metadata.generate_name metadata.name metadata.namespace spec.job_template.metadata.generate_name spec.job_template.metadata.name spec.job_template.metadata.namespace spec.job_template.spec.backoff_limit_per_index spec.job_template.spec.completion_mode spec.job_template.spec.completions spec.job_template.spec.selector spec.job_template.spec.template.metadata.generate_name spec.job_template.spec.template.metadata.name spec.job_template.spec.template.spec.affinity.node_affinity.preferred_during_scheduling_ignored_during_execution.preference.match_fields spec.job_template.spec.template.spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution.node_selector_term.match_fields spec.job_template.spec.template.spec.volume.azure_file.secret_namespace spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.access_modes spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.resources.limits spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.selector spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.storage_class_name spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.volume_mode spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.volume_name spec.job_template.spec.ttl_seconds_after_finished@2.34-2.36 | counted spec.job_template.spec.pod_failure_policy spec.job_template.spec.template spec.job_template.spec.template.spec | kept metadata.name spec.job_template.metadata.name spec.job_template.spec.completion_mode spec.job_template.spec.selector | defaults metadata.namespace=default spec.job_template.spec.completions=1 spec.job_template.spec.template=? | sets spec.job_template.spec.selector.match_expressions.values spec.job_template.spec.template.spec.affinity.node_affinity.preferred_during_scheduling_ignored_during_execution.preference.match_fields.values spec.job_template.spec.template.spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution.node_selector_term.match_fields.values spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.access_modes spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.selector.match_expressions.values | loose spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.resources.limits
+kubernetes_csi_driver | always metadata.generate_name metadata.name spec.attach_required | kept metadata.name
+kubernetes_csi_driver_v1 | always metadata.generate_name metadata.name spec.attach_required | kept metadata.name
+kubernetes_daemon_set_v1 | always metadata.generate_name metadata.name metadata.namespace spec.template.metadata.generate_name spec.template.metadata.name spec.template.metadata.namespace spec.template.spec.affinity.node_affinity.preferred_during_scheduling_ignored_during_execution.preference.match_fields spec.template.spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution.node_selector_term.match_fields spec.template.spec.volume.azure_file.secret_namespace spec.template.spec.volume.ephemeral.volume_claim_template.spec.access_modes spec.template.spec.volume.ephemeral.volume_claim_template.spec.resources.limits spec.template.spec.volume.ephemeral.volume_claim_template.spec.selector spec.template.spec.volume.ephemeral.volume_claim_template.spec.storage_class_name spec.template.spec.volume.ephemeral.volume_claim_template.spec.volume_mode spec.template.spec.volume.ephemeral.volume_claim_template.spec.volume_name | counted spec.selector | kept metadata.name spec.template.metadata.name | defaults metadata.namespace=default spec.template.spec.volume=? wait_for_rollout=true | sets spec.template.spec.affinity.node_affinity.preferred_during_scheduling_ignored_during_execution.preference.match_fields.values spec.template.spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution.node_selector_term.match_fields.values spec.template.spec.volume.ephemeral.volume_claim_template.spec.access_modes spec.template.spec.volume.ephemeral.volume_claim_template.spec.selector.match_expressions.values | loose spec.template.spec.volume.ephemeral.volume_claim_template.spec.resources.limits
+kubernetes_daemonset | like kubernetes_daemon_set_v1
+kubernetes_default_service_account | always metadata.name metadata.namespace | defaults automount_service_account_token=true metadata.name=default metadata.namespace=default
+kubernetes_default_service_account_v1 | like kubernetes_default_service_account
+kubernetes_deployment | always metadata.generate_name metadata.name metadata.namespace spec.selector spec.template.metadata.generate_name spec.template.metadata.name spec.template.metadata.namespace spec.template.spec.affinity.node_affinity.preferred_during_scheduling_ignored_during_execution.preference.match_fields spec.template.spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution.node_selector_term.match_fields spec.template.spec.volume.azure_file.secret_namespace spec.template.spec.volume.ephemeral.volume_claim_template.spec.access_modes spec.template.spec.volume.ephemeral.volume_claim_template.spec.resources.limits spec.template.spec.volume.ephemeral.volume_claim_template.spec.selector spec.template.spec.volume.ephemeral.volume_claim_template.spec.storage_class_name spec.template.spec.volume.ephemeral.volume_claim_template.spec.volume_mode spec.template.spec.volume.ephemeral.volume_claim_template.spec.volume_name | kept metadata.name spec.template.metadata.name | defaults metadata.namespace=default spec.template.spec.volume=? wait_for_rollout=true | sets spec.selector.match_expressions.values spec.template.spec.affinity.node_affinity.preferred_during_scheduling_ignored_during_execution.preference.match_fields.values spec.template.spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution.node_selector_term.match_fields.values spec.template.spec.volume.ephemeral.volume_claim_template.spec.access_modes spec.template.spec.volume.ephemeral.volume_claim_template.spec.selector.match_expressions.values | loose spec.template.spec.volume.ephemeral.volume_claim_template.spec.resources.limits
+kubernetes_deployment_v1 | like kubernetes_deployment
+kubernetes_endpoint_slice_v1 | always address_type metadata.generate_name metadata.name metadata.namespace | kept metadata.name | defaults metadata.namespace=default
+kubernetes_endpoints | always metadata.generate_name metadata.name metadata.namespace | kept metadata.name | defaults metadata.namespace=default
+kubernetes_endpoints_v1 | like kubernetes_endpoints
+kubernetes_env | always metadata | defaults field_manager=Terraform
+kubernetes_horizontal_pod_autoscaler | like kubernetes_endpoints
+kubernetes_horizontal_pod_autoscaler_v1 | like kubernetes_endpoints
+kubernetes_horizontal_pod_autoscaler_v2 | like kubernetes_endpoints
+kubernetes_horizontal_pod_autoscaler_v2beta2 | like kubernetes_endpoints
+kubernetes_ingress | like kubernetes_endpoints
+kubernetes_ingress_class | always metadata.generate_name metadata.name | kept metadata.name
+kubernetes_ingress_class_v1 | always metadata.generate_name metadata.name | kept metadata.name
+kubernetes_ingress_v1 | like kubernetes_endpoints
+kubernetes_job | always metadata.generate_name metadata.name metadata.namespace spec.backoff_limit_per_index spec.completion_mode spec.completions spec.selector spec.template.metadata.generate_name spec.template.metadata.name spec.template.spec.affinity.node_affinity.preferred_during_scheduling_ignored_during_execution.preference.match_fields spec.template.spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution.node_selector_term.match_fields spec.template.spec.automount_service_account_token spec.template.spec.container.args spec.template.spec.container.command spec.template.spec.container.env.name spec.template.spec.container.env.value spec.template.spec.container.env.value_from.config_map_key_ref spec.template.spec.container.env.value_from.field_ref spec.template.spec.container.env.value_from.resource_field_ref.container_name spec.template.spec.container.env.value_from.resource_field_ref.resource spec.template.spec.container.env.value_from.secret_key_ref spec.template.spec.container.env_from spec.template.spec.container.image spec.template.spec.container.image_pull_policy spec.template.spec.container.name spec.template.spec.container.port spec.template.spec.container.resources@2.16- spec.template.spec.container.restart_policy spec.template.spec.container.security_context spec.template.spec.container.stdin spec.template.spec.container.stdin_once spec.template.spec.container.termination_message_path spec.template.spec.container.termination_message_policy spec.template.spec.container.tty spec.template.spec.container.working_dir spec.template.spec.dns_config.nameservers spec.template.spec.dns_config.option spec.template.spec.dns_policy spec.template.spec.enable_service_links spec.template.spec.host_aliases spec.template.spec.host_ipc spec.template.spec.host_network spec.template.spec.host_pid spec.template.spec.hostname spec.template.spec.image_pull_secrets spec.template.spec.init_container.args spec.template.spec.init_container.command spec.template.spec.init_container.env.name spec.template.spec.init_container.env.value spec.template.spec.init_container.env.value_from.config_map_key_ref spec.template.spec.init_container.env.value_from.field_ref spec.template.spec.init_container.env.value_from.resource_field_ref.container_name spec.template.spec.init_container.env.value_from.resource_field_ref.resource spec.template.spec.init_container.env.value_from.secret_key_ref spec.template.spec.init_container.env_from spec.template.spec.init_container.image spec.template.spec.init_container.image_pull_policy spec.template.spec.init_container.name spec.template.spec.init_container.port spec.template.spec.init_container.resources@2.16- spec.template.spec.init_container.restart_policy spec.template.spec.init_container.security_context spec.template.spec.init_container.stdin spec.template.spec.init_container.stdin_once spec.template.spec.init_container.termination_message_path spec.template.spec.init_container.termination_message_policy spec.template.spec.init_container.tty spec.template.spec.init_container.working_dir spec.template.spec.node_name spec.template.spec.node_selector spec.template.spec.priority_class_name spec.template.spec.readiness_gate spec.template.spec.restart_policy spec.template.spec.runtime_class_name spec.template.spec.scheduler_name spec.template.spec.security_context.fs_group spec.template.spec.security_context.fs_group_change_policy spec.template.spec.security_context.run_as_group spec.template.spec.security_context.run_as_non_root spec.template.spec.security_context.run_as_user spec.template.spec.security_context.se_linux_options spec.template.spec.security_context.seccomp_profile spec.template.spec.security_context.supplemental_groups spec.template.spec.security_context.sysctl spec.template.spec.service_account_name spec.template.spec.share_process_namespace spec.template.spec.subdomain spec.template.spec.termination_grace_period_seconds spec.template.spec.toleration spec.template.spec.topology_spread_constraint.match_label_keys spec.template.spec.topology_spread_constraint.min_domains spec.template.spec.topology_spread_constraint.node_affinity_policy spec.template.spec.topology_spread_constraint.node_taints_policy spec.template.spec.volume.azure_file.secret_namespace spec.template.spec.volume.empty_dir spec.template.spec.volume.ephemeral.volume_claim_template.spec.access_modes spec.template.spec.volume.ephemeral.volume_claim_template.spec.resources.limits spec.template.spec.volume.ephemeral.volume_claim_template.spec.selector spec.template.spec.volume.ephemeral.volume_claim_template.spec.storage_class_name spec.template.spec.volume.ephemeral.volume_claim_template.spec.volume_mode spec.template.spec.volume.ephemeral.volume_claim_template.spec.volume_name spec.ttl_seconds_after_finished@2.34-2.36 | counted spec.pod_failure_policy spec.template spec.template.spec spec.template.spec.affinity spec.template.spec.container.lifecycle.post_start spec.template.spec.container.lifecycle.pre_stop spec.template.spec.container.liveness_probe spec.template.spec.container.readiness_probe spec.template.spec.container.startup_probe spec.template.spec.container.volume_device spec.template.spec.container.volume_mount spec.template.spec.init_container spec.template.spec.init_container.lifecycle.post_start spec.template.spec.init_container.lifecycle.pre_stop spec.template.spec.init_container.liveness_probe spec.template.spec.init_container.readiness_probe spec.template.spec.init_container.startup_probe spec.template.spec.init_container.volume_device spec.template.spec.init_container.volume_mount | kept metadata.name spec.completion_mode spec.selector spec.template.metadata.name spec.template.spec.hostname spec.template.spec.image_pull_secrets spec.template.spec.node_name spec.template.spec.readiness_gate spec.template.spec.scheduler_name spec.template.spec.service_account_name | defaults metadata.namespace=default spec.completions=1 spec.template.spec.automount_service_account_token=true spec.template.spec.container=? spec.template.spec.dns_policy=? spec.template.spec.enable_service_links=true spec.template.spec.init_container=? spec.template.spec.restart_policy=Never spec.template.spec.security_context=? spec.template.spec.termination_grace_period_seconds=30 spec.template.spec.toleration=? spec.template.spec.volume=? wait_for_completion=true | sets spec.selector.match_expressions.values spec.template.spec.affinity.node_affinity.preferred_during_scheduling_ignored_during_execution.preference.match_fields.values spec.template.spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution.node_selector_term.match_fields.values spec.template.spec.security_context.supplemental_groups spec.template.spec.topology_spread_constraint.match_label_keys spec.template.spec.volume.ephemeral.volume_claim_template.spec.access_modes spec.template.spec.volume.ephemeral.volume_claim_template.spec.selector.match_expressions.values | loose spec.template.spec.container.resources.limits spec.template.spec.container.resources.requests spec.template.spec.init_container.resources.limits spec.template.spec.init_container.resources.requests spec.template.spec.volume.empty_dir.size_limit spec.template.spec.volume.ephemeral.volume_claim_template.spec.resources.limits
+kubernetes_job_v1 | like kubernetes_job
+kubernetes_labels | always api_version kind metadata | defaults field_manager=Terraform
+kubernetes_limit_range | like kubernetes_endpoints
+kubernetes_limit_range_v1 | like kubernetes_endpoints
+kubernetes_manifest | always manifest.apiVersion manifest.kind manifest.metadata.name manifest.metadata.namespace | sometimes manifest | named manifest.metadata.name
+kubernetes_mutating_webhook_configuration | always metadata.generate_name metadata.name | kept metadata.name
+kubernetes_mutating_webhook_configuration_v1 | always metadata.generate_name metadata.name | kept metadata.name
+kubernetes_namespace | always metadata.generate_name metadata.name | kept metadata.name | data
+kubernetes_namespace_v1 | always metadata.generate_name metadata.name | kept metadata.name | data
+kubernetes_network_policy | like kubernetes_endpoints
+kubernetes_network_policy_v1 | like kubernetes_endpoints
+kubernetes_node_taint | always metadata taint.effect@-2.20 taint.key@-2.20 | defaults field_manager=Terraform
+kubernetes_persistent_volume | always metadata.name spec.node_affinity spec.persistent_volume_source.azure_file.secret_namespace spec.volume_mode | sometimes spec.capacity spec.claim_ref spec.persistent_volume_source.azure_disk.data_disk_uri spec.persistent_volume_source.azure_disk.kind | kept metadata.name spec.node_affinity | defaults spec.volume_mode=Filesystem | sets spec.node_affinity.required.node_selector_term.match_expressions.values spec.node_affinity.required.node_selector_term.match_fields.values | data
+kubernetes_persistent_volume_claim | always metadata.generate_name metadata.name metadata.namespace spec.access_modes spec.resources.limits spec.selector spec.storage_class_name spec.volume_mode spec.volume_name | sometimes spec.resources.requests | kept metadata.name spec.storage_class_name spec.volume_mode spec.volume_name | defaults metadata.namespace=default wait_until_bound=true | sets spec.access_modes spec.selector.match_expressions.values | loose spec.resources.limits | data
+kubernetes_persistent_volume_claim_v1 | like kubernetes_persistent_volume_claim
+kubernetes_persistent_volume_v1 | like kubernetes_persistent_volume
+kubernetes_pod | always metadata.generate_name metadata.name metadata.namespace spec.affinity.node_affinity.preferred_during_scheduling_ignored_during_execution.preference.match_fields spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution.node_selector_term.match_fields spec.automount_service_account_token spec.container.args spec.container.command spec.container.env.name spec.container.env.value spec.container.env.value_from.config_map_key_ref spec.container.env.value_from.field_ref spec.container.env.value_from.resource_field_ref.container_name spec.container.env.value_from.resource_field_ref.resource spec.container.env.value_from.secret_key_ref spec.container.env_from spec.container.image spec.container.image_pull_policy spec.container.name spec.container.port spec.container.resources@2.16- spec.container.restart_policy spec.container.security_context spec.container.stdin spec.container.stdin_once spec.container.termination_message_path spec.container.termination_message_policy spec.container.tty spec.container.working_dir spec.dns_config.nameservers spec.dns_config.option spec.dns_policy spec.enable_service_links spec.host_aliases spec.host_ipc spec.host_network spec.host_pid spec.hostname spec.image_pull_secrets spec.init_container.args spec.init_container.command spec.init_container.env.name spec.init_container.env.value spec.init_container.env.value_from.config_map_key_ref spec.init_container.env.value_from.field_ref spec.init_container.env.value_from.resource_field_ref.container_name spec.init_container.env.value_from.resource_field_ref.resource spec.init_container.env.value_from.secret_key_ref spec.init_container.env_from spec.init_container.image spec.init_container.image_pull_policy spec.init_container.name spec.init_container.port spec.init_container.resources@2.16- spec.init_container.restart_policy spec.init_container.security_context spec.init_container.stdin spec.init_container.stdin_once spec.init_container.termination_message_path spec.init_container.termination_message_policy spec.init_container.tty spec.init_container.working_dir spec.node_name spec.node_selector spec.priority_class_name spec.readiness_gate spec.restart_policy spec.runtime_class_name spec.scheduler_name spec.security_context.fs_group spec.security_context.fs_group_change_policy spec.security_context.run_as_group spec.security_context.run_as_non_root spec.security_context.run_as_user spec.security_context.se_linux_options spec.security_context.seccomp_profile spec.security_context.supplemental_groups spec.security_context.sysctl spec.service_account_name spec.share_process_namespace spec.subdomain spec.termination_grace_period_seconds spec.toleration spec.topology_spread_constraint.match_label_keys spec.topology_spread_constraint.min_domains spec.topology_spread_constraint.node_affinity_policy spec.topology_spread_constraint.node_taints_policy spec.volume.azure_file.secret_namespace spec.volume.empty_dir spec.volume.ephemeral.volume_claim_template.spec.access_modes spec.volume.ephemeral.volume_claim_template.spec.resources.limits spec.volume.ephemeral.volume_claim_template.spec.selector spec.volume.ephemeral.volume_claim_template.spec.storage_class_name spec.volume.ephemeral.volume_claim_template.spec.volume_mode spec.volume.ephemeral.volume_claim_template.spec.volume_name | counted spec.affinity spec.container.lifecycle.post_start spec.container.lifecycle.pre_stop spec.container.liveness_probe spec.container.readiness_probe spec.container.startup_probe spec.container.volume_device spec.container.volume_mount spec.init_container spec.init_container.lifecycle.post_start spec.init_container.lifecycle.pre_stop spec.init_container.liveness_probe spec.init_container.readiness_probe spec.init_container.startup_probe spec.init_container.volume_device spec.init_container.volume_mount | kept metadata.name spec.container.image_pull_policy spec.container.resources spec.container.resources.limits spec.container.resources.requests spec.container.restart_policy spec.container.termination_message_policy spec.hostname spec.image_pull_secrets spec.init_container.image_pull_policy spec.init_container.resources spec.init_container.resources.limits spec.init_container.resources.requests spec.init_container.restart_policy spec.init_container.termination_message_policy spec.node_name spec.readiness_gate spec.scheduler_name spec.service_account_name | defaults metadata.namespace=default spec.automount_service_account_token=true spec.container.env.value_from=? spec.container.port.protocol=? spec.container.security_context.allow_privilege_escalation=true spec.container.security_context.seccomp_profile=? spec.container.termination_message_path=/dev/termination-log spec.dns_policy=? spec.enable_service_links=true spec.init_container.env.value_from=? spec.init_container.port.protocol=? spec.init_container.security_context.allow_privilege_escalation=true spec.init_container.security_context.seccomp_profile=? spec.init_container.termination_message_path=/dev/termination-log spec.restart_policy=? spec.security_context.seccomp_profile.type=? spec.termination_grace_period_seconds=30 spec.toleration.operator=? spec.volume.ephemeral.volume_claim_template=? | sets spec.affinity.node_affinity.preferred_during_scheduling_ignored_during_execution.preference.match_fields.values spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution.node_selector_term.match_fields.values spec.security_context.supplemental_groups spec.topology_spread_constraint.match_label_keys spec.volume.ephemeral.volume_claim_template.spec.access_modes spec.volume.ephemeral.volume_claim_template.spec.selector.match_expressions.values | loose spec.container.resources.limits spec.container.resources.requests spec.init_container.resources.limits spec.init_container.resources.requests spec.volume.empty_dir.size_limit spec.volume.ephemeral.volume_claim_template.spec.resources.limits
+kubernetes_pod_disruption_budget | always metadata.generate_name metadata.name metadata.namespace spec | kept metadata.name | defaults metadata.namespace=default | sets spec.selector.match_expressions.values
+kubernetes_pod_disruption_budget_v1 | like kubernetes_pod_disruption_budget
+kubernetes_pod_security_policy | always metadata.name | kept metadata.name
+kubernetes_pod_security_policy_v1beta1 | always metadata.name | kept metadata.name
+kubernetes_pod_v1 | like kubernetes_pod
+kubernetes_priority_class | always metadata.generate_name metadata.name preemption_policy value | kept metadata.name | defaults preemption_policy=?
+kubernetes_priority_class_v1 | like kubernetes_priority_class
+kubernetes_replication_controller | always metadata.generate_name metadata.name metadata.namespace spec.template.metadata.generate_name spec.template.metadata.name spec.template.metadata.namespace spec.template.spec.affinity.node_affinity.preferred_during_scheduling_ignored_during_execution.preference.match_fields spec.template.spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution.node_selector_term.match_fields spec.template.spec.automount_service_account_token spec.template.spec.container.args spec.template.spec.container.command spec.template.spec.container.env.name spec.template.spec.container.env.value spec.template.spec.container.env.value_from.config_map_key_ref spec.template.spec.container.env.value_from.field_ref spec.template.spec.container.env.value_from.resource_field_ref.container_name spec.template.spec.container.env.value_from.resource_field_ref.resource spec.template.spec.container.env.value_from.secret_key_ref spec.template.spec.container.env_from spec.template.spec.container.image spec.template.spec.container.image_pull_policy spec.template.spec.container.name spec.template.spec.container.port spec.template.spec.container.resources@2.16- spec.template.spec.container.restart_policy spec.template.spec.container.security_context spec.template.spec.container.stdin spec.template.spec.container.stdin_once spec.template.spec.container.termination_message_path spec.template.spec.container.termination_message_policy spec.template.spec.container.tty spec.template.spec.container.working_dir spec.template.spec.dns_config.nameservers spec.template.spec.dns_config.option spec.template.spec.dns_policy spec.template.spec.enable_service_links spec.template.spec.host_aliases spec.template.spec.host_ipc spec.template.spec.host_network spec.template.spec.host_pid spec.template.spec.hostname spec.template.spec.image_pull_secrets spec.template.spec.init_container.args spec.template.spec.init_container.command spec.template.spec.init_container.env.name spec.template.spec.init_container.env.value spec.template.spec.init_container.env.value_from.config_map_key_ref spec.template.spec.init_container.env.value_from.field_ref spec.template.spec.init_container.env.value_from.resource_field_ref.container_name spec.template.spec.init_container.env.value_from.resource_field_ref.resource spec.template.spec.init_container.env.value_from.secret_key_ref spec.template.spec.init_container.env_from spec.template.spec.init_container.image spec.template.spec.init_container.image_pull_policy spec.template.spec.init_container.name spec.template.spec.init_container.port spec.template.spec.init_container.resources@2.16- spec.template.spec.init_container.restart_policy spec.template.spec.init_container.security_context spec.template.spec.init_container.stdin spec.template.spec.init_container.stdin_once spec.template.spec.init_container.termination_message_path spec.template.spec.init_container.termination_message_policy spec.template.spec.init_container.tty spec.template.spec.init_container.working_dir spec.template.spec.node_name spec.template.spec.node_selector spec.template.spec.priority_class_name spec.template.spec.readiness_gate spec.template.spec.restart_policy spec.template.spec.runtime_class_name spec.template.spec.scheduler_name spec.template.spec.security_context.fs_group spec.template.spec.security_context.fs_group_change_policy spec.template.spec.security_context.run_as_group spec.template.spec.security_context.run_as_non_root spec.template.spec.security_context.run_as_user spec.template.spec.security_context.se_linux_options spec.template.spec.security_context.seccomp_profile spec.template.spec.security_context.supplemental_groups spec.template.spec.security_context.sysctl spec.template.spec.service_account_name spec.template.spec.share_process_namespace spec.template.spec.subdomain spec.template.spec.termination_grace_period_seconds spec.template.spec.toleration spec.template.spec.topology_spread_constraint.match_label_keys spec.template.spec.topology_spread_constraint.min_domains spec.template.spec.topology_spread_constraint.node_affinity_policy spec.template.spec.topology_spread_constraint.node_taints_policy spec.template.spec.volume.azure_file.secret_namespace spec.template.spec.volume.empty_dir spec.template.spec.volume.ephemeral.volume_claim_template.spec.access_modes spec.template.spec.volume.ephemeral.volume_claim_template.spec.resources.limits spec.template.spec.volume.ephemeral.volume_claim_template.spec.selector spec.template.spec.volume.ephemeral.volume_claim_template.spec.storage_class_name spec.template.spec.volume.ephemeral.volume_claim_template.spec.volume_mode spec.template.spec.volume.ephemeral.volume_claim_template.spec.volume_name | counted spec.template.spec.affinity spec.template.spec.container.lifecycle.post_start spec.template.spec.container.lifecycle.pre_stop spec.template.spec.container.liveness_probe spec.template.spec.container.readiness_probe spec.template.spec.container.startup_probe spec.template.spec.container.volume_device spec.template.spec.container.volume_mount spec.template.spec.init_container spec.template.spec.init_container.lifecycle.post_start spec.template.spec.init_container.lifecycle.pre_stop spec.template.spec.init_container.liveness_probe spec.template.spec.init_container.readiness_probe spec.template.spec.init_container.startup_probe spec.template.spec.init_container.volume_device spec.template.spec.init_container.volume_mount | kept metadata.name spec.template.metadata.name spec.template.spec.dns_policy spec.template.spec.host_aliases spec.template.spec.host_ipc spec.template.spec.host_network spec.template.spec.host_pid spec.template.spec.hostname spec.template.spec.image_pull_secrets spec.template.spec.node_name spec.template.spec.node_selector spec.template.spec.priority_class_name spec.template.spec.readiness_gate spec.template.spec.restart_policy spec.template.spec.runtime_class_name spec.template.spec.scheduler_name spec.template.spec.service_account_name spec.template.spec.subdomain spec.template.spec.termination_grace_period_seconds | defaults metadata.namespace=default spec.template.spec.automount_service_account_token=true spec.template.spec.container=? spec.template.spec.enable_service_links=true spec.template.spec.init_container=? spec.template.spec.security_context=? spec.template.spec.toleration=? spec.template.spec.volume=? | sets spec.template.spec.affinity.node_affinity.preferred_during_scheduling_ignored_during_execution.preference.match_fields.values spec.template.spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution.node_selector_term.match_fields.values spec.template.spec.security_context.supplemental_groups spec.template.spec.topology_spread_constraint.match_label_keys spec.template.spec.volume.ephemeral.volume_claim_template.spec.access_modes spec.template.spec.volume.ephemeral.volume_claim_template.spec.selector.match_expressions.values | loose spec.template.spec.container.resources.limits spec.template.spec.container.resources.requests spec.template.spec.init_container.resources.limits spec.template.spec.init_container.resources.requests spec.template.spec.volume.empty_dir.size_limit spec.template.spec.volume.ephemeral.volume_claim_template.spec.resources.limits
+kubernetes_replication_controller_v1 | like kubernetes_replication_controller
+kubernetes_resource_quota | always metadata.generate_name metadata.name metadata.namespace spec.scopes | sometimes spec.hard | kept metadata.name | defaults metadata.namespace=default | sets spec.scopes
+kubernetes_resource_quota_v1 | like kubernetes_resource_quota
+kubernetes_role | like kubernetes_endpoints
+kubernetes_role_binding | always metadata.generate_name metadata.name metadata.namespace role_ref | kept metadata.name | defaults metadata.namespace=default
+kubernetes_role_binding_v1 | like kubernetes_role_binding
+kubernetes_role_v1 | like kubernetes_endpoints
+kubernetes_runtime_class_v1 | always handler metadata.generate_name metadata.name | kept metadata.name
+kubernetes_secret | always metadata.generate_name metadata.name metadata.namespace type | sometimes immutable | when binary_data=immutable data=immutable | kept data metadata.name | defaults metadata.namespace=default type=Opaque wait_for_service_account_token=true | secret binary_data data
+kubernetes_secret_v1 | like kubernetes_secret
+kubernetes_secret_v1_data | always metadata | defaults field_manager=Terraform metadata.namespace=default
+kubernetes_service | always metadata.generate_name metadata.name metadata.namespace spec.cluster_ip spec.cluster_ips spec.health_check_node_port spec.load_balancer_class | kept metadata.name spec.cluster_ip spec.cluster_ips spec.health_check_node_port | defaults metadata.namespace=default wait_for_load_balancer=true
+kubernetes_service_account | always metadata.generate_name metadata.name metadata.namespace | kept metadata.name | defaults automount_service_account_token=true metadata.namespace=default
+kubernetes_service_account_v1 | like kubernetes_service_account
+kubernetes_service_v1 | like kubernetes_service
+kubernetes_stateful_set | always metadata.generate_name metadata.name metadata.namespace spec.pod_management_policy spec.revision_history_limit spec.selector spec.service_name spec.template.metadata.generate_name spec.template.metadata.name spec.template.metadata.namespace spec.template.spec.affinity.node_affinity.preferred_during_scheduling_ignored_during_execution.preference.match_fields spec.template.spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution.node_selector_term.match_fields spec.template.spec.volume.azure_file.secret_namespace spec.template.spec.volume.ephemeral.volume_claim_template.spec.access_modes spec.template.spec.volume.ephemeral.volume_claim_template.spec.resources.limits spec.template.spec.volume.ephemeral.volume_claim_template.spec.selector spec.template.spec.volume.ephemeral.volume_claim_template.spec.storage_class_name spec.template.spec.volume.ephemeral.volume_claim_template.spec.volume_mode spec.template.spec.volume.ephemeral.volume_claim_template.spec.volume_name spec.volume_claim_template.metadata.generate_name spec.volume_claim_template.metadata.name spec.volume_claim_template.metadata.namespace spec.volume_claim_template.spec.access_modes spec.volume_claim_template.spec.resources.limits spec.volume_claim_template.spec.selector spec.volume_claim_template.spec.storage_class_name spec.volume_claim_template.spec.volume_mode spec.volume_claim_template.spec.volume_name | counted spec.volume_claim_template | kept metadata.name spec.pod_management_policy spec.revision_history_limit spec.template.metadata.name spec.volume_claim_template.metadata.name spec.volume_claim_template.spec.storage_class_name spec.volume_claim_template.spec.volume_mode spec.volume_claim_template.spec.volume_name | defaults metadata.namespace=default spec.template.spec.volume=? spec.volume_claim_template.metadata.namespace=default wait_for_rollout=true | sets spec.selector.match_expressions.values spec.template.spec.affinity.node_affinity.preferred_during_scheduling_ignored_during_execution.preference.match_fields.values spec.template.spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution.node_selector_term.match_fields.values spec.template.spec.volume.ephemeral.volume_claim_template.spec.access_modes spec.template.spec.volume.ephemeral.volume_claim_template.spec.selector.match_expressions.values spec.volume_claim_template.spec.access_modes spec.volume_claim_template.spec.selector.match_expressions.values | loose spec.template.spec.volume.ephemeral.volume_claim_template.spec.resources.limits spec.volume_claim_template.spec.resources.limits
+kubernetes_stateful_set_v1 | like kubernetes_stateful_set
+kubernetes_storage_class | always metadata.generate_name metadata.name mount_options parameters storage_provisioner volume_binding_mode | counted allowed_topologies | kept metadata.name | defaults allow_volume_expansion=true reclaim_policy=? volume_binding_mode=? | sets mount_options
+kubernetes_storage_class_v1 | like kubernetes_storage_class
+kubernetes_token_request_v1 | always metadata.generate_name metadata.name metadata.namespace spec | kept metadata.name spec spec.audiences spec.bound_object_ref spec.expiration_seconds | defaults metadata.namespace=default
+kubernetes_validating_admission_policy_v1 | refreshes id | kept id | strict
+kubernetes_validating_webhook_configuration | always metadata.generate_name metadata.name | kept metadata.name
+kubernetes_validating_webhook_configuration_v1 | always metadata.generate_name metadata.name | kept metadata.name
 linode_lke_cluster | unrated | cluster
+linode_object_storage_bucket | unrated | data
+linode_volume | unrated | data
 local | version 2.9.0
 local_* | literal
-local_file | always content content_base64 directory_permission file_permission filename
-    sensitive_content source | defaults directory_permission=0777 file_permission=0777 | secret
-    sensitive_content | file filename
-local_sensitive_file | always content content_base64 directory_permission file_permission filename
-    source | defaults directory_permission=0700 file_permission=0700 | secret content content_base64
-    | file filename
+local_file | always content content_base64 directory_permission file_permission filename sensitive_content source | defaults directory_permission=0777 file_permission=0777 | secret sensitive_content | file filename
+local_sensitive_file | always content content_base64 directory_permission file_permission filename source | defaults directory_permission=0700 file_permission=0700 | secret content content_base64 | file filename
+minio_s3_bucket | unrated | data
+mongodbatlas_advanced_cluster | unrated | data
+mongodbatlas_cluster | unrated | data
+mysql_database | unrated | data
 null | version 3.3.0
-null_* | value | literal
+null_* | literal | value
 null_resource | always triggers
 oci_containerengine_cluster | unrated | cluster
+oci_core_volume | unrated | data
+oci_database_autonomous_database | unrated | data
+oci_database_db_system | unrated | data
+oci_file_storage_file_system | unrated | data
+oci_kms_key | unrated | data
+oci_kms_vault | unrated | data
+oci_mysql_mysql_db_system | unrated | data
+oci_objectstorage_bucket | unrated | data
+opensearch_index | unrated | data
+openstack_blockstorage_volume_v3 | unrated | data
+openstack_objectstorage_container_v1 | unrated | data
+pagerduty | version 2.0.0 3.32.4
+pagerduty_business_service | defaults description=ManagedbyTerraform type=business_service
+pagerduty_escalation_policy | defaults description=ManagedbyTerraform
+pagerduty_event_orchestration | kept integration
+pagerduty_event_orchestration_integration
+pagerduty_event_orchestration_service | kept enable_event_orchestration_for_service
+pagerduty_schedule | defaults description=ManagedbyTerraform
+pagerduty_service | kept alert_grouping alert_grouping_timeout auto_pause_notifications_parameters incident_urgency_rule response_play | defaults acknowledgement_timeout=1800 auto_resolve_timeout=14400 description=ManagedbyTerraform
+pagerduty_service_dependency | always dependency.dependent_service dependency.supporting_service dependency.type@3.14- | kept dependency.type | strict
+pagerduty_service_event_rule
+pagerduty_service_integration | always service type vendor | counted email_filter | kept email_filter email_filter_mode email_incident_creation email_parsing_fallback integration_email integration_key type vendor
+pagerduty_slack_connection | defaults workspace_id=?
+pagerduty_team | kept default_role | defaults description=ManagedbyTerraform
+pagerduty_team_membership | always team_id user_id | defaults role=manager
+pagerduty_user | kept color license teams time_zone | defaults description=ManagedbyTerraform role=user
+postgresql | version 1.0.0 1.26.0
+postgresql_database | always encoding lc_collate lc_ctype template | kept encoding is_template lc_collate lc_ctype owner tablespace_name template | defaults allow_connections=true connection_limit=-1 | data
+postgresql_default_privileges | always database object_type owner role schema with_grant_option
+postgresql_extension | always database name | kept database schema version
+postgresql_function | always arg.mode arg.name arg.type database language name returns schema | counted arg | kept database returns schema | defaults arg.mode=IN language=plpgsql parallel=UNSAFE volatility=VOLATILE | loose arg.mode database language returns schema
+postgresql_grant | always columns database object_type objects privileges@1.19-1.25 role schema with_grant_option | sets columns objects privileges
+postgresql_grant_role | always grant_role role with_admin_option
+postgresql_physical_replication_slot | always name
+postgresql_publication | always all_tables database | kept all_tables database owner publish_param tables
+postgresql_replication_slot | always database name plugin | kept database
+postgresql_role | defaults connection_limit=-1 encrypted_password=true inherit=true valid_until=infinity | secret password password_wo
+postgresql_schema | always database@1.7- | kept database owner policy | defaults if_not_exists=true | data
+postgresql_security_label | always label_provider object_name object_type
+postgresql_server | always fdw_name server_type | kept server_owner
+postgresql_subscription | always conninfo create_slot database name publications slot_name | kept database | defaults create_slot=true | sets publications | secret conninfo
+postgresql_user_mapping | always server_name user_name
 random | version 3.9.0
-random_* | value | literal | strict | computed b64_std b64_url dec hex result
+random_* | literal | strict | computed b64_std b64_url dec hex result | value
 random_bytes | always keepers length
 random_id | always byte_length keepers prefix
 random_integer | always keepers max min seed
-random_password | always keepers length lower min_lower min_numeric min_special min_upper number
-    numeric override_special special upper | defaults lower=true number=true numeric=true
-    special=true upper=true | renamed number numeric
+random_password | always keepers length lower min_lower min_numeric min_special min_upper number numeric override_special special upper | defaults lower=true min_lower=0 min_numeric=0 min_special=0 min_upper=0 number=true numeric=true special=true upper=true | renamed number numeric
 random_pet | always keepers length prefix separator | defaults length=2 separator=-
 random_shuffle | always input keepers result_count seed
-random_string | always keepers length lower min_lower min_numeric min_special min_upper number
-    numeric override_special special upper | defaults lower=true number=true numeric=true
-    special=true upper=true | renamed number numeric
+random_string | like random_password
 random_uuid | always keepers
 random_uuid4 | always keepers
 random_uuid7 | always keepers
 scaleway_k8s_cluster | unrated | cluster
+scaleway_object_bucket | unrated | data
+scaleway_rdb_instance | unrated | data
+snowflake | version 1.0.0 2.20.0
+snowflake_database | unrated | data
+snowflake_hybrid_table | unrated | data
+snowflake_iceberg_table | unrated | data
+snowflake_image_repository | always database encryption name schema | loose database encryption name schema | data
+snowflake_schema | unrated | data
+snowflake_stage | always database directory name schema | kept aws_external_id snowflake_iam_user | secret credentials | data
+snowflake_table | always database@-2.18 schema@-2.18 | defaults data_retention_time_in_days=-1 | loose database schema | data
 terraform_* | value
 terraform_data | always triggers_replace | renews output | untyped
+tfe | version 0.1.0 0.80.0
+tfe_project | always organization | refreshes description organization tags | kept description organization tags | strict
+tfe_team | always name@-0.34 organization | kept organization organization_access visibility | defaults allow_member_token_management=true
+tfe_team_project_access | always project_id team_id | kept project_access workspace_access
+tfe_variable | always category variable_set_id workspace_id | sometimes key@0.22- sensitive@0.27- value_wo@-0.75 | refreshes readable_value | defaults description= hcl=false sensitive=false value= | strict | secret value value_wo
+tfe_variable_set | always organization parent_project_id | sometimes global@0.62- | kept organization parent_project_id stack_ids workspace_ids
+tfe_workspace | always organization source_name@-0.65 source_url@-0.65 | sometimes auto_destroy_activity_duration auto_destroy_at@0.57- execution_mode@0.51- global_remote_state@0.51-0.61 name@0.58- operations@0.51- remote_state_consumer_ids@0.51-0.61 tag_names@0.51- | refreshes execution_mode=auto_destroy_activity_duration,auto_destroy_at,name,operations,organization,tag_names html_url operations=auto_destroy_activity_duration,auto_destroy_at,execution_mode,name,organization,tag_names | kept agent_pool_id assessments_enabled auto_apply auto_destroy_activity_duration auto_destroy_at description execution_mode global_remote_state operations organization project_id remote_state_consumer_ids tag_names tags terraform_version | defaults allow_destroy_plan=true file_triggers_enabled=true queue_all_runs=true speculative_enabled=true structured_run_output_enabled=true | sets remote_state_consumer_ids tag_names | data
+tfe_workspace_run | always workspace_id
+tfe_workspace_settings | always workspace_id | refreshes agent_pool_id assessments_enabled auto_apply description effective_tags execution_mode global_remote_state overwrites project_remote_state tags | kept agent_pool_id assessments_enabled auto_apply description effective_tags execution_mode global_remote_state project_remote_state remote_state_consumer_ids tags | strict
 time | version 0.14.0
-time_* | value | literal
-time_offset | always triggers | kept base_rfc3339 | renews day hour minute month rfc3339 second unix
-    year | planned *
-time_rotating | always triggers | sometimes rfc3339 rotation_days rotation_hours rotation_minutes
-    rotation_months rotation_rfc3339 rotation_years | kept rfc3339 rotation_rfc3339 | planned *
+time_* | literal | strict | value
+time_offset | always triggers | renews day hour minute month rfc3339 second unix year | kept base_rfc3339 | planned *
+time_rotating | always triggers | sometimes rfc3339 rotation_days rotation_hours rotation_minutes rotation_months rotation_rfc3339 rotation_years | kept rfc3339 rotation_rfc3339 | planned *
 time_sleep | always triggers
 time_static | always rfc3339 triggers | kept rfc3339 | planned *
 tls | version 4.3.0
-tls_* | value | computed private_key_openssh private_key_pem public_key_openssh public_key_pem
-tls_cert_request | always dns_names ip_addresses private_key_pem subject uris | secret
-    private_key_pem
-tls_locally_signed_cert | always allowed_uses ca_cert_pem ca_private_key_pem cert_request_pem
-    is_ca_certificate max_path_length set_subject_key_id validity_period_hours | sometimes
-    early_renewal_hours | kept max_path_length | secret ca_private_key_pem
+tls_* | strict | computed private_key_openssh private_key_pem public_key_openssh public_key_pem | value
+tls_cert_request | always dns_names ip_addresses private_key_pem subject uris | secret private_key_pem
+tls_locally_signed_cert | always allowed_uses ca_cert_pem ca_private_key_pem cert_request_pem is_ca_certificate max_path_length set_subject_key_id validity_period_hours | sometimes early_renewal_hours | kept max_path_length | defaults early_renewal_hours=0 is_ca_certificate=false set_subject_key_id=false | secret ca_private_key_pem
 tls_private_key | always algorithm ecdsa_curve rsa_bits | defaults ecdsa_curve=P224 rsa_bits=2048
-tls_self_signed_cert | always allowed_uses dns_names ip_addresses is_ca_certificate max_path_length
-    private_key_pem set_authority_key_id set_subject_key_id subject uris validity_period_hours |
-    sometimes early_renewal_hours | kept max_path_length | secret private_key_pem
+tls_self_signed_cert | always allowed_uses dns_names ip_addresses is_ca_certificate max_path_length private_key_pem set_authority_key_id set_subject_key_id subject uris validity_period_hours | sometimes early_renewal_hours | kept max_path_length | defaults early_renewal_hours=0 is_ca_certificate=false set_authority_key_id=false set_subject_key_id=false | secret private_key_pem
+vault | version 4.0.0 5.11.0
+vault_auth_backend | always local namespace type | sometimes path | kept path tune
+vault_generic_secret | always namespace path | secret data_json
+vault_kv_secret_v2 | always mount name namespace | kept custom_metadata | secret data_json
+vault_mount | always allowed_managed_keys@-4.3 external_entropy_access local namespace seal_wrap type | kept audit_non_hmac_request_keys audit_non_hmac_response_keys default_lease_ttl_seconds force_no_cache max_lease_ttl_seconds seal_wrap | sets allowed_managed_keys | data
+vault_namespace | always namespace path | kept custom_metadata path_fq | data
+vault_policy | always name namespace | kept allow_overwrite
+vault_transit_secret_backend_key | always backend context convergent_encryption derived managed_key_id managed_key_name name namespace type | sometimes allow_plaintext_backup exportable | kept auto_rotate_period | defaults min_decryption_version=1 type=aes256-gcm96 | data
+vsphere_virtual_disk | unrated | data
 yandex_kubernetes_cluster | unrated | cluster
-"""
+"""  # noqa: E501
 
 if __name__ == "__main__":
     command()

@@ -19,7 +19,6 @@ import ssl
 import subprocess
 import sys
 import tempfile
-import textwrap
 import threading
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -275,8 +274,10 @@ def outcome(trial: Trial) -> tuple[str, str]:
 
 def verdict(trial: Trial, rows: list[Row]) -> str:
     """Return the line that compares a trial with the rows of its type and its provider."""
-    claim = next((name for row in rows for name in ("always", "shrinks", "sometimes")
-                  if any(covers(path, trial.path) for path in row.get(name, ()))), "update")
+    named = {name if name in ("always", "shrinks") and "@" not in word else "sometimes"  # any condition
+             for row in rows for name in ("always", "shrinks", "sometimes", "across", "when", "unless")
+             for word in row.get(name, ()) if covers(re.split("[=@]", word)[0], trial.path)}
+    claim = max(named, default="update")
     found, remark = outcome(trial)
     subject = f"{trial.type}.{trial.path}: {claim}"
     if claim == "sometimes" and found == "update":
@@ -307,8 +308,7 @@ def proposal(trials: list[Trial], shared: Row) -> str:
         elif word or schema.get("computed"):
             row["kept"].append(trial.path)
     fields = [" ".join([name, *sorted(words)]) for name, words in row.items() if words]
-    return textwrap.fill(" | ".join([trials[0].type, *fields]), 100, subsequent_indent="    ",
-                         break_long_words=False, break_on_hyphens=False)
+    return " | ".join([trials[0].type, *fields])
 
 
 def has_own_rules(name: str, fields: list[str]) -> bool:
@@ -318,10 +318,11 @@ def has_own_rules(name: str, fields: list[str]) -> bool:
 
 def read_table(file: Path) -> dict[str, Row]:
     """Return the rows that have rules in a file: in its TYPE_TABLE, or in all of it."""
-    text = file.read_text(encoding="utf-8").split('\nTYPE_TABLE = """')[-1].split('"""')[0]
-    rows = (line.split("|") for line in text.replace("\n    ", " ").strip().splitlines())
-    return {name.strip(): {words[0]: words[1:] for words in map(str.split, fields)}
-            for name, *fields in rows if has_own_rules(name, fields)}
+    text = file.read_text(encoding="utf-8").split('\nTYPE_TABLE = r"""')[-1].split('"""')[0]
+    rows = (line.split("|") for line in text.strip().splitlines())
+    table = {name.strip(): {words[0]: words[1:] for words in map(str.split, fields)}
+             for name, *fields in rows if has_own_rules(name, fields)}
+    return {name: table[row["like"][0]] if "like" in row else row for name, row in table.items()}
 
 
 def report(tofu: Tofu, types: list[str], table: dict[str, Row], shared: Row) -> Iterator[str]:
@@ -348,7 +349,7 @@ def main() -> int:
     parser.add_argument("names", nargs="*", metavar="TYPE or PROVIDER")
     options = parser.parse_args()
     table, contradicted = read_table(options.table), False
-    names = options.names or ["terraform", *(name for name in table if "_" not in name)]
+    names = options.names or ["terraform", *SETTINGS, "local", "null", "random", "time", "tls"]
     types = [name for name in sorted({*table, *names})
              if "_" in name and (name in names or name.split("_")[0] in names)
              and (not options.data or "data" in table.get(name, {}))]
@@ -357,7 +358,7 @@ def main() -> int:
     for provider in sorted({name.split("_")[0] for name in types}):
         shared, own = table.get(provider, {}), [x for x in types if x.startswith(f"{provider}_")]
         with tempfile.TemporaryDirectory() as folder:
-            tofu = Tofu(Path(folder), provider, shared.get("version", [">= 0"])[0])
+            tofu = Tofu(Path(folder), provider, f">= {shared.get('version', ['0'])[0]}")
             for line in report(tofu, own, table, shared):
                 contradicted |= line.startswith("contradicted")
                 print(line, flush=True)

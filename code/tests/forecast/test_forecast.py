@@ -201,7 +201,7 @@ class OnlyWhatIsSureFailsTheCheck(Edited):
                          (self.rules(text), self.left_out(text)))
 
     def test_another_major_version_of_the_provider_is_named(self):
-        for version, is_named in (("5.1.0", True), ("6.0.0", False)):
+        for version, is_named in (("4.1.0", True), ("5.1.0", False), ("7.0.0", True)):
             lock = block('provider "registry.terraform.io/hashicorp/aws"', f'version = "{version}"')
             self.assertEqual(is_named, version in self.left_out(
                 {"main.tf": block("aws_vpc.a", 'cidr_block = "«a¦b»"'), ".terraform.lock.hcl": lock}))
@@ -260,11 +260,16 @@ class TheTableOfTypes(unittest.TestCase):
         self.assertEqual(sorted(set(kinds)), kinds)
         source = (CODE / "main.py").read_text(encoding="utf-8")
         legend = source[source.index("# --- facts about types"):source.index("TypeRow = ")]
-        self.assertEqual(set(re.findall(r"(?m)^#   (\w+)", legend)), set(re.findall(r"\|\s+(\S+)", main.TYPE_TABLE)))
+        self.assertEqual(set(re.findall(r"(?m)^#   (\w+)", legend)), set(re.findall(r"\| (\S+)", main.TYPE_TABLE)))
+
+    def test_each_row_is_found_and_no_other_name(self):
+        lines = main.TYPE_TABLE.strip().split("\n")
+        self.assertEqual(lines, [main.line_in_table(line.partition(" ")[0]) for line in lines])
+        self.assertEqual([""] * 4, [main.line_in_table(name) for name in ("", "a", "aws_vp", "zzz")])
 
     def test_the_rules_of_a_provider_hold_only_for_its_types_with_rules(self):
         self.assertEqual([True, False, False], ["region" in main.type_row(kind).get("always", ())
-                                                for kind in ("aws_vpc", "aws_vp", "aws_iam_virtual_mfa_device")])
+                                                for kind in ("aws_vpc", "aws_vp", "aws_nothing")])
 
     def test_facts_about_all_types_of_a_provider_hold_without_a_row(self):
         self.assertEqual([True, True, False], [main.is_surely_computed(kind, name) for kind, name in (

@@ -117,13 +117,13 @@ class WhatGitCallsCleanIsNoChange(Committed):
 class ItListsWhatIsDestroyed(Committed):
 
     def test_with_the_stack_and_the_file_of_variables_and_without_failing(self):
-        self.commit({"app/main.tf": DATABASES.replace("aws_db_instance", "x_y"), "app/prod.tfvars": 'names = ["a", "b"]',
+        self.commit({"app/main.tf": DATABASES.replace("aws_db_instance", "aws_vpc"), "app/prod.tfvars": 'names = ["a", "b"]',
                      "app/test.tfvars": 'names = ["b"]', "gone/main.tf": BUCKET, "store/a.tf": OTHER, "store/b.tf": REMOTE})
         self.git("rm -rq gone store/b.tf")
         self.files({"app/prod.tfvars": 'names = ["a"]'})
         self.assertEqual("""\
 Destroyed in app with prod.tfvars:
-  - x_y.each["b"]: var.names: ["a","b"] is now ["a"] (prod.tfvars:1)
+  - aws_vpc.each["b"]: var.names: ["a","b"] is now ["a"] (prod.tfvars:1)
 
 Destroyed in store:
   - module.store: no longer in b.tf

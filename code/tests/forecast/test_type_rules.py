@@ -1,0 +1,153 @@
+"""When a row makes a replacement sure, in which releases, and what is said of a type without one.
+
+The results for AWS are those of real plans with the provider 6.46.0.
+"""
+from __future__ import annotations
+
+import json
+
+from native import block
+from tables import Specs
+
+
+def lock(provider, version):
+    return {".terraform.lock.hcl": block(f'provider "registry.terraform.io/hashicorp/{provider}"', f'version = "{version}"')}
+
+
+def types(*rows):
+    return {".minigraph.hcl": "types = <<END\n" + "\n".join(rows) + "\nEND\n"}
+
+
+class Rules(Specs):
+
+    def edited(self, text):
+        """Return the forecast for "TYPE: LINE; LINE"."""
+        kind, _, lines = text.partition(": ")
+        return self.forecast(block(f"{kind}.a", *lines.split("; "))) or "nothing"
+
+
+class OnlyWhereTheProviderIsPlain(Rules):
+
+    def test_a_custom_diff_may_depend_on_the_values(self):
+        self.agree("""
+            aws_instance: instance_type = "«t3¦t4g».micro"  ->  replace a
+            aws_instance: instance_type = "t3.«micro¦small»"  ->  update a
+            aws_instance: instance_type = "«m6g¦c7gn».large"  ->  update a
+            aws_instance: instance_type = "«m5¦g4dn».xlarge"  ->  update a
+            aws_lb: subnets = ["a"«¦, "b"»]  ->  update a
+            aws_lb: load_balancer_type = "network"; subnets = ["a"«, "b"¦»]  ->  replace? a
+            aws_security_group_rule: protocol = "-1"; to_port = «0¦65535»  ->  update a
+            aws_security_group_rule: protocol = "tcp"; to_port = «80¦81»  ->  replace a""", self.edited)
+
+    def test_a_difference_that_it_may_ignore_is_not_sure(self):
+        self.agree("""
+            aws_route: destination_ipv6_cidr_block = "«::0/0¦::/0»"  ->  nothing
+            aws_route: destination_ipv6_cidr_block = "«::/0¦2001:db8::/32»"  ->  replace a
+            aws_security_group_rule: protocol = "«6¦tcp»"  ->  nothing
+            google_compute_disk: type = "«zones/z/diskTypes/¦»pd-ssd"  ->  replace? a
+            google_compute_disk: type = "«pd-standard¦pd-ssd»"  ->  replace a
+            google_compute_disk: image = "«debian-11¦debian-12»"  ->  replace? a
+            aws_rds_cluster: snapshot_identifier = "«a¦b»"  ->  replace a
+            aws_rds_cluster: engine = "e"; «snapshot_identifier = "a"¦»  ->  replace? a
+            aws_acm_certificate: domain_name = "a"; subject_alternative_names = [«¦"a", »"b"]  ->  nothing
+            aws_acm_certificate: domain_name = "a"; subject_alternative_names = [«¦"c", »"b"]  ->  replace a""", self.edited)
+
+    def test_a_container_definition_is_compared_with_its_defaults(self):
+        self.agree("""
+            image = "«a¦b»"  ->  replace a
+            name = "a"«¦, essential = true, cpu = 0, mountPoints = []»  ->  nothing
+            name = "a"«¦, essential = false»  ->  replace a
+            portMappings = [{ containerPort = 80«¦, protocol = "tcp"» }]  ->  nothing
+            portMappings = [{ containerPort = 80«¦, hostPort = 80» }]  ->  replace? a
+            environment = [«{ name = "A" }, { name = "B" }¦{ name = "B" }, { name = "A" }»]  ->  nothing
+            environment = [{ name = "A" }«¦, { name = "B" }»]  ->  replace a
+            command = [«"a", "b"¦"b", "a"»]  ->  replace? a""", lambda text: self.edited(
+            f"aws_ecs_task_definition: container_definitions = jsonencode([{{ {text} }}])"))
+
+    def test_a_block_may_count_by_its_number_and_an_empty_value_may_differ_from_none(self):
+        self.agree("""
+            aws_lambda_function: role = "r"; «¦tenancy_config {; tenant_isolation_mode = "a"; }»  ->  replace a
+            tls_cert_request: private_key_pem = "k"; «dns_names = []¦»  ->  replace? a
+            time_static: rfc3339 = "t"; «¦triggers = {}»  ->  replace? a""", self.edited)
+
+    def test_an_update_may_renew_an_attribute_and_so_replace_what_uses_it(self):
+        user = block("terraform_data.b", "triggers_replace = aws_ssm_parameter.a.version")
+        self.agree("""
+            value = "«a¦b»"  ->  update a, replace? b
+            tags = { a = "«a¦b»" }  ->  update a""", lambda line: self.forecast(block("aws_ssm_parameter.a", line) + user))
+
+    def test_a_value_that_becomes_sensitive_is_an_update(self):
+        self.says(self.forecast(block("terraform_data.a", 'input = «"a"¦sensitive("a")»')), "update? a")
+
+    def test_a_default_that_a_policy_document_spells_out_changes_nothing(self):
+        self.says(self.forecast(block("data.aws_iam_policy_document.d", block("statement", '«¦effect = "Allow"»', 'sid = "a"'))
+                                + block("terraform_data.a", "triggers_replace = data.aws_iam_policy_document.d.json")), "")
+
+
+class TheRelease(Rules):
+    SERVER = block("azurerm_mysql_flexible_server.a", 'version = "«5.7¦8.0.21»"')
+
+    def test_the_lock_file_chooses_the_rule(self):
+        self.agree("""
+            4.10.0  ->  replace a
+            4.74.0  ->  update a
+            5.1.0  ->  update a""", lambda version: self.forecast({"main.tf": self.SERVER, **lock("azurerm", version)}))
+
+    def test_without_one_the_constraints_do_as_far_as_the_rules_agree(self):
+        self.agree("""
+            ~> 4.10.0  ->  replace a
+            ~> 4.0  ->  replace? a
+            ~> 4.70  ->  update a
+            > 4.69, < 6  ->  update a
+            >= 0  ->  replace? a""", lambda text: self.forecast(self.SERVER + block("terraform", block(
+            "required_providers", f'azurerm = {{ version = "{text}" }}'))))
+        self.assertIn(".terraform.lock.hcl", self.answer(self.SERVER)["not_compared"][0]["fix"])
+
+    def test_only_a_major_release_whose_rules_we_lack_is_named(self):
+        def left_out(version):
+            return self.left_out({"main.tf": block("google_compute_network.a", 'name = "«a¦b»"'), **lock("google", version)})
+        self.assertEqual("", left_out("6.41.0"))
+        self.assertIn("The lock file has version 5.1.0", left_out("5.1.0"))
+
+
+class ATypeWithoutARow(Rules):
+
+    def test_we_say_that_we_do_not_know_whether_it_holds_data(self):
+        text = block("aws_vpc.v") + "«" + block("acme_box.a") + block("aws_subnet.a") + block("random_other.a") + "¦»"
+        self.says(self.left_out(text), "acme_box.a: It is destroyed, and minigraph does not know whether this type holds data.")
+
+    def test_the_data_holders_that_would_go_with_it_are_named(self):
+        self.says(self.left_out(block("acme_key.a", 'size = «1¦2»') + block("aws_ebs_volume.a", "kms_key_id = acme_key.a.id")
+                                + block("aws_s3_bucket.a", "tags = { key = acme_key.a.id }")), """
+            acme_key.a: minigraph does not know whether a change of size replaces this type.
+            If it does, the data in aws_ebs_volume.a may be lost too.""")
+
+    def test_other_providers_have_data_holders_too(self):
+        for kind in ("github_repository", "hcloud_volume", "snowflake_table", "oci_objectstorage_bucket"):
+            self.assertEqual("data-loss", self.rules(block("aws_vpc.v") + f"«{block(kind + '.a')}¦»"), kind)
+
+
+class TheRowsOfATeam(Rules):
+    BOX = {"main.tf": block("acme_box.a", 'site = "«a¦b»"')}
+
+    def test_they_count_like_our_own(self):
+        self.assertEqual("data-loss", self.rules({**self.BOX, **types("# ours", "acme_box | data | always site")}))
+        self.says(self.forecast({**self.BOX, **types("acme_box | always name")}), "update a")
+
+    def test_they_count_for_a_plan_too(self):
+        self.files({"main.tf": "# gone", **types("acme_box | data"), "plan.txt": (
+            "Terraform will perform the following actions:\n\n  # acme_box.a will be destroyed\n"
+            '  - resource "acme_box" "a" {}\n\nPlan: 0 to add, 0 to change, 1 to destroy.\n')})
+        self.assertEqual("data-loss", json.loads(self.run_main("review", "-json", "-plan=plan.txt").out)["findings"][0]["rule"])
+
+    def test_a_change_can_add_one_but_cannot_weaken_one(self):
+        self.says(self.forecast({**self.BOX, **types("«¦acme_box»")}), "update a")
+        self.assertEqual("data-loss", self.rules({**self.BOX, **types("acme_box«  | data | always site¦»")}))
+        self.assertEqual("data-loss", self.rules({"main.tf": block("aws_s3_bucket.a", 'bucket = "«a¦b»"'),
+                                                  **types("«¦aws_s3_bucket | loose bucket»", "«¦aws_* | sometimes bucket»")}))
+
+    def test_a_mistake_is_an_error_with_its_line(self):
+        for row, words in (("acme_box | allways a", 'no field "allways"'), ("acme_box | data a", 'Write it as "data"'),
+                           ("acme_box | always", "is not valid"), ("acme box", "not the name of a type"),
+                           ("acme_a | data", "has a row already")):
+            self.assertRegex(" ".join(self.compared({**self.BOX, **types("acme_a", row)}).err.split()), f"line 3.*{words}")

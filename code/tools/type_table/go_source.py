@@ -1,0 +1,118 @@
+"""The declarations in one revision of a Go repository, read from git. Nothing is checked out or built."""
+from __future__ import annotations
+
+import posixpath
+import re
+import subprocess
+from collections.abc import Iterator
+from pathlib import Path
+from typing import NamedTuple, Optional
+
+# A .goindex file has one declaration with its imports. The copy of the AWS provider consists of them.
+GO_FILE = re.compile(r"(?<!_test)\.go\Z|\.goindex\Z")
+START = re.compile(r'`[^`]*`|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])+\'|//[^\n]*|^(func|var|const|type|import)\b', re.MULTILINE)
+FUNCTION = re.compile(r"func\s*(?:\(\s*(?:\w+\s+)?\*?(\w+)[^)]*\)\s*)?(\w+)")
+Imports = dict[str, str]
+
+
+class Declaration(NamedTuple):
+    """A function, a method named TYPE.METHOD, a variable or a constant. A type is named "type NAME"."""
+
+    name: str
+    text: str
+    imports: Imports
+
+
+def imports_in(text: str) -> Imports:
+    """Map the name of each imported package to its path."""
+    return {name or re.sub(r"(/v\d+)?\Z", "", path, count=1).rpartition("/")[2]: path
+            for name, path in re.findall(r'(?m)^(?:import)?[ \t(]*([\w.]*)[ \t]*"([^"]+)"', text)}
+
+
+def entries_in(keyword: str, text: str, imports: Imports) -> Iterator[Declaration]:
+    """Yield the variables, constants or types of a declaration. gofmt indents those of a group by one tab."""
+    entries = [text.strip()]
+    if entries[0].startswith("("):
+        entries = re.split(r"\n\t(?=[A-Za-z_])", entries[0][1:].rpartition("\n)")[0])
+    for entry in entries:
+        if name := re.match(r"\w+", entry):
+            yield Declaration(f"type {name[0]}" if keyword == "type" else name[0], entry, imports)
+
+
+def declarations_in(text: str) -> list[Declaration]:
+    """Split a file at the keywords that stand at the start of a line, outside of strings."""
+    starts = [each.start() for each in START.finditer(text) if each[1]]
+    imports: Imports = {}
+    found: list[Declaration] = []
+    for start, end in zip(starts, [*starts[1:], len(text)]):
+        part = text[start:end]
+        if part.startswith("import"):
+            block, _, rest = part.partition("\n)\n")
+            imports.update(imports_in(block))
+            found += entries_in("var", rest, imports)  # in a .goindex, an entry of a group lacks its keyword
+        elif function := FUNCTION.match(part):
+            found.append(Declaration(".".join(filter(None, function.groups())), part, imports))
+        else:
+            keyword, _, rest = part.partition(" ")
+            found += entries_in(keyword, rest, imports)
+    return found or list(entries_in("var", text.partition("\n")[2], imports))
+
+
+class Repository:
+    """A clone. A file is split only once, however many revisions have it."""
+
+    def __init__(self, path: Path) -> None:
+        self.command = ["git", "-C", str(path)]
+        self.reader = subprocess.Popen([*self.command, "cat-file", "--batch"], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+        self.known: dict[str, list[Declaration]] = {}
+
+    def git(self, *words: str) -> str:
+        return subprocess.check_output([*self.command, *words], text=True)
+
+    def close(self) -> None:
+        self.reader.communicate()
+
+    def declarations(self, checksum: str) -> list[Declaration]:
+        """Return what a file declares. A copy of a repository may lack large files."""
+        if checksum not in self.known:
+            assert self.reader.stdin and self.reader.stdout
+            self.reader.stdin.write(f"{checksum}\n".encode())
+            self.reader.stdin.flush()
+            size = self.reader.stdout.readline().split()[-1]
+            text = self.reader.stdout.read(int(size) + 1).decode(errors="replace") if size.isdigit() else ""
+            self.known[checksum] = declarations_in(text.replace("\r", ""))
+        return self.known[checksum]
+
+
+class Revision:
+    """The packages of one revision, each by its directory."""
+
+    def __init__(self, repository: Repository, revision: str) -> None:
+        self.repository = repository
+        self.files: dict[str, list[str]] = {}
+        self.packages: dict[str, dict[str, Declaration]] = {}
+        for line in repository.git("ls-tree", "-r", revision).splitlines():
+            head, _, path = line.partition("\t")
+            if GO_FILE.search(path):
+                self.files.setdefault(posixpath.dirname(path), []).append(head.split()[2])
+
+    def every(self, directory: str) -> Iterator[Declaration]:
+        """Yield all that a package declares. It may have many functions named init."""
+        for checksum in self.files[directory]:
+            yield from self.repository.declarations(checksum)
+
+    def package(self, directory: str) -> dict[str, Declaration]:
+        if directory not in self.packages:
+            self.packages[directory] = {each.name: each for each in self.every(directory)}
+        return self.packages[directory]
+
+    def declaration(self, directory: str, name: str) -> Optional[Declaration]:
+        return self.package(directory).get(name) if directory in self.files else None
+
+    def directory_of(self, imported: str) -> str:
+        """Return where an imported package is, or "" if it is not here or is Terraform's own library."""
+        if "/terraform-plugin-" in imported:
+            return ""
+        own = re.fullmatch(r".*/terraform-provider-[^/]+(?:/v\d+)?/(.*)", imported)
+        places = [own[1], f"index/{own[1]}"] if own else []
+        return next((place for place in (*places, f"vendor/{imported}") if place in self.files), "")

@@ -1,0 +1,354 @@
+"""Find the resource types in one release of a provider, and what a change of each argument does.
+
+The meaning of the flags is that of helper/schema/schema.go in terraform-plugin-sdk, and of the plan modifiers
+in terraform-plugin-framework.
+"""
+from __future__ import annotations
+
+import re
+from collections import ChainMap, Counter
+from collections.abc import Callable, Iterable, Iterator
+from functools import cache, partial
+from typing import Any, NamedTuple, Optional
+
+from go_source import Revision
+from go_syntax import Node, parsed
+from go_values import WITHOUT_RULES, Closure, Machine, Opaque, Scope, Struct, is_plain
+
+NO_PROVIDER_CODE = re.compile(r"(\A|/)(vendor|tools?|scripts|examples|migration|acceptance|testdata|generate|sweep\w*)(/|\Z)")
+# What a function for DiffSuppressFunc or StateFunc ignores, by its name. "" is what minigraph never counts as sure anyway.
+IGNORED_BY_NAME = (("(?i)selflink|resourcename|relativepath|resourceid", "name"), ("(?i)cidr", "cidr"),
+                   ("(?i)case|\\A(Normalize|StateFunc|DiffSuppressFunc)(Location)?\\Z|hashsum|ToLower|ToUpper", ""))
+VALUE_KINDS = ("Bool", "Dynamic", "Float32", "Float64", "Int32", "Int64", "List", "Map", "Number", "Object", "Set", "String")
+NESTING = ("Elem", "Schema", "NestedObject", "Attributes", "Blocks")
+TIDYING = {"ToLower", "ToUpper", "EqualFold", "TrimSpace", "TrimSuffix", "Sum", "Sum256", "EncodeToString", "string", ""}
+
+
+class Argument(NamedTuple):
+    """What the source says of an argument or attribute."""
+
+    rule: str = ""  # "always", "sometimes", or "" for an update in place
+    is_block: bool = False
+    is_counted: bool = False  # whether a block that comes or goes replaces the object
+    is_settable: bool = True
+    is_computed: bool = False
+    is_steady: bool = True  # whether a computed value stays known in an update
+    is_set: bool = False
+    is_secret: bool = False
+    default: Any = None  # "?" if it has one that the source does not tell
+    ignores: str = ""  # the kind of difference that the provider may not count
+
+
+class Rules(NamedTuple):
+    """What the source says of a type."""
+
+    arguments: dict[str, Argument]
+    renewed: dict[str, list[str]]  # the arguments whose update may make each attribute unknown
+    is_framework: bool
+    is_whole: bool  # False if a rule may have escaped us
+
+
+def nodes_in(tree: Any) -> Iterator[Node]:
+    """Yield all nodes of a tree."""
+    pending = [tree]
+    for node in pending:  # the list grows in the loop
+        if isinstance(node, (tuple, list)):
+            pending += node
+        if isinstance(node, tuple) and node and isinstance(node[0], str):
+            yield node
+
+
+@cache
+def registrations_in(text: str) -> list[tuple[Node, Node]]:
+    """Return each pair of expressions in a declaration that may be the name of a type and its definition."""
+    found = []
+    for node in nodes_in(parsed(text)):
+        if node[0] == "composite":
+            fields = {key[1]: value for key, value in node[2] if key and key[0] == "name"}
+            name, definition = fields.get("TypeName") or fields.get("Name"), fields.get("Factory") or fields.get("Schema")
+            found += [(name, definition)] if name and definition else []
+            found += [(key, value) for key, value in node[2] if key and node[1] and node[1][0] == "map type"]
+        elif node[0] == "assign" and node[2][0][0] == "index":
+            found.append((node[2][0][2], node[3][0]))
+    return found
+
+
+class Reader:
+    """Reads the types of one release."""
+
+    def __init__(self, revision: Revision, provider: str) -> None:
+        self.revision = revision
+        self.provider = provider
+        self.machine = Machine(revision)
+        self.is_whole = True
+        self.has_rules: dict[int, tuple[Any, bool]] = {}  # for each part of a schema by its id, with the part
+
+    def definitions(self) -> dict[str, list[partial[Any]]]:
+        """Map each name to what may define it. A data source often has the name of a resource."""
+        found: dict[str, list[partial[Any]]] = {}
+        mentions = re.compile(rf'"{self.provider}_\w+"(: |\] =|,\n)|ResourcesMap')
+        for package in filter(lambda each: not NO_PROVIDER_CODE.search(each), self.revision.files):
+            for each in self.revision.every(package):
+                scope = Scope(ChainMap(), package, each)
+                kind, _, method = each.name.partition(".")
+                if method in ("Metadata", "ResourceType"):
+                    make = partial(self.machine.zero, ("name", kind), scope)
+                    found.setdefault(self.name_of(make()), []).append(make)
+                elif not each.name.startswith("type ") and has_match(mentions, each.text):
+                    for key, definition in registrations_in(each.text):
+                        name = self.machine.value(key, scope)
+                        if isinstance(name, str):
+                            found.setdefault(name, []).append(partial(self.machine.value, definition, scope))
+        return {name: makers for name, makers in found.items() if re.fullmatch(rf"{self.provider}_[a-z0-9_]+", name)}
+
+    def method(self, owner: Struct, name: str, *arguments: Any) -> Any:
+        return self.machine.call(self.machine.member(owner, name), *arguments)
+
+    def name_of(self, owner: Struct) -> str:
+        """Return the name that a type gives itself. Some providers add their own to it later."""
+        answer = Struct()
+        self.method(owner, "Metadata", Opaque(), Struct(ProviderTypeName=self.provider), answer)
+        name = answer.get("TypeName") or self.method(owner, "ResourceType")
+        return f"{self.provider}_{name.removeprefix(self.provider + '_')}" if isinstance(name, str) else ""
+
+    def rules(self, makers: list[partial[Any]]) -> Optional[Rules]:
+        """Return the rules of the first definition that is a resource."""
+        for make in makers:
+            self.machine.globals.clear()  # the code of one type may change a schema that it shares
+            self.machine.calls.clear()
+            self.machine.call_count = 0
+            self.has_rules.clear()
+            self.is_whole = True
+            found = make()
+            found = self.machine.call(found, Opaque()) if isinstance(found, Closure) else found
+            found = found[0] if isinstance(found, tuple) and isinstance(found[0], Struct) else found
+            found = found.get("Resource", found) if isinstance(found, Struct) else None
+            if not isinstance(found, Struct):
+                continue
+            if any(str(key).startswith("Create") for key in found):
+                return self.sdk_rules(self.schema_in(found), found.get("CustomizeDiff"))
+            if isinstance(self.machine.member(found, "Create"), Closure):
+                if not isinstance(self.machine.member(found, "Arguments"), Closure):
+                    return self.framework_rules(found)
+                custom = self.method(found, "CustomizeDiff")  # Azure wraps the SDK in types of its own
+                return self.sdk_rules(self.method(found, "Arguments"), custom.get("Func") if isinstance(custom, Struct) else None)
+        return None
+
+    def schema_in(self, resource: Struct) -> Any:
+        return self.machine.call(resource["SchemaFunc"]) if "SchemaFunc" in resource else resource.get("Schema")
+
+    def entries(self, schemas: Any, prefix: str) -> Iterator[tuple[str, Any]]:
+        """Yield the path and the schema of each entry of a map."""
+        self.is_whole &= isinstance(schemas, Struct) and all(isinstance(name, str) for name in schemas)
+        for name, schema in schemas.items() if isinstance(schemas, Struct) else ():
+            is_deep = prefix.count(".") > 2  # down there only a rule is of interest
+            if isinstance(name, str) and name != "timeouts":
+                is_plain_part = schema is WITHOUT_RULES or is_deep and not self.may_have_rule(schema)
+                is_result = isinstance(schema, Struct) and schema.get("Computed") and not schema.get("Optional")
+                yield prefix + name, Struct(Optional=not is_result) if is_plain_part else schema
+
+    def may_have_rule(self, schema: Any) -> bool:
+        """Return False if nothing in a part of a schema replaces the object."""
+        if not isinstance(schema, Struct):
+            return isinstance(schema, Opaque)
+        if id(schema) not in self.has_rules:
+            self.has_rules[id(schema)] = schema, False
+            inner = [value for name, value in schema.items() if not str(name)[0].isupper() or name in NESTING]
+            modifiers = schema.get("PlanModifiers") or []
+            codes = map(self.code_of, modifiers if isinstance(modifiers, list) else [modifiers])
+            self.has_rules[id(schema)] = schema, bool(schema.get("ForceNew")) or any(
+                "RequiresReplace" in code for code in codes) or any(map(self.may_have_rule, inner))
+        return self.has_rules[id(schema)][1]
+
+    def ignored_by(self, function: Any) -> str:
+        """Return the kind of difference that a function may hide, or "" if it only tidies up case and spaces."""
+        if function is None:
+            return ""
+        name = function.name if isinstance(function, Opaque) else ""
+        if isinstance(function, Closure) and function.node is parsed(function.scope.declaration.text):
+            name = function.scope.declaration.name
+        for pattern, kind in IGNORED_BY_NAME:
+            if re.search(pattern, name):
+                return kind
+        if not isinstance(function, Closure):
+            return "any"
+        called = {each.name for each in self.calls_of(function)}
+        texts = {node[1] for node in nodes_in(function.node) if node[0] == "value"} - {".", " ", 1}
+        if called - {""} and called <= TIDYING and not texts:
+            return ""
+        return "presence" if texts and texts <= {"", "0", "1"} and called <= TIDYING | {"Id"} else "any"
+
+    def calls_of(self, function: Closure) -> list[Opaque]:
+        """Return the calls that leave the repository when a function runs, also in the functions that it passes on."""
+        calls = self.machine.calls = []
+        self.machine.call(function)
+        runs: Counter[int] = Counter()  # one function may be made for several arguments, or pass itself on
+        for call in calls:  # the list grows in the loop
+            for each in call.arguments:
+                if isinstance(each, Closure) and runs[id(each.node)] < 12:
+                    runs[id(each.node)] += 1
+                    self.machine.call(each)
+        self.machine.calls = []
+        return calls
+
+    def sdk_arguments(self, schemas: Any, prefix: str = "") -> dict[str, Argument]:
+        """Return the arguments of a schema of the SDK, at every depth."""
+        found = {}
+        for path, schema in self.entries(schemas, prefix):
+            if not isinstance(schema, Struct):
+                found[path] = Argument("sometimes")
+                continue
+            forces = schema.get("ForceNew", False)
+            rule = "always" if forces is True else "" if forces is False else "sometimes"
+            element = schema.get("Elem", Struct())
+            is_block = isinstance(element, Struct) and ("Schema" in element or "SchemaFunc" in element)
+            is_settable = bool(schema.get("Optional") or schema.get("Required"))
+            inner = self.sdk_arguments(self.schema_in(element), f"{path}.") if is_block and is_settable else {}
+            is_set = getattr(schema.get("Type"), "name", "") == "TypeSet"
+            hiders = [each.get(name) for each in (schema, element) if isinstance(each, Struct)
+                      for name in ("DiffSuppressFunc", "StateFunc")]
+            kinds = {self.ignored_by(each) for each in hiders} - {""}
+            default = "?" if "DefaultFunc" in schema else schema.get("Default")
+            # Any edit of a set's element removes it and adds another, with all its forcing arguments.
+            if is_set and any(each.rule for each in inner.values()):
+                inner = {name: each._replace(rule=each.rule or "sometimes") for name, each in inner.items()}
+            found[path] = Argument(
+                "sometimes" if isinstance(element, Opaque) and is_settable and not rule else "" if is_block else rule,
+                is_block, is_block and bool(rule), is_settable, bool(schema.get("Computed")), True, is_set,
+                bool(schema.get("Sensitive")), (default or None) if is_plain(default) else "?",
+                "any" if len(kinds) > 1 else "".join(kinds))
+            found.update(inner)
+        return found
+
+    def sdk_rules(self, schemas: Any, custom: Any) -> Rules:
+        """Return the rules of a type of the SDK, with those of its CustomizeDiff."""
+        arguments = self.sdk_arguments(schemas)
+        renewed: dict[str, list[str]] = {}
+        pending = [custom]
+        for part in pending:  # the list grows in the loop
+            inner = part.arguments if isinstance(part, Opaque) else ()
+            if isinstance(part, Opaque) and not (inner and isinstance(inner[0], str)):  # All or Sequence
+                self.is_whole &= bool(inner) or not part.name or part.name in ("All", "Sequence")
+                pending += inner
+            elif part is not None:
+                calls = [part] if isinstance(part, Opaque) else []
+                calls += [call for each in (*inner, part) if isinstance(each, Closure) for call in self.calls_of(each)]
+                self.add_custom_rules(calls, arguments, renewed)
+        return Rules(arguments, renewed, False, self.is_whole)
+
+    def add_custom_rules(self, calls: list[Opaque], arguments: dict[str, Argument], renewed: dict[str, list[str]]) -> None:
+        """Add what one function of a custom diff does."""
+        def paths_given_to(pattern: str, most: Optional[int] = 1) -> list[str]:
+            return [re.sub(r"\.(\d+|#|%)(?=\.|\Z)", "", each) if isinstance(each, str) else ""
+                    for call in calls if re.fullmatch(pattern, call.name) for argument in call.arguments[:most]
+                    for each in (argument if isinstance(argument, list) else [argument])]
+        seen = sorted(path for path in set(paths_given_to(".*", None)) if path in arguments and arguments[path].is_settable)
+        forced = paths_given_to("ForceNew(If|IfChange)?")
+        written = paths_given_to("SetNew|SetNewComputed|ComputedIf")
+        # 1. ForceNew fails for an argument without a change. So only that one replaces, unless the function has
+        #    changed it, or we cannot tell which it is. Then each argument that it looks at may be the cause.
+        changes_forcing = any(path in forced or path in arguments and arguments[path].rule for path in written
+                              if path not in ("project", "region", "zone"))  # those come from the provider's settings
+        is_indirect = changes_forcing or any(path not in arguments for path in forced)
+        self.is_whole &= not is_indirect or bool(seen) or not forced
+        for path in {*forced, *(seen if is_indirect else ())} & arguments.keys():
+            for name, each in arguments.items():
+                if f"{name}.".startswith(f"{path}.") and (path in forced or name == path):
+                    arguments[name] = each._replace(rule=each.rule or "sometimes")
+        # 2. An argument whose change it clears does not always replace.
+        for path in set(paths_given_to("Clear")) & arguments.keys():
+            arguments[path] = arguments[path]._replace(ignores="any")
+        # 3. What it makes unknown depends on the arguments that it looks at, or on all if it lists the changed ones.
+        looks_at_all = any(re.search("ChangedKeys|HasChangesExcept|UpdatedKeys", call.name) for call in calls)
+        for name in filter(None, paths_given_to("SetNewComputed|ComputedIf")):
+            causes = {path.partition(".")[0] for path in seen} - {name}
+            renewed[name] = sorted({*renewed.get(name, ()), *(["*"] if looks_at_all or not causes else causes)})
+
+    def code_of(self, value: Any) -> str:
+        """Return the names and the source behind a plan modifier."""
+        if isinstance(value, Struct):
+            methods = (self.machine.declaration(value.package, f"{value.kind}.PlanModify{kind}") for kind in VALUE_KINDS)
+            return " ".join(["custom", value.kind, *(each.text for each in methods if each)])
+        return value.name if isinstance(value, Opaque) and value.name else "custom RequiresReplace"
+
+    def framework_arguments(self, owner: Any, prefix: str = "", outer: str = "") -> dict[str, Argument]:
+        """Return the attributes and blocks of a schema of the framework. ``outer`` is the rule of what holds them."""
+        found = {}
+        for field in ("Attributes", "Blocks"):
+            for path, schema in self.entries(owner.get(field, Struct()) if isinstance(owner, Struct) else None, prefix):
+                if not isinstance(schema, Struct):
+                    found[path] = Argument(outer or "sometimes")
+                    continue
+                nested = schema.get("NestedObject", schema)
+                lists = [each.get("PlanModifiers") or [] for each in (schema, nested) if isinstance(each, Struct)]
+                codes = [self.code_of(each) for listed in lists for each in (listed if isinstance(listed, list) else [listed])]
+                rule = "sometimes" if any("RequiresReplace" in code for code in codes) else outer
+                if outer == "always" or {"RequiresReplace", "RequiresReplaceIfConfigured"}.intersection(codes):
+                    rule = "always"
+                is_settable = field == "Blocks" or bool(schema.get("Optional") or schema.get("Required"))
+                default = schema.get("Default")
+                if default is not None:
+                    is_static = isinstance(default, Opaque) and default.name.startswith("Static") and default.arguments
+                    default = default.arguments[0] if is_static and is_plain(default.arguments[0]) else "?"
+                is_steady = not schema.get("Computed") or default is not None or any(
+                    re.search("StateForUnknown|StateValue", code) for code in codes)
+                is_custom = rule and any(code.startswith("custom") and "PlanValue =" in code and "IsUnknown" not in code
+                                         for code in codes)
+                ignores = "any" if is_custom else "presence" if "RequiresReplaceIfConfigured" in codes else ""
+                inner = {}
+                if is_settable and not schema.kind.startswith("Map") and (nested is not schema or "Nested" in schema.kind):
+                    inner = self.framework_arguments(nested, f"{path}.", rule)
+                elif "NestedObject" in schema and "RequiresReplace" in repr(nested):
+                    rule = rule or "sometimes"  # its paths have keys in them
+                found[path] = Argument(rule if is_settable else "", bool(inner), False, is_settable,
+                                       bool(schema.get("Computed")) and default is None, is_steady,
+                                       schema.kind.startswith("Set"), bool(schema.get("Sensitive")), default, ignores)
+                found.update(inner)
+        return found
+
+    def framework_rules(self, resource: Struct) -> Rules:
+        """Return the rules of a type of the plugin framework, with those of its ModifyPlan."""
+        answer = Struct(Schema=Struct())
+        self.method(resource, "Schema", Opaque(), Opaque(), answer)
+        arguments = self.framework_arguments(answer["Schema"])
+        self.is_whole &= bool(arguments)
+        modify = self.machine.member(resource, "ModifyPlan")
+        # An unknown value differs from the old one, so any update may replace the object.
+        self.is_whole &= isinstance(modify, Closure) or not any(
+            each.rule == "always" and not (each.is_steady or each.ignores or "." in path) for path, each in arguments.items())
+        if isinstance(modify, Closure):
+            text = modify.scope.declaration.text
+            helpers = (self.machine.declaration(modify.scope.package, owner + name)
+                       for name in re.findall(r"(\w+)\(", text) for owner in ("", f"{resource.kind}."))
+            if re.search(r"\.RequiresReplace\b[^(]", " ".join([text, *(each.text for each in helpers if each)])):
+                named = {each if isinstance(each, str) else "" for call in self.calls_of(modify) if call.name == "Root"
+                         for each in call.arguments}
+                self.is_whole &= bool(named) and "" not in named
+                arguments = {path: each._replace(rule=each.rule or "sometimes") if path.partition(".")[0] in named else each
+                             for path, each in arguments.items()}
+        return Rules(arguments, {}, True, self.is_whole)
+
+
+@cache
+def has_match(pattern: re.Pattern[str], text: str) -> bool:
+    """Return whether a pattern is found. Most declarations are the same in many releases."""
+    return bool(pattern.search(text))
+
+
+def rules_by_release(revisions: Iterable[Revision], provider: str,
+                     is_wanted: Callable[[str], bool]) -> Iterator[dict[str, Rules]]:
+    """Yield the rules of the wanted types in each release. A type is read again only if its source differs."""
+    known: dict[str, tuple[Any, dict[Any, Any], Optional[Rules]]] = {}
+    for revision in revisions:
+        reader = Reader(revision, provider)
+        found = {}
+        for name, makers in sorted(reader.definitions().items()):
+            written = [make.args[0] for make in makers]
+            before, used, rules = known.get(name, (None, {}, None))
+            if is_wanted(name) and (before != written or any(revision.declaration(*key) != each for key, each in used.items())):
+                reader.machine.used = used = {}
+                rules = reader.rules(makers)
+                known[name] = written, used, rules
+            if rules:
+                found[name] = rules
+        yield found

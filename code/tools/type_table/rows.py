@@ -1,0 +1,140 @@
+"""Turn the rules of a type in all releases into its row, and apply the corrections."""
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator
+from itertools import groupby
+
+from provider_rules import Argument, Rules
+
+Row = dict[str, list[str]]
+DEEPEST_DEFAULT = 4  # names in a path; below that, a row only says that it does not know the defaults
+Spans = tuple[tuple[str, str], ...]  # each rule of an argument, with the releases in which it holds
+# The provider works these out from the tags or labels, and knows them in the plan.
+DERIVED = ("tags_all", "terraform_labels", "effective_labels", "effective_annotations")
+
+
+def spans_of(history: list[tuple[str, str]]) -> Spans:
+    """Return each rule that an argument has had, with "@FROM-TO" if that was not in all releases that have it."""
+    runs = [(rule, next(group)[0]) for rule, group in groupby(history, lambda each: each[1])]
+    starts = ["", *(release for _, release in runs[1:]), ""]
+    return tuple((rule, f"@{start}-{end}" if start or end else "")
+                 for (rule, _), start, end in zip(runs, starts, starts[1:]) if rule)
+
+
+def fewest_paths(leaves: dict[str, Spans]) -> dict[str, Spans]:
+    """Let a block stand for all that is in it, if that has one rule."""
+    kinds: dict[str, set[Spans]] = {}
+    for path, spans in leaves.items():
+        for outer in paths_down_to(path):
+            kinds.setdefault(outer, set()).add(spans)
+    return {next((outer for outer in paths_down_to(path) if len(kinds[outer]) == 1), path): spans
+            for path, spans in leaves.items() if spans}
+
+
+def paths_down_to(path: str) -> list[str]:
+    """Return ["a", "a.b"] for "a.b"."""
+    return [path[:found.start()] for found in re.finditer(r"\.|\Z", path)]
+
+
+def default_word(default: object) -> str:
+    """Return a default as a row writes it. One that a row cannot hold counts as unknown."""
+    text = "".join((default if isinstance(default, str) else json.dumps(default)).split())  # spaces never make a sure difference
+    return text if re.fullmatch(r"[\w./:*$@,+~-]{0,40}", text, re.ASCII) else "?"
+
+
+def row_of(releases: list[tuple[str, Rules]]) -> Row:
+    """Return the row of a type. ``releases`` has those that have the type, the oldest first."""
+    newest = releases[-1][1]
+    arguments: dict[str, Argument] = {}
+    history: dict[str, list[tuple[str, str]]] = {}
+    for release, rules in releases:
+        arguments.update(rules.arguments)
+        for path, each in rules.arguments.items():
+            if each.is_settable and not each.is_block:
+                history.setdefault(path, []).append((release, each.rule))
+    leaves = {path: spans_of(each) for path, each in history.items()}
+    ruled = fewest_paths(leaves)
+    leading = {outer for path, spans in leaves.items() if spans for outer in paths_down_to(path)}
+    row: Row = {}
+    for path, spans in ruled.items():
+        for rule, span in spans:
+            row.setdefault(rule, []).append(path + span)
+    for path, each in arguments.items():
+        for field, word in facts_of(path, each, path in leading, ruled):
+            row.setdefault(field, []).append(word)
+    for name, causes in newest.renewed.items():
+        if name in arguments and name not in DERIVED and "." not in name:
+            row.setdefault("refreshes", []).append(name if "*" in causes or len(causes) > 6 else f"{name}={','.join(causes)}")
+    flags = {"unrated": not newest.is_whole, "strict": newest.is_framework,
+             "tagged": "tags_all" in arguments or "terraform_labels" in arguments}
+    return {**row, **{field: [] for field, holds in flags.items() if holds}}
+
+
+def facts_of(path: str, argument: Argument, has_rule: bool, ruled: dict[str, Spans]) -> Iterator[tuple[str, str]]:
+    """Yield the other fields in which an argument stands. Inside a block, only what may replace the object has them."""
+    around = [ruled[outer] for outer in paths_down_to(path) if outer in ruled]
+    is_sure = any(rule == "always" for spans in around for rule, _ in spans)
+    is_top = "." not in path
+    if is_top and not argument.is_steady and path not in DERIVED:
+        yield "refreshes", path
+    if not argument.is_settable or path in DERIVED:
+        return
+    if argument.is_counted and not around:
+        yield "counted", path
+    if path.count(".") >= DEEPEST_DEFAULT and (argument.is_computed or argument.default is not None):
+        if is_sure:
+            yield "defaults", f"{paths_down_to(path)[DEEPEST_DEFAULT - 1]}=?"
+    elif argument.is_computed and (is_top or is_sure or argument.is_counted):
+        yield "kept", path
+    elif argument.default is not None and (is_top or is_sure):
+        yield "defaults", f"{path}={default_word(argument.default)}"
+    if argument.is_set and has_rule:
+        yield "sets", path
+    if argument.ignores and (is_sure or argument.is_counted):
+        yield "loose", path if argument.ignores == "any" else f"{path}={argument.ignores}"
+    if argument.is_secret:
+        yield "secret", path.partition(".")[0]
+
+
+def corrections_in(text: str) -> Iterator[tuple[str, list[list[str]]]]:
+    """Yield each name in a file of corrections with its fields. Every paragraph has to begin with a reason."""
+    for paragraph in text.strip().split("\n\n"):
+        if not paragraph.startswith("# "):
+            raise ValueError(f"This correction has no reason above it: {paragraph[:60]}")
+        for line in re.sub(r"\n +", " ", paragraph).splitlines():
+            names, *fields = line.split("|")
+            for name in [] if line.startswith("#") else names.split():
+                yield name, [field.split() for field in fields]
+
+
+def correct(row: Row, fields: list[list[str]]) -> None:
+    """Change a row. "no FIELD WORDS" takes words out, and a word for a path takes the place of another for it."""
+    def path_of(word: str) -> str:
+        return re.split("[=@]", word)[0]
+    for field, *words in fields:
+        is_removal = field == "no"
+        field, *words = words if is_removal else (field, *words)
+        rest = [each for each in row.get(field, ()) if path_of(each) not in map(path_of, words)]
+        row[field] = rest if is_removal else rest + words
+        if is_removal and not (words and rest):
+            del row[field]
+
+
+def line_of(name: str, row: Row, order: list[str]) -> str:
+    """Return a row as the table writes it. The words of some fields have a meaning in their order."""
+    fields = [[field, *(row[field] if field in ("version", "renamed") else sorted(set(row[field])))]
+              for field in sorted(row, key=order.index)]
+    return " | ".join([name, *map(" ".join, fields)])
+
+
+def shortened(lines: list[str]) -> list[str]:
+    """Let a long row that is the same as an earlier one only name that one."""
+    firsts: dict[str, str] = {}
+    found = []
+    for line in lines:
+        name, _, fields = line.partition(" ")
+        short = f"{name} | like {firsts.setdefault(fields, name)}"
+        found.append(short if firsts[fields] != name and len(line) > len(short) + 60 else line)
+    return found
