@@ -2347,12 +2347,20 @@ def backend_block(config: Config) -> Nested | None:
 PLANNED_NAME = r'(?<!\S)((?:[^\s:"]|"(?:[^"\\\n]|\\.)*")+)'  # such as aws_vpc.a["two words"]
 PLAN_STRING = r'"(?:[^"\\]|\\.)*"'
 REACH = 1000  # how many characters of context to read on each side of a log event
-# Matches ANSI color codes (even without the ESC character) and hidden CI markers. Each choice
+# Matches ANSI color codes and hidden CI markers. Each choice
 # begins with one fixed character, because then Python skips other text much faster.
 TERMINAL = (
     r"\x1b\[[\d;?]*[A-Za-z]|\^\[\[[\d;?]*[A-Za-z]"
     r"|\\\\{0,3}(?:u001[bB]|x1[bB]|033|e)\[[\d;?]*[A-Za-z]"
-    r"|\x1b[_\]][^\x07\x1b\r\n]*\x07?|\[\d\d?(?:;\d\d?)*m(?!\d)")
+    r"|\x1b[_\]][^\x07\x1b\r\n]*\x07?")
+BARE_COLOR = r"\[\d\d?(?:;\d\d?)*m(?!\d)"  # what is left of a color if the ESC is lost
+
+
+def without_colors(text: str) -> str:
+    """Return a text without the codes for a terminal. A value such as "[5m]" is none."""
+    plain = re.sub(TERMINAL, "", text)
+    has_lost_escapes = re.search(r"\[0m(?!\])", plain)  # every color ends with this code
+    return re.sub(BARE_COLOR, "", plain) if has_lost_escapes else plain
 
 
 def damaged(name: str, error: Exception) -> MinigraphError:
@@ -2914,21 +2922,22 @@ def secret_entries(value: Value) -> list[Value]:
     return found
 
 
-def shown_text(value: Value, name: str = "", most: int = MOST_SHOWN) -> str:
+def shown_text(value: Value, name: str = "", most: int = MOST_SHOWN, is_plain: bool = False) -> str:
     """Return a value for an answer. Every value that a question prints has to come through here.
 
     It is hidden if it is marked as sensitive, or if it is text under a name such as "password".
+    ``is_plain`` says that the value around it has been searched for secret entries already.
     """
-    if isinstance(value, Sensitive) or secret_entries(value) or (
+    if isinstance(value, Sensitive) or not is_plain and secret_entries(value) or (
             SECRET_NAME.search(name) and value and isinstance(value, (str, dict, list))):
         return HIDDEN_VALUE
     if isinstance(value, Unknown):
         return "(known after apply)" if value.origin.resource else "(not known)"
     if isinstance(value, dict):
-        text = "{" + ",".join(f"{shown_text(key, '', most)}:{shown_text(item, key, most)}"
+        text = "{" + ",".join(f"{shown_text(key, '', most)}:{shown_text(item, key, most, True)}"
                               for key, item in value.items()) + "}"
     elif isinstance(value, list):
-        text = "[" + ",".join(shown_text(item, "", most) for item in value) + "]"
+        text = "[" + ",".join(shown_text(item, "", most, True) for item in value) + "]"
     elif isinstance(value, str):
         text = encode_basestring(re.sub(SYMBOL, "${...}", without_credentials(value)))
     else:
@@ -5368,6 +5377,7 @@ def given_value(given: Given, variable: Block) -> Value:
 #   cluster     each is a Kubernetes cluster
 #   logs        ARGUMENT=PATTERN: AWS creates a log group of this name if there is none
 TypeRow = dict[str, list[str]]
+RULE_FIELDS = ("always", "sometimes", "shrinks", "counted", "across", "when")
 BY_RELEASE = ("always", "sometimes")  # the fields whose words may name releases
 
 
@@ -5417,9 +5427,12 @@ def written_row(name: str) -> TypeRow | None:
         row = fields_in(line_in_table(row["like"][0]))
     for field, words in team_rows().get(name, {}).items():
         row[field] = row.get(field, []) + words
-    if team_rows().get(name, {}).keys() & {"always", "sometimes"} and (
-            "unrated" not in team_rows()[name]):
+    # A team's row says that all else is updated in place only if it speaks of replacements.
+    own = team_rows().get(name, {})
+    if own.keys() & {*RULE_FIELDS} and "unrated" not in own:
         row.pop("unrated", None)
+    elif name in team_rows() and not line and re.fullmatch(r"[^*]+_[^*]+", name):
+        row["unrated"] = []
     return row if line or name in team_rows() else None
 
 
@@ -7463,7 +7476,8 @@ def folded(drawn: Drawn, focus: Sequence[set[str]] = ()) -> Drawn:
 
 def critical_nodes(drawn: Drawn) -> list[str]:
     """Return the critical path that ``order`` shows, with the data sources that lie on it."""
-    steps = {node for node in drawn.deps if drawn.actions or not is_data(node)}
+    steps = {node for node in drawn.deps
+             if (node in drawn.actions if drawn.actions else not is_data(node))}
     deps, knots = condensed(deciding_edges(drawn.deps, steps))
     path = [knots.get(node, [node])[0] for node in critical_path(deps)]
     found = path[:1]
@@ -11892,7 +11906,7 @@ HEADING_REASONS = {
     "(because enabled": "delete_because_enabled_false"}
 PLAN_LINE = lazy_pattern(  # the sign, the name of an argument or of a block, and the value
     rf"\s*(?:([-+~!]|-/\+|\+/-|<=)\s+)?(?:({PLAN_STRING}|[^\s\"=]+) += |({NAME}) (?=\{{))?(.*)")
-FORCES = "# forces replacement"
+FORCES, SPACES_FORCE = "# forces replacement", "# whitespace changes force replacement"
 NOT_SHOWN = "..."  # stands for what the text of a plan leaves out, because it does not change
 TEXT_SOURCE = PlanSource(has_unchanged=False, has_state=False, has_drift=False, has_old_reads=False,
                          has_mode=False, has_files=False, has_outline=False, binds_real_tool=False)
@@ -11905,7 +11919,7 @@ STREAM_REASONS = {"requested": "request", "replace_triggered_by": "triggers"}
 
 def plan_lines(text: str) -> list[str]:
     """Return the lines of a plan without colors, and without what a CI system puts before them."""
-    text = re.sub(TERMINAL, "", unit_lines(text)).replace("\u00a0", " ")
+    text = without_colors(unit_lines(text)).replace("\u00a0", " ")
     if "\n" not in text.strip() and "@level" not in text:  # as in the output of a step of CI
         text = unescaped(text.replace("%0A", "\n"))
     lines = [line for line in re.split(r"\r*\n|\r", text) if "::debug::" not in line]
@@ -11950,8 +11964,8 @@ def printed_line(line: str) -> PrintedLine:
     sign, key, block, text = parts.groups("")
     return PrintedLine(
         sign, str(printed_value(key or block)), is_argument=bool(key), is_block=bool(block),
-        text=text.removesuffix(f" {FORCES}").removesuffix(" # whitespace changes"),
-        column=parts.start(2 if key else 4), forces=line.endswith(FORCES))
+        text=re.sub(rf" ({FORCES}|# whitespace changes|{SPACES_FORCE})\Z", "", text),
+        column=parts.start(2 if key else 4), forces=line.endswith((FORCES, SPACES_FORCE)))
 
 
 class PrintedValue(NamedTuple):
@@ -13255,21 +13269,22 @@ class Losses:
                                self.advice(lost, imports), lost[0])
 
     def advice(self, lost: list[Address], imports: Sequence[Block]) -> str:
-        """Return how to accept the loss of a block's objects, and how to keep them."""
+        """Return how to keep the objects of a block, and then how to accept their loss."""
         address = lost[0]
         former = self.changes[lost[0]].previous
         accept = ('If you mean it and have a backup, write "# minigraph:ignore REASON" above the'
                   " block.\nA comment that is there already needs a new reason.")
         if address in self.replaced:
-            return accept
-        keep = ("To keep the object, take it out of the state first:\n"
+            return f"To keep the data, {way_to_keep(self.replaced[address])}.\n{accept}"
+        keep = ("To keep the object, take the edit back, or take it out of the state first:\n"
                 f"terraform state rm {' '.join(shell_word(str(each)) for each in lost)}")
         if not term_of(self.root, address):
             block = f"\nremoved {{\n  from = {address.block}\n  lifecycle {{ destroy = %s }}\n}}"
             accept = f"If you mean it and have a backup, add to the root module:{block % 'true'}"
-            keep = f"To keep the object, add to the root module:{block % 'false'}"
+            keep = ("To keep the object, put its block back, or add to the root module:"
+                    f"{block % 'false'}")
             if former and former.block != address.block:
-                accept = f"First check the moved block that takes {former} there.\n{accept}"
+                keep = f"First check the moved block that takes {former} there.\n{keep}"
         label = str(self.before[address].label or "")
         for each in imports:
             target = read_address(each.address)
@@ -13277,7 +13292,17 @@ class Losses:
             if target.kind == address.kind and (
                     label in name or "${" in label + name or target.resource == address.resource):
                 return f"{each.spot.file} seems to import it. {keep}\n{accept}"
-        return f"{accept}\n{keep}"
+        return f"{keep}\n{accept}"
+
+
+def way_to_keep(change: Planned) -> str:
+    """Return what would keep an object from being replaced."""
+    if change.forcing_arguments:
+        return f"take back what changes {some(change.forcing_arguments)}"
+    return {"replace_because_tainted": 'run "terraform untaint" on it',
+            "replace_by_request": "plan without -replace",
+            "replace_by_triggers": "take back what sets off its replace_triggered_by"}.get(
+                change.reason, "take back the edit of its arguments")
 
 
 def replacement_reason(change: Planned) -> str:
@@ -13579,6 +13604,14 @@ def is_own_tag(change: Planned, path: Path) -> bool:
     return len(path) == 1 or any(path[1] in as_map(side.get(own)) for side in sides)
 
 
+def argument_of(cause: Behind) -> str:
+    """Return the argument of an object that a direct cause of its change is about, or ""."""
+    lead = cause.lead if isinstance(cause, Edit) else cause
+    if isinstance(lead, Lead) and lead.term.steps:
+        return str(lead.term.steps[0])
+    return cause.name.rpartition(".")[2] if isinstance(cause, Edit) else ""
+
+
 def changed_arguments(facts: PlanFacts, change: Planned, body: Term) -> list[Behind]:
     """Return a lead for each changed part of an argument, or else what the provider changes."""
     written = argument_names(body.block.body)
@@ -13615,7 +13648,19 @@ def changed_arguments(facts: PlanFacts, change: Planned, body: Term) -> list[Beh
             is_cause = name in change.forcing_arguments or (
                 change.action is Action.UPDATE and is_removed)
             (found if is_cause else side_effects).append(edit_in(body, f"{body.name}.{name}", what))
-    # 7. What else the provider changes is named only if nothing explains the change.
+    # 7. White space in a JSON text is no difference above, but it may be all that there is.
+    told = set(map(argument_of, found))
+    for name in sorted({*(change.forcing_arguments if found
+                          else written)}.intersection(written) - told):
+        sides = [side.get(name) for side in (change.before, change.after)]
+        # The text of a plan shows such a value decoded, so there only the mark tells of it.
+        is_marked = name in change.forcing_arguments and all(
+            isinstance(side, (str, dict, list)) for side in sides)
+        is_other_text = sides[0] != sides[1] and all(isinstance(side, str) for side in sides)
+        is_same_value = not any(differences(sides[0], sides[1]))
+        if (is_marked or is_other_text) and is_same_value and not is_under((name,), skipped):
+            found.append(edit_in(body.member(name), f"{body.name}.{name}", "has other white space"))
+    # 8. What else the provider changes is named only if nothing explains the change.
     return found if found or change.reason == "replace_by_triggers" else side_effects
 
 
@@ -13846,14 +13891,6 @@ def changed_attribute(facts: PlanFacts, lead: Lead, change: Planned, part: Term)
         return [edit_in(body, name, RETURNED)]
     # 5. It names a computed attribute, which any change of the object may renew.
     return [change.name]
-
-
-def argument_of(cause: Behind) -> str:
-    """Return the argument of an object that a direct cause of its change is about, or ""."""
-    lead = cause.lead if isinstance(cause, Edit) else cause
-    if isinstance(lead, Lead) and lead.term.steps:
-        return str(lead.term.steps[0])
-    return cause.name.rpartition(".")[2] if isinstance(cause, Edit) else ""
 
 
 def copied_from(lead: Lead, sources: Sources) -> list[Behind]:
@@ -14269,8 +14306,10 @@ class WayBack:
         self.names: dict[Any, str] = {}  # the node of each cause, by what identifies the cause
         self.edits: dict[str, list[Edit]] = {}  # the ways on which each edit was reached
         self.heads: dict[str, str] = {}  # maps each head to its object's address
+        self.incidental: set[str] = set()  # the heads of replaced objects that do not force that
         self.pending: list[str] = []
-        self.sentences: dict[int, tuple[Edit, str]] = {}  # by the id of the edit, which is kept
+        self.secret: dict[int, tuple[Edit, bool]] = {}  # by the id of the edit, which is kept
+        self.sentences: dict[int, tuple[Edit, str]] = {}  # the same
         if not whole_cause(self):
             for change in self.objects.values():
                 if change.action is not Action.NO_OP:
@@ -14292,19 +14331,24 @@ class WayBack:
 
     def add_object(self, change: Planned) -> None:
         """Add the changes of an object. If some force a replacement, only those affect others."""
-        every: set[str] = set()
-        forcing: set[str] = set()
+        forcing_names = change.forcing_arguments
+        if change.action.replaces and not (forcing_names or change.reason):  # a text may not say
+            forcing_names = tuple(type_row(change.kind).get("always", ()))
+        heads = []
+        forcing = []
         for number, causes in enumerate(what_changed(self.facts, change) or [[]]):
             head = f"{change.name} <- {number}"
             if self.facts.old:
                 causes += [each._replace(rank=SETTLED) for each in causes if isinstance(each, Lead)]
             self.deps[head] = set(map(self.node_of, causes))
-            every |= self.deps[head]
-            if any(argument_of(each) in change.forcing_arguments for each in causes):
-                forcing |= self.deps[head]
+            heads.append(head)
+            is_trigger = number == 0 and change.reason == "replace_by_triggers"
+            if is_trigger or any(argument_of(each) in forcing_names for each in causes):
+                forcing.append(head)
             if not change.is_data:  # a read is explained only as the cause of something else
                 self.heads[head] = change.name
-        self.deps[change.name] = forcing or every
+        self.incidental.update(set(heads).difference(forcing or heads))
+        self.deps[change.name] = {node for head in forcing or heads for node in self.deps[head]}
 
     def node_of(self, cause: Behind) -> str:
         """Return the node of a cause, and add it if it is new."""
@@ -14375,6 +14419,23 @@ def is_edit_of_key(edit: Edit, change: Planned) -> bool:
         type(key) is str and edit.name.endswith(steps_text((key,))) for key in change.address.keys)
 
 
+def is_ruled_out(facts: PlanFacts, edit: Edit) -> bool:
+    """Return whether the old revision shows that a suspect has not been edited."""
+    if edit.rank != SUSPECTED or edit.what or not edit.lead:
+        return False
+    term = edit.lead.term
+    module = former_module(facts, term.module)
+    block = module and module.config.blocks.get(term.block.address)
+    if not module or not block or term.calls(*FILE_FUNCTIONS):
+        return False
+    if term.node.kind != "given":
+        return bool(written_part(block.body, term.path) == written_part(term.block.body, term.path))
+    # Git knows nothing of a value from the command line.
+    then, now = (side.inputs.variables.get(block.name) for side in (module, term.module))
+    return bool(then and now and now.file) and (
+        value_symbol(module.value_of(block)) == value_symbol(term.module.value_of(term.block)))
+
+
 class EditChoice:
     """Chooses the edits that explain a plan. Its methods are the steps of ``explain``."""
 
@@ -14382,6 +14443,9 @@ class EditChoice:
         self.way = way
         self.edits = {node: found[0] for node, found in way.edits.items()}
         self.reached = contract(way.deps, [*way.heads, *self.edits])  # the edits behind each head
+        if way.facts.old:
+            unedited = {node for node, edit in self.edits.items() if is_ruled_out(way.facts, edit)}
+            self.reached = {node: found - unedited for node, found in self.reached.items()}
         self.explains: Deps = {}  # the heads that each chosen edit explains
         self.suspects: Deps = {}  # the heads that each suspect could explain
         self.covering: dict[Path, str] = {}  # a chosen edit at each place, or inside that place
@@ -14450,15 +14514,23 @@ class EditChoice:
         return tuple(self.edits[each] for each in sorted(self.reached[min(heads)] - {node})
                      if heads <= self.suspects[each] and doubt_of(self.edits[each]) <= doubt)
 
-    def objects_by_edit(self) -> list[tuple[Edit, set[str]]]:
+    def objects_by_edit(self) -> list[tuple[Edit, list[Planned]]]:
         """Return each chosen edit with its objects. The edit of a key has that object to itself."""
         way = self.way
+        nodes = sorted(self.explains)
         found = [(self.edits[node], {way.heads[head] for head in self.explains[node]})
-                 for node in sorted(self.explains)]
+                 for node in nodes]
         own = [{name for name in names if is_edit_of_key(edit, way.objects[name])}
                for edit, names in found]
         claimed = set().union(*own)
-        return [(edit, names - claimed | kept) for (edit, names), kept in zip(found, own)]
+        result = []
+        for node, (edit, names), kept in zip(nodes, found, own):
+            # An edit that does not force the replacement of an object would only update it.
+            decided = {way.heads[head] for head in self.explains[node] - way.incidental}
+            result.append((edit,
+                           [way.objects[name] if name in decided else way.objects[name]._replace(
+                action=Action.UPDATE) for name in sorted(names - claimed | kept)]))
+        return result
 
 
 def explain(way: WayBack) -> list[tuple[Edit, list[Planned]]]:
@@ -14478,10 +14550,11 @@ def explain(way: WayBack) -> list[tuple[Edit, list[Planned]]]:
     choice.cover_the_rest()
     found = choice.objects_by_edit()
     # 6. What no edit explains is named as that.
-    unexplained = set(way.heads.values()).difference(*(names for _, names in found))
-    found.append((UNEXPLAINED, unexplained))
-    return [(edit, [way.objects[name] for name in sorted(names)])
-            for edit, names in sorted(found, key=lambda cause: -len(cause[1])) if names]
+    explained = {each.name for _, changes in found for each in changes
+                 if each is way.objects[each.name]}
+    found.append((UNEXPLAINED,
+                  [way.objects[name] for name in sorted({*way.heads.values()} - explained)]))
+    return sorted((cause for cause in found if cause[1]), key=lambda cause: -len(cause[1]))
 
 
 # --- causes in words ------------------------------------------------------------------
@@ -14520,6 +14593,13 @@ def has_secret_values(way: WayBack, lead: Lead) -> bool:
         return True
     return any(secret == text or len(secret) > 4 and secret in text
                for text in map(str, leaves_of(sides)) for secret in way.facts.secrets)
+
+
+def is_secret_edit(way: WayBack, edit: Edit) -> bool:
+    """Return whether the values of an edit must not be shown. Many changes may ask for one edit."""
+    if id(edit) not in way.secret:
+        way.secret[id(edit)] = edit, bool(edit.lead and has_secret_values(way, edit.lead))
+    return way.secret[id(edit)][1]
 
 
 def old_and_new(way: WayBack, lead: Lead, is_secret: bool, sign: str = "") -> str:
@@ -14609,7 +14689,9 @@ def explanation(way: WayBack) -> list[Document]:
         unsure = [each.name for each in changes if each.doubt]
         found.append({"cause": edit.name, "place": place_of_edit(edit),
                       "text": edit_sentence(way, edit), **present(**outcomes, not_sure=unsure)})
-    return sorted(found, key=lambda cause: {"replaces", "updates"}.isdisjoint(cause))
+    replaced = {name for cause in found for name in cause.get("replaces", ())}
+    return sorted(found, key=lambda cause: not (
+        "replaces" in cause or set(cause.get("updates", ())) - replaced))
 
 
 def edit_behind(way: WayBack, change: Planned) -> tuple[Edit, str] | None:
@@ -14725,6 +14807,7 @@ def change_findings(way: WayBack, imports: Sequence[Block] = ()) -> list[Located
 # --- changes as answers list them -----------------------------------------------------
 # Planned(x.y, DELETE_THEN_CREATE)  ->  ToldChange("x.y", "replace", cause="size 1 -> 2 (a.tf:4)")
 
+STACK_REMOVED = "its stack or file of variables is removed"
 TOLD_ACTIONS = {"adds": "create", "updates": "update", "replaces": "replace", "removes": "delete"}
 
 
@@ -14752,6 +14835,12 @@ class ToldChange(NamedTuple):
     stack: str = "."
     var_file: str = ""  # the last one of its environment
     environment: str = ""
+    creates_first: bool = False  # whether a replacement makes the new object before the old goes
+
+    @property
+    def stays_behind(self) -> bool:
+        """Whether it goes only with its stack, where no plan will run any more."""
+        return self.cause == STACK_REMOVED
 
 
 def told_changes(way: WayBack) -> list[ToldChange]:
@@ -14759,9 +14848,11 @@ def told_changes(way: WayBack) -> list[ToldChange]:
     causes: dict[str, list[Edit]] = {}
     for edit, changes in explain(way):
         for change in changes:
-            causes.setdefault(change.name, []).append(edit)
+            if change is way.objects[change.name]:  # else the edit has no part in its replacement
+                causes.setdefault(change.name, []).append(edit)
     return [ToldChange(name, TOLD_ACTIONS[outcome_of(change)], not change.doubt,
-                       change.forcing_arguments, cause_of_change(way, change, causes[name]))
+                       change.forcing_arguments, cause_of_change(way, change, causes[name]),
+                       creates_first=change.action is Action.CREATE_THEN_DELETE)
             for name, change in sorted(way.objects.items())
             if name in causes and outcome_of(change) in TOLD_ACTIONS]
 
@@ -14773,7 +14864,7 @@ def cause_of_change(way: WayBack, change: Planned, edits: list[Edit]) -> str:
     # 1. An object without a block is told by where that block was.
     if not body:
         if facts.old and not facts.root.config.sources:
-            return "its stack or file of variables is removed"
+            return STACK_REMOVED
         file = facts.old and nearest_spot(facts.root, change.address, facts.old).file
         return f"no longer in {file or 'the configuration'}"
     # 2. A compared object is told by its weightiest difference.
@@ -14804,7 +14895,7 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term, edits: list[E
                   if argument_of(way.nodes.get(node, "")) == argument]
         behind = sorted(reachable(way.deps, *starts) & way.edits.keys())
         edits = sorted((way.edits[node][0] for node in behind), key=lambda each: each.rank)
-    is_secret |= any(has_secret_values(way, each.lead) for each in edits if each.lead)
+    is_secret |= any(is_secret_edit(way, each) for each in edits)
     lead = Lead(body._replace(steps=path), as_planned(was), as_planned(becomes))
     place = edits and place_of_edit(edits[0]) or place_of_edit(Edit("", "", lead))
     return f"{name} {old_and_new(way, lead, is_secret, '->')} ({place})"
@@ -14986,6 +15077,7 @@ class ArgumentRules(NamedTuple):
     ignored: set[Path]
     arguments: Document  # the new values
     releases: str = ""  # the constraints on the version of the provider
+    former: Document = {}  # the old values
 
     @property
     def row(self) -> TypeRow:
@@ -15119,12 +15211,16 @@ class ArgumentRules(NamedTuple):
         return level
 
     def holds(self, condition: str) -> bool | None:
-        """Return whether FLAG or ARGUMENT:VALUE,VALUE holds in the new revision, or None."""
+        """Return whether a condition holds, or None if that is not known or has changed."""
         name, _, values = condition.partition(":")
-        value = self.arguments.get(name)
-        if value is None:
-            value = "".join(self.field("defaults", (name,)))
-        return str(value).lower() in (values or "true").split(",") if is_known(value) else None
+        answers = set()
+        for side in (self.former, self.arguments):
+            value, rest = written_part(side, tuple(name.split(".")))
+            if is_known(value) and (rest or value is None):
+                value = "".join(self.field("defaults", (name,)))
+            answers.add(str(value).lower() in (values or "true").split(",") if is_known(value)
+                        else None)
+        return answers.pop() if len(answers) == 1 else None
 
     def forces(self, path: Path, was: Value, becomes: Value) -> bool | None:
         """Return whether a change of an argument replaces the object, or None if that is open."""
@@ -15753,7 +15849,7 @@ class Forecast:
         # 1. If a moved block converts the object to another type, no rules hold.
         kind = address.kind if former.block.type == address.kind else ""
         rules = ArgumentRules(kind, ignored_paths(body.block.body), becomes,
-                              self.releases_of(kind))
+                              self.releases_of(kind), was)
         found = sorted([*rules.differences((), was, becomes), *self.triggers(body, former)],
                        key=lambda each: -each.weight) or list(newly_marked(former, body))
         if not found:
@@ -17518,8 +17614,9 @@ def alike(findings: Iterable[Finding]) -> list[list[Finding]]:
     blocks = grouped(findings, operator.attrgetter("file", "line", "level", "address", "fix"))
     groups: dict[tuple[str, ...], list[Finding]] = {}
     for (file, _, level, address, _), found in blocks.items():
-        lacks = [f"{item.needs} {item.message.partition('. ')[2]}" for item in found]
-        own = "" if found[0].rule == "hidden-dependency" else address
+        lacks = [item.message if item.rule == "invalid"
+                 else f"{item.needs} {item.message.partition('. ')[2]}" for item in found]
+        own = "" if found[0].rule in ("hidden-dependency", "invalid") else address
         module = os.path.dirname(file)
         groups.setdefault((module, level, found[0].rule, own, *sorted(lacks)), []).extend(found)
     return list(groups.values())
@@ -18598,7 +18695,9 @@ def mistake_in_row(name: str, row: TypeRow) -> str:
         if field not in TEAM_FIELDS:
             return f'There is no field "{field}". Use {", ".join(TEAM_FIELDS)}.'
         form, example = TEAM_FIELDS[field]
-        if not re.fullmatch(form and f"({form})( ({form}))*", " ".join(words)):
+        is_empty_rule = field == "always" and not words  # it says that nothing replaces the object
+        if not is_empty_rule and not re.fullmatch(form and f"({form})( ({form}))*",
+                                                  " ".join(words)):
             return f'"{" ".join([field, *words])}" is not valid. Write it as "{field}{example}".'
     return ""
 
@@ -20799,18 +20898,30 @@ class InputsUsed(NamedTuple):
     skipped: Sequence[str] = ()
 
 
-def rows_of_both(old: Mapping[str, TypeRow], new: Mapping[str, TypeRow]) -> dict[str, TypeRow]:
-    """Return the rows for a change. Of a type that we knew, it can only make the rules stricter."""
+def use_rows_of_both(old: Mapping[str, TypeRow], new: Mapping[str, TypeRow]) -> None:
+    """Let the rows for a change count. Where there were rules, it can only make them stricter."""
+    use_team_rows(old)
     rows = {name: dict(row) for name, row in old.items()}
     for name, row in new.items():
-        own = line_in_table(name)
-        is_known_type = name in old or own and "| unrated" not in own
+        is_type = re.fullmatch(r"[^*]+_[^*]+", name)
+        ruled = [re.split("[=@]", word)[0]
+                 for field in RULE_FIELDS for word in type_row(name).get(field, ())]
+
+        def is_stricter(field: str, word: str, ruled: list[str] = ruled) -> bool:
+            path = re.split("[=@]", word)[0]
+            is_free = not any(is_part(path, [each]) or is_part(each, [path]) for each in ruled)
+            return field == "always" and "@" not in word or field in RULE_FIELDS and is_free
+        if not is_type:
+            row = {"always": [word for word in row.get("always", ()) if "@" not in word],
+                   **{field: [] for field in row.keys() & {"data"}}}
+        elif ruled or has_rules(name):
+            kept = {field: [word for word in words if is_stricter(field, word)]
+                    for field, words in row.items()}
+            row = {field: words for field, words in kept.items() if words or field == "data"}
         for field, words in row.items():
-            if field in ("data", "always") or not is_known_type and "*" not in name:
-                rows.setdefault(name, {})[field] = rows.get(name, {}).get(field, []) + words
-        if not is_known_type:
-            rows.setdefault(name, {})
-    return rows
+            rows.setdefault(name, {})[field] = rows.get(name, {}).get(field, []) + words
+        rows.setdefault(name, {})
+    use_team_rows(rows)
 
 
 class Comparison:
@@ -20823,7 +20934,7 @@ class Comparison:
         # A change cannot weaken its own check, so only what both sides skip is skipped.
         old.binding_settings = new.binding_settings = [old.own_settings, new.own_settings]
         new.take_settings()
-        use_team_rows(rows_of_both(old.own_settings.rows, new.own_settings.rows))
+        use_rows_of_both(old.own_settings.rows, new.own_settings.rows)
         self.changed = self.differing_files()
         self.binder = Binder(old, new, self.changed)
         self.touches = touched_stacks(new, self.changed) if self.changed else {}
@@ -21459,7 +21570,7 @@ def log_marks(text: str) -> list[Mark]:
     found: list[tuple[str, int, Mark]] = []
     least: dict[str, int] = {}
     place = ""  # the current directory, from GNU Make's latest "Entering directory" message
-    for line in re.finditer(r"[^\r\n]+", re.sub(TERMINAL, "", text)):
+    for line in re.finditer(r"[^\r\n]+", without_colors(text)):
         signs = SIGN.findall(line[0])
         for part in lines_within(line[0]) if len(signs) > 1 else [line[0]] if signs else []:
             for before, mark in marks_in(part, len(found), place):
@@ -21971,7 +22082,7 @@ class Ending(NamedTuple):
 
 def listed_in(text: str) -> dict[str, str]:
     """Map each address in the log's last plan to its action: {"aws_vpc.main": "create"}."""
-    plans = re.split(r"(?m)^\W*Plan: \d+ to ", re.sub(TERMINAL, "", text))
+    plans = re.split(r"(?m)^\W*Plan: \d+ to ", without_colors(text))
     last = next(filter(None, map(LISTED.findall, reversed(plans))), [])
     pairs = [filter(None, groups) for groups in last]  # each pair is (address, verb)
     return {address: {"destroyed": "delete"}.get(word, word.rstrip("d")) for address, word in pairs}
@@ -22735,14 +22846,19 @@ def graph_document(drawn: Drawn) -> Document:
 # ToldChange("aws_s3_bucket.a", "delete", ...)  ->  "  - aws_s3_bucket.a: no longer in main.tf"
 
 MOST_ENVIRONMENTS_NAMED = 6  # of more, those that differ only in the stack's name share a line
+MOST_CHANGE_LINES, MOST_OPEN_LINES = 16, 6  # without -all
+MOST_ADVISED = 300  # characters in a line of advice, without -all
+LEFT_BEHIND = "Removed, so these stay behind until somebody destroys them:"
+Heading = Callable[[str, list[ToldChange]], str]  # it gets words such as " in live/shop"
 ACTION_SIGNS = {"replace": "-/+", "delete": "  -", "update": "  ~", "create": "  +"}
 
 
 class Verdict(NamedTuple):
-    """Whether an answer about a change is complete. Each format and the exit status read this."""
+    """What an answer about a change comes to. Each format and the exit status read this."""
 
     open_parts: int  # how many things are not compared
     unsure_losses: int  # how many destructions are only a "may"
+    loses_data: bool = False
 
     @property
     def is_complete(self) -> bool:
@@ -22751,19 +22867,28 @@ class Verdict(NamedTuple):
 
     @property
     def lines(self) -> list[str]:
-        """What an incomplete answer begins with."""
+        """What an answer begins with, if it is incomplete or data is lost."""
         reasons = []
         if self.open_parts:
             reasons.append(f"{counted(self.open_parts, 'part')} could not be checked")
         if self.unsure_losses:
             reasons.append(f"{counted(self.unsure_losses, 'object')} may be destroyed")
-        return [f"This answer is incomplete: {', and '.join(reasons)}.", ""] if reasons else []
+        lines = [f"This answer is incomplete: {', and '.join(reasons)}."] if reasons else []
+        lines += ["This change loses data."] if self.loses_data else []
+        return lines and [*lines, ""]
 
 
-def verdict_on(changes: Iterable[ToldChange], not_compared: Sequence[NotCompared]) -> Verdict:
+def verdict_on(changes: Iterable[ToldChange], not_compared: Sequence[NotCompared],
+               findings: Iterable[Finding] = ()) -> Verdict:
     """Return the verdict on a change."""
-    unsure = [each for each in changes if each.action in ("delete", "replace") and not each.sure]
-    return Verdict(len(not_compared), len(unsure))
+    unsure = [each for each in changes
+              if each.action in ("delete", "replace") and not (each.sure or each.stays_behind)]
+    return Verdict(len(not_compared), len(unsure), any(map(is_loss, findings)))
+
+
+def is_loss(finding: Finding) -> bool:
+    """Return whether a finding says that data is lost."""
+    return finding.rule in ("data-loss", "renamed", "index-shift") and finding.level == "error"
 
 
 class ReviewAnswer(NamedTuple):
@@ -22781,17 +22906,19 @@ class ReviewAnswer(NamedTuple):
     @property
     def verdict(self) -> Verdict:
         """Whether the answer is complete."""
-        verdict = verdict_on(self.changes or (), self.not_compared)
+        verdict = verdict_on(self.changes or (), self.not_compared, self.result.findings)
         return verdict._replace(open_parts=verdict.open_parts + self.unchecked)
 
     def shown(self, whole: bool) -> list[Finding]:
-        """Return the findings, with the notes only if ``whole`` is set."""
-        return [item for item in self.result.findings if whole or item.level != "note"]
+        """Return the findings, losses first, with the notes only if ``whole`` is set."""
+        return sorted((item for item in self.result.findings if whole or item.level != "note"),
+                      key=lambda item: not is_loss(item))
 
     @property
     def destroyed(self) -> list[ToldChange]:
         """What is deleted or replaced, or may be. Data in doubt has a line in ``not_compared``."""
-        return [each for each in self.changes or () if each.action == "delete" or (
+        return [each for each in self.changes or () if each.action == "delete"
+                and not each.stays_behind or (
             each.action == "replace"
             and (each.sure or not holds_data(read_address(each.address).kind)))]
 
@@ -22802,7 +22929,8 @@ class ReviewAnswer(NamedTuple):
         text = counted(number, "finding") if number else "No findings"
         if not (number or self.verdict.is_complete):
             text = "Nothing is known to be wrong"
-        text += f" in {counted(result.checked - result.data_sources, 'resource')}"
+        if result.checked or self.changes is None or self.ways:
+            text += f" in {counted(result.checked - result.data_sources, 'resource')}"
         if result.data_sources:
             text += f" and {counted(result.data_sources, 'data source')}"
         text += self.scope
@@ -22811,6 +22939,8 @@ class ReviewAnswer(NamedTuple):
         for amount, noun, what in (
                 (len([each for each in self.destroyed if each.sure]), "object", "destroyed"),
                 (self.verdict.unsure_losses, "object", "may be destroyed"),
+                (len([each for each in self.changes or () if each.stays_behind]), "object",
+                 "left behind"),
                 (result.missing, "module", "not here, so not checked"),
                 (len(self.not_compared), "part", "of the change not compared")):
             if amount:
@@ -22819,12 +22949,10 @@ class ReviewAnswer(NamedTuple):
 
     def text(self, whole: bool) -> str:
         """Return the review as text."""
-        lines = []
-        for where, changes in groupby(self.destroyed, inputs_text):
-            lines += [f"Destroyed{where}:", *signed_lines(changes), ""]
-        lines += [*left_out_lines(self.not_compared), *used_lines(self.used), self.summary(whole)]
-        body = f"{findings_text(self.shown(whole))}\n{text_of(lines)}".lstrip()
-        return text_of(self.verdict.lines) + body
+        listed = self.destroyed + [each for each in self.changes or () if each.stays_behind]
+        body = report_lines(self.shown(whole), listed, self.not_compared, whole,
+                            lambda where, _: f"Destroyed{where}:")
+        return text_of([*self.verdict.lines, *body, *used_lines(self.used), self.summary(whole)])
 
     def document(self, whole: bool) -> Document:
         """Return the review as JSON."""
@@ -22881,10 +23009,11 @@ def used_lines(used: InputsUsed) -> list[str]:
             + titled(f"Skipped, as {OWN_SETTINGS} says:", skipped))
 
 
-def inputs_text(change: ToldChange) -> str:
+def inputs_text(stack: str, environments: Sequence[str]) -> str:
     """Return words such as " in live/shop with prod.tfvars", or "" for the only stack."""
-    where = "" if change.stack == "." else f" in {change.stack}"
-    return where + (change.environment and f" with {change.environment}")
+    where = "" if stack == "." else f" in {stack}"
+    names = [name or "the default values" for name in environments]
+    return where + (f" with {some(names, 2)}" if any(environments) else "")
 
 
 def danger_of(change: ToldChange) -> tuple[int, bool]:
@@ -22892,10 +23021,75 @@ def danger_of(change: ToldChange) -> tuple[int, bool]:
     return list(ACTION_SIGNS).index(change.action), not change.sure
 
 
-def signed_lines(changes: Iterable[ToldChange]) -> list[str]:
-    """Return a line for each change, the most dangerous first."""
-    return [f"{ACTION_SIGNS[each.action]} {each.address}{'' if each.sure else ' (may)'}"
-            + (each.cause and f": {each.cause}") for each in sorted(changes, key=danger_of)]
+def alike_changes(changes: Iterable[ToldChange], whole: bool) -> list[list[ToldChange]]:
+    """Group the objects of a block whose causes differ only in values, the most dangerous first."""
+    def kind_of(change: ToldChange) -> Value:
+        subject = re.match(r"[\w-]*(\.[\w-]+)?", change.cause)
+        return (change.stack, change.environment, without_keys(change.address), change.action,
+                change.sure, change.creates_first, subject and subject[0])
+    groups = grouped(sorted(changes, key=danger_of), kind_of).values()
+    return [part for group in groups
+            for part in ([[each] for each in group] if whole or len(group) < 3 else [group])]
+
+
+def subject_and_cause(group: list[ToldChange]) -> tuple[str, str]:
+    """Return what some alike changes happen to, and why."""
+    first = group[0]
+    if len(group) == 1:
+        return first.address, first.cause
+    is_example = any(each.cause != first.cause for each in group)
+    return (f"{counted(len(group), 'object')} like {first.address}",
+            f"{first.cause}, and so on" if is_example else first.cause)
+
+
+def signed_lines(changes: Iterable[ToldChange], whole: bool) -> list[str]:
+    """Return a line for each change, or for each group of alike ones."""
+    lines = []
+    for group in alike_changes(changes, whole):
+        subject, cause = subject_and_cause(group)
+        sign = "+/-" if group[0].creates_first else ACTION_SIGNS[group[0].action]
+        lines.append(f"{sign} {subject}{'' if group[0].sure else ' (may)'}" + (cause
+                                                                               and f": {cause}"))
+    return lines
+
+
+def cut_short(lines: list[str], most: int, whole: bool) -> list[str]:
+    """Return the first lines of a list, and one that counts the rest."""
+    if whole or len(lines) <= most + 1:
+        return lines
+    return [*lines[:most], f"... and {len(lines) - most} more lines, which -all shows"]
+
+
+def left_behind_items(changes: Iterable[ToldChange]) -> list[str]:
+    """Return a line for each removed stack or environment."""
+    found = grouped((each for each in changes if each.stays_behind), lambda each: each.stack)
+    return [f"{counted(len(objects), 'object')}" + inputs_text(stack, [*dict.fromkeys(
+        each.environment for each in objects)]) for stack, objects in found.items()]
+
+
+def listed_changes(changes: list[ToldChange], whole: bool, heading: Heading) -> list[str]:
+    """Return changes under a heading for each stack. Environments with the same lines share one."""
+    listed = [each for each in changes if whole or not each.stays_behind]
+    parts = grouped(listed, lambda each: (each.stack, each.environment)).values()
+    sections = grouped(parts, lambda part: (part[0].stack, *signed_lines(part, whole)))
+    lines = []
+    most = max(3, MOST_CHANGE_LINES // max(1, len(sections)))
+    for (stack, *signed), equal in sections.items():
+        where = inputs_text(stack, [part[0].environment for part in equal])
+        title = f"Left behind{where}:" if equal[0][0].stays_behind else heading(where, equal[0])
+        lines += [title, *cut_short(signed, most, whole), ""]
+    if len(cut := cut_short(lines, MOST_CHANGE_LINES + 8, whole)) < len(lines):
+        lines = [*cut, ""]
+    return lines + titled(LEFT_BEHIND,
+                          [] if whole else cut_short(left_behind_items(changes), 5, False))
+
+
+def report_lines(findings: list[Finding], changes: list[ToldChange],
+                 not_compared: Sequence[NotCompared], whole: bool, heading: Heading) -> list[str]:
+    """Return what is lost, the other findings, the changes and what is open, in this order."""
+    found = findings_text(sorted(findings, key=lambda each: not is_loss(each)), whole).splitlines()
+    return [*found, *[""] * bool(found), *listed_changes(changes, whole, heading),
+            *left_out_lines(not_compared, whole)]
 
 
 def left_out_text(item: NotCompared) -> str:
@@ -22903,29 +23097,46 @@ def left_out_text(item: NotCompared) -> str:
     return ": ".join(part for part in (item.stack, item.address, item.reason) if part.strip("."))
 
 
-def left_out_lines(items: Sequence[NotCompared]) -> list[str]:
+def alike_left_out(items: Sequence[NotCompared], whole: bool) -> list[NotCompared]:
+    """Return one item for all that have the same reason."""
+    found = []
+    for first, *others in grouped(items, lambda each: each if whole else each[2:]).values():
+        places = [": ".join(part for part in each[:2] if part.strip(".")) or "this stack"
+                  for each in (first, *others)]
+        if others and all(each.stack == first.stack and each.address for each in (first, *others)):
+            places[1:] = [each.address for each in others]
+        found.append(first._replace(stack=".", address=some(places, 2) + (
+            f" ({len(places)} in all)" if len(places) > 2 else "")) if others else first)
+    return found
+
+
+def left_out_lines(items: Sequence[NotCompared], whole: bool = True) -> list[str]:
     """Return the lines that list what was not compared. Those with the same remedy share it."""
     lines = []
-    for fix in dict.fromkeys(item.fix for item in items):
-        lines += [left_out_text(item) for item in items if item.fix == fix]
+    by_fix = grouped(alike_left_out(items, whole), lambda item: item.fix)
+    for fix, group in by_fix.items():
+        lines += cut_short([*map(left_out_text, group)], max(2, MOST_OPEN_LINES // len(by_fix)),
+                           whole)
         lines += f"  -> {fix}".replace("\n", "\n     ").split("\n")
     return titled("Not compared:", lines)
 
 
-def forecast_lines(pair: StackPair, since: str, not_compared: Sequence[NotCompared]) -> list[str]:
-    """Return the changes of a stack under a heading for each environment."""
-    lines = []
-    for name, changes in grouped(pair.changes, lambda each: each.environment).items():
-        counts = Counter(each.action if each.sure else "" for each in changes)
-        sums = [f"{counts[action]} to {action}" for action in ACTION_SIGNS if counts[action]]
-        if counts[""]:
-            sums += [f"{counts['']} that may change"]
-        lines += [f"Forecast{name and f' with {name}'}, if {since} is what was applied:"
-                  f" {', '.join(sums)}.", *signed_lines(changes), ""]
-    return lines + left_out_lines(not_compared) or ["No object changes."]
+def forecast_heading(since: str, where: str, changes: list[ToldChange]) -> str:
+    """Return the line above the changes of a forecast, which counts them."""
+    counts = Counter(each.action if each.sure else "" for each in changes)
+    sums = [f"{counts[action]} to {action}" for action in ACTION_SIGNS if counts[action]]
+    sums += [f"{counts['']} that may change"] if counts[""] else []
+    return f"Forecast{where}, if {since} is what was applied: {', '.join(sums)}."
 
 
-def findings_text(findings: Iterable[Finding]) -> str:
+def short_advice(fix: str, whole: bool) -> str:
+    """Return an advice. A command that names very many objects is cut, so that it cannot be run."""
+    return "\n".join(line if whole or len(line) <= MOST_ADVISED else
+                     f"{line[:line.rfind(' ', 0, 120)]} ... (-all shows the whole line)"
+                     for line in fix.split("\n"))
+
+
+def findings_text(findings: Iterable[Finding], whole: bool = True) -> str:
     """Return findings as text, grouped by file. Similar ones share one message."""
     lines = []
     file = None
@@ -22946,7 +23157,8 @@ def findings_text(findings: Iterable[Finding]) -> str:
             for item in places.values():
                 own = f" -> {item.fix}" if len(fixes) > 1 else ""
                 lines.append(f"      {os.path.basename(item.file)}:{item.line} {item.address}{own}")
-        lines += ["    -> " + first.fix.replace("\n", "\n       "), ""] if len(fixes) == 1 else [""]
+        fix = short_advice(first.fix, whole).replace("\n", "\n       ")
+        lines += [f"    -> {fix}", ""] if len(fixes) == 1 else [""]
     return "\n".join(lines)
 
 
@@ -22954,7 +23166,7 @@ def said_of(group: list[Finding]) -> list[str]:
     """Merge the messages of similar findings, such as "3 routes can run before ..."."""
     pairs, _, wrongs = zip(*(finding.message.partition(". ") for finding in group))
     waiters = {finding.address for finding in group}
-    if len(waiters) > 1:  # several resources lack the same dependency
+    if len(waiters) > 1 and group[0].rule == "hidden-dependency":  # they lack the same one
         kinds = {re.sub(r"\A[^_]*_", "", finding.address.rpartition(".")[0]) for finding in group}
         noun = kinds.pop().replace("_", " ") if len(kinds) == 1 else "resource"
         noun = re.sub("(?<=[^aeiou])y$", "ie", noun)
@@ -23112,6 +23324,26 @@ def markdown_text(text: str) -> str:
         word, gap=" " if "`" in word else "")) + end for word, end in words)
 
 
+def finding_markdown(group: list[Finding], whole: bool) -> str:
+    """Return alike findings as one paragraph, with their places and their advice."""
+    first = group[0]
+    places = [*dict.fromkeys(f"{each.file}:{each.line or ''}" for each in group if each.file)]
+    message = first.message if len(group) == 1 else ". ".join(said_of(group)) + "."
+    fixes = "\n".join(dict.fromkeys(short_advice(each.fix, whole) for each in group))
+    return (f"\n**{first.rule}** ({first.level}) {markdown_text(f'{some(places, 3)} {message}')}\n"
+            + (fixes and "\n" + in_backticks(fixes, 3, "\n") + "\n"))
+
+
+def change_markdown(group: list[ToldChange]) -> str:
+    """Return an item of a list for alike changes."""
+    first = group[0]
+    subject, cause = subject_and_cause(group)
+    where = inputs_text(first.stack, [first.environment])
+    action = first.action if first.sure else f"may {first.action}"
+    action += " `+/-`" if first.creates_first else ""
+    return f"- {action} " + markdown_text(f"{subject}{where}: {cause}".rstrip(": ")) + "\n"
+
+
 def left_out_markdown(item: NotCompared) -> str:
     """Return an item of a list. A block to paste stands below it."""
     advice, _, block = item.fix.partition("\n")
@@ -23126,34 +23358,40 @@ def steps_pictured(stack: str, way: WayBack) -> Iterator[str]:
         names = sorted((name for name, step in graph.steps.items() if not step.change.doubt),
                        key=lambda name: not graph.steps[name].change.action.replaces)
         deps = reduced_around(contract(graph.deps, names[:MOST_STEPS_DRAWN]))
+        objects = {name: graph.steps[name].change.name for name in deps}
+        if all(objects[name] == objects[need] for name in deps for need in deps[name]):
+            return  # no object waits for another, so the signs say it all
         yield (f"\n{len(deps)} of {len(graph.steps)} steps in {stack}:\n\n"
                f"```mermaid\n{render_mermaid(Drawn(deps))}```\n")
 
 
 def render_markdown(answer: ReviewAnswer, whole: bool) -> str:
     """Return a review for GitHub. The sections stand by importance, and the last are cut first."""
-    changes = answer.changes or []
+    changes = [each for each in answer.changes or () if not each.stays_behind]
     names = {stack: markdown_text("this stack" if stack == "." else stack) for stack in answer.ways}
     findings = sorted(answer.shown(whole),
-                      key=lambda each: (each.rule != "data-loss", LEVELS.index(each.level)))
+                      key=lambda each: (not is_loss(each), LEVELS.index(each.level)))
     sums = Counter((each.stack, each.action if each.sure else "") for each in changes)
+    rows = ["| " + names[stack].replace("|", r"\|") + " |"
+            + "".join(f" {sums[stack, action]} |" for action in (*ACTION_SIGNS, "")) + "\n"
+            for stack in answer.ways if any(sums[stack, action] for action in (*ACTION_SIGNS, ""))]
+    destroyed = alike_changes(answer.destroyed, whole)
+    shown = {each for group in destroyed[:MOST_CHANGE_LINES] for each in group}
+    rest = [each for each in changes if each not in shown]
     sections: list[tuple[str, Iterable[str], str]] = [
-        ("", (f"\n**{each.rule}** ({each.level}) "
-              + markdown_text(f"{each.file}:{each.line or ''} {each.message}".lstrip(":"))
-              + "\n\n" + in_backticks(each.fix, 3, "\n") + "\n" for each in findings), ""),
-        ("\n| stack, in order | replace | delete | update | create | not sure |\n"
-         "|---|--:|--:|--:|--:|--:|\n",
-         ("| " + names[stack].replace("|", r"\|") + " |"
-          + "".join(f" {sums[stack, action]} |" for action in (*ACTION_SIGNS, "")) + "\n"
-          for stack in answer.ways), ""),
-        ("\n**Not compared**\n\n", map(left_out_markdown, answer.not_compared), ""),
+        ("", (finding_markdown(group, whole) for group in alike(findings)), ""),
+        ("\n**Destroyed**\n\n", map(change_markdown, destroyed[:MOST_CHANGE_LINES]), ""),
+        (f"\n**{LEFT_BEHIND[:-1]}**\n\n", (f"- {markdown_text(line)}\n" for line in cut_short(
+            left_behind_items(answer.changes or ()), 5, whole)), ""),
+        ("\n**Not compared**\n\n",
+         map(left_out_markdown, alike_left_out(answer.not_compared, whole)), ""),
         ("\n**Compared with**\n\n",
          (f"- {markdown_text(line)}\n" for line in used_items(answer.used)), ""),
         ("\n**Skipped**\n\n", (f"- {markdown_text(name)}\n" for name in answer.used.skipped), ""),
-        (FOLDED.format(counted(len(changes), "change")),
-         (f"- {'' if each.sure else 'may '}{each.action} "
-          + markdown_text(f"{each.address}{inputs_text(each)}: {each.cause}".rstrip(": ")) + "\n"
-          for each in sorted(changes, key=danger_of)), "\n</details>\n"),
+        ("\n| stack, in order | replace | delete | update | create | not sure |\n"
+         "|---|--:|--:|--:|--:|--:|\n", rows if len(rows) > 1 else [], ""),
+        (FOLDED.format(counted(len(rest), "other change" if shown else "change")),
+         map(change_markdown, alike_changes(rest, whole)), "\n</details>\n"),
         ("", (picture for stack, ways in answer.ways.items() for way in ways
               for picture in steps_pictured(names[stack], way)), "")]
     heading = " ".join(filter(None, [*answer.verdict.lines, answer.summary(whole)]))
@@ -23185,7 +23423,7 @@ PAGE = """<!doctype html>
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta http-equiv="Content-Security-Policy"
       content="default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'">
-<title>minigraph</title>
+<title>@TITLE@</title>
 <style>@STYLE@
 :root { color-scheme: light dark; --back: #fff; --faint: #5a6778; --needs: #1660c8;
         --users: #a23bb5 }
@@ -23199,7 +23437,8 @@ nav, form { border-bottom-width: 1px } form, aside { border-left-width: 1px }
 aside { overflow: auto } input { width: 100%; box-sizing: border-box; font: inherit }
 main { overflow: clip; cursor: grab; touch-action: none; user-select: none; min-width: 0 }
 svg { transform-origin: 0 0 } g { cursor: pointer } .folded text { font-weight: bold }
-.dim { opacity: .18 } g.needs rect, path.needs { stroke: var(--needs); stroke-width: 2 }
+.wave { fill: var(--faint) } .dim { opacity: .18 }
+g.needs rect, path.needs { stroke: var(--needs); stroke-width: 2 }
 g.users rect, path.users { stroke: var(--users); stroke-width: 2 }
 g.chosen rect { stroke: currentColor; stroke-width: 3 }
 h2 { font-size: 1rem; margin: .3rem 0 } h3 { font-size: .9rem; margin: 1rem 0 0 }
@@ -23208,7 +23447,7 @@ aside a { display: block; margin-top: .5rem; color: inherit }
 code { display: block; margin-left: 1.6rem; text-indent: -1rem; font-size: 12px;
        color: var(--faint) }
 </style>
-<nav><button id="back">Back</button> <button id="fit">Fit</button>
+<nav><strong>@TITLE@</strong> <button id="back">Back</button> <button id="fit">Fit</button>
   <button id="smaller" aria-label="Zoom out">-</button>
   <button id="larger" aria-label="Zoom in">+</button> <span id="where"></span></nav>
 <form><input type="search" aria-label="Search" placeholder="Search for an address or a type"></form>
@@ -23239,7 +23478,7 @@ document.querySelectorAll("template").forEach((template, number) => {
   pictures.set(module, template.content.firstElementChild);
   for (const box of template.content.querySelectorAll("g")) homes.set(nameOf(box), module);
 });
-let opened = null, boxes = [], x = 0, y = 0, scale = 1, dragged = 0;
+let opened = null, isClose = false, boxes = [], x = 0, y = 0, scale = 1, dragged = 0;
 
 // Map all that a name leads to, to the node before it on a shortest way.
 function reach(graph, start, stopsAt = () => false) {
@@ -23272,6 +23511,86 @@ function write(tag, text, more) {
 }
 const link = name => write("a", name, {href: "#" + encodeURIComponent(name)});
 
+// Return the ways from a node to all that it leads to, and those nodes that it leads to directly.
+function neighbors(graph, name) {
+  const ways = reach(graph, name, each => nodes.has(each));
+  return [ways, [...ways.keys()].filter(each => nodes.has(each)).sort()];
+}
+
+function draw(parent, tag, attributes, text = "") {
+  const element = document.createElementNS(pictures.get("").namespaceURI, tag);
+  for (const pair of Object.entries(attributes)) element.setAttribute(...pair);
+  element.textContent = text;
+  parent?.append(element);
+  return element;
+}
+
+// Each column gets its wave. A box that stands in the column of another wave gets its own number.
+function numberWaves(picture) {
+  const columns = new Map(), place = (box, side) => Number(box.children[1].getAttribute(side));
+  const linked = new Set([...picture.querySelectorAll("[data-link]")].flatMap(
+    path => path.dataset.link.split(" ").filter((_, at) => at !== 1).map(Number)));
+  const all = [...picture.querySelectorAll("g")], waveOf = box => nodes.get(nameOf(box))?.wave;
+  for (const box of [...all.filter((_, at) => linked.has(at)), ...all].filter(waveOf)) {
+    if (!columns.has(place(box, "x"))) columns.set(place(box, "x"), waveOf(box));
+  }
+  for (const [x, wave] of columns) draw(picture, "text", {x, y: 13, class: "wave"}, `wave ${wave}`);
+  for (const box of all.filter(waveOf)) {
+    if (waveOf(box) === columns.get(place(box, "x"))) continue;
+    draw(box, "text", {x: place(box, "x") - 3, y: place(box, "y") + 15, class: "wave",
+                       "text-anchor": "end"}, waveOf(box));
+  }
+}
+pictures.forEach(numberWaves);
+
+// Draw a node alone with its direct neighbors: what it needs above it, and what needs it below.
+// They hang on both sides of one line, so that many of them stay in view at a readable size.
+function closeUp(name) {
+  const picture = draw(null, "svg", {}), middle = Math.max(320, stage.clientWidth / 2);
+  const most = Math.floor((middle - 100) / 7.3);  // letters in a box
+  picture.append(pictures.get("").querySelector("marker").cloneNode(true));
+  function addBox(each, side, top) {
+    const room = side ? most : 2 * most, node = nodes.get(each);
+    const label = each.length > room ? "…" + each.slice(1 - room) : each;
+    const width = label.length * 7.3 + 16, left = middle + side * 24 - width * (1 - side) / 2;
+    const box = draw(picture, "g", {class: node.kind || "node"});
+    draw(box, "title", {}, each);
+    draw(box, "rect", {x: left, y: top, width, height: 22, rx: 3});
+    draw(box, "text", {x: left + 8, y: top + 15}, label);
+    draw(box, "text", {x: side < 0 ? left - 5 : left + width + 5, y: top + 15, class: "wave",
+                       "text-anchor": side < 0 ? "end" : "start"}, `wave ${node.wave}`);
+  }
+  const [above, below] = [needs, users].map(graph => neighbors(graph, name)[1].sort(
+    (one, other) => nodes.get(one).wave - nodes.get(other).wave));
+  const rowsOf = names => Math.ceil(names.length / 2) * 26, own = 30 + rowsOf(above);
+  above.forEach((each, at) => {
+    const side = at % 2 ? 1 : -1, top = 10 + Math.floor(at / 2) * 26;
+    draw(picture, "path", {class: "needs", "marker-end": "url(#need)",
+                           d: `M${middle} ${own} V${top + 11} h${side * 24}`});
+    addBox(each, side, top);
+  });
+  addBox(name, 0, own);
+  below.forEach((each, at) => {
+    const side = at % 2 ? 1 : -1, top = own + 46 + Math.floor(at / 2) * 26;
+    draw(picture, "path", {class: "users", "marker-end": "url(#need)",
+                           d: `M${middle + side * 24} ${top + 11} H${middle} V${own + 22}`});
+    addBox(each, side, top);
+  });
+  const size = {width: 2 * middle, height: own + 56 + rowsOf(below)};
+  for (const pair of Object.entries({...size, viewBox: `0 0 ${size.width} ${size.height}`})) {
+    picture.setAttribute(...pair);
+  }
+  return picture;
+}
+
+// A whole picture serves if it can be read at once, and has all direct neighbors of a node.
+function isReadable(module, name) {
+  const {width, height} = pictures.get(module).viewBox.baseVal;
+  return Math.min(stage.clientWidth / width, stage.clientHeight / height) >= 0.7
+    && [needs, users].every(graph => neighbors(graph, name)[1].every(
+      each => homes.get(each) === module));
+}
+
 function describe(name) {
   const node = nodes.get(name);
   panel.replaceChildren();
@@ -23288,9 +23607,8 @@ function describe(name) {
   write("p", node.instances && `Instances: ${node.instances === name ? 1 : node.instances}`);
   for (const [className, title, graph] of [["needs", "Needs", needs],
                                            ["users", "Needed by", users]]) {
-    const isDrawn = each => nodes.has(each), ways = reach(graph, name, isDrawn);
-    const direct = [...ways.keys()].filter(isDrawn).sort();
-    const all = [...reach(graph, name).keys()].filter(isDrawn);
+    const [ways, direct] = neighbors(graph, name);
+    const all = [...reach(graph, name).keys()].filter(each => nodes.has(each));
     const amount = all.length ? `${direct.length} directly, ${all.length} in all` : "nothing";
     write("h3", `${title} ${amount}`, {className});
     for (const end of direct) {
@@ -23307,7 +23625,7 @@ function light(name) {
   const sides = {chosen: [name], needs: [...reach(needs, name).keys()],
                  users: [...reach(users, name).keys()]};
   for (const [side, names] of Object.entries(sides)) {
-    const lit = new Set(isChosen ? names.filter(each => nodes.has(each)) : []);
+    const lit = new Set(names.filter(each => isChosen && (nodes.has(each) || homes.has(each))));
     for (const each of lit) lit.add(homes.get(each));  // a module lights up with what is in it
     for (const box of boxes) box.classList.toggle(side, lit.has(nameOf(box)));
     // Edges share the lanes of their left box. The lanes come after all edges, with no right box.
@@ -23344,7 +23662,7 @@ function fit() {
 // Bring a box into the middle at a readable size, unless it can be read where it is.
 function reveal(box) {
   const at = box.getBoundingClientRect(), room = stage.getBoundingClientRect(), own = box.getBBox();
-  if (scale > 0.8 && at.left >= room.left && at.right <= room.right && at.top >= room.top
+  if (scale >= 0.7 && at.left >= room.left && at.right <= room.right && at.top >= room.top
       && at.bottom <= room.bottom) return;
   scale = Math.max(scale, 1);
   const whole = stage.firstChild.viewBox.baseVal;
@@ -23359,9 +23677,11 @@ function chosen() {
 
 function show() {
   const name = chosen(), module = pictures.has(name) ? name : homes.get(name) || "";
-  if (module !== opened) {
+  const wasClose = isClose;
+  isClose = nodes.has(name) && !pictures.has(name) && !isReadable(module, name);
+  if (module !== opened || isClose || wasClose) {
     opened = module;
-    stage.replaceChildren(pictures.get(module));
+    stage.replaceChildren(isClose ? closeUp(name) : pictures.get(module));
     boxes = [...stage.querySelectorAll("g")];
     for (const box of boxes) {
       box.tabIndex = 0;
@@ -23371,6 +23691,7 @@ function show() {
     fit();
   }
   find("#where").textContent = module;
+  find("#back").textContent = isClose ? "Back to the whole" : "Back";
   find("#back").disabled = !name;
   light(name);
   describe(name);
@@ -23382,7 +23703,7 @@ function choose(name) {
   show();
 }
 
-const back = () => choose(homes.get(opened) || "");
+const back = () => choose(isClose ? opened : homes.get(opened) || "");
 search.oninput = () => {
   const words = search.value.toLowerCase().split(" ");
   const found = [...nodes.keys()].filter(
@@ -23455,8 +23776,10 @@ def module_pictures(drawn: Drawn, whole: bool) -> dict[str, str]:
     return found
 
 
-def render_page(drawn: Drawn, order: Deps, changes: list[ToldChange], whole: bool) -> str:
+def render_page(drawn: Drawn, order: Deps, changes: list[ToldChange], whole: bool,
+                title: str) -> str:
     """Return a graph as a page. ``order`` is the graph before -focus, which decides the waves."""
+    from html import escape
     config, deps, causes = drawn.written or (Config({}), {}, Causes())
     told = {each.address: each for each in changes}
     nodes = {}
@@ -23470,6 +23793,7 @@ def render_page(drawn: Drawn, order: Deps, changes: list[ToldChange], whole: boo
                 wave=number, block=drawn.actions and without_keys(address),
                 place=block and config.line_of(block.spot), cause=change and change.cause,
                 action=change.action if change else drawn.actions.get(node),
+                kind=drawn.actions.get(node),
                 instances="not known" if instances is None else some(instances))
     rules = {(node, need): rule for rule, graph in reversed(drawn.rules.items())
              for node, found in graph.items() for need in found}
@@ -23481,7 +23805,8 @@ def render_page(drawn: Drawn, order: Deps, changes: list[ToldChange], whole: boo
     data = {"nodes": nodes, "pictures": list(pictures), "notes": [*drawn.notes, drawn.remark],
             "written": with_reasons(deps, lambda edge: cause_text(causes[edge], config)),
             "steps": with_reasons(drawn.whole or order, rules.get) if drawn.actions else None}
-    parts = {"STYLE": PICTURE_STYLE, "DATA": json.dumps(data).replace("<", r"\u003c"),
+    parts = {"STYLE": PICTURE_STYLE, "TITLE": escape(title),
+             "DATA": json.dumps(data).replace("<", r"\u003c"),
              "PICTURES": "".join(map("<template>{}</template>\n".format, pictures.values()))}
     return re.sub("@([A-Z]+)@", lambda name: parts[name[1]], PAGE)
 
@@ -23849,7 +24174,7 @@ def timings_report(text: str, graph: Deps | None = None, order: Callable[[], Dep
 
 def units_failure(text: str, applies: Sequence[LoggedApply]) -> Document:
     """Return the units of a Terragrunt run that failed, each with its error, and those not run."""
-    text = re.sub(TERMINAL, "", unit_lines(text))
+    text = without_colors(unit_lines(text))
     failed = {unit: apply.errors[0][0]
               for unit, apply in {apply.unit: apply for apply in applies}.items()
               if unit and apply.errors}
@@ -24870,6 +25195,7 @@ def note_on_touched(context: Setting, change: Comparison) -> int:
 def cmd_order(context: Setting) -> int:
     """Show the waves and the critical path, or the position of one ADDRESS."""
     options = context.options
+    touched: Document = {}
     if options["since"] and not options["plan"]:
         change = context.comparison(options["since"])
         if of_destroy(options) or change.is_above and context.arguments:
@@ -24879,12 +25205,13 @@ def cmd_order(context: Setting) -> int:
             document = touched_document(change, options["full"])
             context.answer(document, text_of(touched_lines(document)))
             return status
+        touched = {"touched": touched_document(change, options["full"])["touched"]}
     drawn, status = asked_graph(context, data=False)
     answer = order_answer(drawn)
     if context.arguments:
         show_place(context, drawn, answer.document()["waves"], context.arguments[0])
     else:
-        context.answer(answer.document(), answer.text(context.options["all"]))
+        context.answer({**answer.document(), **touched}, answer.text(context.options["all"]))
     return status
 
 
@@ -24907,14 +25234,25 @@ def cmd_graph(context: Setting) -> int:
     return status
 
 
+def busy_nodes(deps: Deps) -> set[str]:
+    """Return the nodes with many edges. Without one that joins two groups, each pair needs one."""
+    users = invert(deps)
+    return {node for node, needs in deps.items()
+            if needs and users[node] and len(needs) + len(users[node]) > MOST_STEPS_DRAWN}
+
+
 def drawn_part(context: Setting) -> tuple[Drawn, Deps, list[set[str]], int]:
     """Return what to draw, the graph that it is part of, the nodes in focus and the exit status."""
     options = context.options
     is_picture = options["format"] in ("svg", "mermaid", "html")
     known = [] if options["type"] or context.is_about_change or options["format"] == "html" else (
         objects_in_state(context))
-    drawn, status = asked_graph(context, data=True, needed=not known, running=is_picture)
+    is_page_of_plan = options["format"] == "html" and context.is_about_change
+    drawn, status = asked_graph(context, data=not is_page_of_plan, needed=not known,
+                                running=is_picture)
     deps = {**dict.fromkeys(set(known) - drawn.left_out, set()), **drawn.deps}
+    if is_page_of_plan:
+        deps = contract(drawn.whole, deps.keys() | busy_nodes(drawn.whole))
     if not options["full"] and not drawn.red:
         deps = reduced_around(deps)
     critical = critical_nodes(drawn._replace(deps=deps)) if is_picture else ()
@@ -24932,7 +25270,9 @@ def page_of(context: Setting, drawn: Drawn, order: Deps) -> str:
         change = asked_change(context)
         changes = told_changes(WayBack(*change))
         drawn = drawn._replace(written=(change.config, *shared_graph(change.config)))
-    return render_page(drawn, order, changes, context.options["full"])
+    name = os.path.basename(os.path.abspath(context.directory))
+    title = f"The {'steps of a change in' if context.is_about_change else 'order of'} {name}"
+    return render_page(drawn, order, changes, context.options["full"], title)
 
 
 def picture_of(context: Setting, drawn: Drawn, focus: list[set[str]]) -> str:
@@ -25548,7 +25888,9 @@ def cmd_review(context: Setting) -> int:
     whole = options["all"]
     question = review_changes if options["since"] else review_files
     answer = review_plan(context) if options["plan"] else question(context)
-    context.view.diagnostics(answer.result.problems)
+    repeated = grouped(answer.result.problems, lambda each: (each.summary, each.detail)).values()
+    is_brief = answer.changes is not None and not whole  # the findings name each place
+    context.view.diagnostics([each[0] for each in repeated] if is_brief else answer.result.problems)
     if options["format"] == "sarif":
         context.view.note(text_of(answer.verdict.lines + left_out_lines(answer.not_compared)))
         context.view.document(sarif_document(answer.shown(whole)))
@@ -25602,13 +25944,14 @@ def stack_diff(pair: StackPair, since: str, whole: bool,
                 if each.level != "note" and each.rule != "invalid"]
     forecast = forecast_document(pair.changes, not_compared)
     text = order_change_text(order, whole) if is_there else ""
-    if findings:
-        text += f"\nNew findings:\n\n{findings_text(findings)}"
+    own = [each._replace(stack=".") for each in pair.changes]
+    lines = report_lines(findings, own, not_compared, whole, partial(forecast_heading, since))
+    lines += [] if own or not_compared else ["No object changes."]
     return DiffAnswer(
         {**change_document(order), "same": not any(order) and "destroyed" not in forecast,
          **forecast, "errors_before": len(earlier),
          "findings": [finding._asdict() for finding in findings], **open_facts(causes)},
-        forecast_lines(pair, since, not_compared) + text.splitlines(),
+        lines + text.splitlines(),
         pair.errors + errors_among(check_config(pair.new, causes)))
 
 
@@ -25636,7 +25979,7 @@ def whole_diff(change: Comparison, since: str, whole: bool) -> DiffAnswer:
     general = [each for each in left_out if each.stack == "."]
     document, lines, errors = stack_diff(own, since, whole, general) if own else (
         diff_between_stacks(change))
-    lines += [] if own else ["", *left_out_lines(general)][:-1]
+    lines += [] if own else ["", *left_out_lines(general, whole)][:-1]
     for pair in change.pairs.values():
         if pair is not own:
             inner = stack_diff(pair, since, whole, list(dict.fromkeys(pair.not_compared)))
@@ -25647,10 +25990,11 @@ def whole_diff(change: Comparison, since: str, whole: bool) -> DiffAnswer:
             lines += ["", f"Inside {pair.name}:", *(f"  {line}".rstrip() for line in inner.lines)]
             errors += [from_outside(item, pair.directory) for item in inner.errors]
     changes = [each for pair in change.pairs.values() for each in pair.changes]
+    findings = [each for pair in change.pairs.values() for each in pair.review.findings]
     lines += ["", *used_lines(change.used)][:-1]
     return DiffAnswer({**document, **forecast_document(changes, left_out),
                        **used_document(change.used)},
-                      verdict_on(changes, left_out).lines + lines, errors)
+                      verdict_on(changes, left_out, findings).lines + lines, errors)
 
 
 def cmd_diff(context: Setting) -> int:
@@ -27648,7 +27992,7 @@ docker_volume | unrated | data
 ec_deployment | unrated | data
 elasticsearch_index | unrated | data
 elasticstack_elasticsearch_index | unrated | data
-fastly | version 8.0.0 9.5.1
+fastly | version 5.0.0 9.5.1
 fastly_alert | always service_id source
 fastly_api_security_operation | always domain method path service_id
 fastly_api_security_operation_tag | always service_id
@@ -27690,6 +28034,7 @@ fastly_service_compute | refreshes active_version=activate cloned_version staged
 fastly_service_dictionary_items | always dictionary_id service_id | sometimes items
 fastly_service_dynamic_snippet_content
 fastly_service_vcl | refreshes active_version=activate cloned_version staged_version=stage | defaults activate=true comment=ManagedbyTerraform default_ttl=3600 stale_if_error_ttl=43200 | secret backend logging_bigquery logging_blobstorage logging_cloudfiles logging_datadog logging_digitalocean logging_elasticsearch logging_ftp logging_gcs logging_googlepubsub logging_grafanacloudlogs logging_heroku logging_honeycomb logging_https logging_kafka logging_kinesis logging_loggly logging_logshuttle logging_newrelic logging_newrelicotlp logging_openstack logging_s3 logging_scalyr logging_sftp logging_splunk logging_syslog
+fastly_service_waf_configuration | always waf_id | refreshes cloned_version | kept allowed_http_versions allowed_methods allowed_request_content_type allowed_request_content_type_charset arg_length arg_name_length combined_file_sizes critical_anomaly_score crs_validate_utf8_encoding error_anomaly_score high_risk_country_codes http_violation_score_threshold inbound_anomaly_score_threshold lfi_score_threshold max_file_size max_num_args notice_anomaly_score paranoia_level php_injection_score_threshold rce_score_threshold restricted_extensions restricted_headers rfi_score_threshold session_fixation_score_threshold sql_injection_score_threshold total_arg_length warning_anomaly_score xss_score_threshold | defaults activate=true
 fastly_tls_activation | always configuration_id domain | kept configuration_id mutual_authentication_id
 fastly_tls_certificate | kept name
 fastly_tls_mutual_authentication | kept enforced name
@@ -28133,7 +28478,7 @@ kubernetes_job_v1 | like kubernetes_job
 kubernetes_labels | always api_version kind metadata | defaults field_manager=Terraform
 kubernetes_limit_range | like kubernetes_endpoints
 kubernetes_limit_range_v1 | like kubernetes_endpoints
-kubernetes_manifest | always manifest.apiVersion manifest.kind manifest.metadata.name manifest.metadata.namespace | sometimes manifest | named manifest.metadata.name
+kubernetes_manifest | always manifest.apiVersion manifest.kind manifest.metadata.name manifest.metadata.namespace | sometimes manifest.spec | unless manifest.spec=manifest.apiVersion:v1,apps/v1,autoscaling/v2,batch/v1,networking.k8s.io/v1,policy/v1 | named manifest.metadata.name
 kubernetes_mutating_webhook_configuration | always metadata.generate_name metadata.name | kept metadata.name
 kubernetes_mutating_webhook_configuration_v1 | always metadata.generate_name metadata.name | kept metadata.name
 kubernetes_namespace | always metadata.generate_name metadata.name | kept metadata.name | data

@@ -545,6 +545,53 @@ def bench_forecast(options: argparse.Namespace) -> list[str]:
     return missed
 
 
+EDITED_STACK = """
+variable "prefix" {}
+variable "keys" {}
+variable "items" {}
+resource "aws_s3_bucket" "by_key" {
+  for_each = toset(var.keys)
+  bucket   = "${var.prefix}-${each.key}"
+}
+resource "aws_s3_bucket" "by_place" {
+  count  = length(var.items)
+  bucket = var.items[count.index]
+}
+resource "aws_s3_bucket_versioning" "by_place" {
+  count  = length(var.items)
+  bucket = aws_s3_bucket.by_place[count.index].id
+}
+"""
+
+
+def bench_edits(options: argparse.Namespace) -> list[str]:
+    """Print what the review of each kind of edit takes, at two numbers of instances."""
+    took: dict[str, list[float]] = {}
+    for size in options.sizes:
+        names = [f"n{number}" for number in range(size)]
+        edits: dict[str, tuple[dict[str, Any], dict[str, Any]]] = {
+            "add": ({"keys": names[:1]}, {"keys": names}), "remove": ({"keys": names}, {"keys": names[:1]}),
+            "rename": ({"keys": names}, {"keys": names}), "shift": ({"items": names}, {"items": names[1:]}),
+            "replace": ({"keys": names}, {"keys": names, "prefix": "b"})}
+        for kind, sides in edits.items():
+            with tempfile.TemporaryDirectory(prefix="minigraph-bench-") as name:
+                directory = Path(name)
+                for is_new, values in enumerate(sides):
+                    label = "renamed" if is_new and kind == "rename" else "by_key"
+                    variables = {"prefix": "a", "keys": [], "items": [], **values}
+                    (directory / "main.tf").write_text(EDITED_STACK.replace("by_key", label))
+                    (directory / "terraform.tfvars.json").write_text(json.dumps(variables))
+                    if not is_new:
+                        commit_all(directory)
+                command = minigraph_command(directory, "review -since=HEAD")
+                took.setdefault(kind, []).append(fastest(command, directory, options.runs))
+    print("\nreview -since, processor seconds")
+    print_table(("edit", *(f"{size:,}" for size in options.sizes)),
+                [(kind, *(f"{each:.2f}" for each in times)) for kind, times in took.items()])
+    most = 1.2 * options.sizes[-1] / options.sizes[0]
+    return [f"{kind} grows faster than its size" for kind, times in took.items() if times[-1] > most * times[0]]
+
+
 def bench_page(options: argparse.Namespace) -> list[str]:
     """Print what the page for 2,000 resources takes beside the whole SVG."""
     with tempfile.TemporaryDirectory(prefix="minigraph-bench-") as name:
@@ -586,7 +633,8 @@ def bench_startup(options: argparse.Namespace) -> list[str]:
 
 PARTS: dict[str, Callable[[argparse.Namespace], list[str]]] = {
     "walk": bench_walk, "reduction": bench_reduction, "sleeps": bench_sleeps, "questions": bench_questions,
-    "joins": bench_joins, "stacks": bench_stacks, "forecast": bench_forecast, "page": bench_page, "startup": bench_startup}
+    "joins": bench_joins, "stacks": bench_stacks, "forecast": bench_forecast, "edits": bench_edits,
+    "page": bench_page, "startup": bench_startup}
 
 
 def read_options(arguments: Optional[Sequence[str]]) -> argparse.Namespace:

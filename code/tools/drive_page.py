@@ -28,7 +28,7 @@ class ThePage(unittest.TestCase):
     def setUp(self):
         self.scratch = self.stack = Path(tempfile.mkdtemp())
         self.addCleanup(shutil.rmtree, self.scratch)
-        self.page, faults = self.browser.new_page(), []
+        self.page, faults = self.browser.new_page(viewport={"width": 1280, "height": 720}), []
         self.page.on("pageerror", lambda error: faults.append(error))
         self.page.on("request", lambda request: request.is_navigation_request() or faults.append(request.url))
         self.addCleanup(self.assertEqual, [], faults)
@@ -47,12 +47,15 @@ class ThePage(unittest.TestCase):
         return self.page.locator(f"main g{selector} > title").all_text_contents()
 
     def click(self, name):
+        if self.page.inner_text("#back") != "Back":
+            self.page.click("#back")
         self.page.click("#fit")
         self.page.locator("main g").nth(self.boxes().index(name)).click()
 
     def test_a_click_lights_up_what_order_answers_and_dims_the_rest(self):
         for stack, *words in (["release"], ["shop"], ["platform"], ["release", "-plan=new-domain.tfplan"]):
             self.stack = CODE / "fixtures" / stack
+            self.page.set_viewport_size({"width": 2600, "height": 1400})  # all of each picture can be read
             self.open(*words)
             for name in self.boxes():
                 self.click(name)
@@ -84,9 +87,27 @@ class ThePage(unittest.TestCase):
             before = self.page.locator("g.chosen").bounding_box()
             self.page.keyboard.press(key)
             self.assertNotEqual(before, self.page.locator("g.chosen").bounding_box())
+        if self.page.inner_text("#back") != "Back":
+            self.page.keyboard.press("Escape")
         for key in ("Escape", "Tab", "Enter"):
             self.page.keyboard.press(key)
         self.assertEqual("module.a", self.page.inner_text("#where"))
+
+    def test_in_a_large_picture_a_chosen_node_is_in_view_with_its_direct_neighbors_alone(self):
+        needs = {at: range(max(0, at - 120), at, 12) for at in range(270)}
+        lists = {at: ", ".join(f"x_y.n{each}.id" for each in found) for at, found in needs.items()}
+        (self.scratch / "main.tf").write_text("".join(f'resource "x_y" "n{at}" {{ v = [{lists[at]}] }}\n' for at in needs))
+        self.open(node="x_y.n130")
+        self.assertCountEqual([f"x_y.n{at}" for at in needs if at == 130 or at in needs[130] or 130 in needs[at]], self.boxes())
+        room = self.page.locator("main").bounding_box()
+        for box in (each.bounding_box() for each in self.page.locator("main g rect").all()):
+            self.assertGreaterEqual(box["height"], 18)
+            for start, size in (("x", "width"), ("y", "height")):
+                self.assertTrue(room[start] <= box[start] <= room[start] + room[size] - box[size])
+        self.page.click("#back")
+        self.assertEqual(270, len(self.boxes()))
+        self.assertIn("wave 3", self.page.locator("main text.wave").all_text_contents())
+        self.assertEqual(f"The order of {self.scratch.name}", self.page.title())
 
     def test_a_key_stays_text(self):
         name = 'x_y.a["</script></template><img src=x> @DATA@ 100%"]'

@@ -209,16 +209,16 @@ class OnlyWhatIsSureFailsTheCheck(Edited):
 
 class HowItIsTold(Edited):
 
-    def test_diff_leads_with_the_changes_and_the_edited_line(self):
+    def test_diff_has_the_changes_with_the_edited_line_and_then_the_order(self):
         self.assertEqual("""\
 Forecast with prod.tfvars, if old is what was applied: 1 to replace, 1 to update.
 -/+ aws_db_instance.main: storage_encrypted false -> true (prod.tfvars:2)
   ~ aws_ssm_parameter.host: value comes from aws_db_instance.main.address
 
 The order is the same.
-""", self.compared({"prod.tfvars": "\nsafe = «false¦true»", "main.tf": block('variable "safe"')
+""", "Forecast" + self.compared({"prod.tfvars": "\nsafe = «false¦true»", "main.tf": block('variable "safe"')
                     + block("aws_db_instance.main", "port = «1¦2»", "storage_encrypted = var.safe")
-                    + block("aws_ssm_parameter.host", "value = aws_db_instance.main.address")}).out.partition("\nNew")[0])
+                    + block("aws_ssm_parameter.host", "value = aws_db_instance.main.address")}).out.partition("Forecast")[2])
 
     def test_secrets_stay_hidden(self):
         told = self.compared(block('variable "v"', 'default = "canary«1¦2»"', "sensitive = true")

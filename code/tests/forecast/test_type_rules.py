@@ -34,6 +34,7 @@ class OnlyWhereTheProviderIsPlain(Rules):
             aws_instance: instance_type = "t3.«micro¦small»"  ->  update a
             aws_instance: instance_type = "«m6g¦c7gn».large"  ->  update a
             aws_instance: instance_type = "«m5¦g4dn».xlarge"  ->  update a
+            kubernetes_secret: data = { a = "«1¦2»" }; immutable = «false¦true»  ->  replace? a
             aws_lb: subnets = ["a"«¦, "b"»]  ->  update a
             aws_lb: load_balancer_type = "network"; subnets = ["a"«, "b"¦»]  ->  replace? a
             aws_security_group_rule: protocol = "-1"; to_port = «0¦65535»  ->  update a
@@ -134,6 +135,9 @@ class TheRowsOfATeam(Rules):
         self.assertEqual("data-loss", self.rules({**self.BOX, **types("# ours", "acme_box | data | always site")}))
         self.says(self.forecast({**self.BOX, **types("acme_box | always name")}), "update a")
 
+    def test_one_that_does_not_speak_of_replacements_leaves_them_open(self):
+        self.assertIn("does not know whether a change of site", self.left_out({**self.BOX, **types("acme_box | data")}))
+
     def test_they_count_for_a_plan_too(self):
         self.files({"main.tf": "# gone", **types("acme_box | data"), "plan.txt": (
             "Terraform will perform the following actions:\n\n  # acme_box.a will be destroyed\n"
@@ -141,13 +145,17 @@ class TheRowsOfATeam(Rules):
         self.assertEqual("data-loss", json.loads(self.run_main("review", "-json", "-plan=plan.txt").out)["findings"][0]["rule"])
 
     def test_a_change_can_add_one_but_cannot_weaken_one(self):
-        self.says(self.forecast({**self.BOX, **types("«¦acme_box»")}), "update a")
+        self.says(self.forecast({**self.BOX, **types("«¦acme_box | always»")}), "update a")
+        self.says(self.forecast({**self.BOX, **types("acme_box | always name«¦ | sometimes site»")}), "replace? a")
+        for old, new in (("acme_box", "acme | when site=never"), ("acme_*", "acme_box | when site=never"),
+                         ("acme_box", "acme_* | always site@1.0-")):
+            self.assertEqual("data-loss", self.rules({**self.BOX, **types(f"{old} | data | always site", f"«¦{new}»")}), new)
         self.assertEqual("data-loss", self.rules({**self.BOX, **types("acme_box«  | data | always site¦»")}))
         self.assertEqual("data-loss", self.rules({"main.tf": block("aws_s3_bucket.a", 'bucket = "«a¦b»"'),
                                                   **types("«¦aws_s3_bucket | loose bucket»", "«¦aws_* | sometimes bucket»")}))
 
     def test_a_mistake_is_an_error_with_its_line(self):
         for row, words in (("acme_box | allways a", 'no field "allways"'), ("acme_box | data a", 'Write it as "data"'),
-                           ("acme_box | always", "is not valid"), ("acme box", "not the name of a type"),
+                           ("acme_box | shrinks", "is not valid"), ("acme box", "not the name of a type"),
                            ("acme_a | data", "has a row already")):
             self.assertRegex(" ".join(self.compared({**self.BOX, **types("acme_a", row)}).err.split()), f"line 3.*{words}")

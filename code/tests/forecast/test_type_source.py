@@ -104,6 +104,15 @@ class TheSDK(Source):
             for _, key := range d.Pick("b", "c") { d.ForceNew(key) }
             return nil }''')))
 
+    def test_a_named_result_and_a_decoded_model_are_followed(self):
+        text = sdk('"a": named(), "b": common.Name(false),', custom='''func(d *schema.ResourceDiff) error {
+            var state Model
+            d.DecodeDiff(&state)
+            if state.Mode == "x" { d.ForceNew("b") }
+            return nil }''')
+        self.assertEqual("always a | sometimes b", self.row(
+            text + "type Model struct {\n\tMode string\n}\nfunc named() (s *schema.Schema) { s = common.Name(true); return }"))
+
     def test_a_suppressed_difference_has_a_kind_unless_it_is_only_in_case(self):
         forcing = '{Optional: true, ForceNew: true, DiffSuppressFunc: %s},'
         self.assertEqual("always a b c d | loose a b=name d=presence", self.row(sdk(

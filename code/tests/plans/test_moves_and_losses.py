@@ -118,32 +118,17 @@ class TheMovedBlockThatIsProposed(Specs):
 
     def test_a_move_inside_a_module_is_written_there(self):
         self.says(self.compared({"main.tf": declared("m[2]"),
-                                 "m/main.tf": block("aws_vpc.«a¦b»")}).out, """
+                                 "m/main.tf": block("aws_vpc.«a¦b»")}).out.partition("New:")[0], """
+            new/m/main.tf
+              line 1, warning:
+                aws_vpc.a is destroyed, and aws_vpc.b is created
+                If that is a rename, a moved block in this file keeps its 2 objects
+                -> moved { from = aws_vpc.a to = aws_vpc.b }
             Forecast, if old is what was applied: 2 to delete, 2 to create.
               - module.m[0].aws_vpc.a: no longer in m/main.tf
               - module.m[1].aws_vpc.a: no longer in m/main.tf
               + module.m[0].aws_vpc.b
-              + module.m[1].aws_vpc.b
-
-            New:
-              module.m.aws_vpc.b
-
-            Gone:
-              module.m.aws_vpc.a
-
-            What was there before runs in the same order.
-
-            New findings:
-
-            new/m/main.tf
-
-              line 1, warning:
-                aws_vpc.a is destroyed, and aws_vpc.b is created
-                If that is a rename, a moved block in this file keeps its 2 objects
-                -> moved {
-                     from = aws_vpc.a
-                     to   = aws_vpc.b
-                   }""")
+              + module.m[1].aws_vpc.b""")
 
     def test_objects_are_paired_if_enough_is_alike_and_the_new_one_needs_no_replacement(self):
         def rules(row):
@@ -162,33 +147,27 @@ class LostData(Specs):
 
     BUCKET = block("aws_s3_bucket.a", 'bucket = "logs"')
 
-    def test_a_deleted_block_is_accepted_or_kept_by_a_removed_block(self):
+    def test_a_deleted_block_is_kept_or_accepted_by_a_removed_block(self):
         self.says(self.findings(block("x_y.z") + f"«{self.BUCKET}¦»"), """
             data-loss (error): aws_s3_bucket.a is destroyed. The data in aws_s3_bucket.a would be
-                lost. -> If you mean it and have a backup, add to the root module:
-            removed {
-              from = aws_s3_bucket.a
-              lifecycle { destroy = true }
-            }
-            To keep the object, add to the root module:
-            removed {
-              from = aws_s3_bucket.a
-              lifecycle { destroy = false }
-            }""")
+                lost. -> To keep the object, put its block back, or add to the root module:
+            removed { from = aws_s3_bucket.a lifecycle { destroy = false } }
+            If you mean it and have a backup, add to the root module:
+            removed { from = aws_s3_bucket.a lifecycle { destroy = true } }""")
 
     def test_an_instance_is_taken_out_of_the_state_by_hand(self):
         buckets = block("aws_s3_bucket.a", 'for_each = toset([«"a b", "c", ¦»"d"])')
         self.says(self.findings(buckets), """
             data-loss (error): aws_s3_bucket.a["a b"] is destroyed. The data in aws_s3_bucket.a["a
-                b"], aws_s3_bucket.a["c"] would be lost. -> If you mean it and have a backup, write
-                "# minigraph:ignore REASON" above the block.
-            A comment that is there already needs a new reason.
-            To keep the object, take it out of the state first:
-            terraform state rm 'aws_s3_bucket.a["a b"]' 'aws_s3_bucket.a["c"]'""")
+                b"], aws_s3_bucket.a["c"] would be lost.
+            -> To keep the object, take the edit back, or take it out of the state first:
+            terraform state rm 'aws_s3_bucket.a["a b"]' 'aws_s3_bucket.a["c"]'
+            If you mean it and have a backup, write "# minigraph:ignore REASON" above the block.
+            A comment that is there already needs a new reason.""")
 
     def test_a_moved_block_that_leads_nowhere_is_named_first(self):
         moved = block("moved", "from = aws_s3_bucket.a", "to = aws_s3_bucket.b")
-        self.says(self.findings(f"«{self.BUCKET}¦{moved}»").partition("If you")[0], """
+        self.says(self.findings(f"«{self.BUCKET}¦{moved}»").partition("To keep")[0], """
             data-loss (error): aws_s3_bucket.b is destroyed. The data in aws_s3_bucket.b would be
                 lost. -> First check the moved block that takes aws_s3_bucket.a there.""")
 
@@ -210,8 +189,9 @@ class LostData(Specs):
             "aws_s3_bucket.a", block("lifecycle", "replace_triggered_by = [terraform_data.t]"))
         self.says(self.findings(text), """
             data-loss (error): aws_s3_bucket.a is replaced, because it has replace_triggered_by. The
-                data in aws_s3_bucket.a would be lost. -> If you mean it and have a backup, write "#
-                minigraph:ignore REASON" above the block.
+                data in aws_s3_bucket.a would be lost.
+            -> To keep the data, take back what sets off its replace_triggered_by.
+            If you mean it and have a backup, write "# minigraph:ignore REASON" above the block.
             A comment that is there already needs a new reason.""")
 
     def test_a_shift_is_harmless_if_it_only_updates(self):

@@ -12,19 +12,22 @@ from support import FIXTURES, main, run
 class TheComment(Committed):
 
     def comment(self):
-        self.commit({"db/main.tf": block("aws_s3_bucket.a", 'bucket = "a"'), "a|pp/terragrunt.hcl": ""})
-        self.files({"db/main.tf": block("aws_s3_bucket.a", 'bucket = "b"'), "a|pp/terragrunt.hcl":
-                    block("dependencies", 'paths = ["../db"]') + block("terraform", 'source = "git::x"')})
+        policy = block("aws_s3_bucket_policy.a", "bucket = aws_s3_bucket.a.id")
+        self.commit({"db/main.tf": block("aws_s3_bucket.a", 'bucket = "a"') + policy, "a|pp/terragrunt.hcl": ""})
+        self.files({"db/main.tf": block("aws_s3_bucket.a", 'bucket = "b"') + policy,
+                    "a|pp/terragrunt.hcl": block("dependencies", 'paths = ["../db"]'), "a|pp/main.tf": block("x_y.a"),
+                    "unit/terragrunt.hcl": block("terraform", 'source = "git::x"')})
         return self.run_main("review", "-since=HEAD", "-format=markdown").out
 
-    def test_it_has_the_verdict_the_losses_the_stacks_in_order_the_gaps_and_a_picture(self):
-        parts = ["**minigraph: This answer is incomplete: 1 part could not be checked. 1 finding",
+    def test_it_has_the_verdict_the_losses_the_gaps_the_stacks_in_order_and_a_picture(self):
+        parts = ["**minigraph: This answer is incomplete: 1 part could not be checked. This change loses data. 1 finding",
                  "**data-loss** (error)", "db/main.tf:1` `aws_s3_bucket.a` is replaced",
-                 "| db | 1 | 0 | 0 | 0 | 0 |\n| `a\\|pp` | 0", "**Not compared**", "<details>", "</details>", "```mermaid"]
+                 "**Destroyed**", "**Not compared**", "| db | 2 | 0 | 0 | 0 | 0 |\n| `a\\|pp` | 0",
+                 "<details>", "</details>", "```mermaid"]
         self.assertRegex(self.comment(), "(?s)^" + ".*".join(map(re.escape, parts)))
 
     def test_the_least_important_is_left_out_and_it_says_so(self):
-        with mock.patch("main.MAX_COMMENT", 600):
+        with mock.patch("main.MAX_COMMENT", 700):
             text = self.comment()
         self.assertEqual((True, True, False), ("data-loss" in text, "Left out to fit" in text, "mermaid" in text))
 
@@ -34,8 +37,8 @@ class TheComment(Committed):
             self.assertEqual(shown, main.markdown_text(text))
 
     def test_a_plan_gets_one_too(self):
-        self.assertIn("| this stack | 1 | 0 | 1 |", run(FIXTURES / "release", "review", "-plan=new-domain.tfplan",
-                                                        "-format=markdown").out)
+        self.assertIn("- replace `aws_acm_certificate.site`", run(FIXTURES / "release", "review", "-plan=new-domain.tfplan",
+                                                                  "-format=markdown").out)
 
 
 class ThePage(Committed):

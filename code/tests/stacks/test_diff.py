@@ -119,7 +119,7 @@ moved {
         told = self.done("diff", "HEAD")
         self.assertIn("Edges that are gone:", told)
         self.assertIn("So these no longer wait:", told)
-        self.assertIn("New findings:", told)
+        self.assertIn("aws_instance.app can run before", told)
         found = json.loads(self.done("diff", "-json"))
         self.assertEqual((found["same"], [edge["address"] for edge in found["gone"]], len(found["findings"])),
                          (False, ["aws_instance.app"], 1))

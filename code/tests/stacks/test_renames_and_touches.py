@@ -121,4 +121,4 @@ class WhichStacksItTouches(Committed):
 
     def test_diff_has_the_edges_between_stacks_and_then_what_changes_inside(self):
         self.files({"app/terragrunt.hcl": "", "old/main.tf": 'output "a" { value = 1 }'})
-        self.assertRegex(self.done("diff"), r"(?s)\AEdges that are gone:\n  app needs net.*Inside old:\n  Forecast.*1 to delete")
+        self.assertRegex(self.done("diff"), r"(?s)Edges that are gone:\n  app needs net.*Inside old:.*1 to delete")

@@ -128,10 +128,10 @@ Destroyed in app with prod.tfvars:
 Destroyed in store:
   - module.store: no longer in b.tf
 
-Destroyed in gone:
-  - aws_s3_bucket.logs: its stack or file of variables is removed
+Removed, so these stay behind until somebody destroys them:
+  1 object in gone
 
-No findings in 2 resources of 3 touched stacks; 3 objects destroyed.
+No findings in 2 resources of 3 touched stacks; 2 objects destroyed; 1 object left behind.
 """, self.done("review", "-since=HEAD"))
 
     def test_the_last_block_of_a_stack_is_placed_in_the_file_that_held_it(self):
@@ -219,15 +219,15 @@ class ItsAdviceIsSafeToPaste(Edited):
     def test_an_old_comment_stays_old_when_its_block_is_renamed(self):
         self.assertEqual("renamed", self.rules("# minigraph:ignore once\n" + block("aws_s3_bucket.«a¦b»", 'bucket = "x"')))
 
-    def test_keeping_the_object_comes_first_where_another_stack_imports_it(self):
-        for name, order in (("logs", "false.*true"), ("other", "true.*false")):
+    def test_keeping_the_object_comes_first_and_names_a_stack_that_imports_it(self):
+        for name, start in (("logs", "b/main.tf seems to import it"), ("other", "To keep")):
             adopted = block("aws_s3_bucket.new") + block("import", "to = aws_s3_bucket.new", f'id = "{name}"')
             finding, = self.answer({"a/main.tf": f"«{BUCKET}¦»{OTHER}", "b/main.tf": f"«¦{adopted}»{OTHER}"})["findings"]
-            self.assertRegex(finding["fix"], f"(?s)destroy = {order}")
+            self.assertRegex(finding["fix"], f"(?s)\\A{start}.*destroy = false.*true")
 
     def test_an_address_in_a_command_is_quoted(self):
         finding, = self.answer({"main.tf": DATABASES, "terraform.tfvars": "names = [«\"it's\"¦»]"})["findings"]
-        self.assertTrue(finding["fix"].endswith("""state rm 'aws_db_instance.each["it'"'"'s"]'"""), finding)
+        self.assertIn("""state rm 'aws_db_instance.each["it'"'"'s"]'\n""", finding["fix"])
 
 
 class WhichInputsItTries(Edited):

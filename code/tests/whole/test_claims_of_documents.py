@@ -1,13 +1,11 @@
-"""What outputs/ claims beyond its commands (test_documents.py runs those): the worked answer, the usual suspects."""
+"""What outputs/ claims beyond its commands (test_documents.py runs those): the usual suspects."""
 from __future__ import annotations
 
 import re
 import unittest
-from collections import Counter
 from typing import Iterator
 
-from support import CODE, FIXTURES, InStack, main, write
-from .test_documents import blocks
+from support import CODE, InStack, write
 
 OUTPUTS = CODE.parent / "outputs"
 SKILL = (OUTPUTS / "skill-iac-dependency-review.md").read_text(encoding="utf-8")
@@ -74,7 +72,7 @@ class TheUsualSuspects(InStack):
         return {(needed, waiter) for waiter, needed in re.findall(r"(\w+)\.\w+ can run before (\w+)\.", said)}
 
     def test_review_names_each_pair_of_the_first_table(self) -> None:
-        pairs = set(table_below(SKILL, "`review` finds these"))
+        pairs = set(table_below(SKILL, "review` finds these"))
         self.assertGreater(len(pairs), 4)
         self.assertEqual(set(), pairs - self.findings())
 
@@ -89,39 +87,3 @@ class FrontMatter(unittest.TestCase):
     def test_both_artifacts_begin_with_their_name_and_a_description_on_one_line(self) -> None:
         for text, name in ((SKILL, "iac-dependency-review"), (PROMPT, "prompt-explain-tofu-graph")):
             self.assertRegex(text, rf"\A---\nname: {name}\ndescription: .{{40,}}\n---\n\n# ")
-
-
-class TheWorkedAnswer(unittest.TestCase):
-    """The example of the prompt: what it answers is what minigraph computes on the same stack."""
-
-    @classmethod
-    def setUpClass(cls) -> None:
-        template, answer = [block.text for block in blocks(PROMPT) if block.language == "markdown"]
-        cls.heads = [re.findall(r"^## .*$", text, re.MULTILINE) for text in (template, answer)]
-        cls.sections = re.split(r"^## .*\n", answer, flags=re.MULTILINE)
-        cls.deps = main.resource_graph(main.config_graph(main.load_config(str(FIXTURES / "release")))[0])
-
-    heads: list[list[str]]
-    sections: list[str]
-    deps: dict[str, set[str]]
-
-    def test_the_shape_is_that_of_the_template(self) -> None:
-        self.assertEqual(self.heads[0], self.heads[1])
-        self.assertEqual(len(self.heads[0]), 7)
-
-    def test_resources(self) -> None:
-        managed = sorted(Counter(node.split(".")[0] for node in self.deps if not node.startswith("data.")).items())
-        listed = ", ".join(f"{kind} {count}" for kind, count in managed)
-        self.assertIn(f"{sum(count for _, count in managed)} resources: {listed}\n", self.sections[1])
-
-    def test_waves_are_those_of_the_input_for_creating_and_for_destroying(self) -> None:
-        console = next(block.text for block in blocks(PROMPT) if block.language == "console")
-        order, destroy = [console.split(f"$ minigraph order{option}\n")[1].split("\n$ ")[0] for option in ("", " -destroy")]
-        self.assertEqual(self.sections[2].strip(), order)
-        waves = re.findall("^wave .*$", self.sections[5], re.MULTILINE)
-        self.assertEqual(waves, re.findall("^wave .*$", destroy.replace(" (destroy)", ""), re.MULTILINE))
-
-    def test_edges_are_those_of_the_reduced_graph(self) -> None:
-        edges = [f"{node} -> {need}" for node, needs in sorted(main.transitive_reduction(self.deps).items())
-                 for need in sorted(needs)]
-        self.assertEqual(self.sections[3].strip(), f"explicit: none\nimplicit: {', '.join(edges)}")

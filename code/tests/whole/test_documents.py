@@ -254,14 +254,14 @@ class Names(unittest.TestCase):
                 for name in re.findall(r"(?:^| )((?:code|outputs|\.ci)/[\w./-]+)", span):
                     self.assertTrue((TOP / name).exists(), f"{name} in {path.name}")
 
-    def test_the_hooks_of_the_readme_are_those_of_the_repository(self) -> None:
-        used, offered = [re.findall(r"- id: (\S+)", path.read_text(encoding="utf-8"))
-                         for path in (README, TOP / ".pre-commit-hooks.yaml")]
+    def test_the_hooks_of_the_manual_are_those_of_the_repository(self) -> None:
+        used, offered = [re.findall(r"- id: (minigraph\S+)", path.read_text(encoding="utf-8"))
+                         for path in (TOP / "outputs" / "check.md", TOP / ".pre-commit-hooks.yaml")]
         self.assertEqual(used, offered)
 
     def test_every_name_of_the_source_in_the_guide_is_there(self) -> None:
         known = {name for space in (main, main.Provider, main.Hidden, support) for name in dir(space)}
-        known.update(main.COMMANDS, ("runtime", "tofu", "terraform", "init"))
+        known.update(main.COMMANDS, ("runtime", "tofu", "terraform", "init", "actionlint", "gh"))
         names = [span for span in code_spans(GUIDE) if re.fullmatch("[A-Za-z]+(_[A-Za-z]+)*", span)]
         self.assertGreater(len(names), 10)
         self.assertEqual([name for name in names if name not in known], [])

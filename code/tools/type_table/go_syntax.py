@@ -47,6 +47,8 @@ class Parser:
     def __init__(self, text: str) -> None:
         self.tokens = tokens_of(text)
         self.at = 0
+        self.result_names: list[str] = []  # those of the last signature
+        self.returned: list[Node] = []  # what a bare return gives in the present function
         self.in_header = False  # after if, for or switch, a brace begins the body and not a value
 
     @property
@@ -106,9 +108,21 @@ class Parser:
     def signature(self) -> list[str]:
         """Parse parameters and results. Return the names of the former; "..." begins one that takes the rest."""
         names = [("..." if "..." in item else "") + item[0] for item in self.bracketed()]
-        if self.next in ("(", "*", "[") or self.next[:1].isidentifier():
+        self.result_names = []
+        if self.next == "(":
+            self.result_names = [item[0] for item in self.bracketed() if len(item) > 1 and item[1] not in (".", "[")
+                                 and item[0].isidentifier()]
+        elif self.next in ("*", "[") or self.next[:1].isidentifier():
             self.type()
         return names
+
+    def body(self) -> list[Node]:
+        """Parse the body that follows a signature. A bare return gives the results that have names."""
+        names: list[Node] = [("name", each) for each in self.result_names]
+        before, self.returned = self.returned, names
+        statements = self.block()
+        self.returned = before
+        return [("assign", ":=", [name], [("name", "nil")]) for name in names] + statements
 
     def inside(self, end: str, item: Any) -> list[Node]:
         """Parse items between commas, up to a closing bracket."""
@@ -147,7 +161,7 @@ class Parser:
             return self.inside(")", self.expression)[0]
         if token == "func":
             names = self.signature()
-            return ("function", names, self.block()) if self.next == "{" else NOTHING
+            return ("function", names, self.body()) if self.next == "{" else NOTHING
         if token[0] in "\"`'":
             return ("value", text_in(token))
         if token[0].isdigit():
@@ -256,7 +270,7 @@ class Parser:
         if self.next == "{":
             return ("block", self.block())
         if self.accept("return"):
-            return ("return", [] if self.next in (";", "}") else self.expressions())
+            return ("return", self.returned if self.next in (";", "}") else self.expressions())
         if self.accept("if"):
             *start, test = self.header()
             then = self.block()
@@ -288,7 +302,7 @@ class Parser:
         self.take()
         if self.next == "[":
             self.bracketed()
-        return ("function", receiver + self.signature(), self.block())
+        return ("function", receiver + self.signature(), self.body())
 
 
 @cache

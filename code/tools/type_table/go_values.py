@@ -35,6 +35,7 @@ class Struct(dict[Any, Any]):
 
     kind = ""
     package = ""
+    is_filled = False  # whether code that is not here has written into it
 
 
 class Scope(NamedTuple):
@@ -131,7 +132,7 @@ class Machine:
         method = self.declared(owner.package, f"{owner.kind}.{name}")
         if isinstance(method, Closure):
             return method._replace(receiver=(owner,))
-        for field, kind, scope, is_embedded in self.fields_of(owner):
+        for field, kind, scope, is_embedded in () if owner.is_filled else self.fields_of(owner):
             if field == name:
                 return owner.setdefault(field, self.zero(kind, scope))
             if is_embedded:
@@ -233,6 +234,9 @@ class Machine:
         if not isinstance(function, Closure):
             name = function.name if isinstance(function, Opaque) else ""
             self.calls.append(Opaque(name, arguments))
+            for each in arguments if name.startswith(("Decode", "Get", "As", "Unmarshal")) else ():
+                if isinstance(each, Struct):
+                    each.is_filled = True
             return library_call(name, arguments)
         _, names, body = function.node
         self.call_count += 1

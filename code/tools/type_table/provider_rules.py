@@ -244,6 +244,8 @@ class Reader:
                     for each in (argument if isinstance(argument, list) else [argument])]
         seen = sorted(path for path in set(paths_given_to(".*", None)) if path in arguments and arguments[path].is_settable)
         forced = paths_given_to("ForceNew(If|IfChange)?")
+        if any(path not in arguments for path in forced):  # it may go through the changed keys below some path
+            forced += [path.rstrip(".") for path in paths_given_to("GetChangedKeysPrefix")]
         written = paths_given_to("SetNew|SetNewComputed|ComputedIf")
         # 1. ForceNew fails for an argument without a change. So only that one replaces, unless the function has
         #    changed it, or we cannot tell which it is. Then each argument that it looks at may be the cause.

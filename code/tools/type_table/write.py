@@ -22,19 +22,22 @@ from rows import Row, correct, corrections_in, line_of, row_of, shortened
 HERE = Path(__file__).parent
 MAIN = HERE.parents[1] / "main.py"
 OWNERS = {
-    "aws": "lonegunmanb",  # a third party's copy of the source, by release; the original is too large to clone
+    "aws": "lonegunmanb",
     "azurerm": "hashicorp", "google": "hashicorp", "cloudflare": "cloudflare", "datadog": "DataDog", "azuread": "hashicorp",
     "kubernetes": "hashicorp", "digitalocean": "digitalocean", "github": "integrations", "hcloud": "hetznercloud",
     "fastly": "fastly", "helm": "hashicorp", "postgresql": "cyrilgdn", "auth0": "auth0", "keycloak": "keycloak",
     "pagerduty": "PagerDuty", "snowflake": "snowflakedb", "tfe": "hashicorp", "vault": "hashicorp"}
+SUFFIXES = {"aws": "-index",  # a third party's copy of the source, by release; the original is too large to clone
+            "google": "-beta"}  # it has the same types, with more arguments
 WHOLE = ("azuread", "cloudflare", "digitalocean", "fastly", "github", "hcloud", "helm", "kubernetes", "postgresql")
+MAJORS = {"fastly": 5}  # it has had so many major releases in three years, and lock files still have the first
 Releases = list[tuple[str, dict[str, Rules]]]
 
 
-def chosen_tags(tags: list[str]) -> list[str]:
-    """Return the first tag of each minor release in the last two major ones, and the newest tag."""
+def chosen_tags(tags: list[str], majors: int = 2) -> list[str]:
+    """Return the first tag of each minor release in the last major ones, and the newest tag."""
     versions = sorted(tuple(map(int, tag[1:].split("."))) for tag in tags if re.fullmatch(r"v\d+\.\d+\.\d+", tag))
-    oldest = max(versions[-1][0] - 1, min(versions[-1][0], 1))
+    oldest = max(versions[-1][0] + 1 - majors, min(versions[-1][0], 1))
     firsts = {each[:2]: each for each in reversed(versions) if each[0] >= oldest}
     return ["v" + ".".join(map(str, each)) for each in sorted({*firsts.values(), versions[-1]})]
 
@@ -45,9 +48,9 @@ def releases_of(provider: str, clones: Path, used: set[str], cache: Optional[Pat
     if saved and saved.exists():
         return pickle.loads(saved.read_bytes())
     sys.setrecursionlimit(5000)
-    clone = clones / f"{OWNERS[provider]}+terraform-provider-{provider}{'-index' * (provider == 'aws')}"
+    clone = clones / f"{OWNERS[provider]}+terraform-provider-{provider}{SUFFIXES.get(provider, '')}"
     repository = Repository(clone / "repo" if (clone / "repo").is_dir() else clone)
-    tags = chosen_tags(repository.git("tag").split())
+    tags = chosen_tags(repository.git("tag").split(), MAJORS.get(provider, 2))
     revisions = (Revision(repository, tag) for tag in tags)
     found = list(zip((tag[1:] for tag in tags),
                      rules_by_release(revisions, provider, lambda name: provider in WHOLE or name in used)))
