@@ -2922,6 +2922,12 @@ def secret_entries(value: Value) -> list[Value]:
     return found
 
 
+@cached_for_one_command  # a large value has the same keys and words many times
+def shown_string(text: str) -> str:
+    """Return a text in quotes, without its credentials."""
+    return encode_basestring(re.sub(SYMBOL, "${...}", without_credentials(text)))
+
+
 def shown_text(value: Value, name: str = "", most: int = MOST_SHOWN, is_plain: bool = False) -> str:
     """Return a value for an answer. Every value that a question prints has to come through here.
 
@@ -2939,7 +2945,7 @@ def shown_text(value: Value, name: str = "", most: int = MOST_SHOWN, is_plain: b
     elif isinstance(value, list):
         text = "[" + ",".join(shown_text(item, "", most, True) for item in value) + "]"
     elif isinstance(value, str):
-        text = encode_basestring(re.sub(SYMBOL, "${...}", without_credentials(value)))
+        text = shown_string(value)
     else:
         text = number_text(value) if isinstance(value, Decimal) else json.dumps(unmarked(value))
     return text if len(text) <= most else f"{text[:most]}..."
@@ -5348,6 +5354,7 @@ def given_value(given: Given, variable: Block) -> Value:
 #   loose       the provider ignores some differences, so none is sure. With PATH=KIND, only these:
 #               "name" for all before the last slash, "presence" for whether it is set at all,
 #               "cidr" for the notation of a network, and "document" for defaults in a JSON text
+#   members     PATH=KEY,KEY: the provider reads these keys of a document, and may drop any other
 #   synonyms    PATH=VALUE,VALUE: these mean the same
 #   includes    PATH=ARGUMENT: the provider adds the value of that argument to this list
 #   literal     no cloud tidies up the values, so any difference counts
@@ -5377,7 +5384,7 @@ def given_value(given: Given, variable: Block) -> Value:
 #   cluster     each is a Kubernetes cluster
 #   logs        ARGUMENT=PATTERN: AWS creates a log group of this name if there is none
 TypeRow = dict[str, list[str]]
-RULE_FIELDS = ("always", "sometimes", "shrinks", "counted", "across", "when")
+RULE_FIELDS = ("always", "sometimes", "shrinks", "counted", "across", "when")  # they can replace
 BY_RELEASE = ("always", "sometimes")  # the fields whose words may name releases
 
 
@@ -5418,6 +5425,11 @@ def use_team_rows(rows: Mapping[str, TypeRow]) -> None:
         cast(Any, function).cache_clear()
 
 
+def is_one_type(name: str) -> bool:
+    """Return whether a row with this name is about one type, and not about all of a provider."""
+    return "_" in name and "*" not in name
+
+
 @cached_for_one_command
 def written_row(name: str) -> TypeRow | None:
     """Return the fields that stand under one name, or None if it has no row."""
@@ -5431,7 +5443,7 @@ def written_row(name: str) -> TypeRow | None:
     own = team_rows().get(name, {})
     if own.keys() & {*RULE_FIELDS} and "unrated" not in own:
         row.pop("unrated", None)
-    elif name in team_rows() and not line and re.fullmatch(r"[^*]+_[^*]+", name):
+    elif name in team_rows() and not line and is_one_type(name):
         row["unrated"] = []
     return row if line or name in team_rows() else None
 
@@ -5442,16 +5454,18 @@ def has_rules(kind: str) -> bool:
     return own is not None and "unrated" not in own
 
 
+@cached_for_one_command
 def is_in_span(span: str, constraints: str) -> bool | None:
     """Return whether the releases that meet some constraints are in "4.10-4.30". None: some are."""
     start, _, end = span.partition("-")
-    # The answer can change only at a bound of the span or of the constraints.
-    bounds = [version_numbers(each) for each in (start, end, "999", *constraints.split(","))]
-    near = [(major, minor + more, patch + step) for major, minor, patch in bounds
-            for more, step in ((0, 0), (0, 1), (1, -patch))]
-    allowed = [each for each in near if allows(constraints, ".".join(map(str, each)))] or near
+    # The answer can change only at a bound of the span or of the constraints, so it is enough to
+    # try those and the releases right after them, with the very first and a very late one.
+    bounds = [version_numbers(each) for each in (start, end, "0", "999", *constraints.split(","))]
+    near = [release for major, minor, patch in bounds for release in (
+        (major, minor, patch), (major, minor, patch + 1), (major, minor + 1, 0))]
+    allowed = [each for each in near if allows(constraints, ".".join(map(str, each)))]
     answers = {version_numbers(start) <= each and (not end or each < version_numbers(end))
-               for each in [*allowed, *[(0, 0, 0)] * allows(constraints, "0.0.0")]}
+               for each in allowed or near}
     return answers.pop() if len(answers) == 1 else None
 
 
@@ -5471,8 +5485,11 @@ def type_row(kind: str, releases: str = "") -> TypeRow:
             for word in words:
                 path, _, span = word.partition("@") if field in BY_RELEASE else (word, "", "")
                 holds = not span or is_in_span(span, releases)
-                for each in [field] if holds else ["sometimes", "by release"] * (holds is None):
-                    row.setdefault(each, []).append(path)
+                if holds:
+                    row[field].append(path)
+                elif holds is None:
+                    row.setdefault("sometimes", []).append(path)
+                    row.setdefault("by release", []).append(path)
     return row
 
 
@@ -11034,7 +11051,7 @@ class Apply:
 #   its steps:     PlannedConfig, planned_configuration, real_graph, with_instances, step_loops,
 #                  rule_between
 #   its causes:    WayBack, explanation, chain_of, order_asked, told_changes, ToldChange, ORDER
-#   its dangers:   change_findings
+#   its dangers:   change_findings, LOSS_RULES
 
 
 # --- the record of a change -----------------------------------------------------------
@@ -11268,6 +11285,7 @@ class PlanSource(NamedTuple):
     has_errored: bool = False  # planning stopped early
     error: str = ""  # the first line of that error, if the source has it
     is_cut_off: bool = False  # a part of the text is missing
+    has_other_inputs: bool = True  # whether it may have been made with values that no file has
 
 
 class RealPlan(NamedTuple):
@@ -12930,6 +12948,7 @@ class LoopWatch:
 # --- what a change destroys -----------------------------------------------------------
 # aws_s3_bucket.a is now called aws_s3_bucket.b  ->  Move(old=aws_s3_bucket.a, new=aws_s3_bucket.b)
 
+LOSS_RULES = ("data-loss", "renamed", "index-shift")  # their findings are errors if data is lost
 HAPPENED = {"replace_because_tainted": "is tainted",
             "replace_by_request": "was named with -replace"}
 
@@ -13027,13 +13046,20 @@ def sign_of(sign: Callable[[Address, Described], Value], objects: Objects,
 def near_pairs(asked: AbstractSet[Address], gone: Objects,
                came: Objects) -> Iterator[tuple[Address, Address]]:
     """Yield the pairs that are worth scoring: those of a type, or of a key if it has too many."""
+    def keys_in(address: Address) -> Path:
+        return tuple(key for key in address.keys if key is not None)
     of_kind = grouped(came, lambda new: came[new].kind)
-    of_key = grouped(came, lambda new: (came[new].kind, new.key))
+    of_key = grouped(came, lambda new: (came[new].kind, keys_in(new)))
+    labels = {new: each.label for new, each in came.items()}
     for old in filter(asked.__contains__, gone):
         others = of_kind.get(gone[old].kind, [])
         if len(others) > MOST_COMPARED:
-            others = of_key.get((gone[old].kind, old.key), [])
-        yield from ((old, new) for new in others[:MOST_COMPARED])
+            others = of_key.get((gone[old].kind, keys_in(old)), [])
+        label = gone[old].label
+        for new in others[:MOST_COMPARED]:
+            has_other_name = label and labels[new] and label != labels[new]
+            if not has_other_name:
+                yield old, new
 
 
 def differs_in_forcing(one: Described, other: Described) -> bool:
@@ -13064,6 +13090,12 @@ def objects_behind(start: Term) -> set[Address]:
     return found
 
 
+@cached_for_one_command
+def words_in_address(address: Address) -> set[str]:
+    """Return the words in an address."""
+    return set(re.findall(r"[^\W_]+", str(address)))
+
+
 def likeness(old: Address, one: Described, new: Address, other: Described) -> float:
     """Return the share of arguments in which two objects agree. Their addresses break ties."""
     names = [name for name in {**one.traits, **other.traits}
@@ -13071,10 +13103,9 @@ def likeness(old: Address, one: Described, new: Address, other: Described) -> fl
     both = [name for name in names if name in one.traits and name in other.traits]
     same = [name for name in both if one.traits[name] == other.traits[name]]
     is_sibling = old.names == new.names and list(map(type, old.keys)) == list(map(type, new.keys))
-    has_other_name = one.label and other.label and one.label != other.label
-    if has_other_name or is_sibling and same != names or differs_in_forcing(one, other):
+    if is_sibling and same != names or differs_in_forcing(one, other):
         return 0.0
-    words = [set(re.findall(r"[^\W_]+", str(side))) for side in (old, new)]
+    words = [words_in_address(side) for side in (old, new)]
     share = 2 * len(same) / (len(names) + len(both)) if names else 1.0
     return share + len(words[0] & words[1]) / len(words[0] | words[1]) / 100
 
@@ -13254,9 +13285,9 @@ class Losses:
             told.update(lost)
             steps = [f"{new} gets the values of {old}" for old, new in shifts]
             yield self.finding(
-                "index-shift", lost or [shifts[0][0]], shifts[0][1], f"{what}. {some(steps, 3)}.",
-                "First change count to for_each, with a moved block for each index. Then edit the"
-                " list.", row[0])
+                "index-shift", lost or [shifts[0][0]], shifts[0][1], f"{what}. {some(steps, 2)}.",
+                "Take the edit back. First change count to for_each, with a moved block for each"
+                " index. Then edit the list.", row[0])
         groups: dict[tuple[str, str], list[Address]] = {}
         for each in [*self.gone, *self.replaced]:
             change = self.changes[each]
@@ -13273,7 +13304,10 @@ class Losses:
         address = lost[0]
         former = self.changes[lost[0]].previous
         accept = ('If you mean it and have a backup, write "# minigraph:ignore REASON" above the'
-                  " block.\nA comment that is there already needs a new reason.")
+                  " block.")
+        file = nearest_spot(self.root, address, self.old).file
+        if "minigraph:ignore" in self.root.config.sources.get(file, ""):
+            accept += "\nA comment that is there already needs a new reason."
         if address in self.replaced:
             return f"To keep the data, {way_to_keep(self.replaced[address])}.\n{accept}"
         keep = ("To keep the object, take the edit back, or take it out of the state first:\n"
@@ -13348,6 +13382,7 @@ class Edit(NamedTuple):
     lead: Lead | None = None
     rank: int = RECORDED
     rivals: tuple[Any, ...] = ()  # other edits that would explain the same changes
+    argument: Term | None = None  # the part of a whole argument in which two revisions differ
 
 
 class Delay(NamedTuple):
@@ -13407,6 +13442,7 @@ class PlanFacts:
         self.blocks = grouped(self.objects.values(), lambda change: change.block)
         self.root = self.evaluator(config.causes.config, lambda change: change.after)
         self.old = self.evaluator(old, lambda change: change.before) if old else None
+        self.is_removed = bool(old) and not self.root.config.sources  # the whole stack is gone
         self.losses = Losses(plan, self.root, self.old)
         self.renamed = {}  # the former name of each new block or module call
         for former, address in self.losses.renamed.items():
@@ -13650,18 +13686,22 @@ def changed_arguments(facts: PlanFacts, change: Planned, body: Term) -> list[Beh
             (found if is_cause else side_effects).append(edit_in(body, f"{body.name}.{name}", what))
     # 7. White space in a JSON text is no difference above, but it may be all that there is.
     told = set(map(argument_of, found))
-    for name in sorted({*(change.forcing_arguments if found
-                          else written)}.intersection(written) - told):
-        sides = [side.get(name) for side in (change.before, change.after)]
-        # The text of a plan shows such a value decoded, so there only the mark tells of it.
-        is_marked = name in change.forcing_arguments and all(
-            isinstance(side, (str, dict, list)) for side in sides)
-        is_other_text = sides[0] != sides[1] and all(isinstance(side, str) for side in sides)
-        is_same_value = not any(differences(sides[0], sides[1]))
-        if (is_marked or is_other_text) and is_same_value and not is_under((name,), skipped):
+    untold = written.intersection(change.forcing_arguments) - told if found else written
+    for name in sorted(untold):
+        if has_other_spacing(change, name) and not is_under((name,), skipped):
             found.append(edit_in(body.member(name), f"{body.name}.{name}", "has other white space"))
     # 8. What else the provider changes is named only if nothing explains the change.
     return found if found or change.reason == "replace_by_triggers" else side_effects
+
+
+def has_other_spacing(change: Planned, name: str) -> bool:
+    """Return whether an argument is the same JSON document as before, in another layout."""
+    was = change.before.get(name)
+    becomes = change.after.get(name)
+    is_other_text = isinstance(was, str) and isinstance(becomes, str) and was != becomes
+    # The text of a plan shows such a value decoded, so there only the mark tells of it.
+    is_marked = name in change.forcing_arguments and isinstance(was, (str, dict, list))
+    return (is_other_text or is_marked) and not any(differences(was, becomes))
 
 
 def is_set_back(change: Planned, drift: Planned, path: Path) -> bool:
@@ -13754,7 +13794,7 @@ def lead_name(lead: Lead) -> str:
 # name = local.app was "shop" and becomes "bank"  ->  local.app was "shop"
 
 OWN_KEYS = ("count.index", "each.key")  # these cannot change within an object
-
+MOST_EDITS_APART = 20  # more in one value count as one, and more in one stack are not tried out
 
 # These use all of each argument, and nothing else.
 PLAIN_CALLS = ("contains", "length", "setintersection", "setsubtract", "setunion", "toset")
@@ -13771,6 +13811,23 @@ def without_plain_steps(term: Term) -> list[Term]:
         else:
             found.append(each)
     return found
+
+
+def outer_references(term: Term) -> list[Term] | None:
+    """Return the named values that a whole "for" uses, or None if its rounds have to be followed.
+
+    The rounds matter if they choose an object or a file. Nested ones may be very many.
+    """
+    if term.node.kind != "for" or term.steps:
+        return None
+    nodes = nodes_in(term.node)
+    own = {name for each in nodes if each.kind == "for" for name in each.value[:2]}
+    used = [each for each in nodes if each.kind == "reference" and each.value.whole[0] not in own]
+    is_plain = all(each.value.whole[0] in ("var", "local", *NO_BLOCK, *term.loops) for each in used)
+    reads_file = any(each.kind == "call" and each.value in FILE_FUNCTIONS for each in nodes)
+    if reads_file or not is_plain or not own.isdisjoint(term.loops):
+        return None
+    return list(map(term.part, used))
 
 
 def behind_lead(facts: PlanFacts, lead: Lead) -> list[Behind]:
@@ -13797,9 +13854,11 @@ def behind_lead(facts: PlanFacts, lead: Lead) -> list[Behind]:
         blocks, choosers = made_blocks(term)
         if choosers:
             return changed_elements(lead, blocks, choosers, term.steps[1:])
+    # 6. The comparison of the revisions goes on into all inputs.
+    if lead.rank == SETTLED and (used := outer_references(term)) is not None:
+        return list(map(lead.to, used))
     sources = sources_of(term)
     behind = sources.inputs + sources.choosers
-    # 6. The comparison of the revisions goes on into all inputs.
     if lead.rank == SETTLED:
         return [lead.to(each) for inner in behind for each in without_plain_steps(inner)]
     # 7. A value that is unknown until apply comes from an input that is unknown too.
@@ -13879,10 +13938,10 @@ def changed_attribute(facts: PlanFacts, lead: Lead, change: Planned, part: Term)
         return [change.name]
     if was == becomes:
         return []
-    # 3. It names an argument, so only the causes of that argument count.
+    # 3. It names an argument, so only the causes of that part of it count.
     if steps[0] in body.block.body:
         causes = [each for each in changed_arguments(facts, change, body)
-                  if argument_of(each) == steps[0]]
+                  if argument_of(each) == steps[0] and not is_other_part(each, body, steps)]
         return [each._replace(rank=min(each.rank, lead.rank)) if isinstance(each, Lead) else each
                 for each in causes]
     # 4. It names the result of a data source that was asked the same as before.
@@ -13891,6 +13950,16 @@ def changed_attribute(facts: PlanFacts, lead: Lead, change: Planned, part: Term)
         return [edit_in(body, name, RETURNED)]
     # 5. It names a computed attribute, which any change of the object may renew.
     return [change.name]
+
+
+def is_other_part(cause: Behind, body: Term, steps: Path) -> bool:
+    """Return whether a direct cause is about another entry of an argument than the one named."""
+    if not isinstance(cause, Lead) or cause.term.block is not body.block:
+        return False
+    for own, named in zip(cause.term.steps, steps):
+        if own != named:
+            return isinstance(own, str) and isinstance(named, str)
+    return False
 
 
 def copied_from(lead: Lead, sources: Sources) -> list[Behind]:
@@ -14260,7 +14329,7 @@ def edits_between(lead: Lead, old: Term) -> list[Behind] | None:
     # 3. An edit that gives the same value explains nothing.
     if not unknowns_in([was, becomes]) and was == becomes:
         return []
-    if has_same_form(term, old):
+    if has_same_form(term, old) and edited_members(term, old) <= MOST_EDITS_APART:
         return None
     # 4. A variable has fallen back to its default, so the edit is in the call of its module.
     if term.block.kind == "variable" and old.block.kind == "module" and term.module.parent:
@@ -14268,14 +14337,25 @@ def edits_between(lead: Lead, old: Term) -> list[Behind] | None:
         what = "now gets its default" if old.path[0] in call.block.body else "is no longer set"
         return [edit_in(call, f"{call.name}.{old.path[0]}", what, SETTLED)]
     # 5. Each part that differs is an edit, at the innermost place of this argument that writes it.
+    #    Very many are one edit of the whole.
+    parts = list(differences(was, becomes))
     found: list[Behind] = []
-    for path, before, after in list(differences(was, becomes)) or [((), was, becomes)]:
-        inner = term._replace(steps=term.steps + path)
+    for path, before, after in parts if 0 < len(parts) <= MOST_EDITS_APART else [((), was,
+                                                                                  becomes)]:
+        inner = part = term._replace(steps=term.steps + path)
         while inner.steps and inner.node.kind != "reference" and sources_of(inner).is_copy:
             inner = sources_of(inner).inputs[0]
         edited = lead.to(inner, before, after)
-        found.append(Edit(lead_name(edited), "", edited, SETTLED))
+        found.append(Edit(lead_name(edited), "", edited, SETTLED, argument=part))
     return found
+
+
+def edited_members(term: Term, old: Term) -> int:
+    """Return how many elements are written differently in two collections of the same form."""
+    if term.node.kind != "written" or not term.path:
+        return 0
+    then = dict(pairs_of(old.node.value))
+    return sum(then.get(key) != written for key, written in pairs_of(term.node.value))
 
 
 def tree_outline(tree: Expression) -> list[Value]:
@@ -14306,10 +14386,11 @@ class WayBack:
         self.names: dict[Any, str] = {}  # the node of each cause, by what identifies the cause
         self.edits: dict[str, list[Edit]] = {}  # the ways on which each edit was reached
         self.heads: dict[str, str] = {}  # maps each head to its object's address
-        self.incidental: set[str] = set()  # the heads of replaced objects that do not force that
+        self.starts: dict[str, Lead] = {}  # the changed argument of each head that has one
+        self.deciding: dict[str, list[str]] = {}  # an object's heads, or those that replace it
         self.pending: list[str] = []
         self.secret: dict[int, tuple[Edit, bool]] = {}  # by the id of the edit, which is kept
-        self.sentences: dict[int, tuple[Edit, str]] = {}  # the same
+        self.sentences: dict[tuple[int, int], tuple[Edit, str]] = {}  # and by that of a start
         if not whole_cause(self):
             for change in self.objects.values():
                 if change.action is not Action.NO_OP:
@@ -14342,12 +14423,14 @@ class WayBack:
                 causes += [each._replace(rank=SETTLED) for each in causes if isinstance(each, Lead)]
             self.deps[head] = set(map(self.node_of, causes))
             heads.append(head)
+            if causes and isinstance(causes[0], Lead) and causes[0].term.steps:
+                self.starts[head] = causes[0]
             is_trigger = number == 0 and change.reason == "replace_by_triggers"
             if is_trigger or any(argument_of(each) in forcing_names for each in causes):
                 forcing.append(head)
             if not change.is_data:  # a read is explained only as the cause of something else
                 self.heads[head] = change.name
-        self.incidental.update(set(heads).difference(forcing or heads))
+        self.deciding[change.name] = forcing or heads
         self.deps[change.name] = {node for head in forcing or heads for node in self.deps[head]}
 
     def node_of(self, cause: Behind) -> str:
@@ -14436,19 +14519,144 @@ def is_ruled_out(facts: PlanFacts, edit: Edit) -> bool:
         value_symbol(module.value_of(block)) == value_symbol(term.module.value_of(term.block)))
 
 
+def with_part_of(value: Value, other: Value, steps: Path) -> Value:
+    """Return a value in which one part is as in another. If that lacks it, the part is left out."""
+    if not steps:
+        return other
+    step, *rest = steps
+    if isinstance(value, dict) and isinstance(other, dict) and isinstance(step, str):
+        if step not in other:
+            return {key: item for key, item in value.items() if key != step}
+        return {**value, step: with_part_of(value.get(step), other[step], tuple(rest))}
+    if isinstance(value, list) and isinstance(other, list) and isinstance(step, int):
+        if step < min(len(value), len(other)):
+            inner = with_part_of(value[step], other[step], tuple(rest))
+            return [*value[:step], inner, *value[step + 1:]]
+    return other
+
+
+class TrialModule(ModuleInstance):
+    """Evaluates one revision, but with parts of some locals and variables as the other has them."""
+
+    taken: dict[str, list[tuple[Path, Value]]]  # in the root: the part, and the other whole value
+
+    def block_value(self, block: Block) -> Value:
+        """Compute a named value, and put in the parts that come from the other revision."""
+        value = super().block_value(block)
+        *_, root = self.outwards()
+        for steps, other in cast(TrialModule, root).taken.get(self.address_of(block), ()):
+            value = with_part_of(value, other, steps)
+        return value
+
+
+def outcome_in(root: ModuleInstance, address: Address, start: Lead | None) -> str | bool | None:
+    """Return an argument of an object, or else whether the object exists. None means not known."""
+    for level in address.inwards():
+        body = term_of(root, level)
+        instances = body.module.instances(body.block) if body else {}
+        if isinstance(instances, Unknown):
+            return None
+        if not body or level.key not in instances:
+            return False
+    if not (start and body):
+        return True
+    value = term_at(body.module, body.block, start.term.steps, body.key).value
+    return value_symbol(value) if is_known(value) else None
+
+
+class Trial:
+    """Tells whether one edit matters to a change, by making it alone and by taking it back."""
+
+    def __init__(self, facts: PlanFacts, old: ModuleInstance, edits: list[Edit]) -> None:
+        self.sides = old, facts.root
+        self.mixed = [TrialModule(side.config, side.inputs) for side in self.sides]
+        for root in self.mixed:
+            root.taken = {}
+            root.work.steps += STEPS_FOR_AN_OBJECT * len(facts.objects)
+        self.is_possible = all([self.exchange(facts, edit.argument) for edit in edits])
+
+    def exchange(self, facts: PlanFacts, part: Term | None) -> bool:
+        """Give each revision the other's part of a named value. Return whether it is one."""
+        if not part or not is_known(list(part.steps)):
+            return False
+        module: ModuleInstance | None = part.module
+        name = part.block.address
+        if part.block.kind == "module" and part.path:  # the argument of a call is a variable inside
+            module = part.module.child(part.block, part.key)
+            name = f"var.{part.path[0]}"
+        former = module and former_module(facts, module)
+        if not (module and former and name.startswith(("local.", "var."))):
+            return False
+        for root, other in zip(self.mixed, (module, former)):
+            if name not in other.config.blocks:
+                return False
+            root.taken.setdefault(module.prefix + name, []).append(
+                (part.path[1:] + part.steps, other.value_of(other.config.blocks[name])))
+        return True
+
+    def matters(self, address: Address, start: Lead | None) -> bool:
+        """Return whether the edit may decide an argument of an object, or else if that exists."""
+        for side, mixed in zip(self.sides, self.mixed) if self.is_possible else ():
+            outcome = outcome_in(side, address, start)
+            if outcome is None or outcome != outcome_in(mixed, address, start):
+                return True
+        return not self.is_possible
+
+
+def without_bystanders(way: WayBack) -> Deps:
+    """Return the graph without the edits that a change only passes on its way to another.
+
+    The keys of { for k, d in local.disks : k => d if d.on } come from all of local.disks, but an
+    edit of a size in there removes no object. Only trying it out can tell.
+    """
+    old = way.facts.old
+    settled = {node for node, edits in way.edits.items() if edits[0].rank == SETTLED}
+    if not old or not 1 < len(settled) <= MOST_EDITS_APART:
+        return way.deps
+    # A trial takes the attributes of objects as the plan has them, so it stops at each of those.
+    stops = [node for node, each in way.nodes.items() if isinstance(each, Lead)
+             and each.term.node.kind == "reference" and each.term.node.value.root in RESOURCES]
+    direct = contract(way.deps, [*way.heads, *way.edits, *way.deciding, *stops])
+    trials = {node: Trial(way.facts, old, way.edits[node]) for node in settled}
+    deps = dict(way.deps)
+    for head, name in way.heads.items():
+        change = way.objects[name]
+        start = way.starts.get(head) if change.before and change.after else None
+        edits = direct[head] & settled
+        if len(edits) > 1:
+            idle = {node for node in edits if not trials[node].matters(change.address, start)}
+            if idle != edits:
+                deps[head] = direct[head] - idle
+    for name, heads in way.deciding.items():
+        deps[name] = {node for head in heads for node in deps[head]}
+    return deps
+
+
 class EditChoice:
     """Chooses the edits that explain a plan. Its methods are the steps of ``explain``."""
 
     def __init__(self, way: WayBack) -> None:
         self.way = way
         self.edits = {node: found[0] for node, found in way.edits.items()}
-        self.reached = contract(way.deps, [*way.heads, *self.edits])  # the edits behind each head
+        # The edits behind each head.
+        self.reached = contract(without_bystanders(way), [*way.heads, *self.edits])
         if way.facts.old:
-            unedited = {node for node, edit in self.edits.items() if is_ruled_out(way.facts, edit)}
-            self.reached = {node: found - unedited for node, found in self.reached.items()}
+            self.rule_out_unedited()
         self.explains: Deps = {}  # the heads that each chosen edit explains
         self.suspects: Deps = {}  # the heads that each suspect could explain
         self.covering: dict[Path, str] = {}  # a chosen edit at each place, or inside that place
+
+    def rule_out_unedited(self) -> None:
+        """Drop the suspects that git shows to be unedited. If no other is left, try the inputs."""
+        unedited = {node for node, edit in self.edits.items() if is_ruled_out(self.way.facts, edit)}
+        inputs = set()  # -var can set these, and the text of a plan does not say so
+        for node in unedited if self.way.facts.plan.source.has_other_inputs else ():
+            term = cast(Lead, self.edits[node].lead).term
+            if term.block.kind == "variable" and not term.module.parent:
+                inputs.add(node)
+                self.edits[node] = self.edits[node]._replace(what="may have been set from outside")
+        self.reached = {node: found - unedited or found & inputs
+                        for node, found in self.reached.items()}
 
     def sort_by_evidence(self) -> None:
         """Give each head to its surest edits. A head that has none goes to all its suspects."""
@@ -14487,7 +14695,10 @@ class EditChoice:
         for node, heads in self.suspects.items():
             chosen = self.covering.get(edit_place(self.edits[node]), "")
             if chosen in self.explains:
-                self.explains[chosen].update(heads)
+                # Another value in a list does not make the list longer or shorter.
+                is_element = self.edits[chosen].name.startswith(f"{self.edits[node].name}[")
+                self.explains[chosen].update(
+                    head for head in heads if head in self.way.starts or not is_element)
 
     def cover_the_rest(self) -> None:
         """Choose suspects for the heads that are left, by a greedy set cover.
@@ -14526,11 +14737,17 @@ class EditChoice:
         result = []
         for node, (edit, names), kept in zip(nodes, found, own):
             # An edit that does not force the replacement of an object would only update it.
-            decided = {way.heads[head] for head in self.explains[node] - way.incidental}
+            decided = {way.heads[head] for head in self.explains[node]
+                       if head in way.deciding[way.heads[head]]}
             result.append((edit,
                            [way.objects[name] if name in decided else way.objects[name]._replace(
                 action=Action.UPDATE) for name in sorted(names - claimed | kept)]))
         return result
+
+
+def is_whole_change(way: WayBack, change: Planned) -> bool:
+    """Return whether an edit does all that happens to an object, and does not just update it."""
+    return change.action is way.objects[change.name].action
 
 
 def explain(way: WayBack) -> list[tuple[Edit, list[Planned]]]:
@@ -14551,7 +14768,7 @@ def explain(way: WayBack) -> list[tuple[Edit, list[Planned]]]:
     found = choice.objects_by_edit()
     # 6. What no edit explains is named as that.
     explained = {each.name for _, changes in found for each in changes
-                 if each is way.objects[each.name]}
+                 if is_whole_change(way, each)}
     found.append((UNEXPLAINED,
                   [way.objects[name] for name in sorted({*way.heads.values()} - explained)]))
     return sorted((cause for cause in found if cause[1]), key=lambda cause: -len(cause[1]))
@@ -14576,6 +14793,11 @@ def shown_values(was: Value, becomes: Value) -> list[str]:
             return shown_values(sides[0][0], sides[1][0])
         if shared and any(sides):
             return [f"[..., {shown_text(side)[1:]}" if side else "[...]" for side in sides]
+    if isinstance(was, dict) and isinstance(becomes, dict):
+        same = {key for key in was.keys() & becomes.keys() if was[key] == becomes[key]}
+        rests = [{key: side[key] for key in side if key not in same} for side in (was, becomes)]
+        if same and any(rests):
+            return [f"{{..., {shown_text(rest)[1:]}" if rest else "{...}" for rest in rests]
     start = max(0, len(os.path.commonprefix(texts)) - 20)
     return [("..." if start else "") + text[start:start + MOST_SHOWN]
             + ("..." if len(text) > start + MOST_SHOWN else "") for text in texts]
@@ -14634,8 +14856,12 @@ def at_its_place(edit: Edit, text: str) -> str:
     return f"{text} ({place})" if place else text
 
 
-def edit_sentence(way: WayBack, edit: Edit, changed: str = ":") -> str:
-    """Return what was edited and where, and as much of its values as there is evidence for."""
+def edit_sentence(way: WayBack, edit: Edit, changed: str = ":",
+                  start: Lead | None = None) -> str:
+    """Return what was edited and where, and as much of its values as there is evidence for.
+
+    ``start`` is the argument to speak of, if the edit changes several.
+    """
     # 1. Of a change by hand, the plan has both values.
     if edit.lead and edit.what == CHANGED_OUTSIDE:
         values = old_and_new(way, edit.lead, edit.lead.is_secret)
@@ -14655,8 +14881,8 @@ def edit_sentence(way: WayBack, edit: Edit, changed: str = ":") -> str:
         return at_its_place(edit, f"{edit.name}{changed} {old_and_new(way, lead, is_secret)}")
     # 6. A plan has the old value of an argument, but not its old expression. So it cannot prove
     #    that a variable had this value, and we speak of the argument.
-    is_secret = is_secret or has_secret_values(way, lead)
-    start = lead.start
+    start = start or cast(Lead, lead.start)
+    is_secret = is_secret or start.is_secret or has_secret_values(way, lead)
     if lead.is_secret and not start.is_secret:  # its name must not give the keys of a secret away
         start = start._replace(start=start, is_secret=True)
     values = old_and_new(way, start, is_secret)
@@ -14680,6 +14906,20 @@ def sentence_without_values(way: WayBack, edit: Edit, changed: str) -> str:
     return f"{lead_name(lead.start)}{changed} {old_and_new(way, lead.start, is_secret)}, so {told}"
 
 
+def forcing_start(way: WayBack, change: Planned, edit: Edit) -> Lead | None:
+    """Return the argument through which an edit replaces an object, if the plan has its values."""
+    if not change.action.replaces or edit.rank == SETTLED:
+        return None
+    heads = way.deciding.get(change.name, [])
+    node = way.names.get((edit_place(edit), edit.rank))
+    for head in heads:
+        start = way.starts.get(head)
+        if start and is_known(start.becomes) and (
+                len(heads) == 1 or node in reachable(way.deps, head)):
+            return start
+    return None
+
+
 def explanation(way: WayBack) -> list[Document]:
     """Return the causes of a plan. Those that replace or update many objects come first."""
     found = []
@@ -14687,8 +14927,10 @@ def explanation(way: WayBack) -> list[Document]:
         outcomes = {outcome: [each.name for each in changes if outcome_of(each) == outcome]
                     for outcome in ORDER}
         unsure = [each.name for each in changes if each.doubt]
+        start = next(filter(None, (forcing_start(way, each, edit) for each in changes)), None)
         found.append({"cause": edit.name, "place": place_of_edit(edit),
-                      "text": edit_sentence(way, edit), **present(**outcomes, not_sure=unsure)})
+                      "text": edit_sentence(way, edit, start=start),
+                      **present(**outcomes, not_sure=unsure)})
     replaced = {name for cause in found for name in cause.get("replaces", ())}
     return sorted(found, key=lambda cause: not (
         "replaces" in cause or set(cause.get("updates", ())) - replaced))
@@ -14735,8 +14977,9 @@ def chain_of(way: WayBack, address: str, config: Config) -> tuple[list[str], str
             reason = cause_text(cause_from(use), config)
             lines.append(f"{subject or lead_name(cause)}: {reason}")
             subject = ""
-    lines.append(edit_sentence(way, edit))
-    because = edit_sentence(way, edit, " changed:")
+    start = forcing_start(way, change, edit)
+    lines.append(edit_sentence(way, edit, start=start))
+    because = edit_sentence(way, edit, " changed:", start)
     if edit.name == address:
         if edit.lead and edit.what and change.action is Action.CREATE:
             return lines, f"{because}."  # avoid saying "x is new because it is new"
@@ -14807,7 +15050,6 @@ def change_findings(way: WayBack, imports: Sequence[Block] = ()) -> list[Located
 # --- changes as answers list them -----------------------------------------------------
 # Planned(x.y, DELETE_THEN_CREATE)  ->  ToldChange("x.y", "replace", cause="size 1 -> 2 (a.tf:4)")
 
-STACK_REMOVED = "its stack or file of variables is removed"
 TOLD_ACTIONS = {"adds": "create", "updates": "update", "replaces": "replace", "removes": "delete"}
 
 
@@ -14836,25 +15078,37 @@ class ToldChange(NamedTuple):
     var_file: str = ""  # the last one of its environment
     environment: str = ""
     creates_first: bool = False  # whether a replacement makes the new object before the old goes
-
-    @property
-    def stays_behind(self) -> bool:
-        """Whether it goes only with its stack, where no plan will run any more."""
-        return self.cause == STACK_REMOVED
+    edited: tuple[str, ...] = ()  # the named values and blocks whose edits cause it
+    stays_behind: bool = False  # whether it goes only with its stack, where no plan will run again
 
 
-def told_changes(way: WayBack) -> list[ToldChange]:
-    """Return the changes of the managed objects in a plan or a forecast, each with its cause."""
+def told_changes(way: WayBack, with_all_causes: bool = True) -> list[ToldChange]:
+    """Return the changes of the managed objects in a plan or a forecast, each with its cause.
+
+    Without ``with_all_causes``, only what is destroyed has one, because wording it takes time.
+    """
     causes: dict[str, list[Edit]] = {}
     for edit, changes in explain(way):
         for change in changes:
-            if change is way.objects[change.name]:  # else the edit has no part in its replacement
+            if is_whole_change(way, change):
                 causes.setdefault(change.name, []).append(edit)
     return [ToldChange(name, TOLD_ACTIONS[outcome_of(change)], not change.doubt,
-                       change.forcing_arguments, cause_of_change(way, change, causes[name]),
-                       creates_first=change.action is Action.CREATE_THEN_DELETE)
+                       change.forcing_arguments,
+                       cause_of_change(way, change, causes[name])
+                       if with_all_causes or change.action.destroys else "",
+                       creates_first=change.action is Action.CREATE_THEN_DELETE,
+                       edited=tuple(sorted(set(map(edited_name, causes[name])))),
+                       stays_behind=way.facts.is_removed)
             for name, change in sorted(way.objects.items())
             if name in causes and outcome_of(change) in TOLD_ACTIONS]
+
+
+def edited_name(edit: Edit) -> str:
+    """Return the named value or the block that an edit is in: "local.sizes" for local.sizes.a."""
+    if not edit.lead:
+        return ""
+    term = edit.lead.term
+    return without_keys(term.module.address_of(term.block))
 
 
 def cause_of_change(way: WayBack, change: Planned, edits: list[Edit]) -> str:
@@ -14863,20 +15117,27 @@ def cause_of_change(way: WayBack, change: Planned, edits: list[Edit]) -> str:
     body = term_of(facts.root, change.address)
     # 1. An object without a block is told by where that block was.
     if not body:
-        if facts.old and not facts.root.config.sources:
-            return STACK_REMOVED
+        if facts.is_removed:
+            return "its stack or file of variables is removed"
         file = facts.old and nearest_spot(facts.root, change.address, facts.old).file
         return f"no longer in {file or 'the configuration'}"
     # 2. A compared object is told by its weightiest difference.
     if change.differences:
         return cause_of_difference(way, change, body, edits)
     # 3. Any other is told by its first edit, unless that only says that a new object is new.
-    is_obvious = change.action is Action.CREATE and edits[0].what
-    if is_obvious or edits[0] is UNEXPLAINED:
+    edit = edits[0]
+    if change.action is Action.CREATE and edit.what:
         return ""
-    if id(edits[0]) not in way.sentences:  # one edit may cause thousands of changes
-        way.sentences[id(edits[0])] = edits[0], edit_sentence(way, edits[0])
-    return way.sentences[id(edits[0])][1].removeprefix(f"{change.block}.")
+    start = forcing_start(way, change, edit)
+    key = id(edit), id(start)
+    if edit is UNEXPLAINED:
+        told = f"{lead_name(start)}: {old_and_new(way, start, start.is_secret)}" if start else ""
+    elif key in way.sentences:  # one edit may cause thousands of changes
+        told = way.sentences[key][1]
+    else:
+        told = edit_sentence(way, edit, start=start)
+        way.sentences[key] = edit, told
+    return told.removeprefix(f"{change.block}.").removeprefix(f"{change.name} ")
 
 
 def cause_of_difference(way: WayBack, change: Planned, body: Term, edits: list[Edit]) -> str:
@@ -14894,11 +15155,15 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term, edits: list[E
         starts = [node for node in way.deps[change.name]
                   if argument_of(way.nodes.get(node, "")) == argument]
         behind = sorted(reachable(way.deps, *starts) & way.edits.keys())
-        edits = sorted((way.edits[node][0] for node in behind), key=lambda each: each.rank)
+        named = set(map(edit_place, edits))
+        edits = sorted((way.edits[node][0] for node in behind),
+                       key=lambda each: (each.rank, edit_place(each) not in named))
     is_secret |= any(is_secret_edit(way, each) for each in edits)
     lead = Lead(body._replace(steps=path), as_planned(was), as_planned(becomes))
     place = edits and place_of_edit(edits[0]) or place_of_edit(Edit("", "", lead))
-    return f"{name} {old_and_new(way, lead, is_secret, '->')} ({place})"
+    others = [each for each in change.forcing_arguments if each != argument]
+    return (f"{name} {old_and_new(way, lead, is_secret, '->')} ({place})"
+            + (f", and {some(others)} too" if others else ""))
 
 
 # === FORECAST =========================================================================
@@ -15033,12 +15298,10 @@ def document_in(value: Value) -> Value:
 def loose_level(kind: str, was: Value, becomes: Value) -> int:
     """Return the most that two values can differ by, if a provider ignores a kind of difference."""
     sides = [leaves_of(was), leaves_of(becomes)]
-    if kind == "presence":
-        return DIFFERS if was and becomes else MAY_DIFFER
     if kind == "name" and was and becomes and is_known(sides):
         last = [[str(each).rstrip("/").rpartition("/")[2] for each in side] for side in sides]
         return max(MAY_DIFFER, how_different(*last))
-    if kind == "name":  # the ids of two objects differ in their last part too
+    if kind in ("name", "presence"):  # the ids of two objects differ in their last part too
         return DIFFERS if was and becomes else MAY_DIFFER
     if kind == "cidr" and isinstance(was, str) and isinstance(becomes, str):
         import ipaddress
@@ -15172,8 +15435,17 @@ class ArgumentRules(NamedTuple):
         """Compare what two JSON texts hold as if it were blocks, with the defaults of the row."""
         if not (isinstance(was, COLLECTIONS) and type(was) is type(becomes)):
             return how_different(was, becomes)
-        weights = {each.weight for each in self.differences(path, was, becomes)}
-        return DIFFERS if weights & {DIFFERS, REPLACES} else MAY_DIFFER if weights else SAME
+        found = list(self.differences(path, was, becomes))
+        members = ",".join(self.exact("members", path)).split(",")
+        spellings = grouped({dotted_names(each.path) for each in found}, str.lower)
+        for each in found:
+            # The provider drops a key that it does not know, and it ignores the case of keys.
+            key = dotted_names(each.path[len(path):]).partition(".")[0]
+            is_read = not key or key in members or members == [""]
+            is_respelled = len(spellings[dotted_names(each.path).lower()]) > 1
+            if each.weight in (DIFFERS, REPLACES) and is_read and not is_respelled:
+                return DIFFERS
+        return MAY_DIFFER if found else SAME
 
     def plain_level_of(self, path: Path, was: Value, becomes: Value) -> int:
         """Return how two values differ, if the provider overlooks only what the row names."""
@@ -15186,6 +15458,8 @@ class ArgumentRules(NamedTuple):
             is_empty = value in ("", 0, "false", [], {})
             if not self.has_known_default(path, is_empty) and not is_late(value):
                 return MAY_DIFFER
+            if is_empty and "document" in self.field("loose", path[:-1]):
+                return SAME if value == [] else MAY_DIFFER  # false is a value there
             if is_empty:
                 return SAME if "strict" not in self.row else DIFFERS if value == "" else MAY_DIFFER
         # 2. The order of a set does not count, and neither does what the provider adds to it.
@@ -15216,9 +15490,11 @@ class ArgumentRules(NamedTuple):
         answers = set()
         for side in (self.former, self.arguments):
             value, rest = written_part(side, tuple(name.split(".")))
-            if is_known(value) and (rest or value is None):
+            is_left_out = value is None or rest and isinstance(value, dict)
+            if is_left_out:
                 value = "".join(self.field("defaults", (name,)))
-            answers.add(str(value).lower() in (values or "true").split(",") if is_known(value)
+            answers.add(str(value).lower() in (values.lower() or "true").split(",")
+                        if is_known(value)
                         else None)
         return answers.pop() if len(answers) == 1 else None
 
@@ -15632,7 +15908,8 @@ def arguments_of(body: Term) -> Document:
 #    the change of its target first, so the unknowns of a replacement flow on and force more.
 # 4. Each old object that has no place any more is removed.
 
-FORECAST_SOURCE = PlanSource(has_state=False, orders_replacements=False, binds_real_tool=False)
+FORECAST_SOURCE = PlanSource(has_state=False, orders_replacements=False, binds_real_tool=False,
+                             has_other_inputs=False)
 CHANGING = (Action.UPDATE, Action.DELETE_THEN_CREATE)  # what happens to an object that is edited
 TRIGGERED = ("replace_triggered_by",)  # the path of the Difference that such an entry makes
 
@@ -16104,10 +16381,10 @@ def blind_spots(forecast: Forecast, plan: RealPlan) -> Iterator[BlindSpot]:
         provider = change.kind.partition("_")[0]
         known = type_row(change.kind).get("version", ()) if change.differences else ()
         release = forecast.releases_of(change.kind)
-        if known and re.fullmatch(r"[\d.]+", release) and not (
-                highest_major(known[0]) <= highest_major(release) <= highest_major(known[-1])):
-            yield BlindSpot(f"provider.{provider}", f"The lock file has version {release}, but the"
-                            f" forecast follows the rules of {' to '.join(known)}.")
+        majors = known and f"{highest_major(known[0])}-{highest_major(known[-1]) + 1}"
+        if majors and is_in_span(majors, release) is False:
+            yield BlindSpot(f"provider.{provider}", f"The stack uses version {release.strip(',')},"
+                            f" but the forecast follows the rules of {' to '.join(known)}.")
         # 7. The change itself is open.
         if spot := open_change(forecast, change):
             lost = some(holders.get(change.block, []), 3)
@@ -16115,13 +16392,15 @@ def blind_spots(forecast: Forecast, plan: RealPlan) -> Iterator[BlindSpot]:
                 reason=spot.reason + (lost and f" If it does, the data in {lost} may be lost too."))
     # 8. We do not know what is lost. The objects of a removed stack stay behind.
     if forecast.new.config.sources:
-        yield from unknown_losses(plan)
+        yield from unknown_losses(plan, forecast.new.config)
 
 
-def unknown_losses(plan: RealPlan) -> Iterator[BlindSpot]:
+def unknown_losses(plan: RealPlan, config: Config) -> Iterator[BlindSpot]:
     """Yield each block whose objects are destroyed, if nothing tells whether they hold data."""
+    intended = list(removed_blocks(config))
     for change in plan.changes:
-        if change.action.destroys and not change.is_data and may_hold_data(change.kind):
+        is_lost = change.action.destroys and not change.is_data and change.doubt != MAY_HAPPEN
+        if is_lost and may_hold_data(change.kind) and not is_part(change.block, intended):
             yield BlindSpot(change.block, "It is destroyed, and minigraph does not know whether"
                             " this type holds data.",
                             'Describe it under "types" in .minigraph.hcl.')
@@ -17625,6 +17904,7 @@ def alike(findings: Iterable[Finding]) -> list[list[Finding]]:
 def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
     """Return the reviews of several directories as one."""
     findings: dict[tuple[str, int, str, str], Finding] = {}
+    finders: dict[tuple[str, int, str, str], list[str]] = {}
     problems = []
     modules = {}
     for directory, result in results:
@@ -17637,6 +17917,12 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
                 pair += finding.message
             key = file, finding.line, finding.rule, pair
             findings.setdefault(key, finding._replace(file=file))
+            finders.setdefault(key, []).append(directory)
+    for key, finding in findings.items():  # each stack that uses a module has objects of its own
+        stacks = [*dict.fromkeys(finders[key])]
+        if finding.rule in LOSS_RULES and len(stacks) > 1:
+            findings[key] = finding._replace(
+                message=f"{finding.message} This is in {some(stacks, 3)}.")
     order = sorted(findings.values(),
                    key=lambda item: (LEVELS.index(item.level), item.file, item.line, item))
     return Reviewed(order, sum(each.checked for each in modules.values()),
@@ -18647,7 +18933,8 @@ ROW_EXAMPLE = 'A row looks like this: "acme_volume | data | always name zone".'
 ROW_PATH = r"[\w-]+(\.[\w-]+)*"
 TEAM_FIELDS = {  # the form of each word in a field, and an example
     **dict.fromkeys(("data", "value", "unique", "unrated", "strict"), ("", "")),
-    **dict.fromkeys(BY_RELEASE, (ROW_PATH + r"(@[\d.]*-[\d.]*)?", " name disk.size")),
+    **dict.fromkeys(BY_RELEASE,
+                    (ROW_PATH + r"(@(\d+(\.\d+)*)?-(\d+(\.\d+)*)?)?", " name disk.size")),
     **dict.fromkeys(("shrinks", "counted", "renews", "kept", "sets", "json", "caseless", "secret"),
                     (ROW_PATH, " name disk.size")),
     "refreshes": (ROW_PATH + r"(=[\w,]+)?", " version=content"),
@@ -18920,14 +19207,13 @@ class Snapshot:
         whole.binding_settings = self.binding_settings
         return whole
 
-    def take_settings(self) -> None:
-        """Let the rows of .minigraph.hcl count, or raise ConfigError if it has a mistake."""
+    def check_settings(self, with_patterns: bool = True) -> None:
+        """Raise ConfigError if .minigraph.hcl has a mistake, or a pattern that matches nothing."""
         settings = self.own_settings
-        if not settings.problems and (settings.environments or settings.skip):
+        if with_patterns and not settings.problems and (settings.environments or settings.skip):
             paths = [os.path.join(place, name) for place, names in self.whole.listed.items()
                      for name in ("", *names)]
             settings.check_against(self.disk, self.whole.all_stacks, paths)
-        use_team_rows(settings.rows)
         if settings.problems:
             name = self.shown(settings.path)
             raise ConfigError(placed(
@@ -19310,7 +19596,7 @@ def stacks_below(directory: str, options: VariableOptions = ()) -> StackOrder | 
     """Order the stacks under a directory. Return None if it has none or is itself a stack."""
     snapshot = Snapshot(directory, options)
     if not snapshot.is_stack:
-        snapshot.take_settings()
+        snapshot.check_settings()
     return stack_order(snapshot) if snapshot.is_above else None
 
 
@@ -20526,7 +20812,8 @@ class StackPair:
                 return False
             # 2. A file that cannot be read may hold any block.
             if is_unreadable(config) or unit and any(file.settings.problem for file in unit.files):
-                self.leave_out("", f"The {side} revision has a file that cannot be read.")
+                self.leave_out("", f"The {side} revision has a file that cannot be read.",
+                               "Mend that, and ask again." if side == "new" else PLAN_SETTLES)
                 return False
             # 3. What is not known of a unit matters only if the change is in Terragrunt's files.
             if unit and (config.inputs.others or config.incomplete):
@@ -20713,9 +21000,13 @@ class StackPair:
     @cached_property
     def changes(self) -> list[ToldChange]:
         """What happens to the objects, in each environment."""
+        return self.told_changes(with_all_causes=True)
+
+    def told_changes(self, with_all_causes: bool) -> list[ToldChange]:
+        """Return ``changes``, perhaps with the causes only of what is destroyed."""
         return [each._replace(stack=self.name, environment=name,
                               var_file=self.environments[name].latest.last_file)
-                for name, way in self.ways.items() for each in told_changes(way)]
+                for name, way in self.ways.items() for each in told_changes(way, with_all_causes)]
 
     def used(self) -> list[UsedEnvironment]:
         """Return the files and the workspace of each environment that has any."""
@@ -20898,29 +21189,41 @@ class InputsUsed(NamedTuple):
     skipped: Sequence[str] = ()
 
 
+def stricter_part(name: str, row: TypeRow) -> TypeRow:
+    """Return what counts of a row that a change brings. The rows from before it are in use."""
+    # 1. Of a type about which nothing was known, the row answers what the check asked.
+    if is_one_type(name) and written_row(name) is None and not (
+            type_row(name).keys() & {"data", *RULE_FIELDS}):
+        return row
+    # 2. Otherwise it can say that there is data, and that an argument always replaces.
+    part: TypeRow = {"data": []} if "data" in row else {}
+    part["always"] = [word for word in row.get("always", ()) if "@" not in word]
+    if not is_one_type(name):
+        return part
+    # 3. Any other rule could soften one that is there, so it counts only for a new argument.
+    ruled = [path_in_word(word) for field in RULE_FIELDS for word in type_row(name).get(field, ())]
+    for field in RULE_FIELDS:
+        for word in row.get(field, ()):
+            path = path_in_word(word)
+            if not any(is_part(path, [each]) or is_part(each, [path]) for each in ruled):
+                part.setdefault(field, []).append(word)
+    # 4. It cannot say that all other arguments are updated in place.
+    return part if has_rules(name) else {**part, "unrated": []}
+
+
+def path_in_word(word: str) -> str:
+    """Return the argument that a word of a row is about: "size" for "size@2.1-" or "size=big"."""
+    return re.split("[=@]", word)[0]
+
+
 def use_rows_of_both(old: Mapping[str, TypeRow], new: Mapping[str, TypeRow]) -> None:
-    """Let the rows for a change count. Where there were rules, it can only make them stricter."""
+    """Let the old rows of a team count, and what does not weaken the check of the new ones."""
     use_team_rows(old)
     rows = {name: dict(row) for name, row in old.items()}
     for name, row in new.items():
-        is_type = re.fullmatch(r"[^*]+_[^*]+", name)
-        ruled = [re.split("[=@]", word)[0]
-                 for field in RULE_FIELDS for word in type_row(name).get(field, ())]
-
-        def is_stricter(field: str, word: str, ruled: list[str] = ruled) -> bool:
-            path = re.split("[=@]", word)[0]
-            is_free = not any(is_part(path, [each]) or is_part(each, [path]) for each in ruled)
-            return field == "always" and "@" not in word or field in RULE_FIELDS and is_free
-        if not is_type:
-            row = {"always": [word for word in row.get("always", ()) if "@" not in word],
-                   **{field: [] for field in row.keys() & {"data"}}}
-        elif ruled or has_rules(name):
-            kept = {field: [word for word in words if is_stricter(field, word)]
-                    for field, words in row.items()}
-            row = {field: words for field, words in kept.items() if words or field == "data"}
-        for field, words in row.items():
-            rows.setdefault(name, {})[field] = rows.get(name, {}).get(field, []) + words
-        rows.setdefault(name, {})
+        own = rows.setdefault(name, {})
+        for field, words in stricter_part(name, row).items():
+            own[field] = [*dict.fromkeys(own.get(field, []) + words)]
     use_team_rows(rows)
 
 
@@ -20933,7 +21236,7 @@ class Comparison:
         self.downloads = downloads
         # A change cannot weaken its own check, so only what both sides skip is skipped.
         old.binding_settings = new.binding_settings = [old.own_settings, new.own_settings]
-        new.take_settings()
+        new.check_settings()
         use_rows_of_both(old.own_settings.rows, new.own_settings.rows)
         self.changed = self.differing_files()
         self.binder = Binder(old, new, self.changed)
@@ -22847,6 +23150,8 @@ def graph_document(drawn: Drawn) -> Document:
 
 MOST_ENVIRONMENTS_NAMED = 6  # of more, those that differ only in the stack's name share a line
 MOST_CHANGE_LINES, MOST_OPEN_LINES = 16, 6  # without -all
+MOST_FINDING_LINES = 32  # without -all, further findings of a change get one line each
+MOST_MOVES_SHOWN = 3  # without -all, more renamed objects of one block share a finding
 MOST_ADVISED = 300  # characters in a line of advice, without -all
 LEFT_BEHIND = "Removed, so these stay behind until somebody destroys them:"
 Heading = Callable[[str, list[ToldChange]], str]  # it gets words such as " in live/shop"
@@ -22879,16 +23184,18 @@ class Verdict(NamedTuple):
 
 
 def verdict_on(changes: Iterable[ToldChange], not_compared: Sequence[NotCompared],
-               findings: Iterable[Finding] = ()) -> Verdict:
+               findings: Sequence[Finding] = ()) -> Verdict:
     """Return the verdict on a change."""
     unsure = [each for each in changes
               if each.action in ("delete", "replace") and not (each.sure or each.stays_behind)]
-    return Verdict(len(not_compared), len(unsure), any(map(is_loss, findings)))
+    protected = {without_keys(each.address) for each in findings if each.rule == "prevent-destroy"}
+    lost = {without_keys(each.address) for each in findings if is_loss(each)}
+    return Verdict(len(not_compared), len(unsure), bool(lost - protected))
 
 
 def is_loss(finding: Finding) -> bool:
     """Return whether a finding says that data is lost."""
-    return finding.rule in ("data-loss", "renamed", "index-shift") and finding.level == "error"
+    return finding.rule in LOSS_RULES and finding.level == "error"
 
 
 class ReviewAnswer(NamedTuple):
@@ -22916,25 +23223,26 @@ class ReviewAnswer(NamedTuple):
 
     @property
     def destroyed(self) -> list[ToldChange]:
-        """What is deleted or replaced, or may be. Data in doubt has a line in ``not_compared``."""
-        return [each for each in self.changes or () if each.action == "delete"
-                and not each.stays_behind or (
-            each.action == "replace"
-            and (each.sure or not holds_data(read_address(each.address).kind)))]
+        """What is deleted or replaced, or may be."""
+        return [each for each in self.changes or ()
+                if each.action in ("delete", "replace") and not each.stays_behind]
 
     def summary(self, whole: bool) -> str:
         """Return the line that sums the review up."""
         result = self.result
-        number = len(alike(self.shown(whole)))
+        number = len(alike(with_renames_joined(self.shown(whole), whole)))
         text = counted(number, "finding") if number else "No findings"
         if not (number or self.verdict.is_complete):
             text = "Nothing is known to be wrong"
-        if result.checked or self.changes is None or self.ways:
+        scope = self.scope
+        if result.checked or self.changes is None:
             text += f" in {counted(result.checked - result.data_sources, 'resource')}"
+        elif scope.startswith(" of "):
+            scope = f" in {scope.removeprefix(' of ')}"
         if result.data_sources:
             text += f" and {counted(result.data_sources, 'data source')}"
-        text += self.scope
-        if more := len(alike(result.findings)) - number:
+        text += scope
+        if more := len(alike(with_renames_joined(result.findings, whole))) - number:
             text += f"; -all has {more} more"
         for amount, noun, what in (
                 (len([each for each in self.destroyed if each.sure]), "object", "destroyed"),
@@ -22948,11 +23256,15 @@ class ReviewAnswer(NamedTuple):
         return f"{text}."
 
     def text(self, whole: bool) -> str:
-        """Return the review as text."""
-        listed = self.destroyed + [each for each in self.changes or () if each.stays_behind]
-        body = report_lines(self.shown(whole), listed, self.not_compared, whole,
-                            lambda where, _: f"Destroyed{where}:")
-        return text_of([*self.verdict.lines, *body, *used_lines(self.used), self.summary(whole)])
+        """Return the review as text. One of the files alone is a list to work through, uncut."""
+        if self.changes is None:
+            body = findings_lines(self.shown(whole), whole)
+        else:
+            listed = self.destroyed + [each for each in self.changes if each.stays_behind]
+            body = report_lines(self.shown(whole), listed, self.not_compared, whole,
+                                lambda where, _: f"Destroyed{where}:")
+        return text_of([*self.verdict.lines, *body, *used_lines(self.used, whole),
+                        self.summary(whole)])
 
     def document(self, whole: bool) -> Document:
         """Return the review as JSON."""
@@ -23002,10 +23314,10 @@ def used_items(used: InputsUsed) -> list[str]:
     return lines
 
 
-def used_lines(used: InputsUsed) -> list[str]:
+def used_lines(used: InputsUsed, whole: bool) -> list[str]:
     """Return what a comparison went by, under titles."""
     skipped = [some(used.skipped, 3)] if used.skipped else []
-    return (titled("Compared with:", used_items(used))
+    return (titled("Compared with:", cut_short(used_items(used), MOST_CHANGE_LINES, whole))
             + titled(f"Skipped, as {OWN_SETTINGS} says:", skipped))
 
 
@@ -23016,30 +23328,45 @@ def inputs_text(stack: str, environments: Sequence[str]) -> str:
     return where + (f" with {some(names, 2)}" if any(environments) else "")
 
 
-def danger_of(change: ToldChange) -> tuple[int, bool]:
-    """Return the key by which sure replacements are listed first."""
-    return list(ACTION_SIGNS).index(change.action), not change.sure
+def danger_of(change: ToldChange) -> tuple[bool, int, bool]:
+    """Return the key by which lost data is listed first, and then the sure replacements."""
+    is_lost = change.action in ("delete",
+                                "replace") and holds_data(read_address(change.address).kind)
+    return not is_lost, list(ACTION_SIGNS).index(change.action), not change.sure
 
 
 def alike_changes(changes: Iterable[ToldChange], whole: bool) -> list[list[ToldChange]]:
     """Group the objects of a block whose causes differ only in values, the most dangerous first."""
     def kind_of(change: ToldChange) -> Value:
-        subject = re.match(r"[\w-]*(\.[\w-]+)?", change.cause)
-        return (change.stack, change.environment, without_keys(change.address), change.action,
-                change.sure, change.creates_first, subject and subject[0])
-    groups = grouped(sorted(changes, key=danger_of), kind_of).values()
-    return [part for group in groups
+        return (without_keys(change.address), change.action, change.sure, change.creates_first,
+                change.forced_by, change.edited)
+    in_order = sorted(changes, key=lambda each: (danger_of(each), natural_order(each.address)))
+    return [part for group in grouped(in_order, kind_of).values()
             for part in ([[each] for each in group] if whole or len(group) < 3 else [group])]
+
+
+def natural_order(address: str) -> list[str]:
+    """Return a key by which a[2] stands before a[10]."""
+    return [part.zfill(20) if part.isdecimal() else part for part in re.split(r"(\d+)", address)]
 
 
 def subject_and_cause(group: list[ToldChange]) -> tuple[str, str]:
     """Return what some alike changes happen to, and why."""
     first = group[0]
-    if len(group) == 1:
-        return first.address, first.cause
+    subject = first.address
+    if any(each.address != subject for each in group):
+        subject = f"{counted(len(group), 'object')} like {subject}"
     is_example = any(each.cause != first.cause for each in group)
-    return (f"{counted(len(group), 'object')} like {first.address}",
-            f"{first.cause}, and so on" if is_example else first.cause)
+    return subject, f"{first.cause}, and so on" if is_example else first.cause
+
+
+def where_of(changes: list[ToldChange]) -> str:
+    """Return words such as " in live/a, live/b with prod.tfvars" for some changes."""
+    runs = [*dict.fromkeys((each.stack, each.environment) for each in changes)]
+    stacks, environments = ([*dict.fromkeys(names)] for names in zip(*runs))
+    if len(runs) == len(stacks) * len(environments):  # each stack with each environment
+        return inputs_text(some(stacks, 3), environments)
+    return " in " + some([stack + inputs_text(".", [name]) for stack, name in runs], 3)
 
 
 def signed_lines(changes: Iterable[ToldChange], whole: bool) -> list[str]:
@@ -23068,28 +23395,79 @@ def left_behind_items(changes: Iterable[ToldChange]) -> list[str]:
 
 
 def listed_changes(changes: list[ToldChange], whole: bool, heading: Heading) -> list[str]:
-    """Return changes under a heading for each stack. Environments with the same lines share one."""
+    """Return changes under a heading for each stack and environment. Equal lists share one."""
     listed = [each for each in changes if whole or not each.stays_behind]
-    parts = grouped(listed, lambda each: (each.stack, each.environment)).values()
-    sections = grouped(parts, lambda part: (part[0].stack, *signed_lines(part, whole)))
-    lines = []
+    parts = sorted(grouped(listed, lambda each: (each.stack, each.environment)).values(),
+                   key=lambda part: min(danger_of(each)[0] for each in part))
+    sections = grouped(parts, lambda part: (whole and part[0].stack, *signed_lines(part, whole)))
+    lines: list[str] = []
     most = max(3, MOST_CHANGE_LINES // max(1, len(sections)))
-    for (stack, *signed), equal in sections.items():
-        where = inputs_text(stack, [part[0].environment for part in equal])
+    for number, ((_, *signed), equal) in enumerate(sections.items()):
+        if len(lines) > MOST_CHANGE_LINES and not whole:
+            rest = [each for others in [*sections.values()][number:]
+                    for part in others for each in part]
+            lines += [f"... and {len(rest)} more{where_of(rest)}, which -all shows", ""]
+            break
+        where = where_of([part[0] for part in equal])
         title = f"Left behind{where}:" if equal[0][0].stays_behind else heading(where, equal[0])
         lines += [title, *cut_short(signed, most, whole), ""]
-    if len(cut := cut_short(lines, MOST_CHANGE_LINES + 8, whole)) < len(lines):
-        lines = [*cut, ""]
     return lines + titled(LEFT_BEHIND,
                           [] if whole else cut_short(left_behind_items(changes), 5, False))
+
+
+def with_renames_joined(findings: Iterable[Finding], whole: bool) -> list[Finding]:
+    """Let one finding stand for all the renamed objects of a block, if there are many."""
+    def block_of(each: Finding) -> Value:
+        if whole or each.rule != "renamed":
+            return id(each)
+        return each.file, each.level, without_keys(each.address), without_keys(each.needs)
+    found = []
+    for group in grouped(list(findings), block_of).values():
+        first = group[0]
+        if len(group) > MOST_MOVES_SHOWN:
+            data = " Their data would be lost." if is_loss(first) else ""
+            group = [first._replace(
+                message=f"{len(group)} objects like {first.address} are destroyed, and others like"
+                f" {first.needs} are created. If those are renames, moved blocks in this file keep"
+                f" them.{data}",
+                fix=f"{first.fix}\n... and {len(group) - 1} more blocks, which -all shows")]
+        found += group
+    return found
+
+
+def split_findings(findings: Iterable[Finding], whole: bool) -> tuple[list[Finding], list[str]]:
+    """Return the findings of a change that are told in full, and a line for each of the others."""
+    groups = alike(sorted(with_renames_joined(findings, whole),
+                          key=lambda each: (not is_loss(each), LEVELS.index(each.level))))
+    lengths = itertools.accumulate(len(findings_lines(group, whole)) for group in groups)
+    fitting = len(groups) if whole else max(1, sum(each <= MOST_FINDING_LINES for each in lengths))
+    others = [finding_in_short(group[0]) for group in groups[fitting:]]
+    return [each for group in groups[:fitting] for each in group], others
+
+
+def place_of_finding(finding: Finding) -> str:
+    """Return the file of a finding, with its line if the block is still there."""
+    return f"{finding.file}:{finding.line}" if finding.line else finding.file
+
+
+def finding_in_short(finding: Finding) -> str:
+    """Return the first sentence of a finding, with its level and its place."""
+    place = finding.file and f" ({place_of_finding(finding)})"
+    return f"{finding.level}: {finding.message.partition('. ')[0].rstrip('.')}{place}"
+
+
+def others_title(others: list[str]) -> str:
+    """Return the words above the findings that get only one line."""
+    return f"{counted(len(others), 'more finding')}, whose advice -all shows"
 
 
 def report_lines(findings: list[Finding], changes: list[ToldChange],
                  not_compared: Sequence[NotCompared], whole: bool, heading: Heading) -> list[str]:
     """Return what is lost, the other findings, the changes and what is open, in this order."""
-    found = findings_text(sorted(findings, key=lambda each: not is_loss(each)), whole).splitlines()
-    return [*found, *[""] * bool(found), *listed_changes(changes, whole, heading),
-            *left_out_lines(not_compared, whole)]
+    first, others = split_findings(findings, whole)
+    return [*findings_lines(first, whole),
+            *titled(f"{others_title(others)}:", cut_short(others, MOST_OPEN_LINES, whole)),
+            *listed_changes(changes, whole, heading), *left_out_lines(not_compared, whole)]
 
 
 def left_out_text(item: NotCompared) -> str:
@@ -23100,9 +23478,10 @@ def left_out_text(item: NotCompared) -> str:
 def alike_left_out(items: Sequence[NotCompared], whole: bool) -> list[NotCompared]:
     """Return one item for all that have the same reason."""
     found = []
-    for first, *others in grouped(items, lambda each: each if whole else each[2:]).values():
-        places = [": ".join(part for part in each[:2] if part.strip(".")) or "this stack"
-                  for each in (first, *others)]
+    for first, *others in grouped(items, lambda each: each if whole else (
+            each.reason, each.fix)).values():
+        places = [": ".join(part for part in (each.stack, each.address) if part.strip("."))
+                  or "this stack" for each in (first, *others)]
         if others and all(each.stack == first.stack and each.address for each in (first, *others)):
             places[1:] = [each.address for each in others]
         found.append(first._replace(stack=".", address=some(places, 2) + (
@@ -23136,8 +23515,8 @@ def short_advice(fix: str, whole: bool) -> str:
                      for line in fix.split("\n"))
 
 
-def findings_text(findings: Iterable[Finding], whole: bool = True) -> str:
-    """Return findings as text, grouped by file. Similar ones share one message."""
+def findings_lines(findings: Iterable[Finding], whole: bool) -> list[str]:
+    """Return the lines of findings, grouped by file. Similar ones share one message."""
     lines = []
     file = None
     for group in alike(findings):
@@ -23151,15 +23530,16 @@ def findings_text(findings: Iterable[Finding], whole: bool = True) -> str:
         where = f"line {first.line}, " if first.line else ""
         if len(places) > 1:
             where = f"{len(places)} places, "
-        lines += [f"  {where}{first.level}:", *indented(said_of(group))]
+        lines += [f"  {where}{first.level}:",
+                  *indented(cut_short(said_of(group), MOST_CHANGE_LINES, whole))]
         fixes = {item.fix for item in places.values()}
         if len(places) > 1:
             for item in places.values():
                 own = f" -> {item.fix}" if len(fixes) > 1 else ""
                 lines.append(f"      {os.path.basename(item.file)}:{item.line} {item.address}{own}")
         fix = short_advice(first.fix, whole).replace("\n", "\n       ")
-        lines += [f"    -> {fix}", ""] if len(fixes) == 1 else [""]
-    return "\n".join(lines)
+        lines += [*f"    -> {fix}".split("\n"), ""] if len(fixes) == 1 else [""]
+    return lines
 
 
 def said_of(group: list[Finding]) -> list[str]:
@@ -23288,26 +23668,30 @@ def touched_lines(document: Document) -> list[str]:
                     document["removed"])][:-1]
 
 
-def causes_text(causes: Sequence[Document]) -> str:
+def causes_text(causes: Sequence[Document], whole: bool = True) -> str:
     """Format each root cause in a plan, followed by the resources that it changes."""
     changed = {address for cause in causes for outcome in ORDER
                for address in cause.get(outcome, ())}
     if not changed:
         return "This plan changes no resource.\n"
     lines = [f"{counted(len(changed), 'change')}, {counted(len(causes), 'cause')}:"]
-    for cause in causes:
+    shown = causes if whole or len(causes) <= MOST_CHANGE_LINES + 1 else causes[:MOST_CHANGE_LINES]
+    for cause in shown:
         lines.append(cause["text"])
         marks = dict.fromkeys(cause.get("not_sure", ()), " (?)")
         for outcome in filter(cause.get, ORDER):
             names = [name + marks.get(name, "") for name in cause[outcome]]
             lines.append(f"  {outcome} {len(names)}: {some(names, 3)}")
+    if len(shown) < len(causes):
+        lines.append(f"... and {len(causes) - len(shown)} more causes, which -all shows")
     return text_of(lines)
 
 
 # --- a comment for a pull request -----------------------------------------------------
 # ReviewAnswer(...)  ->  "**minigraph: 1 finding in 12 resources; 1 object destroyed.**" and so on
 
-MOST_STEPS_DRAWN = 20
+MOST_STEPS_DRAWN, MOST_PICTURES = 20, 2
+PLAIN_WORD = lazy_pattern(r"\(?[^\W_]+('s)?\)?|->|\.\.\.")
 FOLDED = "\n<details><summary>{}</summary>\n\n"
 
 
@@ -23319,15 +23703,16 @@ def in_backticks(text: str, least: int = 1, gap: str = " ") -> str:
 
 def markdown_text(text: str) -> str:
     """Return a text on one line. All but plain words are code, so none is markup or a mention."""
-    words = re.findall(rf"((?:{PLAN_STRING}|\S)+?)([.,:;]?)(?!\S)", " ".join(text.split()))
-    return " ".join((word if re.fullmatch(r"[^\W_]+('s)?", word) else in_backticks(
+    line = re.sub(r"[^\S ]", " ", text)  # the spaces inside a quoted value stay as they are
+    words = re.findall(rf"(\.\.\.|(?:{PLAN_STRING}|\S)+?)([.,:;]?)(?!\S)", line)
+    return " ".join((word if PLAIN_WORD.fullmatch(word) else in_backticks(
         word, gap=" " if "`" in word else "")) + end for word, end in words)
 
 
 def finding_markdown(group: list[Finding], whole: bool) -> str:
     """Return alike findings as one paragraph, with their places and their advice."""
     first = group[0]
-    places = [*dict.fromkeys(f"{each.file}:{each.line or ''}" for each in group if each.file)]
+    places = [*dict.fromkeys(place_of_finding(each) for each in group if each.file)]
     message = first.message if len(group) == 1 else ". ".join(said_of(group)) + "."
     fixes = "\n".join(dict.fromkeys(short_advice(each.fix, whole) for each in group))
     return (f"\n**{first.rule}** ({first.level}) {markdown_text(f'{some(places, 3)} {message}')}\n"
@@ -23338,7 +23723,7 @@ def change_markdown(group: list[ToldChange]) -> str:
     """Return an item of a list for alike changes."""
     first = group[0]
     subject, cause = subject_and_cause(group)
-    where = inputs_text(first.stack, [first.environment])
+    where = where_of(group)
     action = first.action if first.sure else f"may {first.action}"
     action += " `+/-`" if first.creates_first else ""
     return f"- {action} " + markdown_text(f"{subject}{where}: {cause}".rstrip(": ")) + "\n"
@@ -23351,35 +23736,61 @@ def left_out_markdown(item: NotCompared) -> str:
     return text + (block and "\n" + in_backticks(block, 3, "\n") + "\n\n")
 
 
-def steps_pictured(stack: str, way: WayBack) -> Iterator[str]:
-    """Yield a small picture of the first steps of a plan, if it surely replaces something."""
-    if way.facts.losses.replaced:
-        graph = real_graph(way.facts.plan, way.config)
-        names = sorted((name for name, step in graph.steps.items() if not step.change.doubt),
-                       key=lambda name: not graph.steps[name].change.action.replaces)
-        deps = reduced_around(contract(graph.deps, names[:MOST_STEPS_DRAWN]))
-        objects = {name: graph.steps[name].change.name for name in deps}
-        if all(objects[name] == objects[need] for name in deps for need in deps[name]):
-            return  # no object waits for another, so the signs say it all
-        yield (f"\n{len(deps)} of {len(graph.steps)} steps in {stack}:\n\n"
-               f"```mermaid\n{render_mermaid(Drawn(deps))}```\n")
+def steps_pictured(way: WayBack) -> tuple[str, str] | None:
+    """Return how many steps of a plan are drawn, and their picture, if that tells something."""
+    if not way.facts.losses.replaced:
+        return None
+    graph = real_graph(way.facts.plan, way.config)
+    sure = {name: step.change for name, step in graph.steps.items() if not step.change.doubt}
+    # Two objects of a block show how all of them go.
+    examples = {block: [*dict.fromkeys(each.name for each in changes)][:2]
+                for block, changes in grouped(sure.values(), lambda each: each.block).items()}
+    names = sorted((name for name, change in sure.items() if change.name in examples[change.block]),
+                   key=lambda name: not sure[name].action.replaces)
+    deps = reduced_around(contract(graph.deps, names[:MOST_STEPS_DRAWN]))
+    if all(sure[name].name == sure[need].name for name in deps for need in deps[name]):
+        return None  # no object waits for another, so the signs say it all
+    return f"{len(deps)} of {len(graph.steps)} steps", render_mermaid(Drawn(deps))
+
+
+def pictures_markdown(ways: Mapping[str, Sequence[WayBack]]) -> Iterator[str]:
+    """Yield the first pictures of steps. Stacks with the same picture share it."""
+    stacks: dict[tuple[str, str], list[str]] = {}
+    for stack, own in ways.items():
+        for picture in filter(None, map(steps_pictured, own)):
+            stacks.setdefault(picture, []).append(stack)
+    for (steps, drawing), names in list(stacks.items())[:MOST_PICTURES]:
+        where = markdown_text(steps + inputs_text(some([*dict.fromkeys(names)], 3), []))
+        yield f"\n{where}:\n\n```mermaid\n{drawing}```\n"
+
+
+def table_rows(changes: list[ToldChange]) -> list[str]:
+    """Return a row of numbers for each stack, or none if one row would say it all."""
+    numbers = {}
+    for stack, own in grouped(changes, lambda each: each.stack).items():
+        sums = Counter(each.action if each.sure else "" for each in own)
+        numbers[stack] = "".join(f" {sums[action]} |" for action in (*ACTION_SIGNS, ""))
+    rows = []
+    for sums_text, run in groupby(numbers, numbers.__getitem__):  # equal neighbors share a row
+        stacks = ["this stack" if stack == "." else stack for stack in run]
+        for part in [stacks] if len(stacks) > 3 else [[stack] for stack in stacks]:
+            names = markdown_text(some(part, 2)).replace("|", r"\|")
+            rows.append(f"| {names} |{sums_text}\n")
+    return rows if len(rows) > 1 else []
 
 
 def render_markdown(answer: ReviewAnswer, whole: bool) -> str:
     """Return a review for GitHub. The sections stand by importance, and the last are cut first."""
     changes = [each for each in answer.changes or () if not each.stays_behind]
-    names = {stack: markdown_text("this stack" if stack == "." else stack) for stack in answer.ways}
-    findings = sorted(answer.shown(whole),
-                      key=lambda each: (not is_loss(each), LEVELS.index(each.level)))
-    sums = Counter((each.stack, each.action if each.sure else "") for each in changes)
-    rows = ["| " + names[stack].replace("|", r"\|") + " |"
-            + "".join(f" {sums[stack, action]} |" for action in (*ACTION_SIGNS, "")) + "\n"
-            for stack in answer.ways if any(sums[stack, action] for action in (*ACTION_SIGNS, ""))]
+    findings, others = split_findings(answer.shown(whole), whole or answer.changes is None)
     destroyed = alike_changes(answer.destroyed, whole)
-    shown = {each for group in destroyed[:MOST_CHANGE_LINES] for each in group}
-    rest = [each for each in changes if each not in shown]
+    folded = destroyed[MOST_CHANGE_LINES:]
+    rest = [each for each in changes if each.action not in ("delete", "replace")]
     sections: list[tuple[str, Iterable[str], str]] = [
         ("", (finding_markdown(group, whole) for group in alike(findings)), ""),
+        (f"\n**{others_title(others).replace('-all', '`-all`')}**\n\n", (
+            f"- {markdown_text(line)}\n" for line in cut_short(others, MOST_CHANGE_LINES, whole)),
+         ""),
         ("\n**Destroyed**\n\n", map(change_markdown, destroyed[:MOST_CHANGE_LINES]), ""),
         (f"\n**{LEFT_BEHIND[:-1]}**\n\n", (f"- {markdown_text(line)}\n" for line in cut_short(
             left_behind_items(answer.changes or ()), 5, whole)), ""),
@@ -23388,12 +23799,13 @@ def render_markdown(answer: ReviewAnswer, whole: bool) -> str:
         ("\n**Compared with**\n\n",
          (f"- {markdown_text(line)}\n" for line in used_items(answer.used)), ""),
         ("\n**Skipped**\n\n", (f"- {markdown_text(name)}\n" for name in answer.used.skipped), ""),
+        (FOLDED.format(f"{sum(map(len, folded))} more destroyed"), map(change_markdown, folded),
+         "\n</details>\n"),
         ("\n| stack, in order | replace | delete | update | create | not sure |\n"
-         "|---|--:|--:|--:|--:|--:|\n", rows if len(rows) > 1 else [], ""),
-        (FOLDED.format(counted(len(rest), "other change" if shown else "change")),
+         "|---|--:|--:|--:|--:|--:|\n", table_rows(changes), ""),
+        (FOLDED.format(counted(len(rest), "other change" if destroyed else "change")),
          map(change_markdown, alike_changes(rest, whole)), "\n</details>\n"),
-        ("", (picture for stack, ways in answer.ways.items() for way in ways
-              for picture in steps_pictured(names[stack], way)), "")]
+        ("", pictures_markdown(answer.ways), "")]
     heading = " ".join(filter(None, [*answer.verdict.lines, answer.summary(whole)]))
     text = f"**minigraph: {heading}**\n"
     left_out = 0
@@ -23562,16 +23974,17 @@ function closeUp(name) {
   }
   const [above, below] = [needs, users].map(graph => neighbors(graph, name)[1].sort(
     (one, other) => nodes.get(one).wave - nodes.get(other).wave));
-  const rowsOf = names => Math.ceil(names.length / 2) * 26, own = 30 + rowsOf(above);
+  // The two sides take turns in half rows, because two arrows in one line would look like one.
+  const rowsOf = names => (names.length + 1) * 13, own = 30 + rowsOf(above);
   above.forEach((each, at) => {
-    const side = at % 2 ? 1 : -1, top = 10 + Math.floor(at / 2) * 26;
+    const side = at % 2 ? 1 : -1, top = 10 + at * 13;
     draw(picture, "path", {class: "needs", "marker-end": "url(#need)",
                            d: `M${middle} ${own} V${top + 11} h${side * 24}`});
     addBox(each, side, top);
   });
   addBox(name, 0, own);
   below.forEach((each, at) => {
-    const side = at % 2 ? 1 : -1, top = own + 46 + Math.floor(at / 2) * 26;
+    const side = at % 2 ? 1 : -1, top = own + 46 + at * 13;
     draw(picture, "path", {class: "users", "marker-end": "url(#need)",
                            d: `M${middle + side * 24} ${top + 11} H${middle} V${own + 22}`});
     addBox(each, side, top);
@@ -25252,7 +25665,9 @@ def drawn_part(context: Setting) -> tuple[Drawn, Deps, list[set[str]], int]:
                                 running=is_picture)
     deps = {**dict.fromkeys(set(known) - drawn.left_out, set()), **drawn.deps}
     if is_page_of_plan:
-        deps = contract(drawn.whole, deps.keys() | busy_nodes(drawn.whole))
+        # What is reduced first does not give each step of a chain an edge to all before it.
+        whole = drawn.whole if options["full"] or drawn.red else reduced_around(drawn.whole)
+        deps = contract(whole, deps.keys() | busy_nodes(drawn.whole))
     if not options["full"] and not drawn.red:
         deps = reduced_around(deps)
     critical = critical_nodes(drawn._replace(deps=deps)) if is_picture else ()
@@ -25739,7 +26154,7 @@ def plan_failures(plan: RealPlan, loops: list[Diagnostic],
                           "The file does not hold the error. Plan again to see it.")
 
 
-def open_in_plan(plan: RealPlan) -> Iterator[NotCompared]:
+def open_in_plan(plan: RealPlan, config: Config) -> Iterator[NotCompared]:
     """Yield what keeps the review of a plan from being complete."""
     if plan.source.has_errored or plan.source.is_cut_off:
         yield NotCompared(".", "", "The plan is not whole, so it may have more changes.",
@@ -25750,7 +26165,7 @@ def open_in_plan(plan: RealPlan) -> Iterator[NotCompared]:
     if plan.lacking:
         yield NotCompared(".", some(plan.lacking, 3), "The files here lack its block.",
                           "Ask in the directory of the plan, after init.")
-    yield from (NotCompared(".", *spot) for spot in dict.fromkeys(unknown_losses(plan)))
+    yield from (NotCompared(".", *spot) for spot in dict.fromkeys(unknown_losses(plan, config)))
     for change in plan.changes:
         if change.action is Action.UNDECIDED:
             yield NotCompared(".", change.name,
@@ -25761,7 +26176,7 @@ def open_in_plan(plan: RealPlan) -> Iterator[NotCompared]:
 def review_plan(context: Setting) -> ReviewAnswer:
     """Check a plan for risky changes, and its configuration for missing dependencies."""
     if not context.options["since"]:  # a comparison reads the settings of both revisions
-        Snapshot(context.directory).take_settings()
+        Snapshot(context.directory).check_settings(with_patterns=False)
     change = plan, planned, old = asked_change(context)
     way = WayBack(*change)
     result = review_config(change.config, change_findings(way), old,
@@ -25775,7 +26190,7 @@ def review_plan(context: Setting) -> ReviewAnswer:
     if context.options["format"] == "sarif":
         found = [each._replace(file=each.file and context.path(each.file)) for each in found]
     return ReviewAnswer(result._replace(findings=found, problems=[]), changes=told_changes(way),
-                        not_compared=list(open_in_plan(plan)), ways={".": [way]})
+                        not_compared=list(open_in_plan(plan, change.config)), ways={".": [way]})
 
 
 def review_files(context: Setting) -> ReviewAnswer:
@@ -25869,11 +26284,13 @@ def review_changes(context: Setting) -> ReviewAnswer:
         ends += [each for each in document.get("not_known", ())
                  if change.is_above and each["address"] in rank]
     result = merged_reviews((pair.directory, pair.review) for pair in pairs.values())
+    with_all_causes = context.options["format"] in ("json", "markdown")
     scope = "" if list(pairs) == ["."] else f" of {counted(len(pairs), 'touched stack')}"
     return ReviewAnswer(
         with_problems_between(result, problems), scope if pairs else "; no stack is touched",
         present(not_known=ends),
-        [each._replace(stack=name) for name, pair in pairs.items() for each in pair.changes],
+        [each._replace(stack=name) for name, pair in pairs.items()
+         for each in pair.told_changes(with_all_causes)],
         left_out, {name: list(pair.ways.values()) for name, pair in pairs.items()},
         used=used_by_all(comparisons, here))
 
@@ -25933,29 +26350,29 @@ class DiffAnswer(NamedTuple):
     errors: list[Diagnostic]
 
 
-def stack_diff(pair: StackPair, since: str, whole: bool,
-               not_compared: Sequence[NotCompared]) -> DiffAnswer:
-    """Return the difference between two revisions of a stack."""
+def stack_diff(pair: StackPair, whole: bool, not_compared: Sequence[NotCompared]) -> DiffAnswer:
+    """Return the difference between two revisions of a stack. The text has only its order."""
     earlier = reading_errors(pair.old)
     causes = shared_graph(pair.new)[1]
     is_there = pair.new.sources and not is_unreadable(pair.new)
     order = order_change(pair.old if is_there else pair.new, pair.new)
-    findings = [each for each in merged_reviews([(pair.directory, pair.review)]).findings
-                if each.level != "note" and each.rule != "invalid"]
     forecast = forecast_document(pair.changes, not_compared)
-    text = order_change_text(order, whole) if is_there else ""
-    own = [each._replace(stack=".") for each in pair.changes]
-    lines = report_lines(findings, own, not_compared, whole, partial(forecast_heading, since))
-    lines += [] if own or not_compared else ["No object changes."]
     return DiffAnswer(
         {**change_document(order), "same": not any(order) and "destroyed" not in forecast,
          **forecast, "errors_before": len(earlier),
-         "findings": [finding._asdict() for finding in findings], **open_facts(causes)},
-        lines + text.splitlines(),
+         "findings": [finding._asdict() for finding in findings_of_diff([pair])],
+         **open_facts(causes)},
+        order_change_text(order, whole).splitlines() if is_there else [],
         pair.errors + errors_among(check_config(pair.new, causes)))
 
 
-def diff_between_stacks(change: Comparison) -> DiffAnswer:
+def findings_of_diff(pairs: Iterable[StackPair]) -> list[Finding]:
+    """Return the findings that ``diff`` lists. It reports errors in the files as errors."""
+    merged = merged_reviews((pair.directory, pair.review) for pair in pairs)
+    return [each for each in merged.findings if each.level != "note" and each.rule != "invalid"]
+
+
+def diff_between_stacks(change: Comparison, whole: bool) -> DiffAnswer:
     """Return which edges between stacks come and go, and which stacks a change touches."""
     before, after = orders = stack_order(change.old), stack_order(change.new)
     then, now = ({edge: Told(*edge, cause_text(cause, side.files))
@@ -25965,36 +26382,46 @@ def diff_between_stacks(change: Comparison) -> DiffAnswer:
                         sorted(after.deps.keys() - before.deps.keys()), [])
     touched = touched_document(change)
     lines = edge_changes(order) or ["The edges between the stacks are the same.", ""]
+    # The report names the removed stacks that have objects.
+    told = {pair.name for pair in change.pairs.values() if pair.is_removed and pair.changes}
+    listed = {**touched, "removed": [name for name in touched["removed"] if name not in told]}
+    if touched["touched"] or listed["removed"] or not told:
+        lines += cut_short(touched_lines(listed), MOST_CHANGE_LINES, whole)
     return DiffAnswer({**change_document(order), "same": not (any(order) or change.removed),
                        **touched, "stacks": {}, "errors_before": 0, "findings": []},
-                      lines + touched_lines(touched), [])
+                      lines if lines[-1] else lines[:-1], [])
 
 
 def whole_diff(change: Comparison, since: str, whole: bool) -> DiffAnswer:
-    """Return the difference at the top, and then the one inside each touched stack below it."""
+    """Return the report on a change, the order at the top, and that inside each stack below it."""
     own = None if change.is_above else change.own_pair()
     if own and not (own.old.sources or own.new.sources or own.not_compared):
         raise ConfigError("No configuration files", what_is_here(change.new.top))
     left_out = change.not_compared()
     general = [each for each in left_out if each.stack == "."]
-    document, lines, errors = stack_diff(own, since, whole, general) if own else (
-        diff_between_stacks(change))
-    lines += [] if own else ["", *left_out_lines(general, whole)][:-1]
+    document, order, errors = stack_diff(own, whole, general) if own else (
+        diff_between_stacks(change, whole))
+    inside = {}
     for pair in change.pairs.values():
         if pair is not own:
-            inner = stack_diff(pair, since, whole, list(dict.fromkeys(pair.not_compared)))
+            inner = stack_diff(pair, whole, list(dict.fromkeys(pair.not_compared)))
             document.setdefault("stacks", {})[pair.name] = inner.document
             document["same"] &= inner.document["same"]
             for key in ("errors_before", "findings"):
                 document[key] += inner.document[key]
-            lines += ["", f"Inside {pair.name}:", *(f"  {line}".rstrip() for line in inner.lines)]
+            inside[pair.name] = tuple(inner.lines)
             errors += [from_outside(item, pair.directory) for item in inner.errors]
+    for text, names in grouped(filter(inside.get, inside), inside.__getitem__).items():
+        order += ["", f"Inside {some(names, len(names) if whole else 3)}:",
+                  *(f"  {line}".rstrip() for line in text)]
     changes = [each for pair in change.pairs.values() for each in pair.changes]
-    findings = [each for pair in change.pairs.values() for each in pair.review.findings]
-    lines += ["", *used_lines(change.used)][:-1]
+    findings = findings_of_diff(change.pairs.values())
+    report = report_lines(findings, changes, left_out, whole, partial(forecast_heading, since))
+    report += [] if changes or left_out or not change.pairs else ["No object changes."]
+    lines = [*verdict_on(changes, left_out, findings).lines, *report, *order,
+             *["", *used_lines(change.used, whole)][:-1]]
     return DiffAnswer({**document, **forecast_document(changes, left_out),
-                       **used_document(change.used)},
-                      verdict_on(changes, left_out, findings).lines + lines, errors)
+                       **used_document(change.used)}, lines, errors)
 
 
 def cmd_diff(context: Setting) -> int:
@@ -26012,7 +26439,7 @@ def cmd_diff(context: Setting) -> int:
         old = start
     document, lines, errors = whole_diff(change, old, context.options["all"])
     status = note_on_touched(context, change) if change.is_above else 0
-    context.view.diagnostics(errors)
+    context.view.diagnostics(list(dict.fromkeys(errors)))
     context.answer(document, text_of(lines))
     return 1 if errors else status
 
@@ -26169,7 +26596,7 @@ def cmd_why(context: Setting) -> int:
     if context.is_about_change and len(context.arguments) < 2:
         changed = why_changed(context)
     if "causes" in changed:
-        context.answer(changed, causes_text(changed["causes"]))
+        context.answer(changed, causes_text(changed["causes"], context.options["all"]))
         return 0
     if not context.arguments:
         raise MinigraphError(
@@ -26916,8 +27343,8 @@ aws_ecs_capacity_provider | always auto_scaling_group_provider.auto_scaling_grou
 aws_ecs_cluster | always name | kept setting | tagged | unique
 aws_ecs_cluster_capacity_providers | always cluster_name
 aws_ecs_express_gateway_service | always infrastructure_role_arn service_name | refreshes current_deployment health_check_path ingress_paths service_revision_arn | kept cluster cpu health_check_path memory network_configuration scaling_target service_name | defaults wait_for_steady_state=false | loose service_name=presence | strict | tagged
-aws_ecs_service | always cluster deployment_controller@-6.4 iam_role launch_type name scheduling_strategy | sometimes force_new_deployment@-6.15 | kept availability_zone_rebalancing cluster deployment_configuration iam_role launch_type platform_version triggers | defaults deployment_controller.type=? deployment_maximum_percent=200 deployment_minimum_healthy_percent=100 scheduling_strategy=REPLICA | loose deployment_controller=presence | tagged | unique
-aws_ecs_task_definition | always container_definitions cpu enable_fault_injection ephemeral_storage execution_role_arn family ipc_mode memory network_mode pid_mode placement_constraints proxy_configuration requires_compatibilities runtime_platform task_role_arn volume | kept enable_fault_injection network_mode volume.configure_at_launch volume.docker_volume_configuration.driver volume.docker_volume_configuration.scope | defaults container_definitions.essential=true container_definitions.healthCheck.interval=30 container_definitions.healthCheck.retries=3 container_definitions.healthCheck.timeout=5 container_definitions.portMappings.protocol=tcp proxy_configuration.type=APPMESH volume.efs_volume_configuration.root_directory=/ volume.s3files_volume_configuration.root_directory=/ | sets container_definitions container_definitions.environment container_definitions.secrets placement_constraints requires_compatibilities volume | loose container_definitions.portMappings.hostPort=presence container_definitions=document | tagged | value
+aws_ecs_service | always cluster deployment_controller@-6.4 iam_role launch_type name scheduling_strategy | sometimes capacity_provider_strategy@-6.15 force_new_deployment@-6.15 | kept availability_zone_rebalancing cluster deployment_configuration iam_role launch_type platform_version triggers | defaults deployment_controller.type=? deployment_maximum_percent=200 deployment_minimum_healthy_percent=100 scheduling_strategy=REPLICA | sets capacity_provider_strategy | loose deployment_controller=presence | tagged | unique
+aws_ecs_task_definition | always container_definitions cpu enable_fault_injection ephemeral_storage execution_role_arn family ipc_mode memory network_mode pid_mode placement_constraints proxy_configuration requires_compatibilities runtime_platform task_role_arn volume | kept enable_fault_injection network_mode volume.configure_at_launch volume.docker_volume_configuration.driver volume.docker_volume_configuration.scope | defaults container_definitions.cpu=0 container_definitions.essential=true container_definitions.healthCheck.interval=30 container_definitions.healthCheck.retries=3 container_definitions.healthCheck.timeout=5 container_definitions.portMappings.protocol=tcp proxy_configuration.type=APPMESH volume.efs_volume_configuration.root_directory=/ volume.s3files_volume_configuration.root_directory=/ | sets container_definitions container_definitions.environment container_definitions.secrets placement_constraints requires_compatibilities volume | loose container_definitions.portMappings.hostPort=presence container_definitions=document | members container_definitions=command,cpu,credentialSpecs,dependsOn,disableNetworking,dnsSearchDomains,dnsServers,dockerLabels container_definitions=dockerSecurityOptions,entryPoint,environment,environmentFiles,essential,extraHosts,firelensConfiguration container_definitions=healthCheck,hostname,image,interactive,links,linuxParameters,logConfiguration,memory,memoryReservation container_definitions=mountPoints,name,portMappings,privileged,pseudoTerminal,readonlyRootFilesystem,repositoryCredentials container_definitions=resourceRequirements,restartPolicy,secrets,startTimeout,stopTimeout,systemControls,ulimits,user container_definitions=volumesFrom,workingDirectory | tagged | value
 aws_ecs_task_set | always capacity_provider_strategy cluster external_id launch_type load_balancer network_configuration platform_version service service_registries task_definition | kept external_id launch_type platform_version scale | defaults wait_until_stable_timeout=10m | sets capacity_provider_strategy load_balancer network_configuration.security_groups network_configuration.subnets | tagged
 aws_efs_access_point | always file_system_id posix_user root_directory | kept root_directory root_directory.creation_info root_directory.path | sets posix_user.secondary_gids | tagged
 aws_efs_backup_policy | always file_system_id
@@ -26957,7 +27384,7 @@ aws_fsx_openzfs_file_system | always backup_id deployment_type endpoint_ip_addre
 aws_fsx_openzfs_volume | always copy_tags_to_snapshots volume_type | kept read_only storage_capacity_quota_gib storage_capacity_reservation_gib user_and_group_quotas | defaults data_compression_type=? record_size_kib=128 volume_type=? | tagged | data
 aws_fsx_windows_file_system | always active_directory_id backup_id copy_tags_to_backups deployment_type kms_key_id preferred_subnet_id security_group_ids storage_type subnet_ids | kept audit_log_configuration daily_automatic_backup_start_time disk_iops_configuration kms_key_id preferred_subnet_id storage_capacity weekly_maintenance_start_time | defaults automatic_backup_retention_days=7 deployment_type=SINGLE_AZ_1 storage_type=SSD | sets security_group_ids | secret self_managed_active_directory | tagged | data
 aws_glacier_vault | always name | tagged | data | unique
-aws_glue_catalog_database | always catalog_id name | counted target_database | kept catalog_id create_table_default_permission location_uri | tagged | unique
+aws_glue_catalog_database | always catalog_id name | counted target_database | kept catalog_id create_table_default_permission location_uri | tagged | data | unique
 aws_glue_catalog_table | always catalog_id database_name name open_table_format_input.iceberg_input.metadata_operation@6.36- open_table_format_input.iceberg_input.version@6.36- | counted partition_index target_table | kept catalog_id parameters partition_index storage_descriptor table_type | unique
 aws_glue_crawler | always database_name name | tagged | unique
 aws_glue_job | always name | kept execution_property glue_version job_mode max_capacity notification_property number_of_workers timeout worker_type | secret source_control_details | tagged
@@ -27142,7 +27569,7 @@ aws_s3_bucket_logging | always bucket expected_bucket_owner@-6.31 | sometimes ex
 aws_s3_bucket_metadata_configuration | always bucket expected_bucket_owner | strict
 aws_s3_bucket_metric | always bucket name
 aws_s3_bucket_notification | always bucket
-aws_s3_bucket_object | always bucket key | refreshes etag=source_hash version_id=etag,source_hash | kept bucket_key_enabled content_type etag kms_key_id server_side_encryption storage_class | defaults acl=private | tagged
+aws_s3_bucket_object | always bucket key | refreshes etag version_id | kept bucket_key_enabled content_type etag kms_key_id server_side_encryption storage_class | defaults acl=private | tagged
 aws_s3_bucket_object_lock_configuration | always bucket expected_bucket_owner object_lock_enabled | defaults object_lock_enabled=? | secret token
 aws_s3_bucket_ownership_controls | always bucket | id bucket
 aws_s3_bucket_policy | always bucket | id bucket
@@ -27153,9 +27580,9 @@ aws_s3_bucket_server_side_encryption_configuration | always bucket expected_buck
 aws_s3_bucket_versioning | always bucket expected_bucket_owner@-6.31 | sometimes expected_bucket_owner@6.31-
 aws_s3_bucket_website_configuration | always bucket expected_bucket_owner@-6.31 | sometimes expected_bucket_owner@6.31- | kept routing_rule routing_rules
 aws_s3_directory_bucket | unrated | always bucket data_redundancy location type | refreshes data_redundancy | kept data_redundancy | defaults force_destroy=false location.type=? type=? | strict | tagged | data
-aws_s3_object | always bucket key | refreshes etag=source_hash version_id=etag,source_hash | kept acl bucket_key_enabled content_type etag kms_key_id server_side_encryption storage_class | tagged
+aws_s3_object | always bucket key | refreshes etag version_id | kept acl bucket_key_enabled content_type etag kms_key_id server_side_encryption storage_class | tagged
 aws_s3files_access_point | always file_system_id posix_user root_directory | sets posix_user.secondary_gids | strict | tagged
-aws_s3files_file_system | always bucket kms_key_id prefix role_arn | kept kms_key_id | strict | tagged
+aws_s3files_file_system | always bucket kms_key_id prefix role_arn | kept kms_key_id | strict | tagged | data
 aws_s3files_mount_target | always file_system_id subnet_id | refreshes ipv4_address ipv6_address security_groups status status_message | kept ipv4_address ipv6_address security_groups | strict
 aws_s3tables_table | always encryption_configuration metadata table_bucket_arn | refreshes modified_at modified_by | kept encryption_configuration maintenance_configuration | defaults metadata.iceberg.schema.field=? | strict | tagged | data
 aws_s3tables_table_bucket | always name | kept encryption_configuration maintenance_configuration | defaults force_destroy=false | strict | tagged | data
@@ -27280,7 +27707,7 @@ azuread_application_flexible_federated_identity_credential | always application_
 azuread_application_from_template | always template_id
 azuread_application_identifier_uri | always application_id identifier_uri
 azuread_application_known_clients | always application_id
-azuread_application_optional_claims | unrated
+azuread_application_optional_claims | always application_id
 azuread_application_owner | always application_id owner_object_id
 azuread_application_password | always application_id application_object_id display_name end_date end_date_relative keepers rotate_when_changed start_date | kept application_object_id display_name end_date start_date | loose application_object_id
 azuread_application_permission_scope | always application_id scope_id | defaults type=User
@@ -27458,7 +27885,7 @@ azurerm_managed_disk | always create_option edge_zone gallery_image_reference_id
 azurerm_managed_lustre_file_system | always hsm_setting identity location name resource_group_name sku_name storage_capacity_in_tb subnet_id zones | sometimes encryption_key | sets identity.identity_ids zones | data
 azurerm_management_group | always name | kept display_name name parent_management_group_id subscription_ids
 azurerm_management_lock | always lock_level name notes scope | unique
-azurerm_mongo_cluster | always administrator_username create_mode@-4.37 location name preview_features resource_group_name restore shard_count source_location source_server_id storage_type | sometimes create_mode@4.37- identity | counted customer_managed_key | kept authentication_methods | defaults create_mode=Default public_network_access=Enabled storage_type=PremiumSSD | sets identity.identity_ids | secret administrator_password | data
+azurerm_mongo_cluster | always administrator_username create_mode@-4.37 location name preview_features resource_group_name restore shard_count source_location source_server_id storage_type | sometimes create_mode@4.37- data_api_mode_enabled identity | counted customer_managed_key | kept authentication_methods | defaults create_mode=Default public_network_access=Enabled storage_type=PremiumSSD | sets identity.identity_ids | secret administrator_password | data
 azurerm_monitor_action_group | always location name resource_group_name | defaults enabled=true location=global | unique
 azurerm_monitor_autoscale_setting | always location name resource_group_name target_resource_id | defaults enabled=true
 azurerm_monitor_data_collection_rule | always location name resource_group_name | sometimes kind
@@ -27962,7 +28389,7 @@ digitalocean_monitor_alert | defaults enabled=true
 digitalocean_nfs | always name region vpc_id | defaults performance_tier=high | data
 digitalocean_nfs_access_point | always name path share_id vpc_id | counted access_policy
 digitalocean_nfs_attachment | always region share_id vpc_id
-digitalocean_nfs_snapshot | always name region share_id
+digitalocean_nfs_snapshot | always name region share_id | data
 digitalocean_partner_attachment | always connection_bandwidth_in_mbps naas_provider redundancy_zone@-2.58 region | kept bgp redundancy_zone | secret bgp
 digitalocean_project | kept resources | defaults purpose=WebApplication
 digitalocean_project_resources | always project
@@ -27998,7 +28425,7 @@ fastly_api_security_operation | always domain method path service_id
 fastly_api_security_operation_tag | always service_id
 fastly_compute_acl | always name
 fastly_compute_acl_entries | sometimes entries
-fastly_configstore | always name
+fastly_configstore | always name | data
 fastly_configstore_entries | sometimes entries
 fastly_custom_dashboard
 fastly_dns_zone
@@ -28163,7 +28590,7 @@ google_apikeys_key | always name project service_account_email | kept deletion_p
 google_artifact_registry_repository | always format kms_key_name location maven_config mode project remote_repository_config.apt_repository remote_repository_config.common_repository remote_repository_config.description remote_repository_config.docker_repository remote_repository_config.maven_repository remote_repository_config.npm_repository remote_repository_config.python_repository remote_repository_config.upstream_credentials@-7.38 remote_repository_config.yum_repository repository_id | counted remote_repository_config remote_repository_config.no_cache | kept deletion_policy location project vulnerability_scanning_config | defaults maven_config.version_policy=VERSION_POLICY_UNSPECIFIED mode=STANDARD_REPOSITORY | loose maven_config | tagged | data | unique
 google_artifact_registry_repository_iam_member | always condition location member project repository role | kept location project | loose repository=name
 google_artifact_registry_repository_iam_policy | always location project repository | kept location project | loose repository=name
-google_assured_workloads_workload | always billing_account compliance_regime enable_sovereign_controls kms_settings location organization partner partner_permissions partner_services_billing_account provisioned_resources_parent resource_settings violation_notifications_enabled workload_options | kept deletion_policy violation_notifications_enabled | loose billing_account=name organization=name | tagged
+google_assured_workloads_workload | always billing_account compliance_regime enable_sovereign_controls kms_settings location organization partner partner_permissions partner_services_billing_account provisioned_resources_parent resource_settings violation_notifications_enabled workload_options | kept deletion_policy enable_sovereign_controls violation_notifications_enabled | loose billing_account=name organization=name | tagged
 google_backup_dr_backup_vault | always access_restriction@-7.41 backup_vault_id location project | kept deletion_policy project | defaults access_restriction=WITHIN_ORGANIZATION | tagged | data
 google_bigquery_connection | always configuration.connector_id connection_id location project | kept connection_id deletion_policy project | secret cloud_sql
 google_bigquery_connection_iam_policy | always connection_id location project | kept location project | loose connection_id=name
@@ -28173,7 +28600,7 @@ google_bigquery_dataset_access | always condition dataset dataset_id domain grou
 google_bigquery_dataset_iam_binding | always condition dataset_id project role | kept project
 google_bigquery_dataset_iam_member | always condition dataset_id member project role | kept project
 google_bigquery_dataset_iam_policy | always dataset_id project | kept project
-google_bigquery_job | always copy extract job_id job_timeout_ms load location project query | sometimes labels | kept copy.destination_table.dataset_id copy.destination_table.project_id copy.source_tables.dataset_id copy.source_tables.project_id extract.destination_format extract.field_delimiter extract.source_table.dataset_id extract.source_table.project_id load.destination_table.dataset_id load.destination_table.project_id load.field_delimiter load.quote project query.default_dataset.project_id query.destination_table query.destination_table.dataset_id query.destination_table.project_id | defaults copy.create_disposition=CREATE_IF_NEEDED copy.write_disposition=WRITE_EMPTY extract.compression=NONE extract.print_header=true load.create_disposition=CREATE_IF_NEEDED load.encoding=UTF-8 load.source_format=CSV load.write_disposition=WRITE_EMPTY location=US query.create_disposition=CREATE_IF_NEEDED query.priority=INTERACTIVE query.use_query_cache=true query.write_disposition=WRITE_EMPTY | loose copy.destination_table.table_id=name copy.source_tables.table_id=name extract.source_table.table_id=name load.destination_table.table_id=name query.default_dataset.dataset_id=name query.destination_table.table_id=name | tagged
+google_bigquery_job | always copy extract job_id job_timeout_ms load location project query reservation | sometimes labels | kept copy.destination_table.dataset_id copy.destination_table.project_id copy.source_tables.dataset_id copy.source_tables.project_id extract.destination_format extract.field_delimiter extract.source_table.dataset_id extract.source_table.project_id load.destination_table.dataset_id load.destination_table.project_id load.field_delimiter load.quote project query.default_dataset.project_id query.destination_table query.destination_table.dataset_id query.destination_table.project_id | defaults copy.create_disposition=CREATE_IF_NEEDED copy.write_disposition=WRITE_EMPTY extract.compression=NONE extract.print_header=true load.create_disposition=CREATE_IF_NEEDED load.encoding=UTF-8 load.source_format=CSV load.write_disposition=WRITE_EMPTY location=US query.create_disposition=CREATE_IF_NEEDED query.priority=INTERACTIVE query.use_query_cache=true query.write_disposition=WRITE_EMPTY | loose copy.destination_table.table_id=name copy.source_tables.table_id=name extract.source_table.table_id=name load.destination_table.table_id=name query.default_dataset.dataset_id=name query.destination_table.table_id=name | tagged
 google_bigquery_reservation | always edition location name project | kept deletion_policy edition project | defaults location=US | tagged | unique
 google_bigquery_reservation_assignment | always assignee job_type location principal project reservation | kept deletion_policy location project | loose assignee=name reservation=name
 google_bigquery_routine | always dataset_id project routine_id routine_type | kept deletion_policy project
@@ -28212,11 +28639,11 @@ google_cloudbuild_trigger | always location project | kept approval_config delet
 google_cloudbuild_worker_pool | always location name network_config private_service_connect project | kept deletion_policy project worker_config | loose network_config.peered_network=name private_service_connect.network_attachment=name project=name | unique
 google_cloudfunctions2_function | always build_config.source.repo_source.project_id location name project | kept deletion_policy project | tagged | unique
 google_cloudfunctions_function | always entry_point event_trigger.event_type name project region service_account_email trigger_http | kept automatic_update_policy build_service_account deletion_policy docker_registry event_trigger https_trigger_security_level https_trigger_url max_instances project region service_account_email vpc_connector_egress_settings | defaults available_memory_mb=256 ingress_settings=ALLOW_ALL timeout=60 | tagged | unique
-google_composer_environment | always config.database_config.zone config.encryption_config config.node_config.composer_internal_ipv4_cidr_block config.node_config.disk_size_gb config.node_config.enable_ip_masq_agent config.node_config.ip_allocation_policy config.node_config.machine_type config.node_config.network@-6.13 config.node_config.oauth_scopes config.node_config.service_account config.node_config.subnetwork@-6.13 config.node_config.tags config.node_config.zone config.private_environment_config config.software_config.python_version name project region storage_config | sometimes config.node_config.network@6.13- config.node_config.subnetwork@6.13- | kept config config.encryption_config config.node_config.composer_internal_ipv4_cidr_block config.node_config.disk_size_gb config.node_config.enable_ip_masq_agent config.node_config.ip_allocation_policy config.node_config.machine_type config.node_config.network config.node_config.oauth_scopes config.node_config.service_account config.node_config.subnetwork config.node_config.zone config.private_environment_config config.private_environment_config.cloud_composer_connection_subnetwork config.private_environment_config.cloud_composer_network_ipv4_cidr_block config.private_environment_config.cloud_sql_ipv4_cidr_block config.private_environment_config.connection_type config.private_environment_config.enable_privately_used_public_ips config.private_environment_config.master_ipv4_cidr_block config.private_environment_config.web_server_ipv4_cidr_block config.software_config.python_version deletion_policy project region storage_config | defaults config.private_environment_config.enable_private_endpoint=true | sets config.node_config.oauth_scopes config.node_config.tags | loose config.node_config.ip_allocation_policy.cluster_ipv4_cidr_block=cidr config.node_config.ip_allocation_policy.services_ipv4_cidr_block=cidr config.node_config.machine_type=name config.node_config.network=name config.node_config.service_account config.node_config.subnetwork=name config.node_config.zone=name config.private_environment_config.cloud_composer_connection_subnetwork=name storage_config.bucket | tagged
+google_composer_environment | always config.database_config.zone config.encryption_config config.node_config.composer_internal_ipv4_cidr_block config.node_config.disk_size_gb config.node_config.enable_ip_masq_agent config.node_config.ip_allocation_policy config.node_config.machine_type config.node_config.max_pods_per_node config.node_config.oauth_scopes config.node_config.service_account config.node_config.tags config.node_config.zone config.private_environment_config config.software_config.python_version name project region storage_config | sometimes config.node_config.network config.node_config.subnetwork | kept config config.encryption_config config.node_config.composer_internal_ipv4_cidr_block config.node_config.disk_size_gb config.node_config.enable_ip_masq_agent config.node_config.ip_allocation_policy config.node_config.machine_type config.node_config.max_pods_per_node config.node_config.oauth_scopes config.node_config.service_account config.node_config.zone config.private_environment_config config.private_environment_config.cloud_composer_connection_subnetwork config.private_environment_config.cloud_composer_network_ipv4_cidr_block config.private_environment_config.cloud_sql_ipv4_cidr_block config.private_environment_config.connection_type config.private_environment_config.enable_privately_used_public_ips config.private_environment_config.master_ipv4_cidr_block config.private_environment_config.web_server_ipv4_cidr_block config.software_config.python_version deletion_policy project region storage_config | defaults config.private_environment_config.enable_private_endpoint=true | sets config.node_config.oauth_scopes config.node_config.tags | loose config.node_config.ip_allocation_policy.cluster_ipv4_cidr_block=cidr config.node_config.ip_allocation_policy.services_ipv4_cidr_block=cidr config.node_config.machine_type=name config.node_config.service_account config.node_config.zone=name config.private_environment_config.cloud_composer_connection_subnetwork=name storage_config.bucket | tagged
 google_compute_address | always address address_type description ip_collection ip_version ipv6_endpoint_type name network network_tier prefix_length project purpose region subnetwork | kept address deletion_policy network_tier prefix_length project purpose region subnetwork | defaults address_type=EXTERNAL | loose ip_collection ip_version=presence network=name region=name subnetwork=name | tagged | unique
 google_compute_backend_bucket | always name params project | kept cdn_policy deletion_policy project | unique
-google_compute_backend_service | always load_balancing_scheme@-6.36 name params project | kept cdn_policy deletion_policy iap log_config port_name project protocol session_affinity timeout_sec | defaults connection_draining_timeout_sec=300 load_balancing_scheme=EXTERNAL | secret iap security_settings | unique
-google_compute_disk | always architecture async_primary_disk description disk_encryption_key enable_confidential_compute guest_os_features image licenses name params physical_block_size_bytes project snapshot source_disk source_image_encryption_key source_instant_snapshot source_snapshot_encryption_key source_storage_object storage_pool type zone | sometimes provisioned_iops | shrinks size | kept access_mode deletion_policy enable_confidential_compute guest_os_features licenses physical_block_size_bytes project provisioned_iops provisioned_throughput size zone | defaults type=pd-standard | sets guest_os_features | loose async_primary_disk=name disk_encryption_key.kms_key_self_link=name image licenses=name snapshot=name source_disk source_image_encryption_key.kms_key_self_link=name source_instant_snapshot=name source_snapshot_encryption_key.kms_key_self_link=name storage_pool=name type=name zone=name | secret disk_encryption_key source_image_encryption_key source_snapshot_encryption_key | tagged | data | unique
+google_compute_backend_service | always dynamic_forwarding load_balancing_scheme@-6.36 name params project | kept cdn_policy deletion_policy iap log_config port_name project protocol session_affinity timeout_sec | defaults connection_draining_timeout_sec=300 load_balancing_scheme=EXTERNAL | secret iap security_settings | unique
+google_compute_disk | always architecture async_primary_disk description disk_encryption_key enable_confidential_compute erase_windows_vss_signature guest_os_features image interface licenses multi_writer name params physical_block_size_bytes project resource_policies snapshot source_disk source_image_encryption_key source_instant_snapshot source_snapshot_encryption_key source_storage_object storage_pool type zone | sometimes provisioned_iops | shrinks size | kept access_mode deletion_policy enable_confidential_compute guest_os_features licenses physical_block_size_bytes project provisioned_iops provisioned_throughput resource_policies size zone | defaults interface=SCSI type=pd-standard | sets guest_os_features | loose async_primary_disk=name disk_encryption_key.kms_key_self_link=name image interface licenses=name resource_policies=name snapshot=name source_disk source_image_encryption_key.kms_key_self_link=name source_instant_snapshot=name source_snapshot_encryption_key.kms_key_self_link=name storage_pool=name type=name zone=name | secret disk_encryption_key source_image_encryption_key source_snapshot_encryption_key | tagged | data | unique
 google_compute_disk_resource_policy_attachment | always disk name project zone | kept deletion_policy project zone | loose disk=name zone=name | unique
 google_compute_external_vpn_gateway | always description interface name params project redundancy_type | kept deletion_policy project | tagged | unique
 google_compute_firewall | always direction name project | counted params | kept deletion_policy destination_ranges direction enable_logging project | defaults priority=1000 | unique
@@ -28225,16 +28652,16 @@ google_compute_firewall_policy_association | always attachment_target firewall_p
 google_compute_firewall_policy_rule | always firewall_policy priority | kept deletion_policy | loose firewall_policy=name
 google_compute_forwarding_rule | always all_ports backend_service description ip_address ip_collection ip_protocol ip_version is_mirroring_collector load_balancing_scheme name network network_tier no_automate_dns_zone port_range ports project region service_directory_registrations service_label source_ip_ranges subnetwork | sometimes allow_global_access@7.3- recreate_closed_psc target | refreshes psc_connection_status=allow_global_access,load_balancing_scheme,recreate_closed_psc,target | kept deletion_policy ip_address ip_protocol ip_version network network_tier port_range project region service_directory_registrations service_directory_registrations.namespace subnetwork | defaults load_balancing_scheme=EXTERNAL | sets ports | loose backend_service=name ip_address ip_collection network=name port_range region=name subnetwork=name | tagged | unique
 google_compute_global_address | always address address_type description ip_version name network prefix_length project purpose | kept address deletion_policy prefix_length project | defaults address_type=EXTERNAL | loose address_type=presence ip_version=presence network=name | tagged | unique
-google_compute_global_forwarding_rule | always description ip_address ip_protocol ip_version load_balancing_scheme@-6.36 metadata_filters name network network_tier no_automate_dns_zone port_range project service_directory_registrations source_ip_ranges subnetwork | kept deletion_policy ip_address ip_protocol network network_tier project service_directory_registrations service_directory_registrations.namespace subnetwork | defaults load_balancing_scheme=EXTERNAL | loose ip_address network=name port_range subnetwork=name | tagged | unique
+google_compute_global_forwarding_rule | always allow_psc_global_access description ip_address ip_protocol ip_version load_balancing_scheme@-6.36 metadata_filters name network network_tier no_automate_dns_zone port_range project service_directory_registrations source_ip_ranges subnetwork | kept deletion_policy ip_address ip_protocol network network_tier project service_directory_registrations service_directory_registrations.namespace subnetwork | defaults load_balancing_scheme=EXTERNAL | loose ip_address network=name port_range subnetwork=name | tagged | unique
 google_compute_global_network_endpoint | always fqdn global_network_endpoint_group ip_address port project | kept deletion_policy project | loose global_network_endpoint_group=name
 google_compute_global_network_endpoint_group | always default_port description name network_endpoint_type project | kept deletion_policy project | unique
 google_compute_ha_vpn_gateway | always description gateway_ip_version name network params project region stack_type vpn_interfaces | kept deletion_policy project region vpn_interfaces | defaults gateway_ip_version=IPV4 stack_type=IPV4_ONLY | loose network=name region=name vpn_interfaces.interconnect_attachment=name | tagged | unique
 google_compute_health_check | always name project | kept deletion_policy log_config project | defaults check_interval_sec=5 healthy_threshold=2 timeout_sec=5 unhealthy_threshold=2 | unique
 google_compute_http_health_check | always name project | kept deletion_policy project | defaults check_interval_sec=5 healthy_threshold=2 port=80 request_path=/ timeout_sec=5 unhealthy_threshold=2
-google_compute_instance | always advanced_machine_features.enable_uefi_networking attached_disk.force_attach boot_disk.auto_delete@-6.14 boot_disk.device_name boot_disk.disk_encryption_key_raw boot_disk.disk_encryption_key_rsa boot_disk.disk_encryption_service_account boot_disk.force_attach boot_disk.guest_os_features boot_disk.initialize_params.architecture boot_disk.initialize_params.enable_confidential_compute boot_disk.initialize_params.image boot_disk.initialize_params.labels@-7.3 boot_disk.initialize_params.provisioned_iops boot_disk.initialize_params.provisioned_throughput boot_disk.initialize_params.replica_zones boot_disk.initialize_params.resource_manager_tags boot_disk.initialize_params.resource_policies boot_disk.initialize_params.size@-7.22 boot_disk.initialize_params.snapshot boot_disk.initialize_params.source_image_encryption_key boot_disk.initialize_params.source_snapshot_encryption_key boot_disk.initialize_params.storage_pool boot_disk.initialize_params.type boot_disk.kms_key_self_link boot_disk.mode boot_disk.source guest_accelerator hostname instance_encryption_key key_revocation_action_type metadata_startup_script@-6.14 name network_interface.ipv6_access_config.external_ipv6 network_interface.ipv6_access_config.external_ipv6_prefix_length network_interface.ipv6_access_config.name network_interface.network_attachment network_interface.nic_type network_interface.queue_count network_interface.vlan network_performance_config project reservation_affinity scheduling.local_ssd_recovery_timeout scheduling.max_run_duration scheduling.on_instance_stop_action scheduling.preemptible scheduling.provisioning_model scheduling.termination_time scratch_disk.size workload_identity_config zone | sometimes metadata_startup_script@6.14- network_interface.network_ip | counted boot_disk boot_disk.initialize_params confidential_instance_config network_interface params scratch_disk | kept boot_disk.device_name boot_disk.guest_os_features boot_disk.initialize_params boot_disk.initialize_params.architecture boot_disk.initialize_params.image boot_disk.initialize_params.labels boot_disk.initialize_params.provisioned_iops boot_disk.initialize_params.provisioned_throughput boot_disk.initialize_params.resource_policies boot_disk.initialize_params.size boot_disk.initialize_params.snapshot boot_disk.initialize_params.source_image_encryption_key.kms_key_self_link boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_self_link boot_disk.initialize_params.type boot_disk.kms_key_self_link boot_disk.source confidential_instance_config deletion_policy guest_accelerator instance_encryption_key.kms_key_self_link min_cpu_platform network_interface.ipv6_access_config.external_ipv6 network_interface.ipv6_access_config.external_ipv6_prefix_length network_interface.ipv6_access_config.name network_interface.network_attachment project reservation_affinity scheduling scheduling.provisioning_model shielded_instance_config zone | defaults boot_disk.auto_delete=true boot_disk.mode=READ_WRITE scratch_disk.size=375 | loose attached_disk.force_attach boot_disk.force_attach boot_disk.initialize_params.image boot_disk.initialize_params.replica_zones=name boot_disk.initialize_params.resource_policies=name boot_disk.initialize_params.snapshot=name boot_disk.initialize_params.source_image_encryption_key.kms_key_self_link boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_self_link boot_disk.initialize_params.storage_pool=name boot_disk.kms_key_self_link=name boot_disk.source=name guest_accelerator guest_accelerator.type=name instance_encryption_key.kms_key_self_link network_interface.ipv6_access_config.external_ipv6 network_interface.network_attachment=name | secret attached_disk boot_disk | tagged | unique
+google_compute_instance | always advanced_machine_features.enable_uefi_networking attached_disk.force_attach boot_disk.auto_delete@-6.14 boot_disk.device_name boot_disk.disk_encryption_key_raw boot_disk.disk_encryption_key_rsa boot_disk.disk_encryption_service_account boot_disk.force_attach boot_disk.guest_os_features boot_disk.initialize_params.architecture boot_disk.initialize_params.enable_confidential_compute boot_disk.initialize_params.image boot_disk.initialize_params.labels@-7.3 boot_disk.initialize_params.provisioned_iops boot_disk.initialize_params.provisioned_throughput boot_disk.initialize_params.replica_zones boot_disk.initialize_params.resource_manager_tags boot_disk.initialize_params.resource_policies boot_disk.initialize_params.size@-7.22 boot_disk.initialize_params.snapshot boot_disk.initialize_params.source_image_encryption_key boot_disk.initialize_params.source_snapshot_encryption_key boot_disk.initialize_params.storage_pool boot_disk.initialize_params.type boot_disk.kms_key_self_link boot_disk.mode boot_disk.source erase_windows_vss_signature guest_accelerator hostname instance_encryption_key key_revocation_action_type metadata_startup_script@-6.14 name network_interface.ipv6_access_config.external_ipv6 network_interface.ipv6_access_config.external_ipv6_prefix_length network_interface.ipv6_access_config.name network_interface.network_attachment network_interface.nic_type network_interface.queue_count network_interface.vlan network_performance_config project reservation_affinity scheduling.local_ssd_recovery_timeout scheduling.max_run_duration scheduling.on_instance_stop_action scheduling.preemptible scheduling.provisioning_model scheduling.termination_time scratch_disk.size workload_identity_config zone | sometimes metadata_startup_script@6.14- network_interface.network_ip | counted boot_disk boot_disk.initialize_params confidential_instance_config network_interface params scratch_disk | kept boot_disk.device_name boot_disk.guest_os_features boot_disk.initialize_params boot_disk.initialize_params.architecture boot_disk.initialize_params.image boot_disk.initialize_params.labels boot_disk.initialize_params.provisioned_iops boot_disk.initialize_params.provisioned_throughput boot_disk.initialize_params.resource_policies boot_disk.initialize_params.size boot_disk.initialize_params.snapshot boot_disk.initialize_params.source_image_encryption_key.kms_key_self_link boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_self_link boot_disk.initialize_params.type boot_disk.kms_key_self_link boot_disk.source confidential_instance_config deletion_policy guest_accelerator instance_encryption_key.kms_key_self_link min_cpu_platform network_interface.ipv6_access_config.external_ipv6 network_interface.ipv6_access_config.external_ipv6_prefix_length network_interface.ipv6_access_config.name network_interface.network_attachment project reservation_affinity scheduling scheduling.provisioning_model shielded_instance_config zone | defaults boot_disk.auto_delete=true boot_disk.mode=READ_WRITE scratch_disk.size=375 | loose attached_disk.force_attach boot_disk.force_attach boot_disk.initialize_params.image boot_disk.initialize_params.replica_zones=name boot_disk.initialize_params.resource_policies=name boot_disk.initialize_params.snapshot=name boot_disk.initialize_params.source_image_encryption_key.kms_key_self_link boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_self_link boot_disk.initialize_params.storage_pool=name boot_disk.kms_key_self_link=name boot_disk.source=name guest_accelerator guest_accelerator.type=name instance_encryption_key.kms_key_self_link network_interface.ipv6_access_config.external_ipv6 network_interface.network_attachment=name | secret attached_disk boot_disk | tagged | unique
 google_compute_instance_group | always description name network project zone | kept deletion_policy instances network project zone | loose network=name | unique
-google_compute_instance_group_manager | always base_instance_name name project target_size_policy zone | sometimes resource_policies | kept deletion_policy instance_lifecycle_policy project standby_policy target_size target_size_policy target_stopped_size target_suspended_size update_policy zone | defaults list_managed_instances_results=PAGELESS wait_for_instances_status=STABLE
-google_compute_instance_template | always advanced_machine_features.enable_nested_virtualization advanced_machine_features.enable_uefi_networking advanced_machine_features.performance_monitoring_unit advanced_machine_features.threads_per_core advanced_machine_features.visible_core_count can_ip_forward confidential_instance_config description disk guest_accelerator instance_description key_revocation_action_type machine_type metadata metadata_startup_script min_cpu_platform name name_prefix network_interface.access_config network_interface.alias_ip_range network_interface.internal_ipv6_prefix_length network_interface.ipv6_access_config network_interface.ipv6_address network_interface.network network_interface.network_attachment network_interface.network_ip network_interface.nic_type network_interface.queue_count network_interface.stack_type network_interface.subnetwork network_interface.subnetwork_project network_interface.vlan network_performance_config project region reservation_affinity resource_manager_tags resource_policies scheduling.automatic_restart scheduling.availability_domain scheduling.host_error_timeout_seconds scheduling.instance_termination_action scheduling.local_ssd_recovery_timeout scheduling.max_run_duration scheduling.min_node_cpus scheduling.on_host_maintenance scheduling.on_instance_stop_action scheduling.preemptible scheduling.provisioning_model scheduling.termination_time service_account shielded_instance_config tags workload_identity_config | sometimes labels | counted advanced_machine_features network_interface scheduling scheduling.node_affinities | kept confidential_instance_config disk.architecture disk.boot disk.device_name disk.disk_size_gb disk.disk_type disk.interface disk.mode disk.provisioned_iops disk.provisioned_throughput disk.source_image disk.type name name_prefix network_interface.access_config.nat_ip network_interface.access_config.network_tier network_interface.internal_ipv6_prefix_length network_interface.ipv6_address network_interface.network network_interface.network_attachment network_interface.stack_type network_interface.subnetwork network_interface.subnetwork_project project region scheduling scheduling.on_host_maintenance scheduling.provisioning_model service_account.email shielded_instance_config | defaults disk.auto_delete=true scheduling.automatic_restart=true shielded_instance_config.enable_integrity_monitoring=true shielded_instance_config.enable_vtpm=true | sets service_account.scopes tags | loose advanced_machine_features.performance_monitoring_unit=presence disk.disk_encryption_key.kms_key_self_link=name disk.resource_policies=name disk.source_image disk.storage_pool=name guest_accelerator.type=name network_interface.alias_ip_range.ip_cidr_range=cidr network_interface.ipv6_address network_interface.network=name network_interface.network_attachment=name network_interface.subnetwork=name resource_policies=name scheduling.node_affinities=presence service_account.scopes shielded_instance_config=presence | secret disk | tagged | unique
+google_compute_instance_group_manager | always base_instance_name name params project target_size_policy zone | sometimes resource_policies | kept deletion_policy instance_lifecycle_policy project standby_policy target_size target_size_policy target_stopped_size target_suspended_size update_policy zone | defaults list_managed_instances_results=PAGELESS wait_for_instances_status=STABLE
+google_compute_instance_template | always advanced_machine_features.enable_nested_virtualization advanced_machine_features.enable_uefi_networking advanced_machine_features.performance_monitoring_unit advanced_machine_features.threads_per_core advanced_machine_features.visible_core_count can_ip_forward confidential_instance_config description disk enable_display guest_accelerator instance_description key_revocation_action_type machine_type metadata metadata_startup_script min_cpu_platform name name_prefix network_interface.access_config network_interface.alias_ip_range network_interface.alias_ipv6_range network_interface.internal_ipv6_prefix_length network_interface.ipv6_access_config network_interface.ipv6_address network_interface.network network_interface.network_attachment network_interface.network_ip network_interface.nic_type network_interface.queue_count network_interface.stack_type network_interface.subnetwork network_interface.subnetwork_project network_interface.vlan network_performance_config project region reservation_affinity resource_manager_tags resource_policies scheduling.automatic_restart scheduling.availability_domain scheduling.graceful_shutdown scheduling.host_error_timeout_seconds scheduling.instance_termination_action scheduling.local_ssd_recovery_timeout scheduling.maintenance_interval scheduling.max_run_duration scheduling.min_node_cpus scheduling.on_host_maintenance scheduling.on_instance_stop_action scheduling.preemptible scheduling.provisioning_model scheduling.termination_time service_account shielded_instance_config tags workload_identity_config | sometimes labels | counted advanced_machine_features network_interface scheduling scheduling.node_affinities | kept confidential_instance_config disk.architecture disk.boot disk.device_name disk.disk_size_gb disk.disk_type disk.interface disk.mode disk.provisioned_iops disk.provisioned_throughput disk.source_image disk.type name name_prefix network_interface.access_config.nat_ip network_interface.access_config.network_tier network_interface.internal_ipv6_prefix_length network_interface.ipv6_address network_interface.network network_interface.network_attachment network_interface.stack_type network_interface.subnetwork network_interface.subnetwork_project project region scheduling scheduling.on_host_maintenance scheduling.provisioning_model service_account.email shielded_instance_config | defaults disk.auto_delete=true scheduling.automatic_restart=true shielded_instance_config.enable_integrity_monitoring=true shielded_instance_config.enable_vtpm=true | sets service_account.scopes tags | loose advanced_machine_features.performance_monitoring_unit=presence disk.disk_encryption_key.kms_key_self_link=name disk.resource_policies=name disk.source_image disk.storage_pool=name guest_accelerator.type=name network_interface.alias_ip_range.ip_cidr_range=cidr network_interface.alias_ipv6_range.ip_cidr_range=cidr network_interface.ipv6_address network_interface.network=name network_interface.network_attachment=name network_interface.subnetwork=name resource_policies=name scheduling.node_affinities=presence service_account.scopes shielded_instance_config=presence | secret disk | tagged | unique
 google_compute_interconnect_attachment | always candidate_cloud_router_ip_address candidate_cloud_router_ipv6_address candidate_customer_router_ip_address candidate_customer_router_ipv6_address candidate_subnets edge_availability_domain encryption interconnect ipsec_internal_addresses name project router subnet_length type vlan_tag8021q | counted params | kept bandwidth deletion_policy edge_availability_domain mtu project region stack_type type vlan_tag8021q | defaults admin_enabled=true encryption=NONE | loose interconnect=name ipsec_internal_addresses=name router=name | tagged | unique
 google_compute_managed_ssl_certificate | always description managed name project type | kept deletion_policy project | defaults type=MANAGED | loose managed.domains
 google_compute_network | always auto_create_subnetworks description enable_ula_internal_ipv6@-7.14 internal_ipv6_range mtu@-6.37 name network_profile params project | kept bgp_always_compare_med bgp_best_path_selection_mode bgp_inter_region_cost deletion_policy internal_ipv6_range mtu project routing_mode | defaults auto_create_subnetworks=true network_firewall_policy_enforcement_order=AFTER_CLASSIC_FIREWALL | loose network_profile=name | unique
@@ -28247,11 +28674,11 @@ google_compute_project_default_network_tier | always project | kept project
 google_compute_project_metadata | always project | kept deletion_policy project
 google_compute_project_metadata_item | always key project | kept deletion_policy project
 google_compute_region_autoscaler | always name project region | kept deletion_policy project region | loose region=name
-google_compute_region_backend_service | always ha_policy.fast_ip_move load_balancing_scheme name network@7.4- params project | kept cdn_policy deletion_policy iap log_config port_name project protocol region session_affinity timeout_sec | defaults connection_draining_timeout_sec=300 load_balancing_scheme=INTERNAL | loose network=name | secret iap
-google_compute_region_disk | always async_primary_disk description disk_encryption_key guest_os_features image licenses name physical_block_size_bytes project provisioned_iops@-6.46 provisioned_throughput@-6.46 region replica_zones snapshot source_disk source_image_encryption_key source_snapshot_encryption_key type | sometimes access_mode@-6.44 create_snapshot_before_destroy@-6.44 create_snapshot_before_destroy_prefix@-6.44 labels@-6.44 provisioned_iops@6.46- | shrinks size | kept access_mode deletion_policy guest_os_features licenses physical_block_size_bytes project provisioned_iops provisioned_throughput region size | defaults type=pd-standard | sets guest_os_features | loose async_primary_disk=name image licenses=name region=name replica_zones=name snapshot=name source_disk type=name | secret disk_encryption_key source_image_encryption_key source_snapshot_encryption_key | tagged | data | unique
-google_compute_region_instance_group_manager | always base_instance_name description distribution_policy_zones name project region target_size_policy | sometimes resource_policies | kept deletion_policy distribution_policy_target_shape distribution_policy_zones instance_lifecycle_policy project region standby_policy target_size target_size_policy target_stopped_size target_suspended_size update_policy | defaults list_managed_instances_results=PAGELESS wait_for_instances_status=STABLE | sets distribution_policy_zones | loose distribution_policy_zones=name
-google_compute_region_network_endpoint_group | always app_engine cloud_function cloud_run description name network network_endpoint_type project psc_data psc_target_service region subnetwork | kept deletion_policy network project psc_data | defaults network_endpoint_type=SERVERLESS | loose network=name region=name subnetwork=name | unique
-google_compute_resource_policy | always disk_consistency_group_policy group_placement_policy.gpu_topology project region workload_policy | kept deletion_policy project region | loose region=name
+google_compute_region_backend_service | always dynamic_forwarding.forward_proxy.enabled dynamic_forwarding.ip_port_selection ha_policy.fast_ip_move load_balancing_scheme name network@7.4- params project | kept cdn_policy deletion_policy iap log_config port_name project protocol region session_affinity timeout_sec | defaults connection_draining_timeout_sec=300 load_balancing_scheme=INTERNAL | loose network=name | secret iap
+google_compute_region_disk | always async_primary_disk description disk_encryption_key erase_windows_vss_signature guest_os_features image interface licenses name physical_block_size_bytes project provisioned_iops@-6.46 provisioned_throughput@-6.46 region replica_zones snapshot source_disk source_image_encryption_key source_snapshot_encryption_key type | sometimes access_mode@-6.44 create_snapshot_before_destroy@-6.44 create_snapshot_before_destroy_prefix@-6.44 labels@-6.44 provisioned_iops@6.46- | shrinks size | kept access_mode deletion_policy guest_os_features licenses physical_block_size_bytes project provisioned_iops provisioned_throughput region size | defaults interface=SCSI type=pd-standard | sets guest_os_features | loose async_primary_disk=name image interface licenses=name region=name replica_zones=name snapshot=name source_disk type=name | secret disk_encryption_key source_image_encryption_key source_snapshot_encryption_key | tagged | data | unique
+google_compute_region_instance_group_manager | always base_instance_name description distribution_policy_zones name params project region target_size_policy | sometimes resource_policies | kept deletion_policy distribution_policy_target_shape distribution_policy_zones instance_lifecycle_policy project region standby_policy target_size target_size_policy target_stopped_size target_suspended_size update_policy | defaults list_managed_instances_results=PAGELESS wait_for_instances_status=STABLE | sets distribution_policy_zones | loose distribution_policy_zones=name
+google_compute_region_network_endpoint_group | always app_engine cloud_function cloud_run description name network network_endpoint_type project psc_data psc_target_service region serverless_deployment subnetwork | kept deletion_policy network project psc_data | defaults network_endpoint_type=SERVERLESS | loose network=name region=name subnetwork=name | unique
+google_compute_resource_policy | always disk_consistency_group_policy group_placement_policy.gpu_topology group_placement_policy.tpu_topology project region workload_policy | kept deletion_policy project region | loose region=name
 google_compute_route | always description dest_range name network next_hop_gateway next_hop_ilb next_hop_instance next_hop_instance_zone next_hop_ip next_hop_vpn_tunnel params priority project tags | kept deletion_policy next_hop_instance_zone next_hop_ip project | defaults priority=1000 | sets tags | loose network=name next_hop_gateway=name next_hop_ilb=name next_hop_instance=name next_hop_vpn_tunnel=name | unique
 google_compute_router | always encrypted_interconnect_router name ncc_gateway network project region | counted params | kept deletion_policy project region | loose ncc_gateway=name network=name region=name | unique
 google_compute_router_interface | always interconnect_attachment ip_range ip_version name private_ip_address project redundant_interface region router subnetwork vpn_tunnel | kept deletion_policy ip_range ip_version project redundant_interface region | loose interconnect_attachment=name subnetwork=name vpn_tunnel=name | unique
@@ -28261,7 +28688,7 @@ google_compute_security_policy | always name project type@6.12- | kept advanced_
 google_compute_service_attachment | always domain_names name project region target_service@-7.18 | kept deletion_policy project propagated_connection_limit reconcile_connections region | loose region=name target_service=name | unique
 google_compute_shared_vpc_host_project | always project | kept deletion_policy
 google_compute_shared_vpc_service_project | always host_project service_project
-google_compute_snapshot | always chain_name description name params project snapshot_encryption_key snapshot_type source_disk source_disk_encryption_key source_instant_snapshot storage_locations zone | kept deletion_policy project source_disk storage_locations zone | loose source_disk=name source_instant_snapshot=name zone=name | secret snapshot_encryption_key source_disk_encryption_key | tagged | data
+google_compute_snapshot | always chain_name description guest_flush name params project snapshot_encryption_key snapshot_type source_disk source_disk_encryption_key source_instant_snapshot storage_locations zone | kept deletion_policy project source_disk storage_locations zone | loose source_disk=name source_instant_snapshot=name zone=name | secret snapshot_encryption_key source_disk_encryption_key | tagged | data
 google_compute_ssl_policy | always description name project | kept deletion_policy project | defaults min_tls_version=TLS_1_0 profile=COMPATIBLE
 google_compute_subnetwork | always description enable_flow_logs@6.28- external_ipv6_prefix internal_ipv6_prefix ip_collection@-7.32 name network params project purpose@-6.25 region reserved_internal_range resolve_subnet_mask | sometimes ip_cidr_range | kept allow_subnet_cidr_routes_overlap deletion_policy enable_flow_logs external_ipv6_prefix internal_ipv6_prefix ip_cidr_range private_ip_google_access private_ipv6_google_access project purpose region secondary_ip_range stack_type | loose internal_ipv6_prefix ip_collection=name network=name region=name reserved_internal_range=name | unique | exclusive ip_cidr_range
 google_compute_subnetwork_iam_binding | always condition project region role subnetwork | kept project region | loose subnetwork=name
@@ -28270,34 +28697,36 @@ google_compute_target_http_proxy | always description http_keep_alive_timeout_se
 google_compute_target_https_proxy | always description http_keep_alive_timeout_sec name project proxy_bind tls_early_data | kept deletion_policy project proxy_bind tls_early_data | defaults quic_override=NONE | unique
 google_compute_url_map | always name project | kept deletion_policy project | unique
 google_compute_vpn_tunnel | always cipher_suite description ike_version local_traffic_selector name params peer_external_gateway peer_external_gateway_interface peer_gcp_gateway peer_ip project region remote_traffic_selector router shared_secret shared_secret_wo_version target_vpn_gateway vpn_gateway vpn_gateway_interface | kept deletion_policy local_traffic_selector peer_ip project region remote_traffic_selector | defaults ike_version=2 | sets local_traffic_selector remote_traffic_selector | loose peer_external_gateway=name peer_gcp_gateway=name region=name router=name target_vpn_gateway=name vpn_gateway=name | secret shared_secret | tagged | unique
-google_container_cluster | always cluster_autoscaling.auto_provisioning_defaults.boot_disk_kms_key cluster_ipv4_cidr confidential_nodes datapath_provider dataplane_optimization_mode default_max_pods_per_node description enable_autopilot enable_kubernetes_alpha enable_multi_networking@-6.37 enable_tpu initial_node_count ip_allocation_policy.cluster_ipv4_cidr_block ip_allocation_policy.cluster_secondary_range_name ip_allocation_policy.services_ipv4_cidr_block ip_allocation_policy.services_secondary_range_name ip_allocation_policy.stack_type@-6.37 location master_auth name network networking_mode node_config.advanced_machine_features.enable_nested_virtualization node_config.advanced_machine_features.threads_per_core node_config.boot_disk_kms_key node_config.confidential_nodes.confidential_instance_type node_config.confidential_nodes.enabled@-6.31 node_config.enable_confidential_storage node_config.ephemeral_storage_local_ssd_config node_config.flex_start node_config.gcfs_config@-6.2 node_config.guest_accelerator node_config.gvnic@-6.33 node_config.host_maintenance_policy node_config.labels@-6.10 node_config.local_nvme_ssd_block_config node_config.local_ssd_count node_config.local_ssd_encryption_mode node_config.max_run_duration node_config.metadata node_config.min_cpu_platform node_config.node_group node_config.oauth_scopes node_config.preemptible node_config.reservation_affinity node_config.resource_manager_tags@-6.10 node_config.secondary_boot_disks node_config.service_account node_config.shielded_instance_config node_config.sole_tenant_config.node_affinity node_config.spot node_config.storage_pools@-6.36 node_config.windows_node_config@-6.36 node_config.workload_metadata_config@-6.10 node_pool.initial_node_count node_pool.max_pods_per_node node_pool.name node_pool.name_prefix node_pool.network_config.accelerator_network_profile node_pool.network_config.additional_node_network_configs node_pool.network_config.additional_pod_network_configs node_pool.network_config.create_pod_range node_pool.network_config.pod_ipv4_cidr_block node_pool.network_config.pod_range node_pool.network_config.subnetwork node_pool.node_config.advanced_machine_features.enable_nested_virtualization node_pool.node_config.advanced_machine_features.threads_per_core node_pool.node_config.boot_disk_kms_key node_pool.node_config.confidential_nodes.confidential_instance_type node_pool.node_config.confidential_nodes.enabled@-6.31 node_pool.node_config.enable_confidential_storage node_pool.node_config.ephemeral_storage_local_ssd_config node_pool.node_config.flex_start node_pool.node_config.gcfs_config@-6.2 node_pool.node_config.guest_accelerator node_pool.node_config.gvnic@-6.33 node_pool.node_config.host_maintenance_policy node_pool.node_config.local_nvme_ssd_block_config node_pool.node_config.local_ssd_count node_pool.node_config.local_ssd_encryption_mode node_pool.node_config.max_run_duration node_pool.node_config.metadata node_pool.node_config.min_cpu_platform node_pool.node_config.node_group node_pool.node_config.oauth_scopes node_pool.node_config.preemptible node_pool.node_config.reservation_affinity node_pool.node_config.secondary_boot_disks node_pool.node_config.service_account node_pool.node_config.shielded_instance_config node_pool.node_config.sole_tenant_config.node_affinity node_pool.node_config.spot node_pool.node_config.storage_pools@-6.36 node_pool.node_config.windows_node_config@-6.36 node_pool.placement_policy.policy_name node_pool.queued_provisioning private_cluster_config.enable_private_nodes@-7.13 private_cluster_config.master_ipv4_cidr_block private_cluster_config.private_endpoint_subnetwork project subnetwork user_managed_keys_config.aggregation_ca@6.48- user_managed_keys_config.cluster_ca@6.48- user_managed_keys_config.etcd_api_ca@6.48- user_managed_keys_config.etcd_peer_ca@6.48- | sometimes dns_config.additive_vpc_scope_dns_domain@6.18- enable_fqdn_network_policy enable_intranode_visibility enable_k8s_beta_apis enable_l4_ilb_subsetting | counted ip_allocation_policy ip_allocation_policy.pod_cidr_overprovision_config node_config node_config.advanced_machine_features node_config.sandbox_config node_config.sole_tenant_config node_pool node_pool.network_config.pod_cidr_overprovision_config node_pool.node_config node_pool.node_config.advanced_machine_features node_pool.node_config.sandbox_config node_pool.node_config.sole_tenant_config node_pool.placement_policy | refreshes network_policy | kept addons_config anonymous_authentication_config authenticator_groups_config autopilot_cluster_policy_config autopilot_privileged_admission cluster_autoscaling cluster_ipv4_cidr confidential_nodes control_plane_endpoints_config cost_management_config database_encryption datapath_provider default_max_pods_per_node default_snat_status deletion_policy enable_intranode_visibility enable_l4_ilb_subsetting enterprise_config gateway_api_config gke_auto_upgrade_config identity_service_config ip_allocation_policy ip_allocation_policy.cluster_ipv4_cidr_block ip_allocation_policy.cluster_secondary_range_name ip_allocation_policy.pod_cidr_overprovision_config ip_allocation_policy.services_ipv4_cidr_block ip_allocation_policy.services_secondary_range_name location logging_config logging_service master_auth master_authorized_networks_config mesh_certificates monitoring_config monitoring_service networking_mode node_config node_config.gcfs_config node_config.guest_accelerator node_config.guest_accelerator.gpu_driver_installation_config node_config.labels node_config.local_ssd_count node_config.metadata node_config.min_cpu_platform node_config.oauth_scopes node_config.service_account node_config.shielded_instance_config node_config.windows_node_config node_config.workload_metadata_config node_creation_config node_locations node_pool node_pool.initial_node_count node_pool.max_pods_per_node node_pool.name node_pool.name_prefix node_pool.network_config.additional_node_network_configs node_pool.network_config.additional_node_network_configs.network node_pool.network_config.additional_node_network_configs.subnetwork node_pool.network_config.additional_pod_network_configs.max_pods_per_node node_pool.network_config.pod_cidr_overprovision_config node_pool.network_config.pod_ipv4_cidr_block node_pool.network_config.pod_range node_pool.network_config.subnetwork node_pool.node_config node_pool.node_config.gcfs_config node_pool.node_config.guest_accelerator node_pool.node_config.guest_accelerator.gpu_driver_installation_config node_pool.node_config.local_ssd_count node_pool.node_config.metadata node_pool.node_config.min_cpu_platform node_pool.node_config.oauth_scopes node_pool.node_config.service_account node_pool.node_config.shielded_instance_config node_pool.node_config.windows_node_config node_pool_auto_config node_pool_defaults node_version notification_config pod_autoscaling private_cluster_config private_cluster_config.master_ipv4_cidr_block private_ipv6_google_access project rbac_binding_config release_channel security_posture_config service_external_ips_config subnetwork vertical_pod_autoscaling workload_identity_config | defaults deletion_protection=true enable_shielded_nodes=true ip_allocation_policy.stack_type=IPV4 network=default node_config.shielded_instance_config.enable_integrity_monitoring=true node_config.windows_node_config.osversion=OS_VERSION_UNSPECIFIED node_pool.management.auto_repair=true node_pool.management.auto_upgrade=true node_pool.node_config.shielded_instance_config.enable_integrity_monitoring=true node_pool.node_config.windows_node_config.osversion=OS_VERSION_UNSPECIFIED node_pool.upgrade_settings.strategy=SURGE | sets enable_k8s_beta_apis.enabled_apis node_config.oauth_scopes node_config.reservation_affinity.values node_config.sole_tenant_config.node_affinity node_pool.node_config.oauth_scopes node_pool.node_config.reservation_affinity.values node_pool.node_config.sole_tenant_config.node_affinity | loose confidential_nodes.confidential_instance_type datapath_provider=presence ip_allocation_policy.cluster_ipv4_cidr_block=cidr ip_allocation_policy.services_ipv4_cidr_block=cidr network=name node_config.confidential_nodes.confidential_instance_type node_config.guest_accelerator node_config.guest_accelerator.type=name node_config.labels node_config.oauth_scopes node_pool.network_config.pod_ipv4_cidr_block=cidr node_pool.network_config.subnetwork=name node_pool.node_config.confidential_nodes.confidential_instance_type node_pool.node_config.guest_accelerator.type=name node_pool.node_config.oauth_scopes private_cluster_config.enable_private_nodes private_cluster_config.private_endpoint_subnetwork subnetwork=name | tagged | unique | slow | cluster
-google_container_node_pool | always cluster initial_node_count location max_pods_per_node name name_prefix network_config.accelerator_network_profile network_config.additional_node_network_configs network_config.additional_pod_network_configs network_config.create_pod_range network_config.pod_ipv4_cidr_block network_config.pod_range network_config.subnetwork node_config.advanced_machine_features.enable_nested_virtualization node_config.advanced_machine_features.threads_per_core node_config.boot_disk_kms_key node_config.confidential_nodes.confidential_instance_type node_config.confidential_nodes.enabled@-6.31 node_config.enable_confidential_storage node_config.ephemeral_storage_local_ssd_config node_config.flex_start node_config.gcfs_config@-6.2 node_config.guest_accelerator node_config.gvnic@-6.33 node_config.host_maintenance_policy node_config.local_nvme_ssd_block_config node_config.local_ssd_count node_config.local_ssd_encryption_mode node_config.max_run_duration node_config.metadata node_config.min_cpu_platform node_config.node_group node_config.oauth_scopes node_config.preemptible node_config.reservation_affinity node_config.secondary_boot_disks node_config.service_account node_config.shielded_instance_config node_config.sole_tenant_config.node_affinity node_config.spot node_config.storage_pools@-6.36 node_config.windows_node_config@-6.36 placement_policy.policy_name project queued_provisioning | counted network_config.pod_cidr_overprovision_config node_config node_config.advanced_machine_features node_config.sandbox_config node_config.sole_tenant_config placement_policy | kept deletion_policy initial_node_count location management max_pods_per_node name name_prefix network_config network_config.additional_node_network_configs network_config.additional_node_network_configs.network network_config.additional_node_network_configs.subnetwork network_config.additional_pod_network_configs.max_pods_per_node network_config.pod_cidr_overprovision_config network_config.pod_ipv4_cidr_block network_config.pod_range network_config.subnetwork node_config node_config.gcfs_config node_config.guest_accelerator node_config.guest_accelerator.gpu_driver_installation_config node_config.local_ssd_count node_config.metadata node_config.min_cpu_platform node_config.oauth_scopes node_config.service_account node_config.shielded_instance_config node_config.windows_node_config node_count node_drain_config node_locations project upgrade_settings version | defaults node_config.shielded_instance_config.enable_integrity_monitoring=true node_config.windows_node_config.osversion=OS_VERSION_UNSPECIFIED | sets node_config.oauth_scopes node_config.reservation_affinity.values node_config.sole_tenant_config.node_affinity | loose network_config.pod_ipv4_cidr_block=cidr network_config.subnetwork=name node_config.confidential_nodes.confidential_instance_type node_config.guest_accelerator node_config.guest_accelerator.type=name node_config.oauth_scopes | unique | slow
+google_container_cluster | always cluster_autoscaling.auto_provisioning_defaults.boot_disk_kms_key cluster_ipv4_cidr confidential_nodes datapath_provider dataplane_optimization_mode default_max_pods_per_node description enable_autopilot enable_kubernetes_alpha enable_multi_networking@-6.37 enable_tpu initial_node_count ip_allocation_policy.cluster_ipv4_cidr_block ip_allocation_policy.cluster_secondary_range_name ip_allocation_policy.services_ipv4_cidr_block ip_allocation_policy.services_secondary_range_name ip_allocation_policy.stack_type@-6.37 location master_auth name network networking_mode node_config.advanced_machine_features.enable_nested_virtualization node_config.advanced_machine_features.threads_per_core node_config.boot_disk_kms_key node_config.confidential_nodes.confidential_instance_type node_config.confidential_nodes.enabled@-6.31 node_config.enable_confidential_storage node_config.ephemeral_storage_config node_config.ephemeral_storage_local_ssd_config node_config.flex_start node_config.gcfs_config@-6.2 node_config.guest_accelerator node_config.gvnic@-6.33 node_config.host_maintenance_policy node_config.labels@-6.10 node_config.local_nvme_ssd_block_config node_config.local_ssd_count node_config.local_ssd_encryption_mode node_config.max_run_duration node_config.metadata node_config.min_cpu_platform node_config.node_group node_config.oauth_scopes node_config.preemptible node_config.reservation_affinity node_config.resource_manager_tags@-6.10 node_config.secondary_boot_disks node_config.service_account node_config.shielded_instance_config node_config.sole_tenant_config.node_affinity node_config.spot node_config.storage_pools@-6.36 node_config.windows_node_config@-6.36 node_config.workload_metadata_config@-6.10 node_pool.initial_node_count node_pool.max_pods_per_node node_pool.name node_pool.name_prefix node_pool.network_config.accelerator_network_profile node_pool.network_config.additional_node_network_configs node_pool.network_config.additional_pod_network_configs node_pool.network_config.create_pod_range node_pool.network_config.pod_ipv4_cidr_block node_pool.network_config.pod_range node_pool.network_config.subnetwork node_pool.node_config.advanced_machine_features.enable_nested_virtualization node_pool.node_config.advanced_machine_features.threads_per_core node_pool.node_config.boot_disk_kms_key node_pool.node_config.confidential_nodes.confidential_instance_type node_pool.node_config.confidential_nodes.enabled@-6.31 node_pool.node_config.enable_confidential_storage node_pool.node_config.ephemeral_storage_config node_pool.node_config.ephemeral_storage_local_ssd_config node_pool.node_config.flex_start node_pool.node_config.gcfs_config@-6.2 node_pool.node_config.guest_accelerator node_pool.node_config.gvnic@-6.33 node_pool.node_config.host_maintenance_policy node_pool.node_config.local_nvme_ssd_block_config node_pool.node_config.local_ssd_count node_pool.node_config.local_ssd_encryption_mode node_pool.node_config.max_run_duration node_pool.node_config.metadata node_pool.node_config.min_cpu_platform node_pool.node_config.node_group node_pool.node_config.oauth_scopes node_pool.node_config.preemptible node_pool.node_config.reservation_affinity node_pool.node_config.secondary_boot_disks node_pool.node_config.service_account node_pool.node_config.shielded_instance_config node_pool.node_config.sole_tenant_config.node_affinity node_pool.node_config.spot node_pool.node_config.storage_pools@-6.36 node_pool.node_config.windows_node_config@-6.36 node_pool.placement_policy.policy_name node_pool.queued_provisioning private_cluster_config.enable_private_nodes@-7.13 private_cluster_config.master_ipv4_cidr_block private_cluster_config.private_endpoint_subnetwork project subnetwork tpu_config user_managed_keys_config.aggregation_ca@6.48- user_managed_keys_config.cluster_ca@6.48- user_managed_keys_config.etcd_api_ca@6.48- user_managed_keys_config.etcd_peer_ca@6.48- | sometimes dns_config.additive_vpc_scope_dns_domain@6.18- enable_fqdn_network_policy enable_intranode_visibility enable_k8s_beta_apis enable_l4_ilb_subsetting | counted ip_allocation_policy ip_allocation_policy.pod_cidr_overprovision_config node_config node_config.advanced_machine_features node_config.sandbox_config node_config.sole_tenant_config node_pool node_pool.network_config.pod_cidr_overprovision_config node_pool.node_config node_pool.node_config.advanced_machine_features node_pool.node_config.sandbox_config node_pool.node_config.sole_tenant_config node_pool.placement_policy | refreshes network_policy | kept addons_config anonymous_authentication_config authenticator_groups_config autopilot_cluster_policy_config autopilot_privileged_admission cluster_autoscaling cluster_ipv4_cidr cluster_telemetry confidential_nodes control_plane_endpoints_config cost_management_config database_encryption datapath_provider default_max_pods_per_node default_snat_status deletion_policy enable_intranode_visibility enable_l4_ilb_subsetting enable_tpu enterprise_config gateway_api_config gke_auto_upgrade_config identity_service_config ip_allocation_policy ip_allocation_policy.cluster_ipv4_cidr_block ip_allocation_policy.cluster_secondary_range_name ip_allocation_policy.pod_cidr_overprovision_config ip_allocation_policy.services_ipv4_cidr_block ip_allocation_policy.services_secondary_range_name location logging_config logging_service managed_machine_learning_diagnostics_config managed_opentelemetry_config master_auth master_authorized_networks_config mesh_certificates monitoring_config monitoring_service networking_mode node_config node_config.gcfs_config node_config.guest_accelerator node_config.guest_accelerator.gpu_driver_installation_config node_config.labels node_config.local_ssd_count node_config.metadata node_config.min_cpu_platform node_config.oauth_scopes node_config.service_account node_config.shielded_instance_config node_config.windows_node_config node_config.workload_metadata_config node_creation_config node_locations node_pool node_pool.initial_node_count node_pool.max_pods_per_node node_pool.name node_pool.name_prefix node_pool.network_config.additional_node_network_configs node_pool.network_config.additional_node_network_configs.network node_pool.network_config.additional_node_network_configs.subnetwork node_pool.network_config.additional_pod_network_configs.max_pods_per_node node_pool.network_config.pod_cidr_overprovision_config node_pool.network_config.pod_ipv4_cidr_block node_pool.network_config.pod_range node_pool.network_config.subnetwork node_pool.node_config node_pool.node_config.gcfs_config node_pool.node_config.guest_accelerator node_pool.node_config.guest_accelerator.gpu_driver_installation_config node_pool.node_config.local_ssd_count node_pool.node_config.metadata node_pool.node_config.min_cpu_platform node_pool.node_config.oauth_scopes node_pool.node_config.service_account node_pool.node_config.shielded_instance_config node_pool.node_config.windows_node_config node_pool_auto_config node_pool_defaults node_version notification_config pod_autoscaling private_cluster_config private_cluster_config.master_ipv4_cidr_block private_ipv6_google_access project protect_config rbac_binding_config release_channel security_posture_config service_external_ips_config subnetwork tpu_config vertical_pod_autoscaling workload_alts_config workload_identity_config | defaults deletion_protection=true enable_shielded_nodes=true ip_allocation_policy.stack_type=IPV4 network=default node_config.shielded_instance_config.enable_integrity_monitoring=true node_config.windows_node_config.osversion=OS_VERSION_UNSPECIFIED node_pool.management.auto_repair=true node_pool.management.auto_upgrade=true node_pool.node_config.shielded_instance_config.enable_integrity_monitoring=true node_pool.node_config.windows_node_config.osversion=OS_VERSION_UNSPECIFIED node_pool.upgrade_settings.strategy=SURGE | sets enable_k8s_beta_apis.enabled_apis node_config.oauth_scopes node_config.reservation_affinity.values node_config.sole_tenant_config.node_affinity node_pool.node_config.oauth_scopes node_pool.node_config.reservation_affinity.values node_pool.node_config.sole_tenant_config.node_affinity | loose confidential_nodes.confidential_instance_type datapath_provider=presence ip_allocation_policy.cluster_ipv4_cidr_block=cidr ip_allocation_policy.services_ipv4_cidr_block=cidr network=name node_config.confidential_nodes.confidential_instance_type node_config.guest_accelerator node_config.guest_accelerator.type=name node_config.labels node_config.oauth_scopes node_pool.network_config.pod_ipv4_cidr_block=cidr node_pool.network_config.subnetwork=name node_pool.node_config.confidential_nodes.confidential_instance_type node_pool.node_config.guest_accelerator.type=name node_pool.node_config.oauth_scopes private_cluster_config.enable_private_nodes private_cluster_config.private_endpoint_subnetwork subnetwork=name | tagged | unique | slow | cluster
+google_container_node_pool | always cluster initial_node_count location max_pods_per_node name name_prefix network_config.accelerator_network_profile network_config.additional_node_network_configs network_config.additional_pod_network_configs network_config.create_pod_range network_config.pod_ipv4_cidr_block network_config.pod_range network_config.subnetwork node_config.advanced_machine_features.enable_nested_virtualization node_config.advanced_machine_features.threads_per_core node_config.boot_disk_kms_key node_config.confidential_nodes.confidential_instance_type node_config.confidential_nodes.enabled@-6.31 node_config.enable_confidential_storage node_config.ephemeral_storage_config node_config.ephemeral_storage_local_ssd_config node_config.flex_start node_config.gcfs_config@-6.2 node_config.guest_accelerator node_config.gvnic@-6.33 node_config.host_maintenance_policy node_config.local_nvme_ssd_block_config node_config.local_ssd_count node_config.local_ssd_encryption_mode node_config.max_run_duration node_config.metadata node_config.min_cpu_platform node_config.node_group node_config.oauth_scopes node_config.preemptible node_config.reservation_affinity node_config.secondary_boot_disks node_config.service_account node_config.shielded_instance_config node_config.sole_tenant_config.node_affinity node_config.spot node_config.storage_pools@-6.36 node_config.windows_node_config@-6.36 placement_policy.policy_name project queued_provisioning | counted network_config.pod_cidr_overprovision_config node_config node_config.advanced_machine_features node_config.sandbox_config node_config.sole_tenant_config placement_policy | kept deletion_policy initial_node_count location management max_pods_per_node name name_prefix network_config network_config.additional_node_network_configs network_config.additional_node_network_configs.network network_config.additional_node_network_configs.subnetwork network_config.additional_pod_network_configs.max_pods_per_node network_config.pod_cidr_overprovision_config network_config.pod_ipv4_cidr_block network_config.pod_range network_config.subnetwork node_config node_config.gcfs_config node_config.guest_accelerator node_config.guest_accelerator.gpu_driver_installation_config node_config.local_ssd_count node_config.metadata node_config.min_cpu_platform node_config.oauth_scopes node_config.service_account node_config.shielded_instance_config node_config.windows_node_config node_count node_drain_config node_locations project upgrade_settings version | defaults node_config.shielded_instance_config.enable_integrity_monitoring=true node_config.windows_node_config.osversion=OS_VERSION_UNSPECIFIED | sets node_config.oauth_scopes node_config.reservation_affinity.values node_config.sole_tenant_config.node_affinity | loose network_config.pod_ipv4_cidr_block=cidr network_config.subnetwork=name node_config.confidential_nodes.confidential_instance_type node_config.guest_accelerator node_config.guest_accelerator.type=name node_config.oauth_scopes | unique | slow
 google_data_catalog_policy_tag_iam_binding | always condition policy_tag role | loose policy_tag=name
 google_data_catalog_taxonomy_iam_binding | always condition project region role taxonomy | kept project region | loose taxonomy=name
 google_dataform_repository | always name project region | kept deletion_policy project | tagged
+google_dataform_repository_release_config | always name project region repository | kept deletion_policy project
+google_dataform_repository_workflow_config | always name project region repository | kept deletion_policy project
 google_dataplex_aspect_type_iam_binding | always aspect_type_id condition location project role | kept location project | loose aspect_type_id=name
 google_dataproc_cluster | always cluster_config.auxiliary_node_groups cluster_config.cluster_tier cluster_config.cluster_type cluster_config.dataproc_metric_config cluster_config.endpoint_config cluster_config.engine cluster_config.gce_cluster_config cluster_config.initialization_action cluster_config.master_config cluster_config.metastore_config cluster_config.preemptible_worker_config.disk_config cluster_config.preemptible_worker_config.instance_flexibility_policy cluster_config.preemptible_worker_config.preemptibility cluster_config.software_config.image_version cluster_config.software_config.override_properties cluster_config.staging_bucket cluster_config.temp_bucket cluster_config.worker_config.accelerators cluster_config.worker_config.disk_config cluster_config.worker_config.image_uri cluster_config.worker_config.instance_flexibility_policy cluster_config.worker_config.machine_type cluster_config.worker_config.min_cpu_platform name project region virtual_cluster_config | kept cluster_config cluster_config.auxiliary_node_groups cluster_config.auxiliary_node_groups.node_group.node_group_config cluster_config.auxiliary_node_groups.node_group_id cluster_config.cluster_tier cluster_config.cluster_type cluster_config.dataproc_metric_config cluster_config.endpoint_config cluster_config.engine cluster_config.gce_cluster_config cluster_config.gce_cluster_config.confidential_instance_config cluster_config.gce_cluster_config.metadata cluster_config.gce_cluster_config.network cluster_config.gce_cluster_config.node_group_affinity cluster_config.gce_cluster_config.reservation_affinity cluster_config.gce_cluster_config.resource_manager_tags cluster_config.gce_cluster_config.service_account_scopes cluster_config.gce_cluster_config.shielded_instance_config cluster_config.gce_cluster_config.zone cluster_config.master_config cluster_config.master_config.disk_config cluster_config.master_config.disk_config.boot_disk_size_gb cluster_config.master_config.disk_config.num_local_ssds cluster_config.master_config.image_uri cluster_config.master_config.instance_flexibility_policy cluster_config.master_config.instance_flexibility_policy.instance_selection_list cluster_config.master_config.machine_type cluster_config.master_config.min_cpu_platform cluster_config.master_config.num_instances cluster_config.preemptible_worker_config.disk_config cluster_config.preemptible_worker_config.disk_config.boot_disk_size_gb cluster_config.preemptible_worker_config.disk_config.num_local_ssds cluster_config.preemptible_worker_config.instance_flexibility_policy cluster_config.preemptible_worker_config.instance_flexibility_policy.instance_selection_list cluster_config.software_config.image_version cluster_config.temp_bucket cluster_config.worker_config.disk_config cluster_config.worker_config.disk_config.boot_disk_size_gb cluster_config.worker_config.disk_config.num_local_ssds cluster_config.worker_config.image_uri cluster_config.worker_config.instance_flexibility_policy cluster_config.worker_config.instance_flexibility_policy.instance_selection_list cluster_config.worker_config.machine_type cluster_config.worker_config.min_cpu_platform deletion_policy project virtual_cluster_config virtual_cluster_config.auxiliary_services_config virtual_cluster_config.kubernetes_cluster_config virtual_cluster_config.kubernetes_cluster_config.kubernetes_software_config.properties | defaults cluster_config.auxiliary_node_groups.node_group.node_group_config=? cluster_config.initialization_action.timeout_sec=300 cluster_config.master_config.disk_config.boot_disk_type=pd-standard cluster_config.master_config.instance_flexibility_policy.instance_selection_list=? cluster_config.preemptible_worker_config.disk_config.boot_disk_type=pd-standard cluster_config.preemptible_worker_config.instance_flexibility_policy.instance_selection_list=? cluster_config.preemptible_worker_config.preemptibility=PREEMPTIBLE cluster_config.worker_config.disk_config.boot_disk_type=pd-standard cluster_config.worker_config.instance_flexibility_policy.instance_selection_list=? graceful_decommission_timeout=0s region=global virtual_cluster_config.kubernetes_cluster_config.gke_cluster_config.node_pool_target=? | sets cluster_config.auxiliary_node_groups.node_group.node_group_config.accelerators cluster_config.dataproc_metric_config.metrics.metric_overrides cluster_config.gce_cluster_config.reservation_affinity.values cluster_config.gce_cluster_config.service_account_scopes cluster_config.gce_cluster_config.tags cluster_config.master_config.accelerators cluster_config.worker_config.accelerators virtual_cluster_config.kubernetes_cluster_config.gke_cluster_config.node_pool_target.node_pool_config.locations virtual_cluster_config.kubernetes_cluster_config.gke_cluster_config.node_pool_target.roles | loose cluster_config.gce_cluster_config.network=name cluster_config.gce_cluster_config.node_group_affinity.node_group_uri=name cluster_config.gce_cluster_config.service_account_scopes cluster_config.gce_cluster_config.subnetwork=name cluster_config.software_config.image_version virtual_cluster_config.kubernetes_cluster_config.kubernetes_software_config.properties | tagged
-google_discovery_engine_data_store | always acl_enabled content_config data_store_id industry_vertical location project solution_types | counted advanced_site_search_config document_processing_config | kept advanced_site_search_config deletion_policy project
+google_discovery_engine_data_store | always acl_enabled content_config data_store_id industry_vertical location project solution_types | counted advanced_site_search_config document_processing_config | kept advanced_site_search_config deletion_policy project | data
 google_discovery_engine_search_engine | always app_type collection_id common_config data_store_ids@-6.26 engine_id industry_vertical location project search_engine_config.required_subscription_tier | kept deletion_policy features knowledge_graph_config project search_engine_config.required_subscription_tier | defaults industry_vertical=GENERIC
-google_dns_managed_zone | always dns_name name project visibility | kept cloud_logging_config deletion_policy dnssec_config project | defaults description=ManagedbyTerraform visibility=public | tagged | unique
+google_dns_managed_zone | always dns_name name project reverse_lookup visibility | counted service_directory_config | kept cloud_logging_config deletion_policy dnssec_config project | defaults description=ManagedbyTerraform visibility=public | tagged | unique
 google_dns_policy | always dns64_config name project | kept deletion_policy dns64_config project | defaults description=ManagedbyTerraform | unique
 google_dns_record_set | always managed_zone name project routing_policy.health_check | kept deletion_policy project | loose managed_zone=name | unique
 google_essential_contacts_contact | always email parent | kept deletion_policy
 google_eventarc_trigger | always channel location matching_criteria.attribute@6.21- matching_criteria.value@6.21- name project transport | sometimes matching_criteria.operator@6.21- | kept deletion_policy event_data_content_type project transport | sets matching_criteria | loose channel=name name=name transport.pubsub.topic=name | tagged | unique
 google_filestore_backup | always location name project source_file_share tags | kept deletion_policy project | tagged | data
-google_filestore_instance | always file_shares.name file_shares.source_backup file_shares.source_backupdr_backup kms_key_name location networks project protocol tags tier zone | counted initial_replication | kept deletion_policy location networks.reserved_ip_range project zone | defaults desired_replica_state=READY initial_replication.role=STANDBY networks.connect_mode=DIRECT_PEERING protocol=NFS_V3 | loose networks.network=name | tagged | data
+google_filestore_instance | always directory_services@-7.13 file_shares.name file_shares.source_backup file_shares.source_backupdr_backup kms_key_name location networks project protocol tags tier zone | counted initial_replication | kept deletion_policy location networks.reserved_ip_range project zone | defaults desired_replica_state=READY initial_replication.role=STANDBY networks.connect_mode=DIRECT_PEERING protocol=NFS_V3 | loose networks.network=name | tagged | data
 google_firestore_database | always cmek_config database_edition firestore_data_access_mode location_id mongodb_compatible_data_access_mode name project realtime_updates_mode tags | kept app_engine_integration_mode concurrency_mode database_edition delete_protection_state deletion_policy firestore_data_access_mode mongodb_compatible_data_access_mode project realtime_updates_mode | defaults point_in_time_recovery_enablement=POINT_IN_TIME_RECOVERY_DISABLED | data | unique
 google_folder | always tags | kept deletion_policy | defaults deletion_protection=true
 google_folder_iam_binding | always condition folder role
 google_folder_iam_member | always condition folder member role
 google_healthcare_dataset | always encryption_spec location name project | kept deletion_policy encryption_spec project time_zone | data
 google_healthcare_dicom_store | always dataset name | kept deletion_policy | loose dataset=name | tagged | data
-google_healthcare_fhir_store | always dataset disable_referential_integrity disable_resource_versioning enable_history_import name version | kept complex_data_type_reference_parsing deletion_policy | loose dataset=name | tagged | data
+google_healthcare_fhir_store | always dataset disable_referential_integrity disable_resource_versioning enable_history_import name version | kept complex_data_type_reference_parsing deletion_policy | defaults version=STU3 | loose dataset=name | tagged | data
 google_iam_deny_policy | always name parent | kept deletion_policy | unique
 google_iam_workload_identity_pool | always project workload_identity_pool_id | kept deletion_policy mode project
 google_iam_workload_identity_pool_provider | always project workload_identity_pool_id workload_identity_pool_provider_id | kept deletion_policy project
 google_iap_web_backend_service_iam_policy | always project web_backend_service | kept project | loose web_backend_service=name
-google_kms_crypto_key | always crypto_key_backend destroy_scheduled_duration import_only key_ring name purpose skip_initial_version_creation@-6.49 version_template.protection_level | kept crypto_key_backend deletion_policy destroy_scheduled_duration import_only version_template | defaults purpose=ENCRYPT_DECRYPT version_template.protection_level=SOFTWARE | loose key_ring | tagged | data | unique
+google_kms_crypto_key | always crypto_key_backend destroy_scheduled_duration import_only key_ring name purpose skip_initial_version_creation@-6.49 version_template.protection_level | kept crypto_key_backend deletion_policy destroy_scheduled_duration import_only key_access_justifications_policy version_template | defaults purpose=ENCRYPT_DECRYPT version_template.protection_level=SOFTWARE | loose key_ring | tagged | data | unique
 google_kms_crypto_key_iam_binding | always condition crypto_key_id role
 google_kms_crypto_key_iam_member | always condition crypto_key_id member role
 google_kms_key_handle | always location name project resource_type_selector | kept project | unique
@@ -28319,7 +28748,7 @@ google_monitoring_slo | always project service slo_id | kept deletion_policy pro
 google_monitoring_uptime_check_config | always checker_type http_check.auth_info.password_wo_version@-6.49 http_check.auth_info.password_wo_version@6.50- http_check.request_method monitored_resource project resource_group synthetic_monitor | kept checker_type deletion_policy project | defaults http_check.request_method=GET period=300s | loose monitored_resource.labels resource_group.group_id=name | secret http_check
 google_netapp_volume | always block_devices.os_type kerberos_enabled large_capacity@6.49- location name project protocols restore_parameters security_style share_name | kept deletion_policy project security_style smb_settings throughput_mibps unix_permissions | tagged | data
 google_network_connectivity_spoke | always gateway.ip_range_reservations group hub linked_interconnect_attachments.site_to_site_data_transfer linked_interconnect_attachments.uris linked_producer_vpc_network.exclude_export_ranges@-6.15 linked_producer_vpc_network.include_export_ranges@-6.15 linked_producer_vpc_network.network linked_producer_vpc_network.peering linked_router_appliance_instances.instances@-6.46 linked_router_appliance_instances.site_to_site_data_transfer linked_vpc_network.exclude_export_ranges@-6.15 linked_vpc_network.include_export_ranges@-6.15 linked_vpc_network.uri linked_vpn_tunnels.site_to_site_data_transfer linked_vpn_tunnels.uris location name project | counted gateway linked_producer_vpc_network | kept deletion_policy group project | loose group=name hub=name linked_producer_vpc_network.network=name linked_router_appliance_instances.instances.virtual_machine=name linked_vpc_network.uri=name name=name | tagged | unique
-google_network_security_security_profile | always location name parent type | kept deletion_policy | defaults location=global | tagged | unique
+google_network_security_security_profile | always custom_mirroring_profile.mirroring_deployment_groups@-7.14 location name parent type | kept deletion_policy | defaults location=global | tagged | unique
 google_network_security_tls_inspection_policy | always project | kept deletion_policy project | defaults min_tls_version=TLS_VERSION_UNSPECIFIED tls_feature_profile=PROFILE_UNSPECIFIED
 google_org_policy_policy | always name parent | kept deletion_policy | loose name=name parent=name | unique
 google_organization_iam_binding | always condition org_id role
@@ -28407,7 +28836,7 @@ hcloud_server_network | always ip network_id server_id subnet_id | kept ip netwo
 hcloud_snapshot | always server_id | data
 hcloud_ssh_key | always public_key | defaults labels=? | strict
 hcloud_storage_box | always location ssh_keys@1.58- | defaults access_settings=? delete_protection=false labels=? ssh_keys=? | sets ssh_keys | strict | secret password | data
-hcloud_storage_box_snapshot | always storage_box_id | defaults description= labels=? | strict
+hcloud_storage_box_snapshot | always storage_box_id | defaults description= labels=? | strict | data
 hcloud_storage_box_subaccount | always storage_box_id | refreshes name | kept name | defaults access_settings=? description= labels=? | strict | secret password
 hcloud_uploaded_certificate | always certificate private_key | sometimes labels | loose certificate | secret private_key
 hcloud_volume | always location | kept location server_id | data
@@ -28448,7 +28877,7 @@ kubernetes_cluster_role | always metadata.generate_name metadata.name | kept met
 kubernetes_cluster_role_binding | always metadata.generate_name metadata.name role_ref | kept metadata.name
 kubernetes_cluster_role_binding_v1 | always metadata.generate_name metadata.name role_ref | kept metadata.name
 kubernetes_cluster_role_v1 | always metadata.generate_name metadata.name | kept metadata.name rule
-kubernetes_config_map | always metadata.generate_name metadata.name metadata.namespace | sometimes binary_data@2.14- data@2.14- immutable | kept metadata.name | defaults metadata.namespace=default
+kubernetes_config_map | always metadata.generate_name metadata.name metadata.namespace | sometimes immutable | when binary_data=immutable data=immutable | kept metadata.name | defaults metadata.namespace=default
 kubernetes_config_map_v1 | like kubernetes_config_map
 kubernetes_config_map_v1_data | always metadata | defaults field_manager=Terraform metadata.namespace=default
 kubernetes_cron_job | always metadata.generate_name metadata.name metadata.namespace spec.job_template.metadata.generate_name spec.job_template.metadata.name spec.job_template.metadata.namespace spec.job_template.spec.backoff_limit_per_index spec.job_template.spec.completion_mode spec.job_template.spec.completions spec.job_template.spec.selector spec.job_template.spec.template.metadata.generate_name spec.job_template.spec.template.metadata.name spec.job_template.spec.template.spec.affinity.node_affinity.preferred_during_scheduling_ignored_during_execution.preference.match_fields spec.job_template.spec.template.spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution.node_selector_term.match_fields spec.job_template.spec.template.spec.automount_service_account_token@-2.1 spec.job_template.spec.template.spec.container.args spec.job_template.spec.template.spec.container.command spec.job_template.spec.template.spec.container.env.name spec.job_template.spec.template.spec.container.env.value spec.job_template.spec.template.spec.container.env.value_from.config_map_key_ref spec.job_template.spec.template.spec.container.env.value_from.field_ref spec.job_template.spec.template.spec.container.env.value_from.resource_field_ref.container_name spec.job_template.spec.template.spec.container.env.value_from.resource_field_ref.resource spec.job_template.spec.template.spec.container.env.value_from.secret_key_ref spec.job_template.spec.template.spec.container.env_from spec.job_template.spec.template.spec.container.image spec.job_template.spec.template.spec.container.image_pull_policy spec.job_template.spec.template.spec.container.name spec.job_template.spec.template.spec.container.port spec.job_template.spec.template.spec.container.security_context spec.job_template.spec.template.spec.container.stdin spec.job_template.spec.template.spec.container.stdin_once spec.job_template.spec.template.spec.container.termination_message_path spec.job_template.spec.template.spec.container.termination_message_policy spec.job_template.spec.template.spec.container.tty spec.job_template.spec.template.spec.container.working_dir spec.job_template.spec.template.spec.dns_config.nameservers spec.job_template.spec.template.spec.dns_config.option spec.job_template.spec.template.spec.dns_policy@-2.1 spec.job_template.spec.template.spec.enable_service_links@-2.1 spec.job_template.spec.template.spec.host_aliases.hostnames spec.job_template.spec.template.spec.host_aliases.ip spec.job_template.spec.template.spec.host_ipc@-2.1 spec.job_template.spec.template.spec.host_network@-2.1 spec.job_template.spec.template.spec.host_pid@-2.1 spec.job_template.spec.template.spec.hostname@-2.1 spec.job_template.spec.template.spec.image_pull_secrets.name spec.job_template.spec.template.spec.init_container.args spec.job_template.spec.template.spec.init_container.command spec.job_template.spec.template.spec.init_container.env.name spec.job_template.spec.template.spec.init_container.env.value spec.job_template.spec.template.spec.init_container.env.value_from.config_map_key_ref spec.job_template.spec.template.spec.init_container.env.value_from.field_ref spec.job_template.spec.template.spec.init_container.env.value_from.resource_field_ref.container_name spec.job_template.spec.template.spec.init_container.env.value_from.resource_field_ref.resource spec.job_template.spec.template.spec.init_container.env.value_from.secret_key_ref spec.job_template.spec.template.spec.init_container.env_from spec.job_template.spec.template.spec.init_container.image spec.job_template.spec.template.spec.init_container.image_pull_policy spec.job_template.spec.template.spec.init_container.name spec.job_template.spec.template.spec.init_container.port spec.job_template.spec.template.spec.init_container.security_context spec.job_template.spec.template.spec.init_container.stdin spec.job_template.spec.template.spec.init_container.stdin_once spec.job_template.spec.template.spec.init_container.termination_message_path spec.job_template.spec.template.spec.init_container.termination_message_policy spec.job_template.spec.template.spec.init_container.tty spec.job_template.spec.template.spec.init_container.working_dir spec.job_template.spec.template.spec.node_name@-2.1 spec.job_template.spec.template.spec.node_selector@-2.1 spec.job_template.spec.template.spec.priority_class_name@-2.1 spec.job_template.spec.template.spec.readiness_gate.condition_type spec.job_template.spec.template.spec.restart_policy@-2.1 spec.job_template.spec.template.spec.security_context.fs_group spec.job_template.spec.template.spec.security_context.run_as_group spec.job_template.spec.template.spec.security_context.run_as_non_root spec.job_template.spec.template.spec.security_context.run_as_user spec.job_template.spec.template.spec.security_context.se_linux_options spec.job_template.spec.template.spec.security_context.supplemental_groups spec.job_template.spec.template.spec.security_context.sysctl spec.job_template.spec.template.spec.service_account_name@-2.1 spec.job_template.spec.template.spec.share_process_namespace@-2.1 spec.job_template.spec.template.spec.subdomain@-2.1 spec.job_template.spec.template.spec.termination_grace_period_seconds@-2.1 spec.job_template.spec.template.spec.toleration.effect spec.job_template.spec.template.spec.toleration.key spec.job_template.spec.template.spec.toleration.operator spec.job_template.spec.template.spec.toleration.toleration_seconds spec.job_template.spec.template.spec.toleration.value spec.job_template.spec.template.spec.volume.azure_file.secret_namespace spec.job_template.spec.template.spec.volume.empty_dir.medium spec.job_template.spec.template.spec.volume.empty_dir.size_limit spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.access_modes spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.resources.limits spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.selector spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.storage_class_name spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.volume_mode spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.volume_name spec.job_template.spec.ttl_seconds_after_finished@2.34-2.36 | counted spec.job_template.spec.pod_failure_policy spec.job_template.spec.template spec.job_template.spec.template.spec spec.job_template.spec.template.spec.container.lifecycle.post_start spec.job_template.spec.template.spec.container.lifecycle.pre_stop spec.job_template.spec.template.spec.container.liveness_probe spec.job_template.spec.template.spec.container.readiness_probe spec.job_template.spec.template.spec.container.resources spec.job_template.spec.template.spec.container.startup_probe spec.job_template.spec.template.spec.container.volume_mount spec.job_template.spec.template.spec.init_container.lifecycle.post_start spec.job_template.spec.template.spec.init_container.lifecycle.pre_stop spec.job_template.spec.template.spec.init_container.liveness_probe spec.job_template.spec.template.spec.init_container.readiness_probe spec.job_template.spec.template.spec.init_container.resources spec.job_template.spec.template.spec.init_container.startup_probe spec.job_template.spec.template.spec.init_container.volume_mount | kept metadata.name spec.job_template.metadata.name spec.job_template.spec.completion_mode spec.job_template.spec.selector | defaults metadata.namespace=default spec.job_template.spec.completions=1 spec.job_template.spec.template=? | sets spec.job_template.spec.selector.match_expressions.values spec.job_template.spec.template.spec.affinity.node_affinity.preferred_during_scheduling_ignored_during_execution.preference.match_fields.values spec.job_template.spec.template.spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution.node_selector_term.match_fields.values spec.job_template.spec.template.spec.security_context.supplemental_groups spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.access_modes spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.selector.match_expressions.values | loose spec.job_template.spec.template.spec.volume.empty_dir.size_limit spec.job_template.spec.template.spec.volume.ephemeral.volume_claim_template.spec.resources.limits
@@ -28486,7 +28915,7 @@ kubernetes_namespace_v1 | always metadata.generate_name metadata.name | kept met
 kubernetes_network_policy | like kubernetes_endpoints
 kubernetes_network_policy_v1 | like kubernetes_endpoints
 kubernetes_node_taint | always metadata taint.effect@-2.20 taint.key@-2.20 | defaults field_manager=Terraform
-kubernetes_persistent_volume | always metadata.name spec.node_affinity spec.persistent_volume_source.azure_file.secret_namespace spec.volume_mode | sometimes spec.capacity spec.claim_ref spec.persistent_volume_source.azure_disk.data_disk_uri spec.persistent_volume_source.azure_disk.kind | kept metadata.name spec.node_affinity | defaults spec.volume_mode=Filesystem | sets spec.node_affinity.required.node_selector_term.match_expressions.values spec.node_affinity.required.node_selector_term.match_fields.values | data
+kubernetes_persistent_volume | always metadata.name spec.node_affinity spec.persistent_volume_source.azure_file.secret_namespace spec.volume_mode | sometimes spec.capacity spec.claim_ref spec.persistent_volume_source.aws_elastic_block_store spec.persistent_volume_source.azure_disk spec.persistent_volume_source.azure_file.read_only spec.persistent_volume_source.azure_file.secret_name spec.persistent_volume_source.azure_file.share_name spec.persistent_volume_source.ceph_fs spec.persistent_volume_source.cinder spec.persistent_volume_source.csi spec.persistent_volume_source.fc spec.persistent_volume_source.flex_volume spec.persistent_volume_source.flocker spec.persistent_volume_source.gce_persistent_disk spec.persistent_volume_source.glusterfs spec.persistent_volume_source.host_path spec.persistent_volume_source.iscsi spec.persistent_volume_source.local spec.persistent_volume_source.nfs spec.persistent_volume_source.photon_persistent_disk spec.persistent_volume_source.quobyte spec.persistent_volume_source.rbd spec.persistent_volume_source.vsphere_volume | kept metadata.name spec.node_affinity | defaults spec.volume_mode=Filesystem | sets spec.node_affinity.required.node_selector_term.match_expressions.values spec.node_affinity.required.node_selector_term.match_fields.values | data
 kubernetes_persistent_volume_claim | always metadata.generate_name metadata.name metadata.namespace spec.access_modes spec.resources.limits spec.selector spec.storage_class_name spec.volume_mode spec.volume_name | sometimes spec.resources.requests | kept metadata.name spec.storage_class_name spec.volume_mode spec.volume_name | defaults metadata.namespace=default wait_until_bound=true | sets spec.access_modes spec.selector.match_expressions.values | loose spec.resources.limits | data
 kubernetes_persistent_volume_claim_v1 | like kubernetes_persistent_volume_claim
 kubernetes_persistent_volume_v1 | like kubernetes_persistent_volume

@@ -35,6 +35,8 @@ class OnlyWhereTheProviderIsPlain(Rules):
             aws_instance: instance_type = "«m6g¦c7gn».large"  ->  update a
             aws_instance: instance_type = "«m5¦g4dn».xlarge"  ->  update a
             kubernetes_secret: data = { a = "«1¦2»" }; immutable = «false¦true»  ->  replace? a
+            kubernetes_config_map: data = { a = "«1¦2»" }  ->  update a
+            kubernetes_config_map: data = { a = "«1¦2»" }; immutable = true  ->  replace a
             aws_lb: subnets = ["a"«¦, "b"»]  ->  update a
             aws_lb: load_balancer_type = "network"; subnets = ["a"«, "b"¦»]  ->  replace? a
             aws_security_group_rule: protocol = "-1"; to_port = «0¦65535»  ->  update a
@@ -53,6 +55,9 @@ class OnlyWhereTheProviderIsPlain(Rules):
             aws_acm_certificate: domain_name = "a"; subject_alternative_names = [«¦"a", »"b"]  ->  nothing
             aws_acm_certificate: domain_name = "a"; subject_alternative_names = [«¦"c", »"b"]  ->  replace a""", self.edited)
 
+    def test_a_condition_has_its_default_also_beside_unknown_values(self):
+        self.says(self.forecast(block("aws_subnet.s") + block("aws_lb.a", 'subnets = [aws_subnet.s.id«¦, "b"»]')), "update a")
+
     def test_a_container_definition_is_compared_with_its_defaults(self):
         self.agree("""
             image = "«a¦b»"  ->  replace a
@@ -62,6 +67,11 @@ class OnlyWhereTheProviderIsPlain(Rules):
             portMappings = [{ containerPort = 80«¦, hostPort = 80» }]  ->  replace? a
             environment = [«{ name = "A" }, { name = "B" }¦{ name = "B" }, { name = "A" }»]  ->  nothing
             environment = [{ name = "A" }«¦, { name = "B" }»]  ->  replace a
+            «memory¦Memory» = 512  ->  replace? a
+            comment = "«a¦b»"  ->  replace? a
+            name = "a"«¦, privileged = false»  ->  replace? a
+            name = "a"«¦, privileged = true»  ->  replace a
+            environment = [{ name = "A"«, value = ""¦» }]  ->  replace? a
             command = [«"a", "b"¦"b", "a"»]  ->  replace? a""", lambda text: self.edited(
             f"aws_ecs_task_definition: container_definitions = jsonencode([{{ {text} }}])"))
 
@@ -108,7 +118,9 @@ class TheRelease(Rules):
         def left_out(version):
             return self.left_out({"main.tf": block("google_compute_network.a", 'name = "«a¦b»"'), **lock("google", version)})
         self.assertEqual("", left_out("6.41.0"))
-        self.assertIn("The lock file has version 5.1.0", left_out("5.1.0"))
+        self.assertIn("The stack uses version 5.1.0", left_out("5.1.0"))
+        pinned = block("terraform", block("required_providers", 'google = { version = "~> 5.1" }'))
+        self.assertIn("version ~> 5.1", self.left_out(pinned + block("google_compute_network.a", 'name = "«a¦b»"')))
 
 
 class ATypeWithoutARow(Rules):
@@ -116,6 +128,10 @@ class ATypeWithoutARow(Rules):
     def test_we_say_that_we_do_not_know_whether_it_holds_data(self):
         text = block("aws_vpc.v") + "«" + block("acme_box.a") + block("aws_subnet.a") + block("random_other.a") + "¦»"
         self.says(self.left_out(text), "acme_box.a: It is destroyed, and minigraph does not know whether this type holds data.")
+
+    def test_a_removed_block_settles_that(self):
+        meant = block("removed", "from = acme_box.a", block("lifecycle", "destroy = true"))
+        self.assertEqual("", self.left_out(block("aws_vpc.v") + f"«{block('acme_box.a')}¦{meant}»"))
 
     def test_the_data_holders_that_would_go_with_it_are_named(self):
         self.says(self.left_out(block("acme_key.a", 'size = «1¦2»') + block("aws_ebs_volume.a", "kms_key_id = acme_key.a.id")
@@ -139,9 +155,10 @@ class TheRowsOfATeam(Rules):
         self.assertIn("does not know whether a change of site", self.left_out({**self.BOX, **types("acme_box | data")}))
 
     def test_they_count_for_a_plan_too(self):
-        self.files({"main.tf": "# gone", **types("acme_box | data"), "plan.txt": (
+        self.files({"main.tf": "# gone", "plan.txt": (
             "Terraform will perform the following actions:\n\n  # acme_box.a will be destroyed\n"
             '  - resource "acme_box" "a" {}\n\nPlan: 0 to add, 0 to change, 1 to destroy.\n')})
+        self.files({".minigraph.hcl": 'skip = ["gone"]\ntypes = "acme_box | data"'})  # a plan needs no pattern
         self.assertEqual("data-loss", json.loads(self.run_main("review", "-json", "-plan=plan.txt").out)["findings"][0]["rule"])
 
     def test_a_change_can_add_one_but_cannot_weaken_one(self):
@@ -154,8 +171,17 @@ class TheRowsOfATeam(Rules):
         self.assertEqual("data-loss", self.rules({"main.tf": block("aws_s3_bucket.a", 'bucket = "«a¦b»"'),
                                                   **types("«¦aws_s3_bucket | loose bucket»", "«¦aws_* | sometimes bucket»")}))
 
+    def test_a_change_cannot_say_that_a_data_holder_is_updated_in_place(self):
+        for kind, old in (("snowflake_database", "#"), ("acme_box", "acme_* | data"), ("acme_box", "«acme_box | data¦»")):
+            files = {"main.tf": block(f"{kind}.a", 'name = "«a¦b»"'), **types(old, f"«¦{kind} | always zone»")}
+            self.assertIn("does not know whether a change of name", self.left_out(files), old)
+
+    def test_a_condition_may_have_capitals(self):
+        files = {"main.tf": block("acme_box.a", 'size = «1¦2»', 'tier = "Big"'), **types("acme_box | when size=tier:Big")}
+        self.says(self.forecast(files), "replace a")
+
     def test_a_mistake_is_an_error_with_its_line(self):
         for row, words in (("acme_box | allways a", 'no field "allways"'), ("acme_box | data a", 'Write it as "data"'),
                            ("acme_box | shrinks", "is not valid"), ("acme box", "not the name of a type"),
-                           ("acme_a | data", "has a row already")):
+                           ("acme_a | data", "has a row already"), ("acme_box | always a@.-", "is not valid")):
             self.assertRegex(" ".join(self.compared({**self.BOX, **types("acme_a", row)}).err.split()), f"line 3.*{words}")

@@ -162,8 +162,7 @@ class LostData(Specs):
                 b"], aws_s3_bucket.a["c"] would be lost.
             -> To keep the object, take the edit back, or take it out of the state first:
             terraform state rm 'aws_s3_bucket.a["a b"]' 'aws_s3_bucket.a["c"]'
-            If you mean it and have a backup, write "# minigraph:ignore REASON" above the block.
-            A comment that is there already needs a new reason.""")
+            If you mean it and have a backup, write "# minigraph:ignore REASON" above the block.""")
 
     def test_a_moved_block_that_leads_nowhere_is_named_first(self):
         moved = block("moved", "from = aws_s3_bucket.a", "to = aws_s3_bucket.b")
@@ -191,8 +190,7 @@ class LostData(Specs):
             data-loss (error): aws_s3_bucket.a is replaced, because it has replace_triggered_by. The
                 data in aws_s3_bucket.a would be lost.
             -> To keep the data, take back what sets off its replace_triggered_by.
-            If you mean it and have a backup, write "# minigraph:ignore REASON" above the block.
-            A comment that is there already needs a new reason.""")
+            If you mean it and have a backup, write "# minigraph:ignore REASON" above the block.""")
 
     def test_a_shift_is_harmless_if_it_only_updates(self):
         names = block("locals", 'names = [«"a", "b"¦"b", "a"»]')
@@ -203,7 +201,7 @@ class LostData(Specs):
             index-shift (error): The elements of aws_s3_bucket.a shift, which can replace objects.
                 aws_s3_bucket.a[0] gets the values of aws_s3_bucket.a[1], aws_s3_bucket.a[1] gets
                 the values of aws_s3_bucket.a[0]. The data in aws_s3_bucket.a[0], aws_s3_bucket.a[1]
-                would be lost. -> First change count to for_each, with a moved block for each index.
+                would be lost. -> Take the edit back. First change count to for_each, with a moved block for each index.
                 Then edit the list.""")
 
 

@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import json
+import re
 
 from native import Committed, block
 from tables import Specs
@@ -34,6 +35,28 @@ class AlikeThingsShareALine(Report):
         self.assertIn("199 objects like", self.told("review", "-since=HEAD", "-format=markdown"))
         self.assertIn("199 objects like", self.told("diff"))
 
+    def test_one_with_another_cause_keeps_its_own(self):
+        text = self.compared(block("locals", 'most = "«a¦b»"', 'own = "«c¦d»"') + block(
+            "aws_vpc.a", "count = 4", 'cidr_block = count.index == 3 ? local.own : local.most')).out
+        self.assertRegex(text, r"3 objects like aws_vpc.a\[0\].*\n-/\+ aws_vpc.a\[3\]: cidr_block .c.")
+
+    def test_the_renamed_objects_of_a_block_share_a_finding(self):
+        old = block("aws_s3_bucket.a", "count = 9", 'bucket = "n${count.index}"')
+        text = self.after({"main.tf": old}, {"main.tf": buckets(9)}).out
+        self.assertRegex(text, r"(?s)9 objects like .* are destroyed.*8 more blocks, which -all shows.*1 finding in")
+        self.assertEqual(9, self.told("review", "-since=HEAD", "-all").count("moved {"))
+
+    def test_stacks_with_one_module_share_the_finding_the_list_and_the_picture(self):
+        def module(name):
+            return {"m/main.tf": block("aws_s3_bucket.a", f'bucket = "{name}"')
+                    + block("aws_s3_bucket_policy.a", "bucket = aws_s3_bucket.a.id")}
+        stacks = {f"{name}/main.tf": block('module "m"', 'source = "../m"') for name in "abcde"}
+        self.assertRegex(self.after({**stacks, **module("x")}, module("y")).out,
+                         r"(?s)This is in \S*a, \S*b, \S*c and 2 more.*Destroyed in a, b, c and 2 more:")
+        text = self.told("review", "-since=HEAD", "-format=markdown")
+        self.assertEqual((1, 2, False), (text.count("mermaid"), text.count("- replace"), "|" in text))
+        self.assertEqual(1, self.told("diff").count("To keep the data"))
+
     def test_environments_with_the_same_lines_do(self):
         files = {f"{name}.tfvars": 'a = "x"' for name in "abc"}
         declared = block('variable "a"')
@@ -51,6 +74,14 @@ class AlikeThingsShareALine(Report):
         text = self.after({"main.tf": many + block("x_y.a")}, {"main.tf": block("x_y.a")}).out
         self.assertIn("... and 74 more lines, which -all shows", text)
 
+    def test_further_findings_get_one_line_each(self):
+        many = "".join(block(f"aws_s3_bucket.n{at}") for at in range(30))
+        text = self.after({"main.tf": many + block("x_y.a")}, {"main.tf": block("x_y.a")}).out
+        self.assertIn("28 more findings, whose advice -all shows:\n  error: aws_s3_bucket.n10 is destroyed (", text)
+        self.assertLessEqual(text.count("\n"), 62)
+        self.assertEqual(30, self.told("review", "-since=HEAD", "-all").count("To keep the object"))
+        self.assertIn("<summary>14 more destroyed", self.told("review", "-since=HEAD", "-format=markdown"))
+
     def test_a_repeated_error_is_printed_once(self):
         broken = "".join(block(f"x_y.{name}", "a = var.gone") for name in "abc")
         ran = self.after({"main.tf": block('variable "gone"') + broken}, {"main.tf": broken}, "-format=markdown")
@@ -65,6 +96,17 @@ class WhatComesFirst(Report):
         self.assertRegex(text, r"(?s)\AThis change loses data.\n\n\S*z.tf.*-> To keep the data, take back what changes bucket"
                                r".*If you mean it.*a.tf.*Destroyed:")
 
+    def test_data_that_may_be_lost_is_never_cut_from_a_list(self):
+        def stack(version, others):
+            return {"main.tf": block("aws_opensearch_domain.z", f'engine_version = "{version}"')
+                    + "".join(block(f"aws_vpc.n{at}") for at in range(others))}
+        self.assertIn("Destroyed:\n-/+ aws_opensearch_domain.z (may)", self.after(stack("a", 40), stack("b", 0)).out)
+
+    def test_no_loss_is_announced_where_prevent_destroy_stops_the_plan(self):
+        guard = block("lifecycle", "prevent_destroy = true")
+        text = self.after(*({"main.tf": block("aws_s3_bucket.a", f'bucket = "{each}"', guard)} for each in "ab")).out
+        self.assertEqual((True, False), ("prevent_destroy" in text, "loses data" in text))
+
     def test_a_replacement_that_creates_first_has_its_own_sign(self):
         first = block("lifecycle", "create_before_destroy = true")
         self.assertIn("\n+/- aws_vpc.a: cidr_block", self.compared(block("aws_vpc.a", 'cidr_block = "«a¦b»"', first)).out)
@@ -72,6 +114,14 @@ class WhatComesFirst(Report):
     def test_the_markdown_of_one_replacement_has_no_table_and_no_picture(self):
         text = self.after(*({"main.tf": block("aws_vpc.a", f'cidr_block = "{each}"')} for each in "ab"), "-format=markdown").out
         self.assertEqual((True, False, False), ("- replace `aws_vpc.a`" in text, "|" in text, "mermaid" in text))
+
+    def test_the_markdown_keeps_the_spaces_in_a_value(self):
+        sides = ({"main.tf": block("terraform_data.a", f'triggers_replace = "{each}"')} for each in ("a b", "a  b"))
+        self.assertIn('`"a b"` -> `"a  b"`', self.after(*sides, "-format=markdown").out)
+
+    def test_a_comment_that_is_there_is_not_taken_for_consent(self):
+        text = self.compared("# minigraph:ignore once\n" + block("aws_s3_bucket.a", 'bucket = "«a¦b»"')).out
+        self.assertIn("A comment that is there already needs a new reason.", text)
 
 
 class TheCauseForces(Report):
@@ -85,6 +135,53 @@ class TheCauseForces(Report):
                             block("terraform_data.a", 'input = "b"', 'triggers_replace = "d"'))
         self.assertEqual([("terraform_data.a.triggers_replace", True), ("terraform_data.a.input", False)],
                          [(each["cause"], "replaces" in each) for each in found])
+
+    def blamed(self, *blocks):
+        """Return the edits that `why -since` names for what is replaced or removed."""
+        old, new = (re.sub("«(.*?)¦(.*?)»", kept, "".join(blocks)) for kept in (r"\1", r"\2"))
+        self.commit({"main.tf": old})
+        self.files({"main.tf": new})
+        return [each["cause"] for each in json.loads(self.done("why", "-json", "-since=HEAD"))["causes"]
+                if each.keys() & {"replaces", "removes"}]
+
+    def test_nor_is_one_that_only_passes_through_a_loop(self):
+        self.assertEqual(["local.disks.b.on"], self.blamed(
+            block("locals", "disks = { a = { on = true, size = «1¦2» }, b = { on = «true¦false», size = 1 } }"),
+            block("aws_ebs_volume.a", "for_each = { for k, d in local.disks : k => d if d.on }", "size = each.value.size")))
+
+    def test_nor_one_in_the_argument_of_a_module(self):
+        self.files({"m/main.tf": block('variable "all"') + block(
+            "terraform_data.a", "triggers_replace = [for each in var.all : each.name]")})
+        self.assertEqual(["module.m.all[0].name"], self.blamed(
+            block('module "m"', 'source = "./m"', 'all = [{ name = "«a¦b»" }, { name = "c", size = «1¦2» }]')))
+
+    def test_two_edits_that_are_each_enough_are_both_blamed(self):
+        self.assertEqual(["local.a", "local.b"], sorted(self.blamed(
+            block("locals", "a = «true¦false»", "b = «true¦false»", "size = «1¦2»"),
+            block("aws_ebs_volume.a", 'for_each = { for k in ["k"] : k => local.size if local.a && local.b }'))))
+
+    def test_another_entry_of_an_argument_is_not_blamed(self):
+        self.assertEqual(["terraform_data.a.input.x"], self.blamed(
+            block("terraform_data.a", "input = { x = «1¦2», y = «1¦2» }"),
+            block("terraform_data.b", "triggers_replace = terraform_data.a.input.x")))
+
+    def test_very_many_edits_of_one_value_are_one_cause(self):
+        old, new = (json.dumps([f"{start}{number}" for number in range(30)]) for start in "ab")
+        self.assertEqual(["local.names"], self.blamed(block("locals", f"names = «{old}¦{new}»"),
+                                                      block("terraform_data.a", "for_each = toset(local.names)")))
+
+    def test_a_shared_value_is_told_by_the_argument_that_forces(self):
+        found, = self.causes("terraform_data", ['input = "a" -> "b"', 'triggers_replace = "a" -> "b"'],
+                             block("locals", 'v = "b"')
+                             + block("terraform_data.a", "input = local.v", "triggers_replace = local.v"))
+        self.assertIn('terraform_data.a.triggers_replace: "a" is now "b", from local.v', found["text"])
+
+    def test_if_nothing_was_edited_a_variable_may_have_been_set(self):
+        body = (block('variable "v"', 'default = "a"') + block("locals", 'x = "x"')
+                + block("terraform_data.a", 'triggers_replace = "${local.x}-${var.v}"'))
+        self.commit({"main.tf": body})
+        found, = self.causes("terraform_data", ['triggers_replace = "x-a" -> "x-b"'], body, "-since=HEAD")
+        self.assertIn("var.v may have been set from outside", found["text"])
 
     def test_what_git_shows_to_be_unedited_is_no_suspect(self):
         body = (block('variable "v"', 'default = "a"') + block("data.x_y.d", "name = var.v")

@@ -119,6 +119,7 @@ class WhichStacksItTouches(Committed):
         self.git("rm -rq old")
         self.assertEqual(([("app", "root.hcl")], [], ["old"]), self.touched())
 
-    def test_diff_has_the_edges_between_stacks_and_then_what_changes_inside(self):
+    def test_diff_has_the_report_the_edges_between_stacks_and_the_order_inside(self):
         self.files({"app/terragrunt.hcl": "", "old/main.tf": 'output "a" { value = 1 }'})
-        self.assertRegex(self.done("diff"), r"(?s)Edges that are gone:\n  app needs net.*Inside old:.*1 to delete")
+        self.assertRegex(self.done("diff"),
+                         r"(?s)Forecast in old.*1 to delete.*Edges that are gone:\n  app needs net.*Inside old:")
