@@ -2473,6 +2473,7 @@ def allows(constraints: str, version: str) -> bool:
     return True
 
 
+@cached_for_one_command
 def highest_major(constraints: str) -> float:
     """Return the highest major version that some constraints allow, which may be infinite."""
     highest = math.inf
@@ -10064,9 +10065,13 @@ class Runtime(NamedTuple):
 
 
 class Provider:
-    """Manages the objects of one resource type. By default, they exist only in the state."""
+    """Manages the objects of one resource type. By default, they exist only in the state.
 
-    instant = False  # whether all calls are so quick that they need no worker thread
+    A method returns when its work is done, and raises StepError if that has failed. It takes the
+    time and the directory from ``runtime``.
+    """
+
+    instant = False  # whether all calls are so quick that one thread makes them, one at a time
 
     def read(self, attributes: Attributes, runtime: Runtime) -> Attributes | None:
         """Return the object as it is now, or None if it is gone."""
@@ -14679,7 +14684,8 @@ class EditChoice:
             places = [(spot, name[:end.start()]) for end in re.finditer(r"[.\[]|\Z", name)]
             around = [self.way.names.get((place, edit.rank), "") for place in places]
             outer = next(each for each in around if each == node or self.stands_for_parts(each))
-            self.explains[outer] = self.explains.pop(node) | self.explains.get(outer, set())
+            if outer != node:
+                self.explains[outer] |= self.explains.pop(node)
             for place in places:
                 self.covering.setdefault(place, outer)
 

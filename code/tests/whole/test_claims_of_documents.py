@@ -63,7 +63,7 @@ def table_below(text: str, sentence: str) -> Iterator[tuple[str, str]]:
 
 
 class TheUsualSuspects(InStack):
-    """The two tables of the runbook, on a stack that has each pair."""
+    """The table of the runbook, on a stack that has each pair."""
 
     def findings(self) -> set[tuple[str, str]]:
         """Return the types of the pairs that `review` names."""
@@ -71,14 +71,10 @@ class TheUsualSuspects(InStack):
         said = self.run_main("review").out
         return {(needed, waiter) for waiter, needed in re.findall(r"(\w+)\.\w+ can run before (\w+)\.", said)}
 
-    def test_review_names_each_pair_of_the_first_table(self) -> None:
-        pairs = set(table_below(SKILL, "review` finds these"))
-        self.assertGreater(len(pairs), 4)
-        self.assertEqual(set(), pairs - self.findings())
-
-    def test_review_names_no_pair_of_the_second(self) -> None:
+    def test_review_names_no_pair_of_it(self) -> None:
         pairs = set(table_below(SKILL, "It cannot judge the following"))
         self.assertGreater(len(pairs), 4)
+        self.assertGreater(len(self.findings()), 4)
         self.assertEqual(set(), pairs & self.findings())
         self.assertEqual(set(), {kind for pair in pairs for kind in pair if f'"{kind}"' not in SUSPECTS})
 
