@@ -16196,8 +16196,9 @@ class Forecast:
         """Return a change with the old and the new attributes, in the form that a real plan has."""
         # 1. Every object gets the attributes that something refers to.
         names = self.asked.get(change.address, set())
-        # 2. One that may change gets its arguments too, and what others may know it by.
-        is_affected = change.block in self.affected
+        # 2. One that may change gets its arguments too, and what others may know it by. Those of
+        #    a removed stack only stay behind, so no finding and no cause looks at them.
+        is_affected = change.block in self.affected and bool(self.new.config.sources)
         if is_affected and change.kind != "module":
             names = names | {"id", "arn"}
         was = attributes_of(former, names, is_affected) if former else {}
@@ -19897,6 +19898,11 @@ def may_mention(tree: Snapshot, stack: str, modules: list[Config], path: str) ->
     return bool(re.search(rf'"[^"\s:]*{ending}"{named}', "\n".join(texts)))
 
 
+def varies_by_instance(written: str) -> bool:
+    """Return whether an argument can have another value in each instance of its block."""
+    return any(used.root in ("each", "count") for used in references_in(tree_of(written)))
+
+
 def paths_in_stack(tree: Snapshot, stack: str, changed: set[str]) -> set[str]:
     """Return a pattern for each path that the expressions and the variables of a stack name."""
     config = tree.config_of(stack)
@@ -19910,8 +19916,10 @@ def paths_in_stack(tree: Snapshot, stack: str, changed: set[str]) -> set[str]:
             found.update(paths_named(root, body if ".tfvars" in name else {}, UNBOUND, home))
         for module in root.inwards():
             for block, texts in blocks_with_paths(module.config):
-                for key in [None] if block.kind == "local" else module.keys_of(block):
-                    found.update(paths_named(module, texts, module.bound_in(block, key), home))
+                keys = [None] if block.kind == "local" else module.keys_of(block)
+                for text in texts:
+                    for key in keys if varies_by_instance(text) else keys[:1]:
+                        found.update(paths_named(module, text, module.bound_in(block, key), home))
         return found | inputs.files.asked & changed
     inputs = tree.given_inputs(stack)
     patterns = paths_with(inputs)
@@ -23212,7 +23220,7 @@ class ReviewAnswer(NamedTuple):
     facts: Document = {}  # further keys of the JSON
     changes: list[ToldChange] | None = None  # None if the review is not about a change
     not_compared: Sequence[NotCompared] = ()
-    ways: Mapping[str, Sequence[WayBack]] = {}  # the plans of each stack, in the order of stacks
+    ways: Mapping[str, Mapping[str, WayBack]] = {}  # the plans by stack, in order, and environment
     unchecked: int = 0  # under -strict, the modules and stacks that a review of the files lacks
     used: InputsUsed = InputsUsed()
 
@@ -23368,7 +23376,12 @@ def subject_and_cause(group: list[ToldChange]) -> tuple[str, str]:
 
 def where_of(changes: list[ToldChange]) -> str:
     """Return words such as " in live/a, live/b with prod.tfvars" for some changes."""
-    runs = [*dict.fromkeys((each.stack, each.environment) for each in changes)]
+    return runs_text([(each.stack, each.environment) for each in changes])
+
+
+def runs_text(runs: list[tuple[str, str]]) -> str:
+    """Return the words of ``where_of`` for pairs of a stack and an environment."""
+    runs = [*dict.fromkeys(runs)]
     stacks, environments = ([*dict.fromkeys(names)] for names in zip(*runs))
     if len(runs) == len(stacks) * len(environments):  # each stack with each environment
         return inputs_text(some(stacks, 3), environments)
@@ -23710,7 +23723,8 @@ def in_backticks(text: str, least: int = 1, gap: str = " ") -> str:
 def markdown_text(text: str) -> str:
     """Return a text on one line. All but plain words are code, so none is markup or a mention."""
     line = re.sub(r"[^\S ]", " ", text)  # the spaces inside a quoted value stay as they are
-    words = re.findall(rf"(\.\.\.|(?:{PLAN_STRING}|\S)+?)([.,:;]?)(?!\S)", line)
+    piece = rf"{PLAN_STRING}|[\[{{]\.\.\., |\.\.\.|\S"  # a value such as [..., "a b"] is one word
+    words = re.findall(rf"((?:{piece})+?)([.,:;]?)(?!\S)", line)
     return " ".join((word if PLAIN_WORD.fullmatch(word) else in_backticks(
         word, gap=" " if "`" in word else "")) + end for word, end in words)
 
@@ -23759,15 +23773,15 @@ def steps_pictured(way: WayBack) -> tuple[str, str] | None:
     return f"{len(deps)} of {len(graph.steps)} steps", render_mermaid(Drawn(deps))
 
 
-def pictures_markdown(ways: Mapping[str, Sequence[WayBack]]) -> Iterator[str]:
-    """Yield the first pictures of steps. Stacks with the same picture share it."""
-    stacks: dict[tuple[str, str], list[str]] = {}
+def pictures_markdown(ways: Mapping[str, Mapping[str, WayBack]]) -> Iterator[str]:
+    """Yield the first pictures of steps. Stacks and environments with the same one share it."""
+    runs: dict[tuple[str, str], list[tuple[str, str]]] = {}
     for stack, own in ways.items():
-        for picture in filter(None, map(steps_pictured, own)):
-            stacks.setdefault(picture, []).append(stack)
-    for (steps, drawing), names in list(stacks.items())[:MOST_PICTURES]:
-        where = markdown_text(steps + inputs_text(some([*dict.fromkeys(names)], 3), []))
-        yield f"\n{where}:\n\n```mermaid\n{drawing}```\n"
+        for environment, way in own.items():
+            if picture := steps_pictured(way):
+                runs.setdefault(picture, []).append((stack, environment))
+    for (steps, drawing), equal in list(runs.items())[:MOST_PICTURES]:
+        yield f"\n{markdown_text(steps + runs_text(equal))}:\n\n```mermaid\n{drawing}```\n"
 
 
 def table_rows(changes: list[ToldChange]) -> list[str]:
@@ -26196,7 +26210,7 @@ def review_plan(context: Setting) -> ReviewAnswer:
     if context.options["format"] == "sarif":
         found = [each._replace(file=each.file and context.path(each.file)) for each in found]
     return ReviewAnswer(result._replace(findings=found, problems=[]), changes=told_changes(way),
-                        not_compared=list(open_in_plan(plan, change.config)), ways={".": [way]})
+                        not_compared=list(open_in_plan(plan, change.config)), ways={".": {"": way}})
 
 
 def review_files(context: Setting) -> ReviewAnswer:
@@ -26297,7 +26311,7 @@ def review_changes(context: Setting) -> ReviewAnswer:
         present(not_known=ends),
         [each._replace(stack=name) for name, pair in pairs.items()
          for each in pair.told_changes(with_all_causes)],
-        left_out, {name: list(pair.ways.values()) for name, pair in pairs.items()},
+        left_out, {name: pair.ways for name, pair in pairs.items()},
         used=used_by_all(comparisons, here))
 
 

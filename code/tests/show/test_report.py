@@ -4,6 +4,7 @@ from __future__ import annotations
 import json
 import re
 
+import main
 from native import Committed, block
 from tables import Specs
 
@@ -118,6 +119,17 @@ class WhatComesFirst(Report):
     def test_the_markdown_keeps_the_spaces_in_a_value(self):
         sides = ({"main.tf": block("terraform_data.a", f'triggers_replace = "{each}"')} for each in ("a b", "a  b"))
         self.assertIn('`"a b"` -> `"a  b"`', self.after(*sides, "-format=markdown").out)
+
+    def test_the_markdown_keeps_a_shortened_value_in_one_piece(self):
+        self.assertEqual('`[...]` -> `[..., "a b"]`, `{..., "k":1}` and `"long...`.',
+                         main.markdown_text('[...] -> [..., "a b"], {..., "k":1} and "long....'))
+
+    def test_a_picture_names_its_environments(self):
+        stack = (block('variable "name"') + block("aws_s3_bucket.a", "bucket = var.name")
+                 + block("aws_s3_bucket_policy.a", "bucket = aws_s3_bucket.a.id"))
+        old = {"main.tf": stack, "live.tfvars": 'name = "a"', "test.tfvars": 'name = "a"'}
+        text = self.after(old, {"live.tfvars": 'name = "b"'}, "-format=markdown").out
+        self.assertIn("4 of 4 steps with `live.tfvars`:\n\n```mermaid", text)
 
     def test_a_comment_that_is_there_is_not_taken_for_consent(self):
         text = self.compared("# minigraph:ignore once\n" + block("aws_s3_bucket.a", 'bucket = "«a¦b»"')).out

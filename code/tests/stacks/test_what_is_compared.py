@@ -5,6 +5,7 @@ import json
 import os
 from unittest import mock
 
+import main
 from native import Committed, block
 from tables import Specs
 
@@ -34,6 +35,13 @@ class WhatTouchesAStack(Specs):
             "data/a.json"  ->  nothing""", lambda code: self.touched({
             "app/main.tf": block('variable "x"') + block("x_y.a", f"v = {code}"),
             "data/a.json": "«1¦2»"}))
+
+    def test_a_path_is_worked_out_for_each_instance_only_if_it_depends_on_that(self):
+        for path, times in ("../data/${count.index}.json", 3), ("../data/2.json", 1):
+            with self.subTest(path), mock.patch("main.paths_named", wraps=main.paths_named) as spy:
+                found = self.touched({"app/main.tf": block("x_y.a", "count = 3", f'v = file("{path}")'),
+                                      "data/2.json": "«1¦2»"})
+                self.assertEqual(("app: an expression reads this file", times), (found, spy.call_count))
 
     def test_a_file_by_its_place(self):
         self.agree("""
