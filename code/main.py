@@ -2906,7 +2906,7 @@ def without_credentials(text: str) -> str:
 
 
 def secret_entries(value: Value) -> list[Value]:
-    """Return each x in a value that stands as in { name = "DB_PASSWORD", value = x }."""
+    """Return each x in a value that is as in { password = x } or { name = "TOKEN", value = x }."""
     found = []
     pending = [value]
     for item in pending:  # the list grows in the loop
@@ -2918,6 +2918,8 @@ def secret_entries(value: Value) -> list[Value]:
             entry = {key.lower().removeprefix("parameter"): each for key, each in item.items()}
             if entry.get("value") and SECRET_NAME.search(f"{entry.get('name')} {entry.get('key')}"):
                 found.append(entry["value"])
+            found += [each for key, each in entry.items()
+                      if key.endswith("password") and isinstance(each, str) and len(each) > 4]
         elif isinstance(item, list):
             pending += item
     return found
@@ -6374,6 +6376,7 @@ class Loader:
         self.problems: list[Diagnostic] = []  # the errors in all files so far
         self.known: dict[str, Config] = {}  # the modules by their directory
         self.followed: set[Config] = set()  # those whose calls have been looked at
+        self.shares_callers = True  # whether calls may share a module that calls others
 
     @cached_property
     def installed(self) -> dict[str, Download]:
@@ -6442,11 +6445,11 @@ class Loader:
             if local and not self.texts and "/.terraform/" not in f"/{call.body['source']}":
                 self.report_missing(module, call, place)
             return known
-        # A module that computes the source of another is read anew for each call from outside,
+        # A module that may lead to a computed release is read anew for each call from outside,
         # up to the limit.
         is_own_caller = any(each.config.directory == place for each in module.outwards())
-        if known and (is_own_caller or not varies_by_call(known)
-                      or len(self.followed) >= MAX_VARYING_MODULES):
+        is_shared = known and (self.shares_callers or not any(known.of_kind("module")))
+        if known and (is_shared or is_own_caller or len(self.followed) >= MAX_VARYING_MODULES):
             return known
         return self.read(place, key)
 
@@ -6485,10 +6488,14 @@ def load_config(directory: str, texts: ModuleTexts | None = None,
     If ``texts`` is given, it replaces the files on disk.
     """
     inputs = inputs or (Inputs(directory) if texts else Inputs(directory).add_usual())
-    loader = Loader(directory, inputs, texts)
-    root = loader.read("", generated=inputs.generated)
-    root.inputs = inputs
-    loader.follow_calls(root)
+    for shares_callers in (True, False):  # only the first reading shows whether it was right to
+        loader = Loader(directory, inputs, texts)
+        loader.shares_callers = shares_callers
+        root = loader.read("", generated=inputs.generated)
+        root.inputs = inputs
+        loader.follow_calls(root)
+        if not any(map(varies_by_call, loader.followed - {root})):
+            break
     check_module_size(root)
     return root
 
@@ -6502,9 +6509,9 @@ def local_source(module: ModuleInstance, call: Block) -> str:
 
 
 def varies_by_call(config: Config) -> bool:
-    """Return whether a module computes the source of another, so that calls cannot share it."""
-    return any(tree_of(call.body.get("source")).kind != "literal"
-               for call in config.of_kind("module"))
+    """Return whether a module computes the release of another, so that calls cannot share it."""
+    return any(tree_of(call.body[name]).kind != "literal" for call in config.of_kind("module")
+               for name in ("source", "version") if name in call.body)
 
 
 def check_module_size(root: Config) -> None:
@@ -13799,7 +13806,8 @@ def lead_name(lead: Lead) -> str:
 # name = local.app was "shop" and becomes "bank"  ->  local.app was "shop"
 
 OWN_KEYS = ("count.index", "each.key")  # these cannot change within an object
-MOST_EDITS_APART = 20  # more in one value count as one, and more in one stack are not tried out
+MOST_EDITS_APART = 20  # more in one value count as one, and more behind one change are not tried
+MOST_TRIALS = 40  # in one stack, since each of them may evaluate all of it again
 
 # These use all of each argument, and nothing else.
 PLAIN_CALLS = ("contains", "length", "setintersection", "setsubtract", "setunion", "toset")
@@ -13913,7 +13921,12 @@ def changed_objects(facts: PlanFacts, lead: Lead, block: Block) -> list[Behind]:
     module = lead.term.module
     named = instances_named(lead.term, block)
     found: list[Behind] = []
+    before, after = facts.keys_of(read_address(module.address_of(block)))
+    # In for_each = x_y.a, an object that stays gives the same key, whatever else changes in it.
+    is_about_keys = lead.is_keys and not lead.previous
     for key, steps in named:
+        if is_about_keys and not steps and key in before and key is not None:
+            continue
         body = term_at(module, block, (), key)
         change = facts.objects.get(module.address_of(block, key))
         if change and change.action is not Action.NO_OP:
@@ -13922,7 +13935,6 @@ def changed_objects(facts: PlanFacts, lead: Lead, block: Block) -> list[Behind]:
             # It may answer differently, or it may be asked something else.
             found.append(edit_in(body, body.name, DOUBTED, SUSPECTED))
             found.append(lead.to(body) if lead.rank == SETTLED else lead.suspect(body))
-    before, after = facts.keys_of(read_address(module.address_of(block)))
     if len(named) == len(after):  # a reference to all instances names those that are gone too
         found += sorted(module.address_of(block, key) for key in before - after)
     return found
@@ -14283,6 +14295,25 @@ def former_module(facts: PlanFacts, module: ModuleInstance) -> ModuleInstance | 
     return former
 
 
+def other_files(term: Term, former: ModuleInstance) -> list[Behind]:
+    """Return, as one edit, the files that fileset() or fileexists() finds in only one revision."""
+    sides = term._replace(module=former, steps=()), term._replace(steps=())
+    asked = [[side.part(each).value for each in term.node.parts] for side in sides]
+    then, now = (side.value for side in sides)
+    if not is_known([asked, then,
+                     now]) or holds_secret(asked) or asked[0] != asked[1] or then == now:
+        return []
+    if term.calls("fileexists"):
+        then, now = ([""] if exists else [] for exists in (then, now))
+    gone = set(then).difference(now)
+    came = set(now).difference(then)
+    names = sorted(os.path.normpath(os.path.join(asked[0][0], name)) for name in gone | came)
+    what = "added or removed" if gone and came else "removed" if gone else "added"
+    if len(names) == 1:
+        return [Edit(f"the file {names[0]}", f"was {what}", None, SETTLED)]
+    return [Edit(f"the files {some(names, 3)}", f"were {what}", None, SETTLED)]
+
+
 def compared_with_old(facts: PlanFacts, lead: Lead) -> list[Behind] | None:
     """Return the edits that git shows at a lead's place, or None if we have to look further."""
     term = lead.term
@@ -14291,12 +14322,14 @@ def compared_with_old(facts: PlanFacts, lead: Lead) -> list[Behind] | None:
     # 1. A new block has no edits. What now refers to it has.
     if not module or not block:
         return []
-    # 2. A file that the expression reads has another content.
+    # 2. A file that the expression reads has another content, or it finds other files.
     if files := read_files_of(lead, SETTLED):
         content = term.part(Expression("call", "file", (term.node.parts[0],)))
         texts = [content._replace(module=module).value, content.value]
         if is_known(texts) and texts[0] != texts[1]:
             return files
+    if term.calls("fileset", "fileexists") and (files := other_files(term, module)):
+        return files
     # 3. Only whole arguments are compared, as an operand has no place of its own in the old file.
     if not is_argument(term):
         return None
@@ -14541,7 +14574,7 @@ def with_part_of(value: Value, other: Value, steps: Path) -> Value:
 
 
 class TrialModule(ModuleInstance):
-    """Evaluates one revision, but with parts of some locals and variables as the other has them."""
+    """Evaluates one revision, but with parts of some named values as the other has them."""
 
     taken: dict[str, list[tuple[Path, Value]]]  # in the root: the part, and the other whole value
 
@@ -14590,7 +14623,7 @@ class Trial:
             module = part.module.child(part.block, part.key)
             name = f"var.{part.path[0]}"
         former = module and former_module(facts, module)
-        if not (module and former and name.startswith(("local.", "var."))):
+        if not (module and former and name.startswith(("local.", "var.", "output."))):
             return False
         for root, other in zip(self.mixed, (module, former)):
             if name not in other.config.blocks:
@@ -14608,6 +14641,12 @@ class Trial:
         return not self.is_possible
 
 
+def names_object(term: Term) -> bool:
+    """Return whether a term refers to a resource or a data source. A loop variable looks alike."""
+    named = term.node.value if term.node.kind == "reference" else None
+    return bool(named and named.root in RESOURCES and named.whole[0] not in term.bound)
+
+
 def without_bystanders(way: WayBack) -> Deps:
     """Return the graph without the edits that a change only passes on its way to another.
 
@@ -14616,21 +14655,31 @@ def without_bystanders(way: WayBack) -> Deps:
     """
     old = way.facts.old
     settled = {node for node, edits in way.edits.items() if edits[0].rank == SETTLED}
-    if not old or not 1 < len(settled) <= MOST_EDITS_APART:
+    if not old or len(settled) < 2:
         return way.deps
     # A trial takes the attributes of objects as the plan has them, so it stops at each of those.
-    stops = [node for node, each in way.nodes.items() if isinstance(each, Lead)
-             and each.term.node.kind == "reference" and each.term.node.value.root in RESOURCES]
+    stops = [node for node, each in way.nodes.items()
+             if isinstance(each, Lead) and names_object(each.term)]
     direct = contract(way.deps, [*way.heads, *way.edits, *way.deciding, *stops])
-    trials = {node: Trial(way.facts, old, way.edits[node]) for node in settled}
-    deps = dict(way.deps)
-    for head, name in way.heads.items():
-        change = way.objects[name]
+    trials: dict[frozenset[str], Trial] = {}
+
+    def matters(nodes: Iterable[str], head: str) -> bool:
+        key = frozenset(nodes)
+        if key not in trials:
+            if len(trials) >= MOST_TRIALS:
+                return True
+            trials[key] = Trial(way.facts, old,
+                                [edit for node in sorted(key) for edit in way.edits[node]])
+        change = way.objects[way.heads[head]]
         start = way.starts.get(head) if change.before and change.after else None
+        return trials[key].matters(change.address, start)
+    deps = dict(way.deps)
+    for head in way.heads:
         edits = direct[head] & settled
-        if len(edits) > 1:
-            idle = {node for node in edits if not trials[node].matters(change.address, start)}
-            if idle != edits:
+        if 1 < len(edits) <= MOST_EDITS_APART:
+            idle = {node for node in sorted(edits) if not matters([node], head)}
+            # In (a && b) || c, neither a nor b matters alone, but the two together do.
+            if idle and idle != edits and not matters(idle, head):
                 deps[head] = direct[head] - idle
     for name, heads in way.deciding.items():
         deps[name] = {node for head in heads for node in deps[head]}
@@ -15117,6 +15166,13 @@ def edited_name(edit: Edit) -> str:
     return without_keys(term.module.address_of(term.block))
 
 
+def mentions_key(edit: Edit, change: Planned) -> bool:
+    """Return whether an edit is in an entry with a key of an object, or changes that very text."""
+    values = [edit.lead.was, edit.lead.becomes] if edit.lead else []
+    return any(key in values or key in re.split(r'[.\[\]"]', edit.name)
+               for key in change.address.keys if isinstance(key, str))
+
+
 def cause_of_change(way: WayBack, change: Planned, edits: list[Edit]) -> str:
     """Return a few words on why an object changes: storage_encrypted false -> true (a.tf:4)."""
     facts = way.facts
@@ -15130,8 +15186,8 @@ def cause_of_change(way: WayBack, change: Planned, edits: list[Edit]) -> str:
     # 2. A compared object is told by its weightiest difference.
     if change.differences:
         return cause_of_difference(way, change, body, edits)
-    # 3. Any other is told by its first edit, unless that only says that a new object is new.
-    edit = edits[0]
+    # 3. Any other is told by one edit, unless that only says that a new object is new.
+    edit = max(edits[:MOST_TRIALS], key=lambda each: mentions_key(each, change))
     if change.action is Action.CREATE and edit.what:
         return ""
     start = forcing_start(way, change, edit)
@@ -15143,7 +15199,8 @@ def cause_of_change(way: WayBack, change: Planned, edits: list[Edit]) -> str:
     else:
         told = edit_sentence(way, edit, start=start)
         way.sentences[key] = edit, told
-    return told.removeprefix(f"{change.block}.").removeprefix(f"{change.name} ")
+    told = told.removeprefix(f"{change.block}.").removeprefix(f"{change.name} ")
+    return f"{told}, one of {len(edits)} edits that reach it" if told and len(edits) > 1 else told
 
 
 def cause_of_difference(way: WayBack, change: Planned, body: Term, edits: list[Edit]) -> str:
@@ -15944,16 +16001,30 @@ def open_switches(body: Term) -> list[Unknown]:
     return [each for each in found if isinstance(each, Unknown)]
 
 
+def computed_releases(root: ModuleInstance) -> dict[str, list[str]]:
+    """Map each call to a symbol of its source and version, if a stack computes any of those."""
+    found: dict[str, set[str]] = {}
+    if any(varies_by_call(scope.config) for scope in scopes_in(root.config)):
+        for module in ModuleInstance(root.config, root.inputs).inwards():
+            for call in module.config.of_kind("module"):
+                release = [module.known_argument(call, (name,)) for name in ("source", "version")]
+                found.setdefault(without_keys(module.address_of(call)), set()).add(
+                    value_symbol(release))
+    return {call: sorted(symbols) for call, symbols in found.items()}
+
+
 def written_forms(root: ModuleInstance) -> dict[str, str]:
     """Map each node to a text that changes with all that is written for it."""
     _, causes = shared_graph(root.config)
     found: dict[str, str] = {}
     providers = [each.body for each in root.config.of_kind("provider")]
+    releases = computed_releases(root)
     for prefix, scope in causes.scopes.items():
         # 1. Every block depends on the calls around it: their count, providers, source and so on.
         call = scope.call.body if scope.call else {}
         around = [found.get(f"{scope.parent.prefix}(call)") if scope.parent else "",
-                  [call.get(name) for name in (*CALL_SETTINGS, "source", "version")]]
+                  [call.get(name) for name in (*CALL_SETTINGS, "source", "version")],
+                  releases.get(prefix.removesuffix("."))]
         found[f"{prefix}(call)"] = shared = digest(ascii(around).encode())
         for address, block in scope.config.blocks.items():
             # 2. A variable depends on what it is given.
@@ -15966,7 +16037,7 @@ def written_forms(root: ModuleInstance) -> dict[str, str]:
                 given = provider and home.config.blocks[provider].body
             # 4. A module that is not here may use any provider.
             elif prefix + address in causes.missing:
-                given = providers
+                given = providers, releases.get(prefix + address)
             found[prefix + address] = f"{shared} {block.body} {given!r}"
     return found
 
@@ -16400,14 +16471,23 @@ def blind_spots(forecast: Forecast, plan: RealPlan) -> Iterator[BlindSpot]:
     # 8. We do not know what is lost. The objects of a removed stack stay behind.
     if forecast.new.config.sources:
         yield from unknown_losses(plan, forecast.new.config)
+        for change in unintended_losses(plan, forecast.new.config):
+            if change.kind == "module":
+                yield BlindSpot(change.block, "It is destroyed, and only its files would tell"
+                                " whether it holds data.", how_to_bring(forecast, change.block))
+
+
+def unintended_losses(plan: RealPlan, config: Config) -> list[Planned]:
+    """Return the changes that surely destroy an object, without a removed block that says so."""
+    intended = list(removed_blocks(config))
+    return [change for change in plan.changes if change.action.destroys and not change.is_data
+            and change.doubt != MAY_HAPPEN and not is_part(change.block, intended)]
 
 
 def unknown_losses(plan: RealPlan, config: Config) -> Iterator[BlindSpot]:
     """Yield each block whose objects are destroyed, if nothing tells whether they hold data."""
-    intended = list(removed_blocks(config))
-    for change in plan.changes:
-        is_lost = change.action.destroys and not change.is_data and change.doubt != MAY_HAPPEN
-        if is_lost and may_hold_data(change.kind) and not is_part(change.block, intended):
+    for change in unintended_losses(plan, config):
+        if may_hold_data(change.kind):
             yield BlindSpot(change.block, "It is destroyed, and minigraph does not know whether"
                             " this type holds data.",
                             'Describe it under "types" in .minigraph.hcl.')
@@ -17899,10 +17979,10 @@ def alike(findings: Iterable[Finding]) -> list[list[Finding]]:
     """Group findings that have the same fix or the same cause, so they can be shown together."""
     blocks = grouped(findings, operator.attrgetter("file", "line", "level", "address", "fix"))
     groups: dict[tuple[str, ...], list[Finding]] = {}
-    for (file, _, level, address, _), found in blocks.items():
+    for (file, _, level, address, fix), found in blocks.items():
         lacks = [item.message if item.rule == "invalid"
                  else f"{item.needs} {item.message.partition('. ')[2]}" for item in found]
-        own = "" if found[0].rule in ("hidden-dependency", "invalid") else address
+        own = "" if found[0].rule in ("hidden-dependency", "invalid") else f"{address} {fix}"
         module = os.path.dirname(file)
         groups.setdefault((module, level, found[0].rule, own, *sorted(lacks)), []).extend(found)
     return list(groups.values())
@@ -17920,7 +18000,7 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
         for finding in result.findings:
             file = path_in(directory, finding.file)
             pair = f"{module_of(finding.address)[1]} {module_of(finding.needs)[1]}"
-            if finding.rule in ("renamed", "data-loss", "invalid"):
+            if finding.rule in (*LOSS_RULES, "invalid"):
                 pair += finding.message
             key = file, finding.line, finding.rule, pair
             findings.setdefault(key, finding._replace(file=file))
@@ -20604,19 +20684,27 @@ class WorkspaceTables(NamedTuple):
 
 
 def lookups_in(tree: Expression) -> Iterator[tuple[Expression, Expression, bool]]:
-    """Yield (table, key, whether a missing key is an error) for each lookup by a plain name."""
+    """Yield (table, key, whether a missing key is an error) for each lookup by a name or a call."""
     pending = [(tree, True)]
     for node, is_reached in pending:  # the list grows in the loop
         is_lookup = node.kind == "index" or node.kind == "call" and node.value == "lookup"
-        if is_lookup and len(node.parts) > 1 and node.parts[1].kind == "reference":
+        if is_lookup and len(node.parts) > 1 and node.parts[1].kind in ("reference", "call"):
             yield node.parts[0], node.parts[1], is_reached and len(node.parts) == 2
         may_pass_over = node.kind in ("conditional", "for") or (
             node.kind == "call" and node.value in ("try", "can"))
         pending += [(part, is_reached and not may_pass_over) for part in node.parts]
 
 
+@cached_for_one_command
+def in_workspace(config: Config, workspace: str) -> ModuleInstance:
+    """Return an evaluator for a root module that is run in a workspace."""
+    root = root_instance(config)
+    root.known_before["workspace"] = workspace
+    return root
+
+
 def workspace_tables(config: Config) -> WorkspaceTables:
-    """Return the keys of each table that is indexed by terraform.workspace, or by a copy of it."""
+    """Return the keys of each table that is indexed by terraform.workspace, or by its equal."""
     found = WorkspaceTables(set(), set())
     if config.inputs.workspace or not any(".workspace" in text for text in config.sources.values()):
         return found
@@ -20626,13 +20714,19 @@ def workspace_tables(config: Config) -> WorkspaceTables:
             for table, key, is_strict in (each for _, text in texts_in(block.body)
                                           if "[" in text or "lookup" in text
                                           for each in lookups_in(tree_of(text))):
-                if key.value.root not in ("terraform", "tofu", "local", "var"):
+                if any(each.root not in ("terraform", "tofu", "local", "var")
+                       for each in references_in(key)):
                     continue
                 name = value_or_unknown("a key", partial(module.compute, key))
-                if isinstance(name, Unknown) and name.origin == NO_WORKSPACE and not name.recipe:
-                    entries = value_or_unknown("a table", partial(module.compute, table))
+                if not isinstance(name, Unknown) or name.origin != NO_WORKSPACE:
+                    continue
+                entries = as_map(value_or_unknown("a table", partial(module.compute, table)))
+                if not name.recipe:
                     keys = found.required if is_strict and is_sure_to_run else found.optional
-                    keys.update(as_map(entries))
+                    keys.update(entries)
+                elif not module.parent:  # such as lower(terraform.workspace)
+                    found.optional.update(each for each in entries if each == value_or_unknown(
+                        "a key", partial(in_workspace(config, each).compute, key)))
     return found
 
 
@@ -20806,7 +20900,7 @@ class StackPair:
         data = self.data_files(old, new)
         affected = Forecast(old, new, (old.inputs, new.inputs), tool_of(lock_file_of(new).text),
                             bool(data)).affected
-        readers = calls_with_paths(new) if any(map(is_data_file, data)) else []
+        readers = remote_readers(new, list(filter(is_data_file, data)))
         return [(call, release) for call, release in missing if call in affected or call in readers]
 
     def data_files(self, old: Config, new: Config) -> set[str]:
@@ -20982,6 +21076,7 @@ class StackPair:
             names = {name if os.path.isabs(name) else WILDCARD + os.sep + os.path.normpath(name)
                      for name in names}
         patterns = {path_pattern(files.directory, name) for name in names}
+        patterns.update(*paths_given(forecast.new.config).values())
         # 4. A directory that is packed may have links to files elsewhere.
         return patterns | {files.disk.real(path) for top in patterns if WILDCARD not in top
                            for place, below, inside in files.disk.walk(top)
@@ -20995,8 +21090,10 @@ class StackPair:
         patterns = self.unseen_paths(forecast) if unread else set()
         unread = [path for path in unread if any(may_lead_to(each, path) for each in patterns)]
         if unread:
+            may_fetch = not self.change.downloads and remote_readers(forecast.new.config, unread)
             self.leave_out("", f"It may read {some([*map(self.change.new.name, unread)], 2)} in a"
-                           " way that minigraph cannot follow.")
+                           " way that minigraph cannot follow.",
+                           GET_SETTLES if may_fetch else PLAN_SETTLES)
         unit, newer = self.units
         if unit and newer and (unset := sorted(newer.unset - unit.unset)):
             self.leave_out("", f"It now reads {some(unset)}, which is not set here.",
@@ -21122,6 +21219,36 @@ def calls_with_paths(config: Config) -> list[str]:
             and re.search(r"path\b|_(dir|file|folder)", str(call.body))]
 
 
+@cached_for_one_command
+def paths_given(config: Config) -> dict[str, set[str]]:
+    """Map each call of a missing module to what its texts would name, if it takes them as paths."""
+    files = config.inputs.files
+    missing = shared_graph(config)[1].missing
+    found: dict[str, set[str]] = {}
+    for module in root_instance(config).inwards() if missing else ():
+        for call in module.config.of_kind("module"):
+            node = without_keys(module.address_of(call))
+            if node not in missing:
+                continue
+            names = call.body.keys() - {*CALL_SETTINGS, "source", "version"}
+            values = [module.known_argument(call, (name,), key)
+                      for name, key in product(sorted(names), module.keys_of(call))]
+            patterns = {path_pattern(files.directory, text)
+                        for text in set(map(name_pattern, leaves_of(values))) if "\n" not in text}
+            found.setdefault(node, set()).update(
+                each for each in patterns if is_inside(each, files.top))
+    return found
+
+
+def remote_readers(config: Config, files: list[str]) -> set[str]:
+    """Return the calls of remote modules that are not here, and that may read one of the files."""
+    if not files:
+        return set()
+    named = [call for call, patterns in paths_given(config).items()
+             if any(may_lead_to(*pair) for pair in product(patterns, files))]
+    return missing_releases(config).keys() & {*calls_with_paths(config), *named}
+
+
 def paths_among(bodies: Iterable[Term]) -> Iterator[str]:
     """Yield each argument of some data sources that has the name of a path to read."""
     for body in bodies:
@@ -21209,8 +21336,8 @@ def stricter_part(name: str, row: TypeRow) -> TypeRow:
     if is_one_type(name) and written_row(name) is None and not (
             type_row(name).keys() & {"data", *RULE_FIELDS}):
         return row
-    # 2. Otherwise it can say that there is data, and that an argument always replaces.
-    part: TypeRow = {"data": []} if "data" in row else {}
+    # 2. Otherwise it can say that there is data or a secret, and that an argument always replaces.
+    part: TypeRow = {field: row[field] for field in ("data", "secret") if field in row}
     part["always"] = [word for word in row.get("always", ()) if "@" not in word]
     if not is_one_type(name):
         return part
@@ -23202,8 +23329,9 @@ def verdict_on(changes: Iterable[ToldChange], not_compared: Sequence[NotCompared
     """Return the verdict on a change."""
     unsure = [each for each in changes
               if each.action in ("delete", "replace") and not (each.sure or each.stays_behind)]
-    protected = {without_keys(each.address) for each in findings if each.rule == "prevent-destroy"}
-    lost = {without_keys(each.address) for each in findings if is_loss(each)}
+    protected = {(each.file, without_keys(each.address))
+                 for each in findings if each.rule == "prevent-destroy"}
+    lost = {(each.file, without_keys(each.address)) for each in findings if is_loss(each)}
     return Verdict(len(not_compared), len(unsure), bool(lost - protected))
 
 
@@ -27411,7 +27539,7 @@ aws_glue_job | always name | kept execution_property glue_version job_mode max_c
 aws_glue_resource_policy
 aws_glue_security_configuration | always encryption_configuration name | defaults encryption_configuration.cloudwatch_encryption.cloudwatch_encryption_mode=? encryption_configuration.job_bookmarks_encryption.job_bookmarks_encryption_mode=? encryption_configuration.s3_encryption.s3_encryption_mode=?
 aws_grafana_role_association | always workspace_id
-aws_grafana_workspace | always authentication_providers kms_key_id | kept configuration grafana_version kms_key_id name | tagged
+aws_grafana_workspace | always authentication_providers kms_key_id | kept configuration grafana_version kms_key_id name | tagged | data
 aws_guardduty_malware_protection_plan | always protected_resource.s3_bucket.bucket_name | refreshes status | kept actions | strict | tagged
 aws_iam_access_key | always pgp_key user | defaults status=Active
 aws_iam_account_alias | always account_alias
@@ -27846,7 +27974,7 @@ azurerm_data_factory_pipeline | always data_factory_id name | unique
 azurerm_data_factory_trigger_schedule | always data_factory_id name | kept pipeline pipeline_name pipeline_parameters start_time | defaults activated=true frequency=Minute interval=1
 azurerm_data_protection_backup_vault | always datastore_type location name redundancy resource_group_name | sometimes cross_region_restore_enabled immutability soft_delete | defaults immutability=Disabled retention_duration_in_days=14 soft_delete=On | data
 azurerm_databricks_access_connector | always location name resource_group_name | unique
-azurerm_databricks_workspace | always custom_parameters.machine_learning_workspace_id custom_parameters.nat_gateway_name custom_parameters.private_subnet_name custom_parameters.public_ip_name custom_parameters.public_subnet_name custom_parameters.storage_account_name custom_parameters.virtual_network_id custom_parameters.vnet_address_prefix infrastructure_encryption_enabled load_balancer_backend_address_pool_id location managed_resource_group_name name resource_group_name | sometimes enhanced_security_compliance.compliance_security_profile_enabled enhanced_security_compliance.compliance_security_profile_standards managed_disk_cmk_key_vault_key_id@5.2- managed_services_cmk_key_vault_key_id@5.2- sku | kept custom_parameters custom_parameters.nat_gateway_name custom_parameters.public_ip_name custom_parameters.storage_account_name custom_parameters.vnet_address_prefix managed_resource_group_name | defaults public_network_access_enabled=true | sets enhanced_security_compliance.compliance_security_profile_standards | unique
+azurerm_databricks_workspace | always custom_parameters.machine_learning_workspace_id custom_parameters.nat_gateway_name custom_parameters.private_subnet_name custom_parameters.public_ip_name custom_parameters.public_subnet_name custom_parameters.storage_account_name custom_parameters.virtual_network_id custom_parameters.vnet_address_prefix infrastructure_encryption_enabled load_balancer_backend_address_pool_id location managed_resource_group_name name resource_group_name | sometimes enhanced_security_compliance.compliance_security_profile_enabled enhanced_security_compliance.compliance_security_profile_standards managed_disk_cmk_key_vault_key_id@5.2- managed_services_cmk_key_vault_key_id@5.2- sku | kept custom_parameters custom_parameters.nat_gateway_name custom_parameters.public_ip_name custom_parameters.storage_account_name custom_parameters.vnet_address_prefix managed_resource_group_name | defaults public_network_access_enabled=true | sets enhanced_security_compliance.compliance_security_profile_standards | data | unique
 azurerm_disk_encryption_set | always encryption_type location name resource_group_name | sometimes identity.type | kept managed_hsm_key_id | defaults encryption_type=EncryptionAtRestWithCustomerKey | unique
 azurerm_dns_a_record | always name resource_group_name zone_name | unique
 azurerm_dns_aaaa_record | always name resource_group_name zone_name
@@ -27953,7 +28081,7 @@ azurerm_role_assignment | always condition@-5.2 condition_version@-5.2 delegated
 azurerm_role_definition | always role_definition_id scope | kept assignable_scopes role_definition_id
 azurerm_route | always name resource_group_name route_table_name | unique
 azurerm_route_table | always location name resource_group_name | kept route | defaults bgp_route_propagation_enabled=true | unique
-azurerm_search_service | always hosting_mode location name resource_group_name sku@-4.49 | sometimes sku@4.49- | defaults hosting_mode=Default local_authentication_enabled=true network_rule_bypass_option=None partition_count=1 public_network_access_enabled=true replica_count=1
+azurerm_search_service | always hosting_mode location name resource_group_name sku@-4.49 | sometimes sku@4.49- | defaults hosting_mode=Default local_authentication_enabled=true network_rule_bypass_option=None partition_count=1 public_network_access_enabled=true replica_count=1 | data
 azurerm_security_center_storage_defender | always storage_account_id | defaults malware_scanning_on_upload_cap_gb_per_month=-1
 azurerm_service_plan | always location name os_type resource_group_name zone_balancing_enabled@-4.36 | sometimes zone_balancing_enabled@4.36- | kept maximum_elastic_worker_count worker_count | unique
 azurerm_servicebus_namespace | always customer_managed_key.infrastructure_encryption_enabled location name premium_messaging_partitions resource_group_name | sometimes customer_managed_key.identity_id customer_managed_key.key_vault_key_id sku | kept network_rule_set | defaults local_auth_enabled=true minimum_tls_version=1.2 public_network_access_enabled=true | data | unique
@@ -28097,7 +28225,7 @@ cloudflare_healthcheck | always zone_id | refreshes created_on failure_reason ht
 cloudflare_hostname_tls_setting | always hostname setting setting_id zone_id | refreshes created_at status updated_at | strict
 cloudflare_hostname_tls_setting_ciphers | always hostname zone_id
 cloudflare_hyperdrive_config | always account_id@5.0- | refreshes created_on modified_on | strict | secret origin
-cloudflare_image | always account_id file@5.7- id url | refreshes filename meta uploaded variants | defaults require_signed_urls=false | strict
+cloudflare_image | always account_id file@5.7- id url | refreshes filename meta uploaded variants | defaults require_signed_urls=false | strict | data
 cloudflare_image_variant | always account_id id | refreshes variant | defaults never_require_signed_urls=false | strict
 cloudflare_infrastructure_access_target | always account_id | refreshes modified_at | strict
 cloudflare_ipsec_tunnel | always account_id | kept fqdn_id health_check_direction health_check_enabled health_check_rate health_check_target health_check_type hex_id psk remote_id user_id | secret psk
@@ -28178,7 +28306,7 @@ cloudflare_spectrum_application | always id zone_id@5.0- | refreshes created_on 
 cloudflare_split_tunnel
 cloudflare_sso_connector | always account_id begin_verification email_domain | refreshes created_on updated_on verification | defaults begin_verification=true use_fedramp_language=false | loose begin_verification=presence | strict
 cloudflare_static_route | always account_id weight
-cloudflare_stream | always account_id identifier | refreshes clipped_from created duration input live_input max_size_bytes modified playback preview ready_to_stream ready_to_stream_at size status thumbnail uploaded watermark | defaults require_signed_urls=false thumbnail_timestamp_pct=0 | strict
+cloudflare_stream | always account_id identifier | refreshes clipped_from created duration input live_input max_size_bytes modified playback preview ready_to_stream ready_to_stream_at size status thumbnail uploaded watermark | defaults require_signed_urls=false thumbnail_timestamp_pct=0 | strict | data
 cloudflare_stream_audio_track | always account_id audio_identifier default@-5.3 identifier label@-5.3 | refreshes audio status uid | defaults default=false | strict
 cloudflare_stream_caption_language | always account_id identifier language | refreshes generated label status | strict
 cloudflare_stream_download | always account_id identifier | refreshes audio default | strict
@@ -28350,10 +28478,10 @@ digitalocean_app | always project_id | kept dedicated_ips project_id | defaults 
 digitalocean_byoip_prefix
 digitalocean_cdn | always origin | kept certificate_id certificate_name ttl
 digitalocean_certificate | always certificate_chain domains leaf_certificate name private_key type | defaults type=custom | sets domains | loose certificate_chain domains leaf_certificate private_key | secret private_key
-digitalocean_container_registries | always name region | kept region
+digitalocean_container_registries | always name region | kept region | data
 digitalocean_container_registry | always name region | kept region | data
 digitalocean_container_registry_docker_credentials | always registry_name | defaults expiry_seconds=1576800000
-digitalocean_custom_image | always url | sometimes regions@2.8- | defaults distribution=Unknown | sets regions
+digitalocean_custom_image | always url | sometimes regions@2.8- | defaults distribution=Unknown | sets regions | data
 digitalocean_database_advanced_mysql_config | always cluster_id
 digitalocean_database_advanced_postgresql_config | always cluster_id
 digitalocean_database_cluster | always engine name private_network_uuid project_id version@-2.26 | kept private_network_uuid project_id storage_size_mib | loose engine version | data
@@ -28721,7 +28849,7 @@ google_container_cluster | always cluster_autoscaling.auto_provisioning_defaults
 google_container_node_pool | always cluster initial_node_count location max_pods_per_node name name_prefix network_config.accelerator_network_profile network_config.additional_node_network_configs network_config.additional_pod_network_configs network_config.create_pod_range network_config.pod_ipv4_cidr_block network_config.pod_range network_config.subnetwork node_config.advanced_machine_features.enable_nested_virtualization node_config.advanced_machine_features.threads_per_core node_config.boot_disk_kms_key node_config.confidential_nodes.confidential_instance_type node_config.confidential_nodes.enabled@-6.31 node_config.enable_confidential_storage node_config.ephemeral_storage_config node_config.ephemeral_storage_local_ssd_config node_config.flex_start node_config.gcfs_config@-6.2 node_config.guest_accelerator node_config.gvnic@-6.33 node_config.host_maintenance_policy node_config.local_nvme_ssd_block_config node_config.local_ssd_count node_config.local_ssd_encryption_mode node_config.max_run_duration node_config.metadata node_config.min_cpu_platform node_config.node_group node_config.oauth_scopes node_config.preemptible node_config.reservation_affinity node_config.secondary_boot_disks node_config.service_account node_config.shielded_instance_config node_config.sole_tenant_config.node_affinity node_config.spot node_config.storage_pools@-6.36 node_config.windows_node_config@-6.36 placement_policy.policy_name project queued_provisioning | counted network_config.pod_cidr_overprovision_config node_config node_config.advanced_machine_features node_config.sandbox_config node_config.sole_tenant_config placement_policy | kept deletion_policy initial_node_count location management max_pods_per_node name name_prefix network_config network_config.additional_node_network_configs network_config.additional_node_network_configs.network network_config.additional_node_network_configs.subnetwork network_config.additional_pod_network_configs.max_pods_per_node network_config.pod_cidr_overprovision_config network_config.pod_ipv4_cidr_block network_config.pod_range network_config.subnetwork node_config node_config.gcfs_config node_config.guest_accelerator node_config.guest_accelerator.gpu_driver_installation_config node_config.local_ssd_count node_config.metadata node_config.min_cpu_platform node_config.oauth_scopes node_config.service_account node_config.shielded_instance_config node_config.windows_node_config node_count node_drain_config node_locations project upgrade_settings version | defaults node_config.shielded_instance_config.enable_integrity_monitoring=true node_config.windows_node_config.osversion=OS_VERSION_UNSPECIFIED | sets node_config.oauth_scopes node_config.reservation_affinity.values node_config.sole_tenant_config.node_affinity | loose network_config.pod_ipv4_cidr_block=cidr network_config.subnetwork=name node_config.confidential_nodes.confidential_instance_type node_config.guest_accelerator node_config.guest_accelerator.type=name node_config.oauth_scopes | unique | slow
 google_data_catalog_policy_tag_iam_binding | always condition policy_tag role | loose policy_tag=name
 google_data_catalog_taxonomy_iam_binding | always condition project region role taxonomy | kept project region | loose taxonomy=name
-google_dataform_repository | always name project region | kept deletion_policy project | tagged
+google_dataform_repository | always name project region | kept deletion_policy project | tagged | data
 google_dataform_repository_release_config | always name project region repository | kept deletion_policy project
 google_dataform_repository_workflow_config | always name project region repository | kept deletion_policy project
 google_dataplex_aspect_type_iam_binding | always aspect_type_id condition location project role | kept location project | loose aspect_type_id=name

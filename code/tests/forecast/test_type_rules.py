@@ -176,6 +176,10 @@ class TheRowsOfATeam(Rules):
             files = {"main.tf": block(f"{kind}.a", 'name = "«a¦b»"'), **types(old, f"«¦{kind} | always zone»")}
             self.assertIn("does not know whether a change of name", self.left_out(files), old)
 
+    def test_a_secret_that_a_change_names_is_hidden_at_once(self):
+        files = {"main.tf": block("acme_box.a", 'pin = "«one¦two»"'), **types("acme_box | data«¦ | always pin | secret pin»")}
+        self.assertIn("pin gets another sensitive value", self.compared(files).out)
+
     def test_a_condition_may_have_capitals(self):
         files = {"main.tf": block("acme_box.a", 'size = «1¦2»', 'tier = "Big"'), **types("acme_box | when size=tier:Big")}
         self.says(self.forecast(files), "replace a")

@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import json
+import os
 import re
 
 import main
@@ -57,6 +58,27 @@ class AlikeThingsShareALine(Report):
         text = self.told("review", "-since=HEAD", "-format=markdown")
         self.assertEqual((1, 2, False), (text.count("mermaid"), text.count("- replace"), "|" in text))
         self.assertEqual(1, self.told("diff").count("To keep the data"))
+
+    def stacks_with_one_module(self, module, **calls):
+        """Return the report on stacks that each call a module, with a name and an edited value of their own."""
+        return self.after(*({"m/main.tf": block('variable "v"') + module, **{
+            f"{name}/main.tf": block(f'module "{label}"', 'source = "../m"', f"v = {values[side]}")
+            for name, (label, *values) in calls.items()}} for side in (0, 1))).out
+
+    def test_stacks_that_need_other_advice_do_not(self):
+        text = self.stacks_with_one_module(block("aws_ebs_volume.a", "availability_zone = var.v[0]", "encrypted = var.v[1]"),
+                                           a=("m", '["x", true]', '["y", true]'), b=("m", '["x", true]', '["x", false]'))
+        self.assertEqual(["availability_zone", "encrypted"], re.findall(r"take back what changes (\w+)", text))
+
+    def test_nor_do_those_whose_objects_have_other_addresses(self):
+        text = self.stacks_with_one_module(block("aws_s3_bucket.a", "count = length(var.v)", "bucket = var.v[count.index]"),
+                                           a=("logs", '["x", "y"]', '["y"]'), b=("orders", '["x", "y"]', '["y"]'))
+        self.assertEqual(["logs", "orders"], re.findall(r"The data in module.(\w+)", text))
+
+    def test_protection_in_one_stack_does_not_hide_the_loss_in_another(self):
+        sides = ({f"{name}/main.tf": block("aws_s3_bucket.a", f'bucket = "{value}"', lifecycle)
+                  for name, lifecycle in (("a", block("lifecycle", "prevent_destroy = true")), ("b", ""))} for value in "xy")
+        self.assertIn("This change loses data.", self.after(*sides).out)
 
     def test_environments_with_the_same_lines_do(self):
         files = {f"{name}.tfvars": 'a = "x"' for name in "abc"}
@@ -171,6 +193,42 @@ class TheCauseForces(Report):
         self.assertEqual(["local.a", "local.b"], sorted(self.blamed(
             block("locals", "a = «true¦false»", "b = «true¦false»", "size = «1¦2»"),
             block("aws_ebs_volume.a", 'for_each = { for k in ["k"] : k => local.size if local.a && local.b }'))))
+
+    def test_so_are_two_that_are_enough_only_together(self):
+        self.assertEqual(["local.a", "local.b", "local.c"], sorted(self.blamed(
+            block("locals", *(f"{name} = «false¦true»" for name in "abc")),
+            block("aws_ebs_volume.a", "count = local.a && local.b || local.c ? 0 : 1"))))
+        self.assertIn("one of 3 edits that reach it", self.told("review", "-since=HEAD"))
+
+    DISKS = "{ a = { on = true, size = «1¦2» }, b = { on = «true¦false», size = 1 } }"
+    VOLUMES = block("aws_ebs_volume.a", "for_each = { for k, d in local.disks : k => d if d.on }", "size = each.value.size")
+
+    def test_many_edits_elsewhere_do_not_keep_one_from_being_tried(self):
+        others = [block(f"aws_sqs_queue.q{number}", "delay_seconds = «1¦2»") for number in range(30)]
+        self.assertEqual(["local.disks.b.on"], self.blamed(block("locals", f"disks = {self.DISKS}"), self.VOLUMES, *others))
+
+    def test_an_update_of_an_object_that_stays_takes_no_key_away(self):
+        self.assertEqual(["local.disks.b.on"], self.blamed(
+            block("locals", f"disks = {self.DISKS}"), self.VOLUMES,
+            block("aws_ebs_snapshot.a", "for_each = aws_ebs_volume.a", "volume_id = each.value.id")))
+
+    def test_an_edit_in_an_output_is_tried_too(self):
+        self.after(*({"main.tf": block('module "m"', 'source = "./m"') + self.VOLUMES.replace("local", "module.m"),
+                      "m/main.tf": block('output "disks"', "value = " + re.sub("«(.*?)¦(.*?)»", kept, self.DISKS))}
+                     for kept in (r"\1", r"\2")))
+        self.assertRegex(self.told("review", "-since=HEAD"), r'\["b"\]: \S*disks.b.on: true is now false \(\S*\)\n')
+
+    def test_a_file_that_comes_or_goes_is_named(self):
+        for switch in ('for_each = fileset("d", "*.txt")', 'count = fileexists("d/b.txt") ? 1 : 0',
+                       'for_each = { for name in fileset(".", "d/*") : name => file(name) }'):
+            self.commit({"main.tf": block("aws_vpc.a", switch), "d/a.txt": "a", "d/b.txt": "b"})
+            os.remove(self.path("d/b.txt"))
+            self.assertIn(": the file d/b.txt was removed\n", self.told("review", "-since=HEAD"), switch)
+
+    def test_a_value_that_a_loop_makes_a_password_is_hidden(self):
+        self.blamed(block("locals", 'all = { a = "«first¦second»" }'),
+                    block("terraform_data.a", "input = [for k, v in local.all : { name = k, password = v }]"))
+        self.assertIn("local.all.a: another sensitive value", self.told("why", "-since=HEAD"))
 
     def test_another_entry_of_an_argument_is_not_blamed(self):
         self.assertEqual(["terraform_data.a.input.x"], self.blamed(

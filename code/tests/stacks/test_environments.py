@@ -255,6 +255,12 @@ class WorkspaceTables(Bound):
         for name in ("local.t[terraform.workspace]", "local.t[local.space]", "lookup(local.t, terraform.workspace)"):
             self.says(self.by_workspace('live = "«a¦b»", test = "c"', name), "replace . workspace live")
 
+    def test_so_it_is_if_the_key_is_computed_and_comes_out_as_the_workspace(self):
+        rest = block("locals", 'own = terraform.workspace == "default" ? "test" : terraform.workspace', 'x = "${local.space}-x"')
+        for name in ("local.t[local.own]", "local.t[lower(terraform.workspace)]"):
+            self.says(self.by_workspace('live = "«a¦b»", test = "c"', name, rest=rest), "replace . workspace live")
+        self.assertNotIn("workspace live", self.by_workspace('live-x = "«a¦b»"', "local.t[local.x]", rest=rest))
+
     def test_a_row_that_comes_or_goes_takes_its_objects_along(self):
         self.says(self.by_workspace('«old¦new» = "a", test = "c"', "local.t[local.space]"), """
             create . workspace new; delete . workspace old""")

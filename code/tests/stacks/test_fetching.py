@@ -88,6 +88,36 @@ class FromGit(WithLibrary):
         self.assertEqual(2, len(os.listdir(self.cache)))
         self.assertEqual([], list(self.cache.rglob(".git")))
 
+    def test_a_release_that_is_computed_is_a_bump_too(self):
+        text = block("locals", 'v = "«v1.0.0¦v2.0.0»"') + call(f"{self.url}//store?ref=${{local.v}}")
+        self.assertEqual([f"replace {BUCKET}"], self.got(text)[0])
+        self.assertIn("-get", self.answer(text)["not_compared"][0]["fix"])
+
+    def test_each_caller_of_a_wrapper_gets_its_own_release(self):
+        texts = {"main.tf": call("./outer", 'v = "v1.0.0"', name="a") + call("./outer", 'v = "«v1.0.0¦v2.0.0»"', name="b"),
+                 "outer/main.tf": block('variable "v"') + call("../inner", "v = var.v", name="in"),
+                 "inner/main.tf": block('variable "v"') + call(f"{self.url}//store?ref=${{var.v}}")}
+        self.assertEqual(([f"replace module.b.module.in.{BUCKET}"], []), self.got(texts)[:2])
+
+    def test_a_call_that_is_told_the_name_of_a_changed_file_is_fetched(self):
+        self.release("f1", {"files/main.tf": block('variable "name"') + block("aws_s3_bucket.b", "bucket = file(var.name)")})
+        for written in ('"data/a.txt"', '"./data/a.txt"', "local.p"):
+            texts = {"main.tf": block("locals", 'p = "${path.module}/data/a.txt"')
+                     + call(f"{self.url}//files?ref=f1", f"name = {written}"), "data/a.txt": "«a¦b»"}
+            self.assertEqual(([f"replace {BUCKET}"], []), self.got(texts)[:2], written)
+            (part,) = self.answer(texts)["not_compared"]
+            self.assertRegex(f"{part['reason']} {part['fix']}", "may read data/a.txt.*-get")
+
+    def test_one_that_is_told_other_texts_is_not(self):
+        text = call(f"{self.url}//store?ref=nowhere", 'name = "other/a.txt"', 'check = ["/", "*", ""]')
+        self.assertEqual(([], [], []), self.got({"main.tf": text, "data/a.txt": "«a¦b»"}))
+
+    def test_a_call_that_goes_may_hold_data_until_it_is_fetched(self):
+        text = call(f"{self.url}//store?ref=v1.0.0", "count = «1¦0»")
+        (part,) = self.answer(text)["not_compared"]
+        self.assertRegex(f"{part['reason']} {part['fix']}", "whether it holds data.*-get")
+        self.assertEqual((["delete module.m[0].aws_s3_bucket.b"], []), self.got(text)[:2])
+
     def test_a_call_that_the_change_cannot_affect_is_left_alone(self):
         other = call(f"{self.url}//store?ref=nowhere", name="other")
         self.assertEqual([], self.got(self.bump + other)[1])

@@ -122,6 +122,8 @@ class ItListsWhatIsDestroyed(Committed):
         self.git("rm -rq gone store/b.tf")
         self.files({"app/prod.tfvars": 'names = ["a"]'})
         self.assertEqual("""\
+This answer is incomplete: 1 part could not be checked.
+
 Destroyed in app with prod.tfvars:
   - aws_vpc.each["b"]: var.names: ["a","b"] is now ["a"] (prod.tfvars:1)
 
@@ -131,7 +133,12 @@ Destroyed in store:
 Removed, so these stay behind until somebody destroys them:
   1 object in gone
 
-No findings in 2 resources of 3 touched stacks; 2 objects destroyed; 1 object left behind.
+Not compared:
+  store: module.store: It is destroyed, and only its files would tell whether it holds data.
+    -> Add the option -get, which fetches modules with tofu or terraform.
+
+Nothing is known to be wrong in 2 resources of 3 touched stacks; 2 objects destroyed; 1 object left behind; \
+1 part of the change not compared.
 """, self.done("review", "-since=HEAD"))
 
     def test_the_last_block_of_a_stack_is_placed_in_the_file_that_held_it(self):
