@@ -23863,7 +23863,8 @@ def finding_markdown(group: list[Finding], whole: bool) -> str:
     places = [*dict.fromkeys(place_of_finding(each) for each in group if each.file)]
     message = first.message if len(group) == 1 else ". ".join(said_of(group)) + "."
     fixes = "\n".join(dict.fromkeys(short_advice(each.fix, whole) for each in group))
-    return (f"\n**{first.rule}** ({first.level}) {markdown_text(f'{some(places, 3)} {message}')}\n"
+    told = f"{some(places, 3)}: {message}" if places else message
+    return (f"\n**{first.rule}** ({first.level}) {markdown_text(told)}\n"
             + (fixes and "\n" + in_backticks(fixes, 3, "\n") + "\n"))
 
 
