@@ -14300,8 +14300,8 @@ def other_files(term: Term, former: ModuleInstance) -> list[Behind]:
     sides = term._replace(module=former, steps=()), term._replace(steps=())
     asked = [[side.part(each).value for each in term.node.parts] for side in sides]
     then, now = (side.value for side in sides)
-    if not is_known([asked, then,
-                     now]) or holds_secret(asked) or asked[0] != asked[1] or then == now:
+    is_same_question = asked[0] == asked[1] and all(type(each) is str for each in asked[0])
+    if not (is_same_question and is_known([then, now])) or then == now:
         return []
     if term.calls("fileexists"):
         then, now = ([""] if exists else [] for exists in (then, now))
@@ -19884,12 +19884,18 @@ def is_data_file(path: str) -> bool:
                 or re.search(rf"({CONFIG_FILE}|\.lock\.hcl|/{UNIT})\Z", path))
 
 
+def chooses_local_module(config: Config) -> bool:
+    """Return whether a module computes a source that may be a directory."""
+    sources = [str(call.body.get("source")) for call in config.of_kind("module")]
+    return any("{" in each and each.startswith((".", "${", "%{")) for each in sources)
+
+
 def touched_stacks(tree: Snapshot, changed: Sequence[str]) -> dict[str, list[Touch]]:
     """Return the stacks that changed files touch, or may touch. The surest file comes first."""
     homes = {}
     for stack, module in tree.stacks.items():
         modules = tree.modules_in(tree.config_of(stack))
-        if any(map(varies_by_call, modules)):  # only the stack's inputs tell what it calls
+        if any(map(chooses_local_module, modules)):  # only the stack's inputs tell what it calls
             with suppress(ConfigError):
                 modules += [tree.config_in(path_in(module, scope.config.directory))
                             for scope in scopes_in(tree.load(stack))]
@@ -19960,7 +19966,7 @@ def may_name_files(config: Config) -> bool:
     """Return False for a module that calls no function on files and has no path but its sources."""
     text = config.own_text
     sources = "".join(str(call.body.get("source")) for call in config.of_kind("module"))
-    leads_outside = text.count("../") > sources.count("../")
+    leads_outside = text.count("../") > sources.count("../") or '".."' in text
     return leads_outside or "path." in text or bool(FILE_CALL.search(text))
 
 
@@ -20070,7 +20076,7 @@ def path_nodes(written: str) -> list[PathNode]:
             found.append(PathNode(Expression("template", None, pieces), True, loops))
         elif node.parts and name in FILE_FUNCTIONS:
             found.append(PathNode(node.parts[0], True, loops))
-        leads_up = node.kind == "literal" and "../" in str(node.value)
+        leads_up = node.kind == "literal" and "../" in f"{node.value}/"
         may_name_path = node.kind == "reference" and node.value.root in ("path", "local")
         may_hold |= name in UNIT_FUNCTIONS or leads_up or may_name_path
         pending += [(part, (*loops, node) if node.kind == "for" and number else loops)
@@ -20546,9 +20552,10 @@ class StackEnvironments:
         names = {each.name for each in self.then}
         for old in self.then:
             # 1. An environment goes on under its name, or under another one with the same files.
-            successors = [each for each in came if each.workspace == old.workspace and (
-                each.name == old.name or each.var_files == old.var_files
-                and each.name not in names)]
+            rivals = [each for each in came
+                      if (each.workspace or "default") == (old.workspace or "default")]
+            successors = [each for each in rivals if each.name == old.name
+                          or each.var_files == old.var_files and each.name not in names]
             kept = self.in_new(old)
             is_taken = successors or old.name in {each.name for each in self.now}
             name = f"{old.name} as it was" if is_taken else old.name
@@ -20557,7 +20564,9 @@ class StackEnvironments:
                 pairs.append(EnvironmentPair(successors[0].name, old, successors[0]))
             # 2. One that goes is compared once more, unless one of its files goes with it.
             elif kept == old:
-                pairs.append(EnvironmentPair(name, old, kept))
+                others = [each.name for each in rivals if each.name not in names]
+                doubt = (NOT_RENAMED.format(others[0]), PLAN_SETTLES) if others else None
+                pairs.append(EnvironmentPair(name, old, kept, doubt=doubt))
                 continue
             else:
                 others = [each.name for each in came if each.name not in names]
@@ -20654,7 +20663,21 @@ class StackEnvironments:
         # 4. A first file takes over what was there, but nothing tells that it has the same state.
         if self.former and not self.had_files:
             return EnvironmentPair(name, NO_ENVIRONMENT, new, True, doubt)
+        # 5. In the same way, the stack without files may take over from one that goes.
+        if old and not new and not came and self.goes_on_without(binding):
+            return EnvironmentPair(name, old, Environment(name, (NO_FILE,)), True, doubt)
         return EnvironmentPair(name, old, new, is_guess, doubt)
+
+    def goes_on_without(self, binding: Binding) -> bool:
+        """Return whether a stack stays with no environment, or now always reads what one set."""
+        sides = self.binder.given(self.stack, self.former)
+        if len(sides) < 2:
+            return False
+        before, after = sides
+        always_set = {key for name in after.sources.keys() - before.sources.keys()
+                      for key in self.binder.keys_in(path_in(self.stack, name))}
+        is_last = not (self.now or any(new for _, new in self.presence.values()))
+        return is_last or not always_set.isdisjoint(variables_of(binding.files))
 
     def paths_in(self, pair: EnvironmentPair) -> set[str]:
         """Return the files of both sides of a pair, as the new snapshot names them."""
@@ -20668,7 +20691,7 @@ class StackEnvironments:
 
     def is_declared_anew(self, pair: EnvironmentPair) -> bool:
         """Return whether the settings of an environment have changed in a way that matters."""
-        return self.is_declared(pair) and (not (pair.old and pair.new)
+        return self.is_declared(pair) and (not (pair.old and pair.new) or bool(pair.doubt)
                                            or pair.old[1:] != pair.new[1:])
 
 
@@ -20764,7 +20787,9 @@ def in_workspaces(pair: EnvironmentPair, old: Config, new: Config,
     if own:
         found = [within(f"workspace {own}", workspace=own),
                  *(each._replace(is_guess=True) for each in found)]
-    if keys and not (own or then.required or now.required):
+    # non-prod.tfvars has the word prod too, so only the whole name rules the fallback out.
+    is_sure_of_own = own and own in re.split(r"[/.]", pair.name)
+    if keys and not (is_sure_of_own or then.required or now.required):
         found.append(within("any other workspace", ruled_out=frozenset(keys)))
     return found or [pair]
 
@@ -20901,6 +20926,10 @@ class StackPair:
         affected = Forecast(old, new, (old.inputs, new.inputs), tool_of(lock_file_of(new).text),
                             bool(data)).affected
         readers = remote_readers(new, list(filter(is_data_file, data)))
+        # A file that nothing here is known to read may be for any module, by a name of its own.
+        explained = {each.file for each in self.change.touches.get(self.stack, ()) if each.is_sure}
+        if any(map(is_data_file, data - explained)):
+            return missing
         return [(call, release) for call, release in missing if call in affected or call in readers]
 
     def data_files(self, old: Config, new: Config) -> set[str]:
@@ -21235,8 +21264,11 @@ def paths_given(config: Config) -> dict[str, set[str]]:
                       for name, key in product(sorted(names), module.keys_of(call))]
             patterns = {path_pattern(files.directory, text)
                         for text in set(map(name_pattern, leaves_of(values))) if "\n" not in text}
-            found.setdefault(node, set()).update(
-                each for each in patterns if is_inside(each, files.top))
+            for each in patterns:
+                if is_inside(each, files.top):  # the module may add an ending
+                    found.setdefault(node, set()).update([each, f"{each}.{WILDCARD}"])
+                elif each.startswith(WILDCARD) and os.path.splitext(each)[1]:
+                    found.setdefault(node, set()).add(each)
     return found
 
 
@@ -21384,6 +21416,7 @@ class Comparison:
         self.touches = touched_stacks(new, self.changed) if self.changed else {}
         self.bound: set[str] = set()  # the changed files of variables whose stacks we know
         self.add_touched_by_variables()
+        self.add_touched_by_chosen_modules()
         self.removed: list[str] = []
         settings = [path for path in self.changed if SETTINGS_FILES.search(path)
                     and path not in self.bound and path != new.own_settings.path]
@@ -21434,6 +21467,32 @@ class Comparison:
             others = self.touches.get(stack, [])
             if not any(each.is_sure and each.file == touch.file for each in others):
                 self.touches[stack] = sorted([*others, touch], key=lambda each: not each.is_sure)
+
+    def add_touched_by_chosen_modules(self) -> None:
+        """Add the stacks that call a changed module only in some of their environments."""
+        new = self.new
+        for stack in new.stacks if self.changed else ():
+            if not any(map(chooses_local_module, new.modules_in(new.config_of(stack)))):
+                continue
+            places = self.modules_in_any_environment(stack) - {new.stacks[stack], stack}
+            known = self.touches.get(stack, [])
+            paths = {path for path in self.changed if os.path.dirname(path) in places
+                     and not DOCUMENTS.search(path)} - {each.file for each in known}
+            if paths:
+                self.touches[stack] = [
+                    *(Touch(path, "in a module that it uses") for path in sorted(paths)), *known]
+
+    def modules_in_any_environment(self, stack: str) -> set[str]:
+        """Return the directories of the modules that a stack calls, whichever way it is run."""
+        found: set[str] = set()
+        for pair in self.environments_in_place(stack).pairs or [AS_IT_IS]:
+            with suppress(ConfigError):  # the comparison of the stack will show the error
+                config = self.new.load(stack, pair.latest)
+                for each in in_workspaces(pair, config, config, ()):
+                    chosen = self.new.load(stack, each.latest)
+                    found.update(path_in(chosen.inputs.files.directory, scope.config.directory)
+                                 for scope in scopes_in(chosen))
+        return found
 
     @cached_for_one_command
     def users_of(self, path: str) -> list[str]:

@@ -225,6 +225,11 @@ class TheCauseForces(Report):
             os.remove(self.path("d/b.txt"))
             self.assertIn(": the file d/b.txt was removed\n", self.told("review", "-since=HEAD"), switch)
 
+    def test_arguments_that_are_no_texts_do_not_stop_that_search(self):
+        self.commit({"main.tf": block("aws_vpc.a", 'for_each = fileset(["d", "*"]...)'), "d/a": "a", "d/b": "b"})
+        os.remove(self.path("d/b"))
+        self.assertIn('  - aws_vpc.a["b"]', self.told("review", "-since=HEAD"))
+
     def test_a_value_that_a_loop_makes_a_password_is_hidden(self):
         self.blamed(block("locals", 'all = { a = "«first¦second»" }'),
                     block("terraform_data.a", "input = [for k, v in local.all : { name = k, password = v }]"))

@@ -130,6 +130,22 @@ class WithoutSettings(Bound):
         self.says(self.outcome({**texts, "v/test/common.tfvars": '«¦a = "2"»'}), "create s/db ../../v/test/common.tfvars")
         self.assertIn("replace? s/db", self.outcome({**texts, "v/live/db.tfvars": '«¦b = "2"»'}))
 
+    def test_a_stack_that_stays_may_take_over_from_its_last_file(self):
+        text = block('variable "a"', 'default = "b"') + block("aws_vpc.a", "cidr_block = var.a")
+        self.says(self.outcome({"main.tf": text, "live.tfvars": '«a = "a"¦»'}), "replace? . live.tfvars")
+
+    def test_or_from_one_whose_variable_it_now_always_reads(self):
+        texts = {"main.tf": block('variable "a"') + block("aws_vpc.a", "cidr_block = var.a"),
+                 "live.tfvars": '«a = "a"¦»', "test.tfvars": 'a = "t"'}
+        self.says(self.outcome(texts), "delete . live.tfvars")
+        self.assertIn("replace? . live.tfvars", self.outcome({**texts, "terraform.tfvars": '«¦a = "b"»'}))
+
+    def test_a_module_that_only_one_environment_chooses_touches_the_stack(self):
+        self.says(self.outcome({
+            "s/main.tf": block('variable "r"', 'default = "two"') + block('module "m"', 'source = "../modules/${var.r}"'),
+            "s/live.tfvars": 'r = "one"', "modules/one/main.tf": block("aws_vpc.a", 'cidr_block = "«a¦b»"'),
+            "modules/two/main.tf": block("aws_vpc.a")}), "replace s live.tfvars")
+
 
 class WithSettings(Bound):
     TEXTS = {"stacks/shop/main.tf": stack("a="), "stacks/mail/main.tf": stack("a="), "c/base.tfvars": 'a = "base"',
@@ -173,6 +189,13 @@ class WithSettings(Bound):
         self.assertIn("replace t/a", self.outcome({
             "s/a/main.tf": f"«{kept}¦»", "t/a/main.tf": "«¦" + kept.replace('"d"', '"e"') + "»", "s/b/main.tf": stack(),
             "t/x": "x", ".minigraph.hcl": 'skip = ["t"]'}))
+
+    def test_nor_by_another_name_or_by_naming_the_default_workspace(self):
+        def edited(name, *lines):
+            return self.with_settings(environment(name, "c/«base¦y».tfvars", *lines, stacks="stacks/mail"),
+                                      **{"c/y.tfvars": 'a = "y"', "c/x-shop.tfvars": ""})
+        self.says(edited("«live¦prod»"), "live: It is gone, and was not compared with the new prod.")
+        self.says(edited("live", '«¦workspace = "default"»'), "replace stacks/mail live")
 
     def test_a_stack_that_they_leave_out_is_named_if_it_has_no_other_source_of_a_value(self):
         self.assertIn("It may also be used by new/db.", self.with_settings(self.LIVE, **{"new/db/main.tf": stack("a")}))
@@ -274,6 +297,11 @@ class WorkspaceTables(Bound):
         self.says(self.by_workspace('live = "«a¦b»", test = "c"', '"${local.t[local.space]}${var.a}"', rest=block('variable "a"'),
                                     **{"live.tfvars": 'a = "1"', "test.tfvars": 'a = "2"'}), """
             replace . live.tfvars in workspace live""")
+
+    def test_one_that_only_has_that_word_in_its_name_may_go_with_the_fallback(self):
+        self.assertIn("replace? . non-live.tfvars in any other workspace", self.by_workspace(
+            'live = "a"', '"${lookup(local.t, local.space, "«x¦y»")}${var.a}"', rest=block('variable "a"'),
+            **{"live.tfvars": 'a = "1"', "non-live.tfvars": 'a = "2"'}))
 
     def test_a_workspace_without_a_file_may_go_with_any(self):
         self.says(self.by_workspace('live = "a", spare = "«b¦c»"', '"${local.t[local.space]}${var.a}"',

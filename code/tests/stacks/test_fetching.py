@@ -108,9 +108,16 @@ class FromGit(WithLibrary):
             (part,) = self.answer(texts)["not_compared"]
             self.assertRegex(f"{part['reason']} {part['fix']}", "may read data/a.txt.*-get")
 
-    def test_one_that_is_told_other_texts_is_not(self):
-        text = call(f"{self.url}//store?ref=nowhere", 'name = "other/a.txt"', 'check = ["/", "*", ""]')
-        self.assertEqual(([], [], []), self.got({"main.tf": text, "data/a.txt": "«a¦b»"}))
+    def test_a_part_of_the_name_is_enough_for_a_doubt_and_other_texts_are_not(self):
+        for written, doubts in (('"data/a"', 1), ('"${terraform.workspace}.txt"', 1), ('["other/a.txt", "/", "*", ""]', 0)):
+            texts = {"main.tf": call(f"{self.url}//store?ref=nowhere", f"name = {written}"), "data/a.txt": "«a¦b»"}
+            self.assertEqual(doubts, len(self.answer(texts)["not_compared"]), written)
+
+    def test_a_file_that_nothing_here_reads_may_be_for_any_module(self):
+        self.release("f1", {"files/main.tf": block("aws_s3_bucket.b", 'bucket = file("${path.root}/a.txt")')})
+        self.assertEqual([f"replace {BUCKET}"], self.got({"main.tf": call(f"{self.url}//files?ref=f1"), "a.txt": "«a¦b»"})[0])
+        text = call(f"{self.url}//store?ref=nowhere") + block("terraform_data.a", 'input = file("a.txt")')
+        self.assertEqual((["update terraform_data.a"], [], []), self.got({"main.tf": text, "a.txt": "«a¦b»"}))
 
     def test_a_call_that_goes_may_hold_data_until_it_is_fetched(self):
         text = call(f"{self.url}//store?ref=v1.0.0", "count = «1¦0»")

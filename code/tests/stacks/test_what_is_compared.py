@@ -31,6 +31,7 @@ class WhatTouchesAStack(Specs):
             file("../data/${var.x}.json")  ->  app: an expression may read this file
             file("${var.x}/a.json")  ->  app: an expression may read this file
             "cat ../data/a.json"  ->  app: an expression reads this file
+            join("/", ["..", "data", "a.json"])  ->  app: an expression reads this file
             "../data"  ->  app: an expression may read this file
             "data/a.json"  ->  nothing""", lambda code: self.touched({
             "app/main.tf": block('variable "x"') + block("x_y.a", f"v = {code}"),
