@@ -2765,11 +2765,14 @@ SYMBOL = r"\$\{[0-9a-f]{16}\}"  # stands for an unknown value in a text
 
 def value_symbol(value: Value) -> str:
     """Return a text that is equal for values that are sure to be equal, even unknown ones."""
+    if type(value) in (str, int, bool):  # most values are, and this is asked very often
+        return repr(value)
     value = unmarked(value() if isinstance(value, partial) else value)
     if isinstance(value, Unknown):
         return unknown_symbol(value)
     if isinstance(value, dict):
-        return "map" + value_symbol([[key, value[key]] for key in sorted(value)])
+        entries = [f"[{key!r},{value_symbol(value[key])}]" for key in sorted(value)]
+        return f"map[{','.join(entries)}]"
     return f"[{','.join(map(value_symbol, value))}]" if isinstance(value, list) else repr(value)
 
 
@@ -5115,6 +5118,12 @@ def parsed_settings(data: bytes, path: str) -> Settings:
         return Settings({}, text, SyntaxProblem(0, "Nested too deeply"))
 
 
+@cached_for_one_command
+def values_by_text() -> dict[str, Document]:
+    """Return the values in the files of variables read so far, as many stacks share such files."""
+    return {}
+
+
 class Given(NamedTuple):
     """The value of a root variable, and where it comes from."""
 
@@ -5203,8 +5212,11 @@ class Inputs:
         body, text, problem = read_settings(DISK if is_only_here else self.disk, path)
         self.sources[name] = text
         file = Block(name, "file", body, Spot(name))
-        for key, written in body.items():
-            value = written if name.endswith(".json") else constant_value(written)
+        known = body if problem or name.endswith(".json") else values_by_text().get(text)
+        if known is None:
+            known = {key: constant_value(written) for key, written in body.items()}
+            values_by_text()[text] = known
+        for key, value in known.items():
             self.variables[key] = Given(value, name, False, file)
             if value is UNKNOWN:
                 problem = SyntaxProblem(spot_inside(file, (key,)).at, f'"{key}" must be a valid'
