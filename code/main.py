@@ -19902,16 +19902,22 @@ def chooses_local_module(config: Config) -> bool:
     return any("{" in each and each.startswith((".", "${", "%{")) for each in sources)
 
 
-def touched_stacks(tree: Snapshot, changed: Sequence[str]) -> dict[str, list[Touch]]:
-    """Return the stacks that changed files touch, or may touch. The surest file comes first."""
+def touched_stacks(tree: Snapshot, changed: Sequence[str],
+                   chosen_modules: Callable[[str], set[str]]) -> dict[str, list[Touch]]:
+    """Return the stacks that changed files touch, or may touch. The surest file comes first.
+
+    ``chosen_modules`` gives the directories that a stack calls once it has its inputs.
+    """
     homes = {}
-    for stack, module in tree.stacks.items():
+    may_call_any = set()
+    for stack in tree.stacks:
         modules = tree.modules_in(tree.config_of(stack))
-        if any(map(chooses_local_module, modules)):  # only the stack's inputs tell what it calls
-            with suppress(ConfigError):
-                modules += [tree.config_in(path_in(module, scope.config.directory))
-                            for scope in scopes_in(tree.load(stack))]
         homes[stack] = [stack, *(each.directory for each in modules)]
+        if any(map(chooses_local_module, modules)):
+            try:
+                homes[stack] += sorted(chosen_modules(stack))
+            except ConfigError:
+                may_call_any.add(stack)
     removed_units = {os.path.dirname(path) for path in changed if path.endswith(f"/{UNIT}")}
     owners = {*tree.outline.known, *tree.units, *removed_units}
     owned: dict[str, list[str]] = {}  # the changed files of each module or unit, and its folders
@@ -19936,6 +19942,9 @@ def touched_stacks(tree: Snapshot, changed: Sequence[str]) -> dict[str, list[Tou
         except ConfigError:  # loading the stack will show the error
             touches += [Touch(path, "what the stack reads cannot be worked out", False)
                         for path in others if not DOCUMENTS.search(path)]
+        if stack in may_call_any:
+            touches += [Touch(path, "which modules it calls cannot be worked out", False)
+                        for path in changed if not DOCUMENTS.search(path)]
         touches += [Touch(path, "it may be run with this file", False)
                     for path, around in shared if is_inside(stack, around)]
         touches += [Touch(path, "-var-file names it") for option, text in tree.options_for(stack)
@@ -21425,10 +21434,11 @@ class Comparison:
         use_rows_of_both(old.own_settings.rows, new.own_settings.rows)
         self.changed = self.differing_files()
         self.binder = Binder(old, new, self.changed)
-        self.touches = touched_stacks(new, self.changed) if self.changed else {}
+        self.touches = {}
+        if self.changed:
+            self.touches = touched_stacks(new, self.changed, self.modules_in_any_environment)
         self.bound: set[str] = set()  # the changed files of variables whose stacks we know
         self.add_touched_by_variables()
-        self.add_touched_by_chosen_modules()
         self.removed: list[str] = []
         settings = [path for path in self.changed if SETTINGS_FILES.search(path)
                     and path not in self.bound and path != new.own_settings.path]
@@ -21480,30 +21490,17 @@ class Comparison:
             if not any(each.is_sure and each.file == touch.file for each in others):
                 self.touches[stack] = sorted([*others, touch], key=lambda each: not each.is_sure)
 
-    def add_touched_by_chosen_modules(self) -> None:
-        """Add the stacks that call a changed module only in some of their environments."""
-        new = self.new
-        for stack in new.stacks if self.changed else ():
-            if not any(map(chooses_local_module, new.modules_in(new.config_of(stack)))):
-                continue
-            places = self.modules_in_any_environment(stack) - {new.stacks[stack], stack}
-            known = self.touches.get(stack, [])
-            paths = {path for path in self.changed if os.path.dirname(path) in places
-                     and not DOCUMENTS.search(path)} - {each.file for each in known}
-            if paths:
-                self.touches[stack] = [
-                    *(Touch(path, "in a module that it uses") for path in sorted(paths)), *known]
-
     def modules_in_any_environment(self, stack: str) -> set[str]:
         """Return the directories of the modules that a stack calls, whichever way it is run."""
         found: set[str] = set()
-        for pair in self.environments_in_place(stack).pairs or [AS_IT_IS]:
-            with suppress(ConfigError):  # the comparison of the stack will show the error
-                config = self.new.load(stack, pair.latest)
-                for each in in_workspaces(pair, config, config, ()):
-                    chosen = self.new.load(stack, each.latest)
-                    found.update(path_in(chosen.inputs.files.directory, scope.config.directory)
-                                 for scope in scopes_in(chosen))
+        for pair in [AS_IT_IS, *self.environments_in_place(stack).pairs]:
+            if not pair.new:  # the environment is gone, so nothing runs in it any more
+                continue
+            config = self.new.load(stack, pair.new)
+            for each in in_workspaces(pair, config, config, ()):
+                chosen = config if each is pair else self.new.load(stack, each.latest)
+                found.update(path_in(chosen.inputs.files.directory, scope.config.directory)
+                             for scope in scopes_in(chosen))
         return found
 
     @cached_for_one_command

@@ -146,6 +146,18 @@ class WithoutSettings(Bound):
             "s/live.tfvars": 'r = "one"', "modules/one/main.tf": block("aws_vpc.a", 'cidr_block = "«a¦b»"'),
             "modules/two/main.tf": block("aws_vpc.a")}), "replace s live.tfvars")
 
+    CHOOSER = {"s/main.tf": block('variable "r"', 'default = "two"') + block('module "m"', 'source = "../parts/${var.r}"'),
+               "parts/two/main.tf": block("aws_vpc.a")}
+
+    def test_so_does_a_file_in_a_folder_of_that_module(self):
+        self.assertIn("replace s live.tfvars", self.outcome({
+            **self.CHOOSER, "s/live.tfvars": 'r = "one"', "parts/one/data/a.txt": "«a¦b»",
+            "parts/one/main.tf": block("aws_vpc.a", 'cidr_block = file("${path.module}/data/a.txt")')}))
+
+    def test_an_environment_that_cannot_be_read_may_choose_any_module(self):
+        self.assertIn("live.tfvars: Invalid file of variables", self.outcome({
+            **self.CHOOSER, "s/live.tfvars": 'r = "one"\nbroken = var.x', "parts/one/main.tf": block("x_y.a") + "# «a¦b»"}))
+
 
 class WithSettings(Bound):
     TEXTS = {"stacks/shop/main.tf": stack("a="), "stacks/mail/main.tf": stack("a="), "c/base.tfvars": 'a = "base"',
