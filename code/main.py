@@ -114,7 +114,7 @@ __all__ = [
 MAX_EXPONENT = 100_000  # limits the digits of a number, because numbers are printed in full
 MAX_NESTING = 100  # levels of brackets in one expression
 MAX_MODULE_BLOCKS = 150_000  # blocks in called modules, counted once for each call
-MAX_VARYING_MODULES = 10_000  # calls of modules that compute the source of another module
+MAX_VARYING_MODULES = 10_000  # calls of modules that may lead to a computed release
 MAX_INSTANCES = 100_000  # instances of one block, and of all modules together
 MAX_VALUE_SIZE = 20_000_000  # characters in one value, where an element counts as ELEMENT_SIZE
 ELEMENT_SIZE = 40
@@ -2347,8 +2347,8 @@ def backend_block(config: Config) -> Nested | None:
 PLANNED_NAME = r'(?<!\S)((?:[^\s:"]|"(?:[^"\\\n]|\\.)*")+)'  # such as aws_vpc.a["two words"]
 PLAN_STRING = r'"(?:[^"\\]|\\.)*"'
 REACH = 1000  # how many characters of context to read on each side of a log event
-# Matches ANSI color codes and hidden CI markers. Each choice
-# begins with one fixed character, because then Python skips other text much faster.
+# Matches ANSI color codes and hidden CI markers. Each choice begins with one fixed character,
+# because then Python skips other text much faster.
 TERMINAL = (
     r"\x1b\[[\d;?]*[A-Za-z]|\^\[\[[\d;?]*[A-Za-z]"
     r"|\\\\{0,3}(?:u001[bB]|x1[bB]|033|e)\[[\d;?]*[A-Za-z]"
@@ -2357,7 +2357,7 @@ BARE_COLOR = r"\[\d\d?(?:;\d\d?)*m(?!\d)"  # what is left of a color if the ESC 
 
 
 def without_colors(text: str) -> str:
-    """Return a text without the codes for a terminal. A value such as "[5m]" is none."""
+    """Return a text without the codes for a terminal. A value such as "[5m]" is left as it is."""
     plain = re.sub(TERMINAL, "", text)
     has_lost_escapes = re.search(r"\[0m(?!\])", plain)  # every color ends with this code
     return re.sub(BARE_COLOR, "", plain) if has_lost_escapes else plain
@@ -2909,7 +2909,7 @@ def without_credentials(text: str) -> str:
 
 
 def secret_entries(value: Value) -> list[Value]:
-    """Return each x in a value that is as in { password = x } or { name = "TOKEN", value = x }."""
+    """Return the x of each { password = x } or { name = "TOKEN", value = x } inside a value."""
     found = []
     pending = [value]
     for item in pending:  # the list grows in the loop
@@ -5471,7 +5471,10 @@ def has_rules(kind: str) -> bool:
 
 @cached_for_one_command
 def is_in_span(span: str, constraints: str) -> bool | None:
-    """Return whether the releases that meet some constraints are in "4.10-4.30". None: some are."""
+    """Return whether the releases that meet some constraints are in a span such as "4.10-4.30".
+
+    None means that some of them are, and others are not.
+    """
     start, _, end = span.partition("-")
     # The answer can change only at a bound of the span or of the constraints, so it is enough to
     # try those and the releases right after them, with the very first and a very late one.
@@ -6500,7 +6503,8 @@ def load_config(directory: str, texts: ModuleTexts | None = None,
     If ``texts`` is given, it replaces the files on disk.
     """
     inputs = inputs or (Inputs(directory) if texts else Inputs(directory).add_usual())
-    for shares_callers in (True, False):  # only the first reading shows whether it was right to
+    # Calls share a module at first. If an inner one computes a release, the stack is read again.
+    for shares_callers in (True, False):
         loader = Loader(directory, inputs, texts)
         loader.shares_callers = shares_callers
         root = loader.read("", generated=inputs.generated)
@@ -14389,9 +14393,10 @@ def edits_between(lead: Lead, old: Term) -> list[Behind] | None:
     # 5. Each part that differs is an edit, at the innermost place of this argument that writes it.
     #    Very many are one edit of the whole.
     parts = list(differences(was, becomes))
+    if not 0 < len(parts) <= MOST_EDITS_APART:
+        parts = [((), was, becomes)]
     found: list[Behind] = []
-    for path, before, after in parts if 0 < len(parts) <= MOST_EDITS_APART else [((), was,
-                                                                                  becomes)]:
+    for path, before, after in parts:
         inner = part = term._replace(steps=term.steps + path)
         while inner.steps and inner.node.kind != "reference" and sources_of(inner).is_copy:
             inner = sources_of(inner).inputs[0]
@@ -14439,8 +14444,9 @@ class WayBack:
         self.starts: dict[str, Lead] = {}  # the changed argument of each head that has one
         self.deciding: dict[str, list[str]] = {}  # an object's heads, or those that replace it
         self.pending: list[str] = []
-        self.secret: dict[int, tuple[Edit, bool]] = {}  # by the id of the edit, which is kept
-        self.sentences: dict[tuple[int, int], tuple[Edit, str]] = {}  # and by that of a start
+        # These two remember answers by id. Each keeps its edit, so that the id is not used again.
+        self.secret: dict[int, tuple[Edit, bool]] = {}
+        self.sentences: dict[tuple[int, int], tuple[Edit, str]] = {}
         if not whole_cause(self):
             for change in self.objects.values():
                 if change.action is not Action.NO_OP:
@@ -14615,7 +14621,7 @@ def outcome_in(root: ModuleInstance, address: Address, start: Lead | None) -> st
 
 
 class Trial:
-    """Tells whether one edit matters to a change, by making it alone and by taking it back."""
+    """Tells whether some edits matter to a change, by making only them and by taking them back."""
 
     def __init__(self, facts: PlanFacts, old: ModuleInstance, edits: list[Edit]) -> None:
         self.sides = old, facts.root
@@ -14645,12 +14651,14 @@ class Trial:
         return True
 
     def matters(self, address: Address, start: Lead | None) -> bool:
-        """Return whether the edit may decide an argument of an object, or else if that exists."""
-        for side, mixed in zip(self.sides, self.mixed) if self.is_possible else ():
+        """Return whether the edits may decide an argument of an object, or whether it exists."""
+        if not self.is_possible:
+            return True
+        for side, mixed in zip(self.sides, self.mixed):
             outcome = outcome_in(side, address, start)
             if outcome is None or outcome != outcome_in(mixed, address, start):
                 return True
-        return not self.is_possible
+        return False
 
 
 def names_object(term: Term) -> bool:
@@ -14806,9 +14814,9 @@ class EditChoice:
             # An edit that does not force the replacement of an object would only update it.
             decided = {way.heads[head] for head in self.explains[node]
                        if head in way.deciding[way.heads[head]]}
-            result.append((edit,
-                           [way.objects[name] if name in decided else way.objects[name]._replace(
-                action=Action.UPDATE) for name in sorted(names - claimed | kept)]))
+            changes = [way.objects[name] for name in sorted(names - claimed | kept)]
+            result.append((edit, [each if each.name in decided
+                                  else each._replace(action=Action.UPDATE) for each in changes]))
         return result
 
 
@@ -15147,6 +15155,11 @@ class ToldChange(NamedTuple):
     creates_first: bool = False  # whether a replacement makes the new object before the old goes
     edited: tuple[str, ...] = ()  # the named values and blocks whose edits cause it
     stays_behind: bool = False  # whether it goes only with its stack, where no plan will run again
+
+    @property
+    def destroys(self) -> bool:
+        """Whether the object is deleted or replaced, or may be."""
+        return self.action in ("delete", "replace")
 
 
 def told_changes(way: WayBack, with_all_causes: bool = True) -> list[ToldChange]:
@@ -15562,15 +15575,14 @@ class ArgumentRules(NamedTuple):
     def holds(self, condition: str) -> bool | None:
         """Return whether a condition holds, or None if that is not known or has changed."""
         name, _, values = condition.partition(":")
+        wanted = (values.lower() or "true").split(",")
         answers = set()
         for side in (self.former, self.arguments):
             value, rest = written_part(side, tuple(name.split(".")))
             is_left_out = value is None or rest and isinstance(value, dict)
             if is_left_out:
                 value = "".join(self.field("defaults", (name,)))
-            answers.add(str(value).lower() in (values.lower() or "true").split(",")
-                        if is_known(value)
-                        else None)
+            answers.add(str(value).lower() in wanted if is_known(value) else None)
         return answers.pop() if len(answers) == 1 else None
 
     def forces(self, path: Path, was: Value, becomes: Value) -> bool | None:
@@ -16076,6 +16088,7 @@ def lock_file_of(config: Config) -> Settings:
     return read_settings(inputs.disk, os.path.join(inputs.directory, ".terraform.lock.hcl"))
 
 
+@cached_for_one_command
 def provider_releases(config: Config) -> dict[str, str]:
     """Return the locked release of each provider, or else the constraints on it."""
     locked = locked_versions(lock_file_of(config).body)
@@ -16089,8 +16102,9 @@ def provider_releases(config: Config) -> dict[str, str]:
         for settings in module.of_kind("terraform"):
             wanted += [(name, needs.get("version") if isinstance(needs, dict) else needs)
                        for name, needs in settings_of(settings.body, "required_providers").items()]
+        sources = provider_sources(module)
         for name, text in wanted:
-            name = provider_sources(module).get(name, name).rpartition("/")[2]
+            name = sources.get(name, name).rpartition("/")[2]
             constraints[name] = constraints.get(name, "") + (f",{text}" if text else "")
     return {name: locked[name] if name in locked and allows(text, locked[name]) else text
             for name, text in constraints.items()}
@@ -16103,7 +16117,7 @@ class Forecast:
                  has_new_data: bool = True) -> None:
         self.tool = tool
         self.has_new_data = has_new_data
-        self.assumed_replaced: Collection[str] = ()  # blocks whose updates are to count as that
+        self.assumed_replaced: Collection[str] = ()  # blocks whose updates count as replacements
         self.moves = indexed_moves(new)
         self.imports = {read_address(str(each.body.get("to"))) for each in new.of_kind("import")}
         self.broken: list[Origin] = []  # the data files that cannot be decoded
@@ -16136,15 +16150,11 @@ class Forecast:
         self.switched_off = {block for block in edited.intersection(old_blocks) - running
                              if not is_data(block)}
 
-    @cached_property
-    def releases(self) -> dict[str, str]:
-        """The constraints on the release of each provider with which the plan will be made."""
-        return provider_releases(self.new.config)
-
     def releases_of(self, kind: str) -> str:
         """Return the constraints for the provider of a type."""
         provider = kind.partition("_")[0]
-        return self.releases.get(provider) or self.releases.get(f"{provider}-beta", "")
+        releases = provider_releases(self.new.config)
+        return releases.get(provider) or releases.get(f"{provider}-beta", "")
 
     def former(self, address: Address) -> Term | None:
         """Return the body of the old object that will have an address, or None."""
@@ -16391,8 +16401,8 @@ def comparable_arguments(former: Term, body: Term) -> tuple[Document, Document]:
 def newly_marked(former: Term, body: Term) -> Iterator[Difference]:
     """Yield each argument that becomes sensitive or stops being so, which counts as an update."""
     was, becomes = map(arguments_of, (former, body))
-    for name in sorted(was.keys() & becomes.keys() - {*type_row(body.block.type).get("secret",
-                                                                                     ())}):
+    always_secret = type_row(body.block.type).get("secret", ())
+    for name in sorted(was.keys() & becomes.keys() - {*always_secret}):
         if body.block.kind == "resource" and holds_secret(was[name]) != holds_secret(becomes[name]):
             yield Difference(MAY_DIFFER, (name,), was[name], becomes[name])
 
@@ -16507,11 +16517,13 @@ def unknown_losses(plan: RealPlan, config: Config) -> Iterator[BlindSpot]:
 
 def holders_behind(forecast: Forecast, plan: RealPlan) -> dict[str, list[str]]:
     """Map each updated block without rules to the data holders that its replacement may replace."""
+    unrated = {each.block for each in plan.changes if each.action is Action.UPDATE
+               and each.kind != "module" and not has_rules(each.kind)}
+    if not unrated:
+        return {}
     needed_by = invert(shared_graph(forecast.new.config)[0])
     holders = {block for block in forecast.blocks if holds_data(read_address(block).kind)}
-    behind = {block: reachable(needed_by, block) & holders
-              for block in {each.block for each in plan.changes if each.action is Action.UPDATE
-                            and each.kind != "module" and not has_rules(each.kind)}}
+    behind = {block: reachable(needed_by, block) & holders for block in unrated}
     if not any(behind.values()):
         return {}
     sides = forecast.old, forecast.new
@@ -20571,6 +20583,10 @@ class StackEnvironments:
         pairs = []
         came = list(self.now)
         names = {each.name for each in self.then}
+
+        def doubt_of_rename(candidates: list[Environment]) -> tuple[str, str] | None:
+            others = [each.name for each in candidates if each.name not in names]
+            return (NOT_RENAMED.format(others[0]), PLAN_SETTLES) if others else None
         for old in self.then:
             # 1. An environment goes on under its name, or under another one with the same files.
             rivals = [each for each in came
@@ -20585,14 +20601,10 @@ class StackEnvironments:
                 pairs.append(EnvironmentPair(successors[0].name, old, successors[0]))
             # 2. One that goes is compared once more, unless one of its files goes with it.
             elif kept == old:
-                others = [each.name for each in rivals if each.name not in names]
-                doubt = (NOT_RENAMED.format(others[0]), PLAN_SETTLES) if others else None
-                pairs.append(EnvironmentPair(name, old, kept, doubt=doubt))
+                pairs.append(EnvironmentPair(name, old, kept, doubt=doubt_of_rename(rivals)))
                 continue
             else:
-                others = [each.name for each in came if each.name not in names]
-                doubt = (NOT_RENAMED.format(others[0]), PLAN_SETTLES) if others else None
-                pairs.append(EnvironmentPair(name, old, None, doubt=doubt))
+                pairs.append(EnvironmentPair(name, old, None, doubt=doubt_of_rename(came)))
             # 3. The edit of a file still counts, if the file is out of use after the same change.
             used = {file for each in successors[:1] or self.now for file in each.var_files}
             if any(path_in(self.stack, file) in self.binder.changed
@@ -20748,7 +20760,7 @@ def in_workspace(config: Config, workspace: str) -> ModuleInstance:
 
 
 def workspace_tables(config: Config) -> WorkspaceTables:
-    """Return the keys of each table that is indexed by terraform.workspace, or by its equal."""
+    """Return the keys of each table that is looked up by the name of the workspace."""
     found = WorkspaceTables(set(), set())
     if config.inputs.workspace or not any(".workspace" in text for text in config.sources.values()):
         return found
@@ -20944,13 +20956,13 @@ class StackPair:
         if own or not missing or is_unreadable(old) or is_unreadable(new):
             return own
         data = self.data_files(old, new)
-        affected = Forecast(old, new, (old.inputs, new.inputs), tool_of(lock_file_of(new).text),
-                            bool(data)).affected
-        readers = remote_readers(new, list(filter(is_data_file, data)))
         # A file that nothing here is known to read may be for any module, by a name of its own.
         explained = {each.file for each in self.change.touches.get(self.stack, ()) if each.is_sure}
         if any(map(is_data_file, data - explained)):
             return missing
+        affected = Forecast(old, new, (old.inputs, new.inputs), tool_of(lock_file_of(new).text),
+                            bool(data)).affected
+        readers = remote_readers(new, list(filter(is_data_file, data)))
         return [(call, release) for call, release in missing if call in affected or call in readers]
 
     def data_files(self, old: Config, new: Config) -> set[str]:
@@ -20971,7 +20983,7 @@ class StackPair:
             # 2. A file that cannot be read may hold any block.
             if is_unreadable(config) or unit and any(file.settings.problem for file in unit.files):
                 self.leave_out("", f"The {side} revision has a file that cannot be read.",
-                               "Mend that, and ask again." if side == "new" else PLAN_SETTLES)
+                               MEND_FIRST if side == "new" else PLAN_SETTLES)
                 return False
             # 3. What is not known of a unit matters only if the change is in Terragrunt's files.
             if unit and (config.inputs.others or config.incomplete):
@@ -23395,8 +23407,7 @@ class Verdict(NamedTuple):
 def verdict_on(changes: Iterable[ToldChange], not_compared: Sequence[NotCompared],
                findings: Sequence[Finding] = ()) -> Verdict:
     """Return the verdict on a change."""
-    unsure = [each for each in changes
-              if each.action in ("delete", "replace") and not (each.sure or each.stays_behind)]
+    unsure = [each for each in changes if each.destroys and not (each.sure or each.stays_behind)]
     protected = {(each.file, without_keys(each.address))
                  for each in findings if each.rule == "prevent-destroy"}
     lost = {(each.file, without_keys(each.address)) for each in findings if is_loss(each)}
@@ -23416,7 +23427,7 @@ class ReviewAnswer(NamedTuple):
     facts: Document = {}  # further keys of the JSON
     changes: list[ToldChange] | None = None  # None if the review is not about a change
     not_compared: Sequence[NotCompared] = ()
-    ways: Mapping[str, Mapping[str, WayBack]] = {}  # the plans by stack, in order, and environment
+    ways: Mapping[str, Mapping[str, WayBack]] = {}  # the plan for each stack and environment
     unchecked: int = 0  # under -strict, the modules and stacks that a review of the files lacks
     used: InputsUsed = InputsUsed()
 
@@ -23434,8 +23445,7 @@ class ReviewAnswer(NamedTuple):
     @property
     def destroyed(self) -> list[ToldChange]:
         """What is deleted or replaced, or may be."""
-        return [each for each in self.changes or ()
-                if each.action in ("delete", "replace") and not each.stays_behind]
+        return [each for each in self.changes or () if each.destroys and not each.stays_behind]
 
     def summary(self, whole: bool) -> str:
         """Return the line that sums the review up."""
@@ -23540,8 +23550,7 @@ def inputs_text(stack: str, environments: Sequence[str]) -> str:
 
 def danger_of(change: ToldChange) -> tuple[bool, int, bool]:
     """Return the key by which lost data is listed first, and then the sure replacements."""
-    is_lost = change.action in ("delete",
-                                "replace") and holds_data(read_address(change.address).kind)
+    is_lost = change.destroys and holds_data(read_address(change.address).kind)
     return not is_lost, list(ACTION_SIGNS).index(change.action), not change.sure
 
 
@@ -23590,8 +23599,8 @@ def signed_lines(changes: Iterable[ToldChange], whole: bool) -> list[str]:
     for group in alike_changes(changes, whole):
         subject, cause = subject_and_cause(group)
         sign = "+/-" if group[0].creates_first else ACTION_SIGNS[group[0].action]
-        lines.append(f"{sign} {subject}{'' if group[0].sure else ' (may)'}" + (cause
-                                                                               and f": {cause}"))
+        doubt = "" if group[0].sure else " (may)"
+        lines.append(f"{sign} {subject}{doubt}" + (cause and f": {cause}"))
     return lines
 
 
@@ -23695,8 +23704,8 @@ def alike_left_out(items: Sequence[NotCompared], whole: bool) -> list[NotCompare
     found = []
     for first, *others in grouped(items, lambda each: each if whole else (
             each.reason, each.fix)).values():
-        places = [": ".join(part for part in (each.stack, each.address) if part.strip("."))
-                  or "this stack" for each in (first, *others)]
+        places = [left_out_text(each._replace(reason="")) or "this stack"
+                  for each in (first, *others)]
         if others and all(each.stack == first.stack and each.address for each in (first, *others)):
             places[1:] = [each.address for each in others]
         found.append(first._replace(stack=".", address=some(places, 2) + (
@@ -23715,16 +23724,21 @@ def left_out_lines(items: Sequence[NotCompared], whole: bool = True) -> list[str
     return titled("Not compared:", lines)
 
 
+def action_counts(changes: Iterable[ToldChange]) -> Counter[str]:
+    """Count the sure changes by their action. The others are counted under an empty name."""
+    return Counter(each.action if each.sure else "" for each in changes)
+
+
 def forecast_heading(since: str, where: str, changes: list[ToldChange]) -> str:
     """Return the line above the changes of a forecast, which counts them."""
-    counts = Counter(each.action if each.sure else "" for each in changes)
+    counts = action_counts(changes)
     sums = [f"{counts[action]} to {action}" for action in ACTION_SIGNS if counts[action]]
     sums += [f"{counts['']} that may change"] if counts[""] else []
     return f"Forecast{where}, if {since} is what was applied: {', '.join(sums)}."
 
 
 def short_advice(fix: str, whole: bool) -> str:
-    """Return an advice. A command that names very many objects is cut, so that it cannot be run."""
+    """Return some advice. A very long command is cut, in such a way that it cannot be run."""
     return "\n".join(line if whole or len(line) <= MOST_ADVISED else
                      f"{line[:line.rfind(' ', 0, 120)]} ... (-all shows the whole line)"
                      for line in fix.split("\n"))
@@ -23985,7 +23999,7 @@ def table_rows(changes: list[ToldChange]) -> list[str]:
     """Return a row of numbers for each stack, or none if one row would say it all."""
     numbers = {}
     for stack, own in grouped(changes, lambda each: each.stack).items():
-        sums = Counter(each.action if each.sure else "" for each in own)
+        sums = action_counts(own)
         numbers[stack] = "".join(f" {sums[action]} |" for action in (*ACTION_SIGNS, ""))
     rows = []
     for sums_text, run in groupby(numbers, numbers.__getitem__):  # equal neighbors share a row
@@ -24002,7 +24016,7 @@ def render_markdown(answer: ReviewAnswer, whole: bool) -> str:
     findings, others = split_findings(answer.shown(whole), whole or answer.changes is None)
     destroyed = alike_changes(answer.destroyed, whole)
     folded = destroyed[MOST_CHANGE_LINES:]
-    rest = [each for each in changes if each.action not in ("delete", "replace")]
+    rest = [each for each in changes if not each.destroys]
     sections: list[tuple[str, Iterable[str], str]] = [
         ("", (finding_markdown(group, whole) for group in alike(findings)), ""),
         (f"\n**{others_title(others).replace('-all', '`-all`')}**\n\n", (
