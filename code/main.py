@@ -8489,7 +8489,7 @@ def check_arguments(type_name: str, args: Attributes) -> list[Problem]:
 
 DIRECT = "minigraph_dependencies"  # a state file with this key records only direct dependencies
 TERRAFORM_VERSION = "1.11.4"  # state files and JSON output have the format of this release
-VERSION = "1.5.0"  # minigraph's own version, also used in the package metadata
+VERSION = "1.6.0"  # minigraph's own version, also used in the package metadata
 
 
 class Instance(NamedTuple):
@@ -15259,7 +15259,7 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term, edits: list[E
 # Other parts use only these names:
 #   the forecast:  Forecast, FORECAST_SOURCE, bodies_of, lock_file_of
 #   what is open:  blind_spots, other_majors, gets_values_from_outside, behind_switches,
-#                  missing_releases, unknown_losses, PLAN_SETTLES, GET_SETTLES
+#                  missing_releases, unknown_losses, NotCompared, OpenKind, PLAN_SETTLES, GET_SETTLES
 
 
 # --- how two values differ ------------------------------------------------------------
@@ -16425,7 +16425,7 @@ def attributes_of(body: Term, names: Iterable[str], with_arguments: bool) -> Doc
 
 
 # --- what a forecast leaves open ------------------------------------------------------
-# module "db" gets another version  ->  BlindSpot("module.db", "Its source or version has ...")
+# module "db" gets another version  ->  NotCompared(OpenKind.MODULE_TO_FETCH, "module.db", ...)
 
 PLAN_SETTLES = 'Make a real plan, and pass it to "minigraph review -plan".'
 GET_SETTLES = "Add the option -get, which fetches modules with tofu or terraform."
@@ -16435,15 +16435,38 @@ LOCK_SETTLES = "That depends on the release of the provider. Commit .terraform.l
 OTHER_RELEASE = "Its source or version has changed, and the files of both are not here."
 
 
-class BlindSpot(NamedTuple):
-    """Something that a forecast leaves open, and what would settle it."""
+class OpenKind(Enum):
+    """Why a part of a change is open. Programs decide by this, and never by the sentence."""
 
-    address: str
+    MODULE_TO_FETCH = "module-to-fetch"  # -get would bring it
+    MODULE_MISSING = "module-missing"  # -get would not bring it, or has failed
+    SUBMODULE = "submodule"
+    UNREADABLE = "unreadable"
+    INVALID = "invalid"  # the real tools would refuse it, or may
+    UNKNOWN_VALUE = "unknown-value"
+    UNKNOWN_TYPE = "unknown-type"
+    POSSIBLE_LOSS = "possible-loss"
+    PROVIDER = "provider"
+    STATE = "state"
+    INPUTS = "inputs"  # we do not have all that a stack is run with
+    UNSEEN_READ = "unseen-read"
+    UNUSED_FILE = "unused-file"
+    OUTPUT = "output"
+    OTHER_TOOL = "other-tool"
+    PARTIAL_PLAN = "partial-plan"
+
+
+class NotCompared(NamedTuple):
+    """A part of a change of which we cannot tell what it does, and what would settle that."""
+
+    kind: OpenKind
+    address: str  # an object, a module or a file, or "" for the whole stack
     reason: str
     fix: str = PLAN_SETTLES
+    stack: str = "."
 
 
-def blind_spots(forecast: Forecast, plan: RealPlan) -> Iterator[BlindSpot]:
+def blind_spots(forecast: Forecast, plan: RealPlan) -> Iterator[NotCompared]:
     """Yield all that a forecast leaves open."""
     old, then = shared_graph(forecast.old.config)
     new, now = shared_graph(forecast.new.config)
@@ -16451,30 +16474,31 @@ def blind_spots(forecast: Forecast, plan: RealPlan) -> Iterator[BlindSpot]:
     for node in sorted(old):
         call = moved_block(node, forecast.moves) if forecast.moves else node
         if call in new and (node in then.missing) != (call in now.missing):
-            yield BlindSpot(call, OTHER_RELEASE, how_to_bring(forecast, call))
+            yield lack_of_module(forecast, call, OTHER_RELEASE)
     # 2. An object moves out of sight, or in a way that the real tools may refuse.
     for start, end in forecast.moved.items():
         is_hidden = start != end and now.missing.keys() & module_paths(end.block)
         if is_hidden and start.block not in then.missing:
             call = min(now.missing.keys() & module_paths(end.block))
-            yield BlindSpot(start.block, "It is moved into a module whose files are not here.",
-                            how_to_bring(forecast, call))
+            yield lack_of_module(forecast, call, "It is moved into a module whose files are not"
+                                 " here.")._replace(address=start.block)
     yield from doubtful_moves(forecast)
     # 3. A value has reached a limit, or a data file is broken. After one limit, more follow.
     limit = next((each.origin for each in forecast.new.work.values.values()
                   if operation_of(each) == "limit"), None)
     for origin in filter(None, [limit, *forecast.broken]):
-        yield BlindSpot("", f"It needs {origin.told}.")
+        yield NotCompared(OpenKind.UNKNOWN_VALUE, "", f"It needs {origin.told}.")
     # 4. Something fails that did not before, so perhaps no plan can be made.
     for place, origin in forecast.new_errors.items():
         if place not in forecast.old_errors:
-            yield BlindSpot("", f"It needs {origin.told}.")
+            yield NotCompared(OpenKind.INVALID, "", f"It needs {origin.told}.")
     # 5. A provider comes from another publisher.
     sources = provider_sources(forecast.new.config)
     for name, source in provider_sources(forecast.old.config).items():
         if source_words(sources.get(name, source)) != source_words(source):
-            yield BlindSpot(f"provider.{name}", f"Its source changes from {source} to"
-                            f" {sources[name]}, which may change objects that are not edited.")
+            yield NotCompared(OpenKind.PROVIDER, f"provider.{name}",
+                              f"Its source changes from {source} to {sources[name]}, which may"
+                              " change objects that are not edited.")
     holders = holders_behind(forecast, plan)
     for change in plan.changes:
         # 6. The stack uses a major release whose rules we do not have.
@@ -16483,8 +16507,9 @@ def blind_spots(forecast: Forecast, plan: RealPlan) -> Iterator[BlindSpot]:
         release = forecast.releases_of(change.kind)
         majors = known and f"{highest_major(known[0])}-{highest_major(known[-1]) + 1}"
         if majors and is_in_span(majors, release) is False:
-            yield BlindSpot(f"provider.{provider}", f"The stack uses version {release.strip(',')},"
-                            f" but the forecast follows the rules of {' to '.join(known)}.")
+            yield NotCompared(OpenKind.PROVIDER, f"provider.{provider}",
+                              f"The stack uses version {release.strip(',')}, but the forecast"
+                              f" follows the rules of {' to '.join(known)}.")
         # 7. The change itself is open.
         if spot := open_change(forecast, change):
             lost = some(holders.get(change.block, []), 3)
@@ -16495,8 +16520,8 @@ def blind_spots(forecast: Forecast, plan: RealPlan) -> Iterator[BlindSpot]:
         yield from unknown_losses(plan, forecast.new.config)
         for change in unintended_losses(plan, forecast.new.config):
             if change.kind == "module":
-                yield BlindSpot(change.block, "It is destroyed, and only its files would tell"
-                                " whether it holds data.", how_to_bring(forecast, change.block))
+                yield lack_of_module(forecast, change.block, "It is destroyed, and only its files"
+                                     " would tell whether it holds data.")
 
 
 def unintended_losses(plan: RealPlan, config: Config) -> list[Planned]:
@@ -16506,13 +16531,13 @@ def unintended_losses(plan: RealPlan, config: Config) -> list[Planned]:
             and change.doubt != MAY_HAPPEN and not is_part(change.block, intended)]
 
 
-def unknown_losses(plan: RealPlan, config: Config) -> Iterator[BlindSpot]:
+def unknown_losses(plan: RealPlan, config: Config) -> Iterator[NotCompared]:
     """Yield each block whose objects are destroyed, if nothing tells whether they hold data."""
     for change in unintended_losses(plan, config):
         if may_hold_data(change.kind):
-            yield BlindSpot(change.block, "It is destroyed, and minigraph does not know whether"
-                            " this type holds data.",
-                            'Describe it under "types" in .minigraph.hcl.')
+            yield NotCompared(OpenKind.UNKNOWN_TYPE, change.block, "It is destroyed, and minigraph does"
+                              " not know whether this type holds data.",
+                              'Describe it under "types" in .minigraph.hcl.')
 
 
 def holders_behind(forecast: Forecast, plan: RealPlan) -> dict[str, list[str]]:
@@ -16542,17 +16567,18 @@ def missing_releases(config: Config) -> dict[str, Release]:
             for call, release in scope.config.releases.items() if prefix + call in causes.missing}
 
 
-def how_to_bring(forecast: Forecast, call: str) -> str:
-    """Return the advice for a module that one side lacks."""
+def lack_of_module(forecast: Forecast, call: str, reason: str) -> NotCompared:
+    """Return that one side lacks a module, with the way to bring it."""
     sides = forecast.old.config, forecast.new.config
     if any(call in missing_releases(config) for config in sides):
-        return GET_SETTLES
+        return NotCompared(OpenKind.MODULE_TO_FETCH, call, reason, GET_SETTLES)
     if any(config.unfetched for config in sides):
-        return 'Fetch it with "git submodule update --init".'
-    return PLAN_SETTLES
+        return NotCompared(OpenKind.SUBMODULE, call, reason,
+                           'Fetch it with "git submodule update --init".')
+    return NotCompared(OpenKind.MODULE_MISSING, call, reason)
 
 
-def doubtful_moves(forecast: Forecast) -> Iterator[BlindSpot]:
+def doubtful_moves(forecast: Forecast) -> Iterator[NotCompared]:
     """Yield the moved and removed blocks with which perhaps no plan can be made."""
     config = forecast.new.config
     moves = moves_in(config)
@@ -16560,60 +16586,62 @@ def doubtful_moves(forecast: Forecast) -> Iterator[BlindSpot]:
     for side in (operator.attrgetter("home", "old"), operator.attrgetter("home", "new")):
         for (home, address), rivals in grouped(moves, side).items():
             if len(rivals) > 1:
-                yield BlindSpot(".".join([*home, str(address)]), "Two moved blocks name it on the"
-                                " same side, which the real tools refuse.", "Remove one of them.")
+                yield NotCompared(OpenKind.INVALID, ".".join([*home, str(address)]),
+                                  "Two moved blocks name it on the same side, which the real tools"
+                                  " refuse.", "Remove one of them.")
     # 2. A removed block names a block that is still there.
     _, causes = shared_graph(config)
     for name in filter(causes.block_of, removed_blocks(config)):
-        yield BlindSpot(name, "A removed block names it, but it is still declared, which the real"
-                        " tools refuse.", "Remove one of the two.")
+        yield NotCompared(OpenKind.INVALID, name, "A removed block names it, but it is still declared,"
+                          " which the real tools refuse.", "Remove one of the two.")
     # 3. Only the provider knows whether it can convert an object to another type.
     for start, end in forecast.moved.items():
         if start.kind != end.kind:
-            yield BlindSpot(end.block, f"It is moved from the type {start.kind}, which its provider"
-                            " may refuse.")
+            yield NotCompared(OpenKind.INVALID, end.block, f"It is moved from the type {start.kind},"
+                              " which its provider may refuse.")
 
 
-def open_change(forecast: Forecast, change: Planned) -> BlindSpot | None:
+def open_change(forecast: Forecast, change: Planned) -> NotCompared | None:
     """Return what is not known about one change, if it may matter."""
     block = change.block
     names = sorted({each.path[0] for each in change.differences})
     if change.obstacle:
-        return BlindSpot(change.name, f"Its comparison needs {change.obstacle.told}.")
+        return NotCompared(OpenKind.UNKNOWN_VALUE, change.name,
+                           f"Its comparison needs {change.obstacle.told}.")
     if change.kind == "module" and {"source", "version"}.intersection(names):
-        return BlindSpot(block, OTHER_RELEASE, how_to_bring(forecast, block))
+        return lack_of_module(forecast, block, OTHER_RELEASE)
     if change.kind == "module" and names:
-        return BlindSpot(block, f"It gets another value for {some(names)}, but its files are not"
-                         " here.", how_to_bring(forecast, block))
+        return lack_of_module(forecast, block, f"It gets another value for {some(names)}, but its"
+                              " files are not here.")
     if change.action is Action.DELETE and change.doubt == MAY_HAPPEN:
         body = term_of(forecast.new, change.address)
         switches = open_switches(body) if body else []
         needs = f" That needs {switches[0].origin.told}." if switches else ""
-        return BlindSpot(block, "It may be destroyed, because the files do not tell which of its"
-                         f" objects stay.{needs}")
+        return NotCompared(OpenKind.POSSIBLE_LOSS, block, "It may be destroyed, because the files do not"
+                           f" tell which of its objects stay.{needs}")
     if change.action.replaces and change.doubt and holds_data(change.kind):
         by_release = type_row(change.kind, forecast.releases_of(change.kind)).get("by release", ())
         is_by_release = any(is_part(dotted_names(path), by_release) for path in change.forced)
-        return BlindSpot(block, "It holds data and may be replaced, because of"
-                         f" {some(change.forcing_arguments or names)}.",
-                         LOCK_SETTLES if is_by_release else PLAN_SETTLES)
+        return NotCompared(OpenKind.POSSIBLE_LOSS, block, "It holds data and may be replaced, because of"
+                           f" {some(change.forcing_arguments or names)}.",
+                           LOCK_SETTLES if is_by_release else PLAN_SETTLES)
     if change.action is Action.UPDATE and not has_rules(change.kind):
-        return BlindSpot(block,
-                         f"minigraph does not know whether a change of {some(names)} replaces"
-                         " this type.", ROW_SETTLES)
+        return NotCompared(OpenKind.UNKNOWN_TYPE, block,
+                           f"minigraph does not know whether a change of {some(names)} replaces"
+                           " this type.", ROW_SETTLES)
     return None
 
 
-def other_majors(old: Config, new: Config) -> Iterator[BlindSpot]:
+def other_majors(old: Config, new: Config) -> Iterator[NotCompared]:
     """Yield each provider that gets another major release, which may change any of its objects."""
     then, now = ({name: highest_major(text) for name, text in provider_releases(side).items()}
                  for side in (old, new))
     for name in sorted(then.keys() & now.keys()):
         if then[name] not in (now[name], math.inf):  # a first constraint is no step
             target = "the newest one" if now[name] == math.inf else now[name]
-            yield BlindSpot(f"provider.{name}",
-                            f"It goes from major release {then[name]} to {target},"
-                            " which may change objects that are not edited.")
+            yield NotCompared(OpenKind.PROVIDER, f"provider.{name}",
+                              f"It goes from major release {then[name]} to {target},"
+                              " which may change objects that are not edited.")
 
 
 def is_off(variable: Block) -> bool:
@@ -16630,7 +16658,7 @@ def gets_values_from_outside(config: Config) -> bool:
                for block in config.of_kind("variable"))
 
 
-def behind_switches(forecast: Forecast, plan: RealPlan) -> Iterator[BlindSpot]:
+def behind_switches(forecast: Forecast, plan: RealPlan) -> Iterator[NotCompared]:
     """Yield what the change may destroy wherever a variable is set that is off by default.
 
     A second forecast finds that, in which those variables are not known.
@@ -16660,9 +16688,9 @@ def behind_switches(forecast: Forecast, plan: RealPlan) -> Iterator[BlindSpot]:
             names = [name for name in switches if change.block in behind[name]] or switches
             fate = "change" if is_open else "be destroyed"
             which = names[0] if len(names) == 1 else f"one of {some(names, 2)}"
-            yield BlindSpot(change.block,
-                            f"It may {fate} where {which} is set, since the stack gets"
-                            " values from outside.", "Pass them with -var or -var-file.")
+            yield NotCompared(OpenKind.INPUTS, change.block,
+                              f"It may {fate} where {which} is set, since the stack gets"
+                              " values from outside.", "Pass them with -var or -var-file.")
 
 
 # === RACES ============================================================================
@@ -18049,7 +18077,7 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
 #   fetching:      Downloads, release_text, without_keys_of_access
 #   environments:  OWN_SETTINGS, NO_ENVIRONMENT, UsedEnvironment, InputsUsed
 #   their order:   StackOrder, stacks_below, stack_order, problems_between, EXCLUDED
-#   a change:      Comparison, StackPair, NotCompared, order_change, OrderChange, Told,
+#   a change:      Comparison, StackPair, order_change, OrderChange, Told,
 #                  new_findings, new_errors
 
 
@@ -20835,15 +20863,6 @@ CHECK_SOURCE = 'Check its source and your login. It has to work with "tofu get" 
 AS_IT_IS = EnvironmentPair("", NO_ENVIRONMENT, NO_ENVIRONMENT)
 
 
-class NotCompared(NamedTuple):
-    """A part of a change of which we cannot tell what it does."""
-
-    stack: str
-    address: str  # an object, a module or a file, or "" for the whole stack
-    reason: str
-    fix: str = PLAN_SETTLES
-
-
 class UsedEnvironment(NamedTuple):
     """With which files and in which workspace a stack was compared."""
 
@@ -20886,16 +20905,17 @@ class StackPair:
             if len(self.fetched) > known:  # the findings may be in the files of those modules
                 self.old, self.new = self.sides(AS_IT_IS)
         except ConfigError as error:  # a limit is reached, or an old -var-file is broken
-            self.leave_out("", f"{error}")
+            self.leave_out(OpenKind.UNREADABLE,
+                           "", f"{error}")
         self.directory = change.new.shown(self.new.inputs.files.directory)
 
-    def leave_out(self, address: str, reason: str, fix: str = PLAN_SETTLES) -> None:
+    def leave_out(self, kind: OpenKind, address: str, reason: str, fix: str = PLAN_SETTLES) -> None:
         """Note that something cannot be compared."""
-        if fix == GET_SETTLES and self.change.downloads:  # that has been tried
+        if kind is OpenKind.MODULE_TO_FETCH and self.change.downloads:  # that has been tried
             if address in self.unfetched:
                 return
-            fix = PLAN_SETTLES
-        self.not_compared.append(NotCompared(self.name, address, reason, fix))
+            kind, fix = OpenKind.MODULE_MISSING, PLAN_SETTLES
+        self.not_compared.append(NotCompared(kind, address, reason, fix, self.name))
 
     def sides(self, environment: EnvironmentPair) -> tuple[Config, Config]:
         """Return both sides. One that lacks the stack or the environment has no blocks."""
@@ -20914,7 +20934,8 @@ class StackPair:
             self.errors += errors
             raise ConfigError(errors)
         for problem in old.inputs.problems:
-            self.leave_out("", "The old revision has variables that cannot be read:"
+            self.leave_out(OpenKind.UNREADABLE,
+                           "", "The old revision has variables that cannot be read:"
                            f" {problem.detail}")
         if environment.latest.var_files:
             errors = new_errors(*(input_problems(root_instance(each)) for each in (new, old)))
@@ -20935,7 +20956,8 @@ class StackPair:
             for call, release in wanted:
                 if release not in fetched:
                     self.unfetched.add(call)
-                    self.leave_out(call, f"{release_text(release)} could not be fetched."
+                    self.leave_out(OpenKind.MODULE_MISSING,
+                                   call, f"{release_text(release)} could not be fetched."
                                    f" {downloads.failures[release]}", CHECK_SOURCE)
             if fetched.keys() <= self.fetched.keys():
                 break
@@ -20977,25 +20999,29 @@ class StackPair:
             # 1. A unit whose module is remote has nothing to compare.
             if unit and not unit.module and unit.release not in self.fetched:
                 what = "It is removed, and its" if self.is_removed else "Its"
-                self.leave_out("", f"{what} module is not here.", GET_SETTLES if unit.release else
+                self.leave_out(OpenKind.MODULE_TO_FETCH if unit.release else OpenKind.MODULE_MISSING,
+                               "", f"{what} module is not here.", GET_SETTLES if unit.release else
                                'Run "terragrunt plan", and pass that to "minigraph review -plan".')
                 return False
             # 2. A file that cannot be read may hold any block.
             if is_unreadable(config) or unit and any(file.settings.problem for file in unit.files):
-                self.leave_out("", f"The {side} revision has a file that cannot be read.",
+                self.leave_out(OpenKind.UNREADABLE,
+                               "", f"The {side} revision has a file that cannot be read.",
                                MEND_FIRST if side == "new" else PLAN_SETTLES)
                 return False
             # 3. What is not known of a unit matters only if the change is in Terragrunt's files.
             if unit and (config.inputs.others or config.incomplete):
                 if any(path.endswith(".hcl") or path in unit.asked for path in self.files):
-                    self.leave_out("", "Some of its inputs or generated files are not known.")
+                    self.leave_out(OpenKind.INPUTS,
+                                   "", "Some of its inputs or generated files are not known.")
         return True
 
     def can_plan(self) -> bool:
         """Return False if the change brings an error or a loop, for which no plan would be made."""
         has_new_loop = has_loop(self.new) and not has_loop(self.predecessor)
         if self.own_errors or has_new_loop:
-            self.leave_out("", "The new revision has an error, so no plan can be made.", MEND_FIRST)
+            self.leave_out(OpenKind.INVALID,
+                           "", "The new revision has an error, so no plan can be made.", MEND_FIRST)
         return not (self.own_errors or has_new_loop)
 
     def note_other_settings(self) -> None:
@@ -21004,11 +21030,13 @@ class StackPair:
         if self.old.sources and self.new.sources:
             then = set(change.old.backends_of(self.former, ""))
             if not then.issubset(change.new.backends_of(self.stack, "")):
-                self.leave_out("", "Its backend has changed, so it may get another state.",
+                self.leave_out(OpenKind.STATE,
+                               "", "Its backend has changed, so it may get another state.",
                                'Take the state along with "terraform init -migrate-state".')
         for name in sorted(self.old.inputs.chosen - {"-var", NO_FILE}):
             if not change.old.disk.exists(os.path.join(self.former, name)):
-                self.leave_out(os.path.basename(name), "The old revision lacks this file, so its"
+                self.leave_out(OpenKind.INPUTS,
+                               os.path.basename(name), "The old revision lacks this file, so its"
                                " present values count for both.")
 
     def add_forecasts(self) -> None:
@@ -21041,7 +21069,8 @@ class StackPair:
     def add_environment(self, environment: EnvironmentPair, is_unlikely: bool = False) -> None:
         """Make the forecast for an environment, or one for each of its workspaces."""
         if environment.doubt:
-            self.leave_out(environment.name, *environment.doubt)
+            self.leave_out(OpenKind.INPUTS,
+                           environment.name, *environment.doubt)
         is_last_resort = bool(self.forecasts) and not environment.name
         try:
             old, new = (self.old, self.new) if environment is AS_IT_IS else self.loaded(environment)
@@ -21053,7 +21082,8 @@ class StackPair:
                 sides = (old, new) if each is environment else self.loaded(each)
                 self.add_forecast(each, *sides, is_last_resort or is_other, is_unlikely or is_other)
         except ConfigError as error:
-            self.leave_out(environment.name, f"{error}")
+            self.leave_out(OpenKind.UNREADABLE,
+                           environment.name, f"{error}")
 
     def add_forecast(self, environment: EnvironmentPair, old: Config, new: Config,
                      is_last_resort: bool, is_unlikely: bool) -> None:
@@ -21068,7 +21098,8 @@ class StackPair:
         has_moved = self.former not in ("", self.change.in_old(self.stack))
         if has_moved and WILDCARD in self.change.new.backends_of(self.stack, "")[0].state:
             is_guess = True
-            self.leave_out("", f"It was compared with {self.change.old.name(self.former)}, but the"
+            self.leave_out(OpenKind.STATE,
+                           "", f"It was compared with {self.change.old.name(self.former)}, but the"
                            " files do not tell whether it has the same state.")
         # 2. Whichever state it is, a block that is deleted loses its objects. The rest is a "may".
         if is_guess:
@@ -21094,7 +21125,7 @@ class StackPair:
             if gets_values_from_outside(old):
                 spots += behind_switches(forecast, plan)
         for spot in spots:
-            self.leave_out(*spot)
+            self.leave_out(*spot[:4])
 
     def news_in(self, plan: RealPlan, old: Config, is_unlikely: bool) -> list[Planned]:
         """Return the changes of a run that the other runs lack."""
@@ -21153,15 +21184,18 @@ class StackPair:
         unread = [path for path in unread if any(may_lead_to(each, path) for each in patterns)]
         if unread:
             may_fetch = not self.change.downloads and remote_readers(forecast.new.config, unread)
-            self.leave_out("", f"It may read {some([*map(self.change.new.name, unread)], 2)} in a"
+            self.leave_out(OpenKind.UNSEEN_READ,
+                           "", f"It may read {some([*map(self.change.new.name, unread)], 2)} in a"
                            " way that minigraph cannot follow.",
                            GET_SETTLES if may_fetch else PLAN_SETTLES)
         unit, newer = self.units
         if unit and newer and (unset := sorted(newer.unset - unit.unset)):
-            self.leave_out("", f"It now reads {some(unset)}, which is not set here.",
+            self.leave_out(OpenKind.INPUTS,
+                           "", f"It now reads {some(unset)}, which is not set here.",
                            "Set the environment as your pipeline does.")
         if unit and unit.unset and forecast.switched_off:
-            self.leave_out(some(sorted(forecast.switched_off)),
+            self.leave_out(OpenKind.INPUTS,
+                           some(sorted(forecast.switched_off)),
                            f"It has no instances while {some(sorted(unit.unset))} is not set.",
                            "Set the environment as your pipeline does.")
 
@@ -21718,7 +21752,8 @@ class Comparison:
         """Yield each changed submodule of git whose old files we do not have."""
         for path in sorted({path for pair in self.pairs.values() for path in pair.files}):
             if isinstance(self.old.disk, GitDisk) and self.old.disk.mode(path) == SUBMODULE:
-                yield NotCompared(".", self.new.name(path),
+                yield NotCompared(OpenKind.SUBMODULE,
+                                  self.new.name(path),
                                   "The old commit of this submodule is not here.",
                                   'Fetch it with "git submodule update --init", without a depth.')
 
@@ -21735,18 +21770,22 @@ class Comparison:
             if users and possible:
                 reason = f"It may also be used by {some([*map(new.name, possible)], 3)}."
             elif users and BACKEND_FILES.search(path):
-                yield NotCompared(".", new.name(path), "It may set up a backend too.", BY_HAND)
+                yield NotCompared(OpenKind.STATE,
+                                  new.name(path), "It may set up a backend too.", BY_HAND)
                 continue
             elif path not in unused:
                 continue
             if not CHOSEN_FILES.search(path):
-                yield NotCompared(".", new.name(os.path.dirname(path)), reason,
+                yield NotCompared(OpenKind.UNUSED_FILE,
+                                  new.name(os.path.dirname(path)), reason,
                                   "Ask there, or above the stacks that use it.")
             elif stacks := self.stacks_to_declare(path, users + possible):
-                yield NotCompared(".", new.name(path), reason,
+                yield NotCompared(OpenKind.UNUSED_FILE,
+                                  new.name(path), reason,
                                   block_to_paste(new.own_settings, stacks, [path]))
             else:
-                yield NotCompared(".", new.name(path), reason, BY_HAND)
+                yield NotCompared(OpenKind.UNUSED_FILE,
+                                  new.name(path), reason, BY_HAND)
 
     def stacks_to_declare(self, path: str, likely: list[str]) -> list[str]:
         """Return the stacks that a block for a file would name. It has to set their variables."""
@@ -21778,12 +21817,14 @@ class Comparison:
             for path in paths:
                 if re.search(driver.files, path) and (
                         not driver.marker or self.is_marked(driver, path)):
-                    yield NotCompared(".", self.new.name(path), f"It is for {driver.name}, and"
+                    yield NotCompared(OpenKind.OTHER_TOOL,
+                                      self.new.name(path), f"It is for {driver.name}, and"
                                       " minigraph does not read such files.")
             for pair in self.pairs.values() if driver.marker else ():
                 if self.is_marked(driver, pair.stack) and any(pair.new.of_kind("variable")):
-                    yield NotCompared(pair.name, "", f"It may get its variables from {driver.name},"
-                                      " whose files minigraph does not read.")
+                    yield NotCompared(OpenKind.OTHER_TOOL, "",
+                                      f"It may get its variables from {driver.name},"
+                                      " whose files minigraph does not read.", stack=pair.name)
 
     def read_outputs(self) -> Iterator[NotCompared]:
         """Yield each stack whose outputs change while other stacks read them."""
@@ -21794,8 +21835,9 @@ class Comparison:
             if readers := sorted(name for name, outputs in seen.items() if outputs):
                 outputs = sorted(set().union(*seen.values()))
                 yield NotCompared(
-                    pair.name, "", f"Its output {some(outputs)} gets another value,"
-                    f" which may change {some(readers)}.", "Plan there after this apply.")
+                    OpenKind.OUTPUT, "", f"Its output {some(outputs)} gets another value,"
+                    f" which may change {some(readers)}.", "Plan there after this apply.",
+                    pair.name)
 
     def could_be_applied(self, place: str) -> bool:
         """Return whether a called module has its own provider, and a source for its variables."""
@@ -21820,7 +21862,8 @@ class Comparison:
             is_library = new.units or LIBRARY.search(place)
             if not (is_library or new.is_skipped(place)) and (
                     self.could_be_applied(place)):
-                yield NotCompared(".", new.name(place), "It was compared as a module, but it has a"
+                yield NotCompared(OpenKind.UNUSED_FILE,
+                                  new.name(place), "It was compared as a module, but it has a"
                                   " provider, as a stack would.", "Ask there.")
         # 2. What was left out as an example or a test may read a changed data file.
         names = {os.path.basename(path) for path in self.changed
@@ -21828,7 +21871,8 @@ class Comparison:
         for place in sorted(set(new.directories) - new.called - new.stacks.keys()) if names else ():
             mentioned = re.findall(r'[/"]([^/"\s]+)"', new.text_in(place))
             if not (names.isdisjoint(mentioned) or new.is_skipped(place)):
-                yield NotCompared(".", new.name(place),
+                yield NotCompared(OpenKind.UNUSED_FILE,
+                                  new.name(place),
                                   "It names a file that has changed, but it is"
                                   " not a stack from here.", "Ask there.")
 
@@ -23502,7 +23546,8 @@ def forecast_document(changes: list[ToldChange], not_compared: Sequence[NotCompa
                for each in changes if each.action == "delete" and each.sure}
     return {"complete": verdict_on(changes, not_compared).is_complete,
             "changes": [each._asdict() for each in changes],
-            "not_compared": [each._asdict() for each in not_compared],
+            "not_compared": [{"stack": each.stack, "address": each.address, "reason": each.reason,
+                              "fix": each.fix, "kind": each.kind.value} for each in not_compared],
             **present(destroyed=list(deleted.values()))}
 
 
@@ -25585,7 +25630,7 @@ def forecast_here(context: Setting) -> AskedChange:
         environments=[each for each in pair.used() if each.name == name]))]
     left_out = change.not_compared()
     notes += [f"Not compared: {left_out_text(each)}" for each in left_out]
-    if any(each.fix == GET_SETTLES for each in left_out):
+    if any(each.kind is OpenKind.MODULE_TO_FETCH for each in left_out):
         notes.append(GET_SETTLES)
     plan, planned, old = pair.forecasts.get(name) or (
         RealPlan([], FORECAST_SOURCE), planned_configuration(pair.new), None)
@@ -26388,18 +26433,18 @@ def plan_failures(plan: RealPlan, loops: list[Diagnostic],
 def open_in_plan(plan: RealPlan, config: Config) -> Iterator[NotCompared]:
     """Yield what keeps the review of a plan from being complete."""
     if plan.source.has_errored or plan.source.is_cut_off:
-        yield NotCompared(".", "", "The plan is not whole, so it may have more changes.",
-                          "Pass the whole of a plan that has succeeded.")
+        yield NotCompared(OpenKind.PARTIAL_PLAN, "", "The plan is not whole, so it may have more"
+                          " changes.", "Pass the whole of a plan that has succeeded.")
     if not plan.source.has_outline:
-        yield NotCompared(".", "", "The plan comes without its configuration.",
+        yield NotCompared(OpenKind.PARTIAL_PLAN, "", "The plan comes without its configuration.",
                           'Pass the complete output of "show -json".')
     if plan.lacking:
-        yield NotCompared(".", some(plan.lacking, 3), "The files here lack its block.",
+        yield NotCompared(OpenKind.PARTIAL_PLAN, some(plan.lacking, 3), "The files here lack its block.",
                           "Ask in the directory of the plan, after init.")
-    yield from (NotCompared(".", *spot) for spot in dict.fromkeys(unknown_losses(plan, config)))
+    yield from dict.fromkeys(unknown_losses(plan, config))
     for change in plan.changes:
         if change.action is Action.UNDECIDED:
-            yield NotCompared(".", change.name,
+            yield NotCompared(OpenKind.PARTIAL_PLAN, change.name,
                               f'minigraph does not know the action "{change.spelled}".',
                               "Read that part of the plan yourself.")
 
