@@ -6401,8 +6401,21 @@ class Loader:
         return installed_modules(self.directory)
 
     def location(self, place: str) -> str:
-        """Return where a module is read. An outline keeps links, since a change may edit one."""
+        """Return where a module is read. The places of an outline are full paths already."""
         return place if self.is_outline else self.disk.real(os.path.join(self.directory, place))
+
+    def behind_links(self, place: str) -> str:
+        """Return the directory of a local module as the real tools name it, without links.
+
+        That decides path.module, and where a source such as "../disk" in that module leads.
+        """
+        if self.texts:
+            return place
+        top = self.disk.real(self.directory)
+        real = self.disk.real(os.path.join(top, place))
+        if real == path_in(top, place):
+            return place
+        return real if self.is_outline else os.path.relpath(real, top)
 
     def read(self, place: str, key: str = "", generated: Mapping[str, str] | None = None) -> Config:
         """Read the module in a directory. ``generated`` has files that Terragrunt adds to it."""
@@ -6447,7 +6460,8 @@ class Loader:
 
     def called(self, module: ModuleInstance, call: Block, key: str) -> Config | None:
         """Return the module that a block calls, or None if its files are not here."""
-        local = local_source(module, call)
+        written = local_source(module, call)
+        local = written and self.behind_links(written)
         if self.is_outline:  # a directory that is gone counts too, as a change may have removed it
             return self.module(local) if local else None
         place = local or self.downloaded(module, call, key)

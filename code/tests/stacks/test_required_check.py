@@ -78,6 +78,13 @@ class WhatGitCallsCleanIsNoChange(Committed):
         os.symlink("modules/two", self.path("current"))
         self.assertEqual(["module.m.aws_s3_bucket.logs"], self.reviewed({})[1]["destroyed"])
 
+    def test_a_module_behind_a_link_finds_its_sibling_where_it_really_is(self):
+        self.files({"app/main.tf": block('module "m"', 'source = "./service"'), "modules/disk/main.tf": BUCKET,
+                    "modules/service/main.tf": block('module "disk"', 'source = "../disk"')})
+        os.symlink("../modules/service", self.path("app/service"))
+        self.commit({})
+        self.assertEqual(["module.m.module.disk.aws_s3_bucket.logs"], self.reviewed({"modules/disk/main.tf": OTHER})[1]["destroyed"])
+
     def test_a_submodule_is_read_at_its_old_commit_or_named(self):
         self.files({"m/main.tf": BUCKET})
         for words in ("init -q", "add -A", "commit -qm one"):
