@@ -15273,7 +15273,8 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term, edits: list[E
 # Other parts use only these names:
 #   the forecast:  Forecast, FORECAST_SOURCE, bodies_of, lock_file_of
 #   what is open:  blind_spots, other_majors, gets_values_from_outside, behind_switches,
-#                  missing_releases, unknown_losses, NotCompared, OpenKind, PLAN_SETTLES, GET_SETTLES
+#                  missing_releases, unknown_losses, NotCompared, OpenKind, PLAN_SETTLES,
+#                  GET_SETTLES
 
 
 # --- how two values differ ------------------------------------------------------------
@@ -16549,8 +16550,8 @@ def unknown_losses(plan: RealPlan, config: Config) -> Iterator[NotCompared]:
     """Yield each block whose objects are destroyed, if nothing tells whether they hold data."""
     for change in unintended_losses(plan, config):
         if may_hold_data(change.kind):
-            yield NotCompared(OpenKind.UNKNOWN_TYPE, change.block, "It is destroyed, and minigraph does"
-                              " not know whether this type holds data.",
+            yield NotCompared(OpenKind.UNKNOWN_TYPE, change.block, "It is destroyed, and minigraph"
+                              " does not know whether this type holds data.",
                               'Describe it under "types" in .minigraph.hcl.')
 
 
@@ -16606,13 +16607,13 @@ def doubtful_moves(forecast: Forecast) -> Iterator[NotCompared]:
     # 2. A removed block names a block that is still there.
     _, causes = shared_graph(config)
     for name in filter(causes.block_of, removed_blocks(config)):
-        yield NotCompared(OpenKind.INVALID, name, "A removed block names it, but it is still declared,"
-                          " which the real tools refuse.", "Remove one of the two.")
+        yield NotCompared(OpenKind.INVALID, name, "A removed block names it, but it is still"
+                          " declared, which the real tools refuse.", "Remove one of the two.")
     # 3. Only the provider knows whether it can convert an object to another type.
     for start, end in forecast.moved.items():
         if start.kind != end.kind:
-            yield NotCompared(OpenKind.INVALID, end.block, f"It is moved from the type {start.kind},"
-                              " which its provider may refuse.")
+            yield NotCompared(OpenKind.INVALID, end.block, "It is moved from the type"
+                              f" {start.kind}, which its provider may refuse.")
 
 
 def open_change(forecast: Forecast, change: Planned) -> NotCompared | None:
@@ -16631,13 +16632,13 @@ def open_change(forecast: Forecast, change: Planned) -> NotCompared | None:
         body = term_of(forecast.new, change.address)
         switches = open_switches(body) if body else []
         needs = f" That needs {switches[0].origin.told}." if switches else ""
-        return NotCompared(OpenKind.POSSIBLE_LOSS, block, "It may be destroyed, because the files do not"
-                           f" tell which of its objects stay.{needs}")
+        return NotCompared(OpenKind.POSSIBLE_LOSS, block, "It may be destroyed, because the files"
+                           f" do not tell which of its objects stay.{needs}")
     if change.action.replaces and change.doubt and holds_data(change.kind):
         by_release = type_row(change.kind, forecast.releases_of(change.kind)).get("by release", ())
         is_by_release = any(is_part(dotted_names(path), by_release) for path in change.forced)
-        return NotCompared(OpenKind.POSSIBLE_LOSS, block, "It holds data and may be replaced, because of"
-                           f" {some(change.forcing_arguments or names)}.",
+        return NotCompared(OpenKind.POSSIBLE_LOSS, block, "It holds data and may be replaced,"
+                           f" because of {some(change.forcing_arguments or names)}.",
                            LOCK_SETTLES if is_by_release else PLAN_SETTLES)
     if change.action is Action.UPDATE and not has_rules(change.kind):
         return NotCompared(OpenKind.UNKNOWN_TYPE, block,
@@ -19314,7 +19315,7 @@ def module_of_unit(directory: str, unit: Unit | None) -> str:
 
 
 class Snapshot:
-    """The stacks in and below a directory, as the work tree, the index or a commit has them."""
+    """Reads the stacks in and below a directory, from the work tree, the index or a commit."""
 
     def __init__(self, directory: str, options: VariableOptions = (),
                  disk: Disk = DISK, root: str = "") -> None:
@@ -19329,10 +19330,6 @@ class Snapshot:
                               is_outline=True)
         self.files = Config(self.outline.sources)  # the texts and the errors of all that was read
         self.files.problems = self.outline.problems
-        self.settings: dict[str, list[str]] = {}  # .tfvars files of a directory and its subfolders
-        self.samples: list[str] = []  # what looks like a stack, but has the name of something else
-        self.directories: list[str] = []  # all that have configuration files
-        self.called: set[str] = set()  # those of them that serve as a module
         self.units: dict[str, Unit] = {}
 
     def __enter__(self) -> "Snapshot":
@@ -19366,7 +19363,7 @@ class Snapshot:
         if with_patterns and not settings.problems and (settings.environments or settings.skip):
             paths = [os.path.join(place, name) for place, names in self.whole.listed.items()
                      for name in ("", *names)]
-            settings.check_against(self.disk, self.whole.all_stacks, paths)
+            settings.check_against(self.disk, self.whole.layout.stacks, paths)
         if settings.problems:
             name = self.shown(settings.path)
             raise ConfigError(placed(
@@ -19439,37 +19436,13 @@ class Snapshot:
     @cached_property
     def stacks(self) -> dict[str, str]:
         """Maps the directory of each stack to that of its module, or to "" if that is not here."""
-        return {stack: module for stack, module in self.all_stacks.items()
+        return {stack: module for stack, module in self.layout.stacks.items()
                 if not self.is_skipped(stack)}
 
     @cached_property
-    def all_stacks(self) -> dict[str, str]:
-        """The same as ``stacks``, with those that the settings skip."""
-        makers = []
-        plain = []
-        for place, names in self.listed.items():
-            is_module = any(re.search(rf"{CONFIG_FILE}$", name) for name in names)
-            unit = UNIT in "".join(names) and self.unit_in(place)
-            if is_module:
-                self.directories += [place]
-            if is_module and (not SAMPLES.search(self.name(place)) or self.is_declared(place)):
-                plain.append(place)
-            elif is_module and not unit and 'backend "' in self.text_in(place):
-                self.samples.append(self.name(place))
-            around = place if is_module or unit else os.path.dirname(place)
-            self.settings.setdefault(around, []).extend(
-                os.path.join(place, name) for name in names if VARIABLE_FILE.fullmatch(name))
-            if UNITS in names:
-                makers.append(Unit(self.disk, place, self.repository, os.path.join(place, UNITS)))
-        found = self.applied(plain, self.add_made(makers))
-        if self.is_stack or not found and self.has_files(self.top):
-            found.setdefault(self.top, self.top)
-        for option, text in self.options:
-            if option == "var-file" and found and not any(
-                    self.has_variables(os.path.join(place, text)) for place in (self.top, *found)):
-                raise ConfigError("Invalid file of variables",
-                                  f"{text} is not here or in any stack.")
-        return found
+    def layout(self) -> StackLayout:
+        """What the directories are for."""
+        return layout_of(self)
 
     def has_variables(self, path: str) -> bool:
         """Return whether a -var-file is there. One that git does not have may still be chosen."""
@@ -19478,23 +19451,6 @@ class Snapshot:
     def shown(self, path: str) -> str:
         """Return a path as it is reached from where the command runs."""
         return path_in(self.directory, os.path.relpath(path, self.top))
-
-    def add_made(self, makers: list[Unit]) -> set[str]:
-        """Add the units of stack files. Return the directories that only serve as templates."""
-        made = {maker: list(islice(units_made(maker), MAX_MADE_UNITS + 1))
-                for maker in makers}
-        used = {path for maker, units in made.items() for unit in units for path in unit.read
-                if path != maker.own.path}
-        for maker, units in made.items():
-            if len(units) > MAX_MADE_UNITS:
-                raise LimitReached("Too many units", f"{self.name(maker.own.path)} generates more"
-                                   f" than the limit of {MAX_MADE_UNITS:,} units.")
-            if maker.own.settings.problem:
-                units = [maker]
-            if maker.own.path not in used:
-                self.units.update((unit.directory, unit) for unit in units)
-        return {os.path.dirname(unit.own.path) for units in made.values() for unit in units
-                if os.path.dirname(unit.own.path) != unit.directory}
 
     def name(self, path: str) -> str:
         """Return a path as users see it: relative to ``top``, and without .terragrunt-stack."""
@@ -19519,38 +19475,10 @@ class Snapshot:
                       if child and child not in found]
         return found
 
-    def applied(self, plain: list[str], patterns: set[str]) -> dict[str, str]:
-        """Find the stacks: Terragrunt units, modules with a backend, and modules nobody calls."""
-        parents = set()  # the directories whose terragrunt.hcl is only there to be included
-        for place, unit in self.units.items():
-            for home, name in (os.path.split(file.path) for file in unit.included.values()):
-                other = self.units.get(home)
-                if home == place:
-                    continue
-                is_its_own_file = other and name.startswith(UNIT)
-                has_no_module = other and is_its_own_file and not self.is_working(other.module)
-                if not other or has_no_module or is_its_own_file and is_inside(place, home):
-                    parents.add(home)
-        found = {place: unit.module for place, unit in self.units.items()
-                 if place not in parents and place not in patterns and is_inside(place, self.top)}
-        self.called = {*found.values(), *(child.directory for place in plain
-                                          for child in self.modules_in(self.config_in(place))[1:])}
-        for place in sorted({*plain} - {self.top, *found, *found.values(), *patterns, *parents}):
-            config = self.config_in(place)
-            name = self.name(place)
-            is_free = self.is_working(place) and not (place in self.called or LIBRARY.search(name))
-            is_declared = place not in self.called and self.is_declared(place)
-            if backend_block(config) or is_declared or is_free and (
-                    any(config.of_kind("provider")) or not NO_STACK.search(name)):
-                found[place] = place
-            elif is_free:
-                self.samples.append(name)
-        return found
-
     @cached_for_one_command
     def config_of(self, stack: str) -> Config:
         """Return a stack's root module, with the files that Terragrunt adds to it."""
-        if stack not in self.units:
+        if not self.unit_in(stack):
             return self.config_in(stack)
         config = self.config_in(self.units[stack].module or stack)
         whole = Config(self.files.sources)
@@ -19586,7 +19514,7 @@ class Snapshot:
         unit = self.unit_in(stack)
         if unit and fetched:
             unit = unit.with_fetched(fetched)
-        inputs = unit.inputs(options) if unit else Inputs(stack, "", disk).add_usual(options)
+        inputs = unit.inputs(options) if unit else Inputs(stack, self.root, disk).add_usual(options)
         inputs.workspace = environment.workspace or inputs.workspace
         inputs.ruled_out = environment.ruled_out
         inputs.fetched = fetched or {}
@@ -19597,23 +19525,123 @@ class Snapshot:
     def given_inputs(self, stack: str, *var_files: str) -> Inputs:
         """Return what a stack gets from its unit, its files and the command line."""
         options = [("var-file", name) for name in var_files] + self.options_for(stack)
-        return self.units[stack].inputs(options) if stack in self.units else (
-            Inputs(stack, self.top, self.disk).add_usual(options))
+        unit = self.unit_in(stack)
+        return unit.inputs(options) if unit else (
+            Inputs(stack, self.root, self.disk).add_usual(options))
+
+
+class StackLayout(NamedTuple):
+    """What the directories of a snapshot are for."""
+
+    stacks: dict[str, str]  # the same as ``Snapshot.stacks``, with those that the settings skip
+    directories: list[str]  # all that have configuration files
+    called: set[str]  # those that serve as a module
+    samples: list[str]  # the names of what looks like a stack, but is called like something else
+    variable_files: dict[str, list[str]]  # the .tfvars files of a directory and its subfolders
+
+
+def layout_of(tree: Snapshot) -> StackLayout:
+    """Go through all directories of a snapshot, and find the stacks among them."""
+    layout = StackLayout({}, [], set(), [], {})
+    makers = []
+    plain = []
+    for place, names in tree.listed.items():
+        is_module = any(re.search(rf"{CONFIG_FILE}$", name) for name in names)
+        unit = UNIT in "".join(names) and tree.unit_in(place)
+        if is_module:
+            layout.directories.append(place)
+        if is_module and (not SAMPLES.search(tree.name(place)) or tree.is_declared(place)):
+            plain.append(place)
+        elif is_module and not unit and 'backend "' in tree.text_in(place):
+            layout.samples.append(tree.name(place))
+        around = place if is_module or unit else os.path.dirname(place)
+        layout.variable_files.setdefault(around, []).extend(
+            os.path.join(place, name) for name in names if VARIABLE_FILE.fullmatch(name))
+        if UNITS in names:
+            makers.append(Unit(tree.disk, place, tree.repository, os.path.join(place, UNITS)))
+    add_stacks(tree, layout, plain, add_made_units(tree, makers))
+    found = layout.stacks
+    if tree.is_stack or not found and tree.has_files(tree.top):
+        found.setdefault(tree.top, tree.top)
+    for option, text in tree.options:
+        if option == "var-file" and found and not any(
+                tree.has_variables(os.path.join(place, text)) for place in (tree.top, *found)):
+            raise ConfigError("Invalid file of variables", f"{text} is not here or in any stack.")
+    return layout
+
+
+def add_made_units(tree: Snapshot, makers: list[Unit]) -> set[str]:
+    """Add the units of stack files. Return the directories that only serve as templates."""
+    made = {maker: list(islice(units_made(maker), MAX_MADE_UNITS + 1))
+            for maker in makers}
+    used = {path for maker, units in made.items() for unit in units for path in unit.read
+            if path != maker.own.path}
+    for maker, units in made.items():
+        if len(units) > MAX_MADE_UNITS:
+            raise LimitReached("Too many units", f"{tree.name(maker.own.path)} generates more"
+                               f" than the limit of {MAX_MADE_UNITS:,} units.")
+        if maker.own.settings.problem:
+            units = [maker]
+        if maker.own.path not in used:
+            tree.units.update((unit.directory, unit) for unit in units)
+    return {os.path.dirname(unit.own.path) for units in made.values() for unit in units
+            if os.path.dirname(unit.own.path) != unit.directory}
+
+
+def add_stacks(tree: Snapshot, layout: StackLayout, plain: list[str], patterns: set[str]) -> None:
+    """Find the stacks: Terragrunt units, modules with a backend, and modules nobody calls."""
+    parents = set()  # the directories whose terragrunt.hcl is only there to be included
+    for place, unit in tree.units.items():
+        for home, name in (os.path.split(file.path) for file in unit.included.values()):
+            other = tree.units.get(home)
+            if home == place:
+                continue
+            is_its_own_file = other and name.startswith(UNIT)
+            has_no_module = other and is_its_own_file and not tree.is_working(other.module)
+            if not other or has_no_module or is_its_own_file and is_inside(place, home):
+                parents.add(home)
+    found = layout.stacks
+    found.update((place, unit.module) for place, unit in tree.units.items()
+                 if place not in parents and place not in patterns and is_inside(place, tree.top))
+    called = layout.called
+    called.update(found.values(), (child.directory for place in plain
+                                   for child in tree.modules_in(tree.config_in(place))[1:]))
+    for place in sorted({*plain} - {tree.top, *found, *found.values(), *patterns, *parents}):
+        config = tree.config_in(place)
+        name = tree.name(place)
+        is_free = tree.is_working(place) and not (place in called or LIBRARY.search(name))
+        is_declared = place not in called and tree.is_declared(place)
+        if backend_block(config) or is_declared or is_free and (
+                any(config.of_kind("provider")) or not NO_STACK.search(name)):
+            found[place] = place
+        elif is_free:
+            layout.samples.append(name)
+
+
+# --- the order of many stacks ---------------------------------------------------------
+# app reads the state of vpc  ->  StackOrder({"app": {"vpc"}, "vpc": set()}, causes, ...)
+
+
+class Wiring:
+    """Finds where the stacks of a snapshot keep their states, and which of them need each other."""
+
+    def __init__(self, tree: Snapshot) -> None:
+        self.tree = tree
 
     def inputs_of(self, stack: str, config: Config) -> Inputs:
         """Return a stack's inputs. Files nearby fill in what has no other value, if they agree."""
-        inputs = self.given_inputs(stack)
+        inputs = self.tree.given_inputs(stack)
         directory = stack
         taken = {name for name, each in inputs.variables.items() if each.source}
-        while len(directory) >= len(self.top) and directory != os.sep:
-            files = [read_settings(self.disk, path).body
-                     for path in self.settings.get(directory, ())]
+        while len(directory) >= len(self.tree.top) and directory != os.sep:
+            files = [read_settings(self.tree.disk, path).body
+                     for path in self.tree.layout.variable_files.get(directory, ())]
             for name in set().union(*files) - taken:
                 values = [body[name] for body in files if name in body]
                 block = config.blocks.get(f"var.{name}")
                 if not (block and "default" in block.body) and values[1:] == values[:-1]:
                     inputs.variables[name] = Given(constant_value(values[0]), "a file nearby")
-                    inputs.files.asked.update(self.settings[directory])
+                    inputs.files.asked.update(self.tree.layout.variable_files[directory])
                 elif block and any(value != block.body.get("default") for value in values):
                     inputs.variables[name] = Given(unknown_because(block.address, NOT_GIVEN), "")
                 taken.add(name)
@@ -19628,7 +19656,7 @@ class Snapshot:
     @cached_property
     def backends(self) -> list[tuple[str, Backend]]:
         """Each place where a stack may keep its state, with the name of the stack."""
-        return [(self.name(stack), backend) for stack in self.stacks
+        return [(self.tree.name(stack), backend) for stack in self.tree.stacks
                 for backend in self.backends_of(stack, stack)]
 
     def backends_of(self, stack: str, home: str) -> list[Backend]:
@@ -19636,8 +19664,8 @@ class Snapshot:
 
         The path of a local state begins at ``home``.
         """
-        unit = self.unit_in(stack)
-        config = self.config_of(stack)
+        unit = self.tree.unit_in(stack)
+        config = self.tree.config_of(stack)
         if unit and (kind := unit.setting("remote_state", "backend")):
             return [backend_from(kind, unit.setting("remote_state", "config"), home)]
         block = backend_block(config)
@@ -19652,31 +19680,31 @@ class Snapshot:
                 "the backend", partial(self.root_of(stack, config).evaluate, settings)))
         own = backend_from(block.labels[0], settings, home)
         endings = ".tfbackend", ".hcl", ".conf", ".config", ".tfvars"
-        names = variable_files(self.disk, stack, endings) if WILDCARD in own.state else []
+        names = variable_files(self.tree.disk, stack, endings) if WILDCARD in own.state else []
         # That a .tfvars file is for the backend is a guess from its name. It counts only if it sets
         # a part of the state's name.
-        files = [read_settings(self.disk, os.path.join(stack, name)).body for name in names
+        files = [read_settings(self.tree.disk, os.path.join(stack, name)).body for name in names
                  if "backend" in name or not name.endswith(".tfvars")]
         found = [backend_from(block.labels[0], {**settings, **body}, home) for body in files]
         return [each for each in found if each != own] or [own]
 
     def needs(self, stack: str) -> Iterator[Need]:
         """Yield a stack's dependencies. A file that cannot be read may hide any dependency."""
-        unit = self.units.get(stack)
-        config = self.config_of(stack)
+        unit = self.tree.units.get(stack)
+        config = self.tree.config_of(stack)
         if unit:
             for file in [*unit.files, *unit.read.values()]:
-                _, self.files.sources[self.name(file.path)], problem = file.settings
+                _, self.tree.files.sources[self.tree.name(file.path)], problem = file.settings
                 if problem:
-                    spot = Spot(self.name(file.path), problem.position)
-                    self.files.report(spot, problem.summary, problem.detail)
+                    spot = Spot(self.tree.name(file.path), problem.position)
+                    self.tree.files.report(spot, problem.summary, problem.detail)
                     yield Need(UNKNOWN, Cause("", "a file has errors", spot))
         if unit:
             for need in unit.needs():
                 assert need.cause.spot
-                spot = need.cause.spot._replace(file=self.name(need.cause.spot.file))
+                spot = need.cause.spot._replace(file=self.tree.name(need.cause.spot.file))
                 yield need._replace(cause=need.cause._replace(spot=spot))
-        modules = self.modules_in(config)
+        modules = self.tree.modules_in(config)
         if any(each.incomplete for each in modules):
             spots = [item.spot for each in modules for item in each.problems]
             yield Need(UNKNOWN, Cause("", "a file has errors", next(iter(spots), None)))
@@ -19710,29 +19738,32 @@ class Snapshot:
             return self.keepers(node, target)
         if not isinstance(target, str):
             end = name_pattern(target).rpartition(WILDCARD)[2].rpartition("./")[2].rstrip("/.")
-            return UNDETERMINED, [], [self.name(stack) for stack in self.stacks
+            return UNDETERMINED, [], [self.tree.name(stack) for stack in self.tree.stacks
                                       if stack.endswith(end) or end.endswith(".hcl")]
-        found = [target] if target in self.stacks else [
-            stack for stack in self.stacks if is_inside(stack, os.path.join(target, GENERATED))
+        found = [target] if target in self.tree.stacks else [
+            stack for stack in self.tree.stacks if is_inside(stack, os.path.join(target, GENERATED))
             or stack == os.path.realpath(target)]
         if not found and need.is_sure and need.cause.spot and not any(
-                self.disk.exists(os.path.join(target, name)) for name in (UNIT, UNITS)):
-            self.files.problems.append(Diagnostic(
+                self.tree.disk.exists(os.path.join(target, name)) for name in (UNIT, UNITS)):
+            self.tree.files.problems.append(Diagnostic(
                 "Dependency not found", f"{node} depends on {need.cause.text}, but there is no"
                 f" {UNIT} there. Correct the path.", need.cause.spot, severity="warning"))
-        return "" if found else DANGLING, list(map(self.name, found)), []
-
-    def repeated(self) -> list[str]:
-        """Return the stacks that use terraform.workspace or have more than one .tfvars file."""
-        by_workspace = {os.path.dirname(file) for file, text in self.files.sources.items()
-                        if "terraform.workspace" in text}
-        return sorted(self.name(stack) for stack, module in self.stacks.items()
-                      if self.name(module or stack) in by_workspace
-                      or len(self.settings.get(stack, ())) > 1)
+        return "" if found else DANGLING, list(map(self.tree.name, found)), []
 
 
-# --- the order of many stacks ---------------------------------------------------------
-# app reads the state of vpc  ->  StackOrder({"app": {"vpc"}, "vpc": set()}, causes, ...)
+@cached_for_one_command
+def wiring_of(tree: Snapshot) -> Wiring:
+    """Return the one Wiring of a snapshot."""
+    return Wiring(tree)
+
+
+def repeated_stacks(tree: Snapshot) -> list[str]:
+    """Return the stacks that use terraform.workspace or have more than one .tfvars file."""
+    by_workspace = {os.path.dirname(file) for file, text in tree.files.sources.items()
+                    if "terraform.workspace" in text}
+    return sorted(tree.name(stack) for stack, module in tree.stacks.items()
+                  if tree.name(module or stack) in by_workspace
+                  or len(tree.layout.variable_files.get(stack, ())) > 1)
 
 
 class StackOrder(NamedTuple):
@@ -19760,8 +19791,8 @@ def stack_order(below: Snapshot) -> StackOrder:
     causes = Causes()
     for stack in below.stacks:
         node = below.name(stack)
-        for need in below.needs(stack):
-            doubt, found, possible = below.targets(node, need)
+        for need in wiring_of(below).needs(stack):
+            doubt, found, possible = wiring_of(below).targets(node, need)
             doubt = doubt or ("" if need.is_sure else LIKELY)
             for name in sorted(set(found) - {node}):  # a stack may read its own state
                 if name not in deps[node] or not doubt and (node, name) in causes.likely:
@@ -19781,10 +19812,12 @@ def stack_order(below: Snapshot) -> StackOrder:
             name for name, value in excluded.items() if not is_known(value)],
         "These are not stacks, because other units include them or are generated from them": [
             *map(below.name, sorted(below.units.keys() - {*below.stacks, below.top}))],
-        "These look like stacks, but are left out as examples, tests or modules": below.samples,
+        "These look like stacks, but are left out as examples, tests or modules":
+            below.layout.samples,
         f"These stacks are left out, because {OWN_SETTINGS} skips them": [
-            *map(below.name, sorted(below.all_stacks.keys() - below.stacks.keys()))],
-        "These stacks appear once, not once per workspace or variable file": below.repeated()},
+            *map(below.name, sorted(below.layout.stacks.keys() - below.stacks.keys()))],
+        "These stacks appear once, not once per workspace or variable file":
+            repeated_stacks(below)},
         below)
 
 
@@ -20052,7 +20085,7 @@ def may_mention(tree: Snapshot, stack: str, modules: list[Config], path: str) ->
     unit = tree.units.get(stack)
     texts = [each.own_text for each in modules]
     texts += [read_settings(tree.disk, name).text
-              for name in (*tree.settings.get(stack, ()), *(unit.asked if unit else ()))]
+              for name in (*tree.layout.variable_files.get(stack, ()), *(unit.asked if unit else ()))]
     *folders, name = os.path.relpath(path, os.path.commonpath([stack, path])).split(os.sep)
     ending = re.escape(os.path.splitext(name)[1] or name)
     named = "".join(rf"|\.\./{re.escape(each)}\b" for each in folders[:1])
@@ -20116,7 +20149,7 @@ def read_touches(tree: Snapshot, stack: str, changed: set[str],
                         for path in sorted(changed) if SETTINGS_FILES.search(path)
                         and os.path.dirname(path) not in tree.stacks)
     modules = tree.modules_in(tree.config_of(stack)) if any(map(is_data_file, others)) else []
-    may_read = modules and (tree.settings.get(stack) or any(map(may_name_files, modules)))
+    may_read = modules and (tree.layout.variable_files.get(stack) or any(map(may_name_files, modules)))
     if may_read and any(is_data_file(path) and (
             not DOCUMENTS.search(path) or may_mention(tree, stack, modules, path))
                         for path in others):
@@ -20440,7 +20473,7 @@ class Binder:
         whole = self.new.whole
         gone = {os.path.dirname(path) for path in self.changed
                 if re.search(rf"{CONFIG_FILE}\Z", path) and not whole.disk.exists(path)}
-        return sorted({*whole.all_stacks, *filterfalse(whole.has_files, gone)})
+        return sorted({*whole.layout.stacks, *filterfalse(whole.has_files, gone)})
 
     @cached_for_one_command
     def stacks_near(self, directory: str) -> tuple[str, dict[str, list[str]]]:
@@ -21042,8 +21075,8 @@ class StackPair:
         """Note what the two sides are run with differently, apart from their own files."""
         change = self.change
         if self.old.sources and self.new.sources:
-            then = set(change.old.backends_of(self.former, ""))
-            if not then.issubset(change.new.backends_of(self.stack, "")):
+            then = set(wiring_of(change.old).backends_of(self.former, ""))
+            if not then.issubset(wiring_of(change.new).backends_of(self.stack, "")):
                 self.leave_out(OpenKind.STATE,
                                "", "Its backend has changed, so it may get another state.",
                                'Take the state along with "terraform init -migrate-state".')
@@ -21110,7 +21143,7 @@ class StackPair:
         plan = forecast.plan()
         # 1. A stack that has moved keeps its state only if its backend says so.
         has_moved = self.former not in ("", self.change.in_old(self.stack))
-        if has_moved and WILDCARD in self.change.new.backends_of(self.stack, "")[0].state:
+        if has_moved and WILDCARD in wiring_of(self.change.new).backends_of(self.stack, "")[0].state:
             is_guess = True
             self.leave_out(OpenKind.STATE,
                            "", f"It was compared with {self.change.old.name(self.former)}, but the"
@@ -21504,8 +21537,8 @@ class Comparison:
                     and path not in self.bound and path != new.own_settings.path]
         self.models = self.moved_directories(set(map(os.path.dirname, settings)))
         for place, former in self.models.items():  # a move to what is skipped is checked once more
-            if place in new.all_stacks and new.is_skipped(place) and not old.is_skipped(former):
-                new.stacks[place] = new.all_stacks[place]
+            if place in new.layout.stacks and new.is_skipped(place) and not old.is_skipped(former):
+                new.stacks[place] = new.layout.stacks[place]
                 self.touches[place] = [Touch(path, "its own file") for path in settings
                                        if os.path.dirname(path) == place]
         if self.may_lose_stacks(settings):  # finding all the old stacks takes time
@@ -21660,7 +21693,7 @@ class Comparison:
             if GENERATED in place:
                 return True
             # 3. It is in a directory that is no stack now, unless that is only a called module.
-            is_only_module = place in new.called and not self.old.unit_in(self.in_old(place))
+            is_only_module = place in new.layout.called and not self.old.unit_in(self.in_old(place))
             if place not in new.stacks and not is_only_module:
                 return True
         return False
@@ -21675,7 +21708,7 @@ class Comparison:
             own = [Touch(path, "its own file")
                    for path in settings if os.path.dirname(path) == stack]
             # 1. If files are left that nobody calls, it has been emptied, and an apply destroys.
-            if own and new.has_files(stack) and stack not in new.called:
+            if own and new.has_files(stack) and stack not in new.layout.called:
                 new.stacks[stack] = stack
                 self.touches[stack] = own
             # 2. Otherwise it is removed, unless its files are untouched and still there.
@@ -21709,7 +21742,7 @@ class Comparison:
         """Return the old directory of a stack, or "" if the stack is new."""
         # 1. A directory that looks like one that is gone, and has the same backend, has moved.
         model = self.models.get(stack)
-        if model and set(self.old.backends_of(model, "")) & set(self.new.backends_of(stack, "")):
+        if model and set(wiring_of(self.old).backends_of(model, "")) & set(wiring_of(self.new).backends_of(stack, "")):
             return model
         # 2. Any other stack is what its directory was.
         return self.in_old(stack) if self.old.has_files(self.in_old(stack)) else ""
@@ -21872,7 +21905,7 @@ class Comparison:
         new = self.new
         # 1. A called module may be applied on its own too, if it has all that a stack needs.
         for place in sorted(set(map(os.path.dirname,
-                                    self.changed)) & new.called - new.stacks.keys()):
+                                    self.changed)) & new.layout.called - new.stacks.keys()):
             is_library = new.units or LIBRARY.search(place)
             if not (is_library or new.is_skipped(place)) and (
                     self.could_be_applied(place)):
@@ -21882,7 +21915,7 @@ class Comparison:
         # 2. What was left out as an example or a test may read a changed data file.
         names = {os.path.basename(path) for path in self.changed
                  if is_data_file(path) and not DOCUMENTS.search(path)}
-        for place in sorted(set(new.directories) - new.called - new.stacks.keys()) if names else ():
+        for place in sorted(set(new.layout.directories) - new.layout.called - new.stacks.keys()) if names else ():
             mentioned = re.findall(r'[/"]([^/"\s]+)"', new.text_in(place))
             if not (names.isdisjoint(mentioned) or new.is_skipped(place)):
                 yield NotCompared(OpenKind.UNUSED_FILE,
@@ -21951,8 +21984,8 @@ def outputs_read(side: Snapshot, reader: str, pair: StackPair) -> set[str]:
     if any(config.incomplete for config in modules) or unit and unit.unread:
         return pair.outputs
     # 2. Only the blocks that lead to this stack count.
-    blocks = {need.cause.argument.rpartition(".")[0] for need in side.needs(reader)
-              if pair.name in side.targets(side.name(reader), need)[1]}
+    blocks = {need.cause.argument.rpartition(".")[0] for need in wiring_of(side).needs(reader)
+              if pair.name in wiring_of(side).targets(side.name(reader), need)[1]}
     groups = [{address: all_written(block.body)
                for address, block in [*config.blocks.items(),
                                       *((f"#{at}", each) for at, each in enumerate(config.others))]}
@@ -26453,7 +26486,8 @@ def open_in_plan(plan: RealPlan, config: Config) -> Iterator[NotCompared]:
         yield NotCompared(OpenKind.PARTIAL_PLAN, "", "The plan comes without its configuration.",
                           'Pass the complete output of "show -json".')
     if plan.lacking:
-        yield NotCompared(OpenKind.PARTIAL_PLAN, some(plan.lacking, 3), "The files here lack its block.",
+        yield NotCompared(OpenKind.PARTIAL_PLAN, some(plan.lacking, 3),
+                          "The files here lack its block.",
                           "Ask in the directory of the plan, after init.")
     yield from dict.fromkeys(unknown_losses(plan, config))
     for change in plan.changes:
@@ -26558,7 +26592,7 @@ def review_changes(context: Setting) -> ReviewAnswer:
     ends = []
     for change in comparisons:
         top = change.new.top
-        if not (change.new.stacks or change.new.directories or change.changed
+        if not (change.new.stacks or change.new.layout.directories or change.changed
                 or os.environ.get("PRE_COMMIT")):
             raise ConfigError("No configuration files", what_is_here(top))
         document = touched_document(change)

@@ -83,7 +83,8 @@ class WhatGitCallsCleanIsNoChange(Committed):
                     "modules/service/main.tf": block('module "disk"', 'source = "../disk"')})
         os.symlink("../modules/service", self.path("app/service"))
         self.commit({})
-        self.assertEqual(["module.m.module.disk.aws_s3_bucket.logs"], self.reviewed({"modules/disk/main.tf": OTHER})[1]["destroyed"])
+        _, answer = self.reviewed({"modules/disk/main.tf": OTHER})
+        self.assertEqual(["module.m.module.disk.aws_s3_bucket.logs"], answer["destroyed"])
 
     def test_a_submodule_is_read_at_its_old_commit_or_named(self):
         self.files({"m/main.tf": BUCKET})
