@@ -1,0 +1,210 @@
+#!/usr/bin/env python3
+"""Draws small repositories with one commit each, and lets the real tools judge the check.
+
+    python3 code/tools/random_repos/run.py [FIRST_SEED COUNT]
+
+OpenTofu, Terraform or Terragrunt applies each stack in each environment, first the old revision
+and then the new one. What it destroys is compared with `review -json -since=HEAD^`. The providers
+local and null must be installable. It prints each fault and the totals. The exit status is 1 for
+a crash, if too many old revisions fail, and for any of the first three:
+
+    FALSE GREEN     The answer is complete, but a loss is not named, or the real plan fails.
+    SILENT          It is incomplete, but nothing open points at the stack that loses something.
+    FALSE SURE      A sure deletion or replacement does not happen.
+    NEEDLESS DOUBT  It is incomplete, although all inputs are in the repository.
+
+Consecutive seeds go through the topics of topics.py in turn, and the default is one round.
+MG is the command to check, if that is not code/main.py. With KEEP=DIRECTORY, each draw gets a
+line, and stays there for --again. Draws hold absolute paths, so they cannot be moved.
+"""
+from __future__ import annotations
+
+import argparse
+import json
+import os
+import shlex
+import shutil
+import sys
+import tempfile
+from collections import Counter
+from collections.abc import Iterable
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from pathlib import Path
+from typing import NamedTuple
+
+from applying import Outcome, apply_both, call, create
+from choices import Draw, Run
+from drawing import Revision
+from judging import FAULTS, NEEDLESS, Verdict, judge_output
+from topics import round_of
+
+PROGRAM = Path(__file__).resolve().parents[2] / "main.py"
+TOOLS = "git", "tofu", "terraform", "terragrunt"
+TOPICS = {topic.name: topic for topic in round_of(True)}
+OLD_FAILS = "old revision fails"
+MOST_OLD_FAILURES = 0.1  # Above this share, a tool or a provider is probably broken.
+
+
+class Record(NamedTuple):
+    """All that is needed to judge an answer, without the real tools."""
+
+    seed: int
+    summary: str
+    has_library: bool
+    outside: list[str]  # These inputs are not in the repository.
+    check_variables: dict[str, str]
+    old_error: str
+    outcomes: list[Outcome]
+
+
+Result = tuple[Record, list[Verdict]]
+
+
+def make_record(seed: int, draw: Draw) -> Record:
+    """Draw a repository and its commit, and let the real tools apply both revisions."""
+    old = Revision(draw).make()
+    new = Revision(draw, old.some_edits()).make()
+    top = draw.scratch / "repository"
+    create(top, old, new)
+    error, outcomes = apply_both(top, old, new)
+    losses = sum(len(each.lost) for each in outcomes)
+    return Record(
+        seed=seed,
+        summary=f"{draw.topic.name}; {old.style}; {losses} lost; edited: {', '.join(new.edits)}",
+        has_library=bool(old.releases or new.releases),
+        outside=sorted(old.outside | new.outside),
+        check_variables=new.check_variables,
+        old_error=error,
+        outcomes=outcomes)
+
+
+def read_record(path: Path) -> Record:
+    record = Record(**json.loads(path.read_text()))
+    outcomes = [Outcome(Run(*run), lost, error) for run, lost, error in record.outcomes]
+    return record._replace(outcomes=outcomes)
+
+
+def program() -> list[str]:
+    """Return the command to check, in a form that works in any directory."""
+    if "MG" not in os.environ:
+        return [sys.executable, str(PROGRAM)]
+    words = shlex.split(os.environ["MG"])
+    return [os.path.abspath(word) if os.path.isfile(word) else word for word in words]
+
+
+def ask(scratch: Path, record: Record, option: str) -> Verdict:
+    """Return the verdict on one answer of the check."""
+    done = call(scratch / "repository", *program(), "review", "-json", "-since=HEAD^",
+                *option.split(), XDG_CACHE_HOME=str(scratch / "cache"), **record.check_variables)
+    (scratch / f"answer{option}.json").write_text(done.stdout + done.stderr)
+    verdict = judge_output(done.stdout, done.stderr, record.outcomes)
+    if verdict.name == NEEDLESS and record.outside:
+        inputs = ", ".join(record.outside)
+        return Verdict("doubt with outside inputs", f"{inputs}: {verdict.reason}")
+    return verdict
+
+
+def verdicts_on(scratch: Path, record: Record) -> list[Verdict]:
+    """Return the verdict on a draw, and a second one if it has a module that -get can fetch."""
+    if record.old_error:
+        return [Verdict(OLD_FAILS, record.old_error)]
+    shutil.rmtree(scratch / "cache", ignore_errors=True)
+    if not record.has_library:
+        return [ask(scratch, record, "")]
+    first = ask(scratch, record, "-get")
+    second = ask(scratch, record, "")
+    name = "doubt" if second.name == NEEDLESS else second.name
+    return [first, Verdict(f"{name} (again without -get)", second.reason)]
+
+
+def try_seed(options: argparse.Namespace, seed: int) -> Result:
+    has_unknowns = not options.without_unknowns
+    topics = [TOPICS[name] for name in options.topic] or round_of(has_unknowns)
+    keep = os.environ.get("KEEP")
+    if keep:
+        os.makedirs(keep, exist_ok=True)
+    scratch = Path(tempfile.mkdtemp(prefix=f"{seed}-", dir=keep)).resolve()
+    try:
+        draw = Draw(str(seed), topics[seed % len(topics)], has_unknowns, scratch)
+        record = make_record(seed, draw)
+        (scratch / "record.json").write_text(json.dumps(record._asdict()))
+        return record, verdicts_on(scratch, record)
+    finally:
+        if not keep:
+            shutil.rmtree(scratch)
+
+
+def try_again(path: Path) -> Result:
+    record = read_record(path)
+    return record, verdicts_on(path.parent, record)
+
+
+def kept_records(options: argparse.Namespace) -> list[Path]:
+    """Return the records of the kept draws, or of those whose seeds were asked for."""
+    seeds = {path: read_record(path).seed for path in options.again.resolve().glob("*/record.json")}
+    paths = sorted(seeds, key=lambda path: (seeds[path], path))
+    if options.first is not None:
+        paths = [path for path in paths if 0 <= seeds[path] - options.first < (options.count or 1)]
+    if not paths:
+        sys.exit(f"There are no such draws in {options.again}.")
+    return paths
+
+
+def listed(counts: Counter[str]) -> str:
+    return ", ".join(f"{number} {name}" for name, number in counts.most_common())
+
+
+def report(results: Iterable[Result], shows_all: bool) -> int:
+    """Print the verdicts and their totals, and return the exit status."""
+    totals: Counter[str] = Counter()
+    kinds: Counter[str] = Counter()
+    draws = 0
+    for record, verdicts in results:
+        draws += 1
+        for verdict in verdicts:
+            totals[verdict.name] += 1
+            kinds.update(verdict.kinds)
+            if shows_all or verdict.name.startswith((*FAULTS, NEEDLESS, OLD_FAILS)):
+                reason = " ".join(verdict.reason.split())
+                print(f"{record.seed} {verdict.name}: {reason} [{record.summary}]", flush=True)
+    print(f"{draws} draws: {listed(totals)}")
+    if kinds:
+        print(f"Draws with a needless doubt of each kind: {listed(kinds)}")
+    has_fault = any(name.startswith(FAULTS) for name in totals)
+    return int(has_fault or totals[OLD_FAILS] > MOST_OLD_FAILURES * draws)
+
+
+def parse_options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("first", metavar="FIRST_SEED", type=int, nargs="?")
+    parser.add_argument("count", metavar="COUNT", type=int, nargs="?")
+    parser.add_argument("--jobs", metavar="N", type=int, default=1, help="try N draws at a time")
+    parser.add_argument("--again", metavar="DIRECTORY", type=Path,
+                        help="judge kept draws again, without applying them")
+    parser.add_argument("--without-unknowns", action="store_true",
+                        help="leave out the values that are hard or impossible to compute")
+    parser.add_argument("--topic", metavar="NAME", choices=TOPICS, action="append", default=[],
+                        help="draw only this topic (may be repeated)")
+    options = parser.parse_args()
+    if options.jobs < 1 or options.count is not None and options.count < 1:
+        parser.error("COUNT and --jobs must be at least 1")
+    return options
+
+
+def main() -> int:
+    options = parse_options()
+    with ThreadPoolExecutor(options.jobs) as pool:
+        if options.again:
+            return report(pool.map(try_again, kept_records(options)), shows_all=False)
+        if missing := [tool for tool in TOOLS if not shutil.which(tool)]:
+            sys.exit(f"These programs are not on the PATH: {', '.join(missing)}.")
+        first = options.first or 0
+        count = options.count or len(round_of(not options.without_unknowns))
+        results = pool.map(partial(try_seed, options), range(first, first + count))
+        return report(results, shows_all=bool(os.environ.get("KEEP")))
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,78 @@
+"""Lists the topics: situations in which a check is easily misled.
+
+A draw has at most one topic. Its last stack then gets a resource called "focus", which depends
+on that situation, and most commits edit something that leads there.
+"""
+from __future__ import annotations
+
+from typing import NamedTuple
+
+PLAIN, OWN_FILES, UNITS = ("plain",), ("own files",), ("terragrunt",)
+WITH_FILES = ("own files", "tree", "settings")
+WITHOUT_UNITS = (*PLAIN, *WITH_FILES, "workspaces")
+STYLES = (*WITHOUT_UNITS, *UNITS)
+WRITTEN = ("written",)
+FREE_DRAWS = 8  # This many draws of each round have no topic.
+
+
+class Topic(NamedTuple):
+    """What a repository must be like for a situation to arise."""
+
+    name: str
+    way: str = ""  # This is how the focus gets its value.
+    styles: tuple[str, ...] = STYLES
+    backends: tuple[str, ...] = ("written", "written", "given to init", "")
+    stacks: tuple[int, ...] = (1, 1, 2)
+    has_defaults: bool = False  # If so, no variable of a stack is required.
+    has_stages: bool = False  # If so, one unit serves all environments, and STAGE tells which.
+    aim: str = ""  # Commits prefer those choices of the focus that have this in their name.
+
+
+FREE = Topic("none", stacks=(1, 2, 2, 3))
+
+# These are about which runs there are, and what they read.
+RUNS = (
+    Topic("nested-stack", "setting", OWN_FILES, stacks=(2,)),
+    Topic("two-files", "grid", OWN_FILES, stacks=(1,), has_defaults=True, aim="prod west"),
+    Topic("empty-file", "table", OWN_FILES, has_defaults=True, aim="dev"),
+    Topic("outside-files", "table", OWN_FILES, has_defaults=True, aim="prod"),
+    Topic("beside-backend", "table", OWN_FILES, ("",), has_defaults=True, aim="prod"),
+    Topic("other-ending", "setting", OWN_FILES),
+    Topic("required-variable", "literal", WITH_FILES),
+    Topic("file-by-environment", "environment", WITH_FILES, has_defaults=True, aim="prod"),
+    Topic("hidden-stack", "shared table", PLAIN + OWN_FILES, WRITTEN, (2,)),
+    Topic("called-stack", "table", PLAIN, ("", "", "written"), has_defaults=True, aim="prod"),
+    Topic("linked-folder", "linked folder", WITHOUT_UNITS),
+    Topic("moved-stack", "literal", WITHOUT_UNITS, WRITTEN),
+    Topic("split-stack", "literal", PLAIN, WRITTEN),
+    Topic("copied-stack", "literal", PLAIN, WRITTEN),
+    Topic("foreign-variables", "foreign variables", WITHOUT_UNITS, stacks=(2,)),
+    Topic("chosen-path", "chosen path", (*WITHOUT_UNITS, "workspaces", "workspaces")),
+    Topic("data-source", "data source", WITHOUT_UNITS),
+    Topic("broken-lock", "literal", WITHOUT_UNITS),
+    Topic("terraform", "twins", WITHOUT_UNITS),
+    Topic("state-in-workspace", "state", ("workspaces",), ("written", ""), (2,)),
+    Topic("state-given-to-init", "state", PLAIN + OWN_FILES, ("given to init",), (2,)),
+    Topic("submodule", "setting", ("settings",)),
+    Topic("stage-picks-file", "setting", UNITS, stacks=(1,), has_stages=True, aim="prod"),
+)
+
+# These are about values that are hard or impossible to compute.
+UNKNOWNS = (
+    Topic("deep-merge", "merged", UNITS, stacks=(1,)),
+    Topic("feature", "setting", UNITS, stacks=(1,)),
+    Topic("generate-attribute", "literal", UNITS, stacks=(1,)),
+    Topic("read-inputs", "setting", UNITS, stacks=(1,)),
+    Topic("read-include", "setting", UNITS, stacks=(1,)),
+    Topic("read-dependency", "setting", UNITS, stacks=(2,), aim="output"),
+    Topic("computed-dependency", "setting", UNITS, stacks=(1,)),
+    Topic("run-cmd", "setting", UNITS, stacks=(1,)),
+    Topic("stage-picks-row", "setting", UNITS, stacks=(1,), has_stages=True, aim="prod"),
+    Topic("stage-picks-keys", "setting", UNITS, stacks=(1,), has_stages=True, aim="prod"),
+    Topic("try-either", "either", WITHOUT_UNITS),
+)
+
+
+def round_of(has_unknowns: bool) -> tuple[Topic, ...]:
+    """Return the topics through which consecutive seeds go in turn."""
+    return (*RUNS, *UNKNOWNS * has_unknowns, *[FREE] * FREE_DRAWS)
