@@ -47,13 +47,14 @@ Contents (search for the name of a section; each uses only what stands above it,
            where a changed value comes from · which edits explain a plan · causes in words · changes
            as answers list them
   FORECAST how two values differ · values on both sides of a forecast · the forecast · what a
-           forecast leaves open
+           forecast leaves open · what a run reads
   RACES    hidden dependencies · what exists together · findings on the order · reviewing
            directories
   STACKS   Terragrunt units · files in git · fetching modules · where a state is kept · the settings
-           of a repository · snapshots · the order of many stacks · two revisions · the stacks that
-           a change touches · binding files of variables to a stack · the environments of a stack ·
-           one stack in two revisions · comparing two snapshots
+           of a repository · snapshots · the order of many stacks · two revisions · the files that
+           differ · binding files of variables to a stack · the environments of a stack · the runs
+           of a change · the runs that a change touches · one run in two revisions · one stack in
+           two revisions · what is open between stacks · the ledger · comparing two snapshots
   LOGS     the log of an apply · what decided how long an apply took · what a failed apply left
   SHOW     states and plans as JSON · values as text · plans and states as text · errors and
            warnings · the order as text · reviews and changes as text · a comment for a pull
@@ -82,7 +83,7 @@ import time
 from collections import Counter
 from contextlib import ExitStack, suppress
 from decimal import Context, Decimal, DecimalException
-from enum import Enum
+from enum import Enum, auto
 from functools import cache, cached_property, lru_cache, partial, reduce
 from heapq import heapify, heappop, heappush
 from itertools import accumulate, filterfalse, groupby, islice, product, takewhile
@@ -129,6 +130,7 @@ MAX_MADE_UNITS = 10_000  # units that one terragrunt.stack.hcl generates
 MAX_STEPS = 1_000_000  # steps of evaluation in one stack; each character of its files adds one
 STEPS_FOR_AN_OBJECT = 1000  # further steps for each object that a plan or a forecast changes
 MAX_ENVIRONMENTS = 500  # environments of one stack
+MOST_PATTERNS = 100  # a path that can have more forms than this counts as wholly unknown
 MAX_DOWNLOAD_SECONDS = 60  # for one module, unless MINIGRAPH_GET_SECONDS says otherwise
 MAX_FETCHED_DEPTH = 20  # remote modules inside each other
 MAX_COMMENT = 65_000  # bytes of Markdown; the rest of GitHub's 65,536 is for headings and a note
@@ -1782,6 +1784,14 @@ class Disk:
         """Return whether the last part of a path is a symbolic link."""
         return os.path.islink(path)
 
+    def link_target(self, path: str) -> str:
+        """Return what a symbolic link holds."""
+        return os.readlink(path)
+
+    def recalled(self, question: Callable[[Disk, str], Result], path: str) -> Result:
+        """Return the answer to a question about a path. A StillDisk works it out only once."""
+        return question(self, path)
+
     def walk(self, top: str) -> Iterator[tuple[str, list[str], list[str]]]:
         """Yield what os.walk() would, in the order of the names."""
         pending = [top]
@@ -1793,6 +1803,19 @@ class Disk:
                 yield place, below, sorted(names.keys() - below)
                 pending += filterfalse(
                     self.is_link, (os.path.join(place, name) for name in reversed(below)))
+
+
+class StillDisk(Disk):
+    """Files that nothing writes to while we look at them, so that answers can be kept."""
+
+    def __init__(self) -> None:
+        self.answers: dict[tuple[Any, str], Any] = {}
+
+    def recalled(self, question: Callable[[Disk, str], Result], path: str) -> Result:
+        """Return the answer to a question about a path, which is worked out only once."""
+        if (question, path) not in self.answers:
+            self.answers[question, path] = question(self, path)
+        return cast(Result, self.answers[question, path])
 
 
 class MountedDisk(Disk):
@@ -1846,6 +1869,10 @@ class MountedDisk(Disk):
     def is_link(self, path: str) -> bool:
         """Return whether the last part of a path is a symbolic link."""
         return bool(self.ask("is_link", path))
+
+    def link_target(self, path: str) -> str:
+        """Return what a symbolic link holds."""
+        return str(self.ask("link_target", path))
 
     def read(self, path: str) -> bytes:
         """Return a file's content, or raise OSError."""
@@ -4258,6 +4285,88 @@ def found_above(directory: str, name: str) -> str:
     return os.path.join(directory, name)
 
 
+class Access(Enum):
+    """How a run comes to a path. The surer ways stand first."""
+
+    # The forecast sees what is there.
+    ROOT = auto()  # the directory of the root module, or of a unit
+    MODULE = auto()  # the directory of a called module
+    OWN_FILE = auto()  # such as the lock file, or the settings of a backend
+    VARIABLES = auto()
+    INCLUDE = auto()  # a file of Terragrunt
+    FUNCTION = auto()
+    LISTING = auto()  # the pattern of a fileset()
+    # The plan may depend on what is there, but the forecast cannot see how.
+    UNSEEN = auto()  # a path that is partly unknown, or that a data source such as local_file reads
+    UNSEEN_MODULE = auto()  # the partly unknown directory of a module
+    HANDED_TO_MODULE = auto()  # a text that a missing module gets, and may take for a path
+    HANDED = auto()  # the same for a data source or a command
+    ALTERNATIVE = auto()  # it would be read if a value from outside were another
+    # No plan depends on what is there, but an apply or a pipeline may.
+    NAMED = auto()  # an argument has the very path, as a command of a provisioner may
+    MENTION = auto()
+    NEARBY = auto()
+    ABOVE = auto()
+
+    @property
+    def is_seen(self) -> bool:
+        """Whether the forecast sees what is at the path."""
+        return bool(self.value <= Access.LISTING.value)
+
+    @property
+    def is_hidden(self) -> bool:
+        """Whether a plan may depend on what is at the path, without the forecast seeing it."""
+        return bool(Access.UNSEEN.value <= self.value <= Access.ALTERNATIVE.value)
+
+
+class PathRead(NamedTuple):
+    """A path that a run has asked for, also in vain. An unknown piece of it is a WILDCARD."""
+
+    path: str
+    access: Access
+
+
+def path_patterns(value: Value) -> list[str]:
+    """Return what a partly known text may be, with a WILDCARD for each piece that stays open."""
+    value = unmarked(value)
+    operation = operation_of(value)
+    inputs = [unmarked(each) for each in value.recipe[1:]] if operation else []
+    choices: list[Value] = []
+    pieces: list[Value] = []
+    # 1. It is one of several values.
+    if operation == "?":
+        choices = inputs[1:]
+    elif operation in ("coalesce", "abspath", "pathexpand", "tostring"):
+        choices = inputs
+    elif operation in ("index", "lookup", "element") and isinstance(inputs[0], COLLECTIONS):
+        choices = [item for _, item in pairs_of(inputs[0])] + inputs[2:]
+    # 2. It is joined from pieces.
+    elif operation == "template":
+        pieces = inputs
+    elif operation == "join" and len(inputs) == 2 and isinstance(inputs[1], list):
+        pieces = [piece for item in inputs[1] for piece in (inputs[0], item)][1:]
+    elif operation == "format" and isinstance(inputs[0], str):
+        first, *texts = re.split("%[svd]", inputs[0])
+        if len(texts) == len(inputs) - 1 and "%" not in "".join([first, *texts]):
+            pieces = [first, *itertools.chain(*zip(inputs[1:], texts))]
+    if choices:
+        found = [text for each in choices if each is not None for text in path_patterns(each)]
+    elif pieces:
+        found = [""]
+        for piece in pieces:
+            texts = [piece] if isinstance(piece, str) else path_patterns(piece)
+            texts = texts if len(found) * len(texts) <= MOST_PATTERNS else [WILDCARD]
+            found = [start + text for start in found for text in texts]
+    else:
+        found = [value if isinstance(value, str) else name_pattern(value)]
+    return [*dict.fromkeys(found)] if len(found) <= MOST_PATTERNS else [WILDCARD]
+
+
+def without_globs(pattern: str) -> str:
+    """Return a pattern such as "*.yaml" with a WILDCARD in place of each of its special parts."""
+    return re.sub(r"\*\*/?|[*?]|\{[^{}]*\}|\[[^\[\]]*\]", WILDCARD, pattern)
+
+
 class Files:
     """The files that expressions may read: regular ones, in the repository or in its modules."""
 
@@ -4269,7 +4378,16 @@ class Files:
         self.overlay = ""  # the directory of a unit, whose files Terragrunt copies over these
         self.made: list[str] = []  # the files that Terragrunt generates here
         self.matched: dict[tuple[str, str], Value] = {}  # what fileset() has found
-        self.asked: set[str] = set()  # the files and directories that expressions have named
+        self.reads: set[PathRead] = set()  # all that was asked for
+
+    def note(self, name: str, access: Access) -> None:
+        """Record that a path was asked for. One that begins with a WILDCARD may be anywhere."""
+        if name.startswith(WILDCARD):
+            self.reads.add(PathRead(name, access))
+            return
+        self.reads.add(PathRead(os.path.join(self.directory, name), access))
+        if self.overlay and not os.path.normpath(name).startswith(".."):
+            self.reads.add(PathRead(os.path.join(self.overlay, name), access))
 
     def path(self, name: str) -> str:
         """Return where a file really is, if it may be read."""
@@ -4278,10 +4396,11 @@ class Files:
         above = os.path.join(self.overlay, inside) if self.overlay and inside[:2] != ".." else ""
         if above and self.disk.is_directory(above) and self.disk.is_directory(written) or any(
                 inside == "." or is_inside(os.path.normpath(each), inside) for each in self.made):
+            self.note(inside, Access.UNSEEN)
             raise NotComputed
+        self.note(inside if above else name, Access.FUNCTION)
         written = above if above and self.disk.exists(above) else written
         path = self.disk.real(written)
-        self.asked.update((os.path.normpath(written), path))
         if name.startswith("~") or ".git" in path.split(os.sep) or is_waiting(path) or not any(
                 is_inside(path, self.disk.real(root)) for root in self.roots):
             raise NotComputed
@@ -4319,7 +4438,13 @@ class Files:
     def names_matching(self, directory: str, pattern: str) -> Value:
         """Return the result of fileset(), which a loop may ask for in each round."""
         if (directory, pattern) not in self.matched:
-            self.matched[directory, pattern] = self.matching(directory, pattern)
+            names = f"{directory or '.'}/{without_globs(pattern)}"
+            self.note(names, Access.LISTING)
+            try:
+                self.matched[directory, pattern] = self.matching(directory, pattern)
+            except NotComputed:
+                self.note(names, Access.UNSEEN)
+                raise
         return self.matched[directory, pattern]
 
     def matching(self, directory: str, pattern: str) -> Value:
@@ -4403,7 +4528,6 @@ class Work:
         self.short_circuits = True  # before Terraform 1.12, false && unknown was unknown
         self.has_short_circuited = False
         self.files: dict[str, str] = {}  # the name of each file that was read, by its text
-        self.missed_files: set[str] = set()  # partly known paths that a function could not read
 
     def spend(self, steps: int) -> None:
         """Take steps from the budget, or raise LimitReached."""
@@ -4645,8 +4769,9 @@ class Evaluator:
 
     def ingredients(self, tree: Expression, bound: Bound) -> list[Value]:
         """Return all that decides a value which we cannot compute: its form, inputs and files."""
-        def checksum(path: Expression) -> Value:
-            return self.apply("filesha1", [self.operand(path, bound)])
+        def what_it_reads(call: Expression) -> Value:
+            used = call.parts[:2 if call.value == "fileset" else 1]
+            return self.file_ingredients(call.value, [self.operand(each, bound) for each in used])
         found = []
         variables = []  # those of a "for" count by their position, not by their name
         for node in nodes_in(tree):
@@ -4659,9 +4784,31 @@ class Evaluator:
                 value = [variables.index(name), *steps] if name in variables else (
                     value_or_unknown(node.text, partial(self.compute_reference, node, bound)))
             elif node.kind == "call" and node.value in FILE_FUNCTIONS and node.parts:
-                found.append(value_or_unknown("a file", partial(checksum, node.parts[0])))
+                found.append(value_or_unknown("a file", partial(what_it_reads, node)))
             found += [node.kind, len(node.parts), value]
         return found
+
+    def file_ingredients(self, name: str, values: list[Value]) -> Value:
+        """Return what a function on files gets from them, or None if there is no such file."""
+        with suppress(InvalidValue, *CORNERS):
+            if name == "fileset":
+                return self.apply(name, values)
+            text = self.apply("file", values[:1]) if name == "templatefile" else None
+            if not (isinstance(text, str) and FILE_CALL.search(text)):
+                return self.apply("filesha1", values[:1])
+            tree = template_tree(text)  # it reads more files
+            return self.ingredients(tree, {each.whole[0]: UNKNOWN for each in references_in(tree)
+                                           if each.whole})
+        return None
+
+    def miss(self, pattern: str, access: Access = Access.UNSEEN) -> None:
+        """Record a path that cannot be followed. Only an evaluator with files has a use for it."""
+
+    def miss_command(self, words: Value) -> None:
+        """Record what a command may read: the files that it names, and those where it runs."""
+        self.miss(f"./{WILDCARD}", Access.HANDED)
+        for word in words_in(words):
+            self.miss(word, Access.HANDED)
 
     def opened(self, value: Value, deeply: bool = False) -> Value:
         """Take the sensitive mark off a value, and put it on the result of the operation."""
@@ -4958,9 +5105,10 @@ class Evaluator:
             function = Function("string map", ANY, partial(self.rendered, name), "outline")
         work = self.work
         if not function:
-            if name in ("sops_decrypt_file", "run_cmd"):
-                is_path = name != "run_cmd" and values
-                work.missed_files.add(name_pattern(values[0]) if is_path else WILDCARD)
+            if name == "run_cmd":
+                self.miss_command(values)
+            for pattern in path_patterns(values[0]) if name in FILE_FUNCTIONS and values else ():
+                self.miss(pattern)
             return unknown_from(name, values, blamed=unknown_because(f"{name}()"))
         values = list(checked_arguments(function, values))
         if name not in ("length", "lookup", "element", "contains"):
@@ -4969,13 +5117,8 @@ class Evaluator:
         blamed = [value for value in values if isinstance(value, Unknown)
                   or function.needs == "all" and work.contents(value).unknown]
         if blamed and function.needs != "nothing":
-            if name in FILE_FUNCTIONS:
-                work.missed_files.add(name_pattern(values[0]))
-            if name == "templatefile" and is_known(values[0]):  # the template may read more
-                text = value_or_unknown(name, partial(self.apply, "file", values[:1]))
-                if isinstance(text, str) and FILE_CALL.search(text):
-                    work.missed_files.add(WILDCARD)
-            result = unknown_from(name, values, function.gives, blamed)
+            read = self.read_in_part(name, values) if name in FILE_FUNCTIONS else []
+            result = unknown_from(name, values + read, function.gives, blamed)
             result.refined |= function.gives is ANY or name == "jsonencode"
             is_bare = all(isinstance(each, Unknown) and not each.recipe for each in values)
             if name in SEEING_MORE and not is_bare or name == "index" and is_known(values[1]):
@@ -5004,6 +5147,18 @@ class Evaluator:
             return composed(found)
         return found
 
+    def read_in_part(self, name: str, values: list[Value]) -> list[Value]:
+        """Return what a function on files reads although an argument is unknown, or record it."""
+        if name == "fileset":
+            for directory, names in product(*map(path_patterns, values)):
+                self.miss(f"{directory or '.'}/{without_globs(names)}")
+        elif is_known(values[0]):
+            return [self.file_ingredients(name, values)]
+        else:
+            for pattern in path_patterns(values[0]):
+                self.miss(pattern)
+        return []
+
     def rendered(self, name: str, template: str, variables: Document) -> Value:
         """Return the result of templatefile() or templatestring()."""
         text = self.apply("file", [template]) if name == "templatefile" else template
@@ -5027,6 +5182,15 @@ class Evaluator:
         error.origin = Origin(f"the template {file}", fault) if file else Origin(
             "a template", HAS_ERROR)  # the text may be a secret
         return error
+
+
+def words_in(value: Value) -> set[str]:
+    """Return the words in a value that could be paths. Each has a known beginning."""
+    texts = [text for leaf in leaves_of(value) if isinstance(leaf, (str, Unknown))
+             for text in path_patterns(leaf)]
+    words = {word for text in texts for word in re.split(r"[\s\"'=;]", text)}
+    return {os.path.join(".", without_globs(word)) for word in words
+            if word and not word.startswith(WILDCARD) and "://" not in word}
 
 
 def object_of(keys: list[Value], values: list[Value]) -> Value:
@@ -5164,7 +5328,7 @@ class Inputs:
         for name, text in os.environ.items():
             if name.startswith("TF_VAR_"):
                 self.variables[name[len("TF_VAR_"):]] = Given(text, name, True)
-        names = variable_files(self.disk, self.directory)
+        names = self.disk.recalled(variable_files, self.directory)
         always = [name for name in names if READ_ALWAYS.fullmatch(name) and os.sep not in name]
         paths = {name: name for name in always}
         if self.files.overlay:
@@ -5175,10 +5339,8 @@ class Inputs:
         for name in sorted(paths, key=lambda name: (".auto." in name, name)):
             self.add_file(paths[name])
         above = os.path.dirname(os.path.abspath(self.directory))
-        shared = [os.path.join("..", name) for name in self.disk.listing(above)
-                  if ".tfvars" in name] if is_inside(above, self.files.top) else []
-        if shared and not configuration_files(above, self.disk):
-            names += sorted(shared)
+        if is_inside(above, self.files.top):
+            names = names + self.disk.recalled(variable_files_above, above)
         for name in () if "var-file" in dict(options) else names:
             if name not in always and VARIABLE_FILE.fullmatch(name):
                 self.leave_open(name)
@@ -5207,7 +5369,7 @@ class Inputs:
     def add_file(self, name: str) -> None:
         """Add a file of variables. An error never quotes it, because it may hold secrets."""
         path = os.path.join(self.directory, name)
-        self.files.asked.add(os.path.abspath(path))
+        self.files.note(os.path.abspath(path), Access.VARIABLES)
         is_only_here = name in self.chosen and not self.disk.exists(path)
         body, text, problem = read_settings(DISK if is_only_here else self.disk, path)
         self.sources[name] = text
@@ -5261,6 +5423,12 @@ def variable_files(disk: Disk, directory: str,
                     and name not in ("node_modules", "example", "examples", "tests")]
         found += [os.path.join(inside, name) for name in names if name.endswith(endings)]
     return sorted(found)
+
+
+def variable_files_above(disk: Disk, above: str) -> list[str]:
+    """Return the .tfvars files directly above a stack, unless they belong to a module there."""
+    names = sorted(os.path.join("..", name) for name in disk.listing(above) if ".tfvars" in name)
+    return names if names and not configuration_files(above, disk) else []
 
 
 def constant_value(written: Value) -> Value:
@@ -5600,6 +5768,10 @@ class ModuleInstance(Evaluator):
         unselected = Unknown(STRING, NO_WORKSPACE).but(is_not=inputs.ruled_out)
         self.known_before.update(module=config.directory or ".", cwd=inputs.files.absolute("."),
                                  workspace=inputs.workspace or unselected)
+
+    def miss(self, pattern: str, access: Access = Access.UNSEEN) -> None:
+        """Record a path that cannot be followed."""
+        self.inputs.files.note(pattern, access)
 
     def address_of(self, block: Block, key: Value = None) -> str:
         """Return the full address of an instance of a block in this module."""
@@ -6361,6 +6533,11 @@ def empty_directory_around(disk: Disk, directory: str, place: str) -> str:
     return place if place and not disk.listing(os.path.join(directory, place)) else ""
 
 
+def may_be_directory(source: str) -> bool:
+    """Return whether the pattern of a module's source can name a directory here."""
+    return source.startswith((WILDCARD, ".", "/")) and "?" not in source
+
+
 def installed_key(inputs: Inputs, key: str, release: Value) -> str:
     """Return under which key init has fetched a remote module, or "" if it has another version."""
     inputs.releases[key] = release
@@ -6392,6 +6569,7 @@ class Loader:
         self.known: dict[str, Config] = {}  # the modules by their directory
         self.followed: set[Config] = set()  # those whose calls have been looked at
         self.shares_callers = True  # whether calls may share a module that calls others
+        self.finds_references = not is_outline
 
     @cached_property
     def installed(self) -> dict[str, Download]:
@@ -6429,7 +6607,7 @@ class Loader:
             files = read_directory(self.disk, path, config, shown) if path else {}
         config.own_text = "".join(files.values())
         declare_files(config, {**files, **(generated or {})}, shown)
-        if not self.is_outline:
+        if self.finds_references:
             add_references(config)
         if files and key:  # else any source would open its directory to file()
             self.inputs.files.roots.add(self.location(place))
@@ -6467,6 +6645,7 @@ class Loader:
         place = local or self.downloaded(module, call, key)
         if not place:
             return None
+        self.inputs.files.note(written or place, Access.MODULE)
         location = self.location(place)
         known = self.known.get(location)
         is_there = key in self.texts if self.texts else bool(self.disk.listing(location))
@@ -6485,6 +6664,10 @@ class Loader:
     def downloaded(self, module: ModuleInstance, call: Block, key: str) -> str:
         """Return the directory into which init or -get has fetched this very release, or ""."""
         source, version = (module.known_argument(call, (name,)) for name in ("source", "version"))
+        for pattern in () if isinstance(source, str) else path_patterns(source):
+            if may_be_directory(pattern):
+                start = "" if pattern.startswith(WILDCARD) else module.config.directory
+                module.miss(os.path.join(start, pattern), Access.UNSEEN_MODULE)
         found = self.installed.get(installed_key(self.inputs, key, value_symbol([source, version])))
         if isinstance(source, str) and isinstance(version, (str, int, Decimal, type(None))):
             release = Release(source, "" if version is None else str(version))
@@ -6511,16 +6694,19 @@ class Loader:
 
 
 def load_config(directory: str, texts: ModuleTexts | None = None,
-                inputs: Inputs | None = None) -> Config:
+                inputs: Inputs | None = None, with_references: bool = True) -> Config:
     """Return the configuration of a directory and of the modules that it calls.
 
-    If ``texts`` is given, it replaces the files on disk.
+    If ``texts`` is given, it replaces the files on disk. Without its references, a configuration
+    has values but no graph.
     """
     inputs = inputs or (Inputs(directory) if texts else Inputs(directory).add_usual())
+    inputs.files.note(".", Access.ROOT)
     # Calls share a module at first. If an inner one computes a release, the stack is read again.
     for shares_callers in (True, False):
         loader = Loader(directory, inputs, texts)
         loader.shares_callers = shares_callers
+        loader.finds_references = with_references
         root = loader.read("", generated=inputs.generated)
         root.inputs = inputs
         loader.follow_calls(root)
@@ -15271,7 +15457,8 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term, edits: list[E
 # === FORECAST =========================================================================
 # Makes the record of a plan from two revisions of a stack, and says what that leaves open.
 # Other parts use only these names:
-#   the forecast:  Forecast, FORECAST_SOURCE, bodies_of, lock_file_of
+#   the forecast:  Forecast, FORECAST_SOURCE, lock_file_of, LOCK_FILE
+#   what it reads: reads_of, note_mentions
 #   what is open:  blind_spots, other_majors, gets_values_from_outside, behind_switches,
 #                  missing_releases, unknown_losses, NotCompared, OpenKind, PLAN_SETTLES,
 #                  GET_SETTLES
@@ -16012,6 +16199,7 @@ def arguments_of(body: Term) -> Document:
 
 FORECAST_SOURCE = PlanSource(has_state=False, orders_replacements=False, binds_real_tool=False,
                              has_other_inputs=False)
+LOCK_FILE = ".terraform.lock.hcl"
 CHANGING = (Action.UPDATE, Action.DELETE_THEN_CREATE)  # what happens to an object that is edited
 TRIGGERED = ("replace_triggered_by",)  # the path of the Difference that such an entry makes
 
@@ -16100,7 +16288,7 @@ def blocks_with_objects(config: Config) -> list[str]:
 def lock_file_of(config: Config) -> Settings:
     """Return the lock file of a stack. It has no settings if there is none."""
     inputs = config.inputs
-    return read_settings(inputs.disk, os.path.join(inputs.directory, ".terraform.lock.hcl"))
+    return read_settings(inputs.disk, os.path.join(inputs.directory, LOCK_FILE))
 
 
 @cached_for_one_command
@@ -16464,6 +16652,8 @@ class OpenKind(Enum):
     PROVIDER = "provider"
     STATE = "state"
     INPUTS = "inputs"  # we do not have all that a stack is run with
+    LACKING_VALUE = "lacking-value"
+    POSSIBLE_RUN = "possible-run"
     UNSEEN_READ = "unseen-read"
     UNUSED_FILE = "unused-file"
     OUTPUT = "output"
@@ -16479,6 +16669,7 @@ class NotCompared(NamedTuple):
     reason: str
     fix: str = PLAN_SETTLES
     stack: str = "."
+    files: tuple[str, ...] = ()  # the changed files that it leaves open, if not all of its run
 
 
 def blind_spots(forecast: Forecast, plan: RealPlan) -> Iterator[NotCompared]:
@@ -16706,6 +16897,184 @@ def behind_switches(forecast: Forecast, plan: RealPlan) -> Iterator[NotCompared]
             yield NotCompared(OpenKind.INPUTS, change.block,
                               f"It may {fate} where {which} is set, since the stack gets"
                               " values from outside.", "Pass them with -var or -var-file.")
+
+
+# --- what a run reads -----------------------------------------------------------------
+# file("config/${var.env}.yaml"), run with env = "prod"
+#   ->  {PathRead("/repo/app/config/prod.yaml", Access.FUNCTION), ...}
+#
+# Reads are observed and never predicted. The loader and the functions on files record each path
+# that they ask for, so all that is left to do here is to compute the arguments that can read.
+#
+# Nothing tells us which texts a data source, a command or a missing module takes for a path. These
+# are guesses, which can only add a doubt, and which never fit a file of Terraform's own.
+
+FILE_SOURCE = lazy_pattern(r"data\.\w+_file\.")  # such as archive_file and local_file
+PATH_ARGUMENT = lazy_pattern(r"(?!output_).*(path|dir|file|pattern|chart|source$)")
+AFTER_THE_PLAN = ("provisioner", "connection")
+
+
+class TracingInstance(ForecastInstance):
+    """Evaluates a module as the old side of a forecast would, only for the paths that it reads."""
+
+    @property
+    def is_new_side(self) -> bool:
+        """Whether objects may change here. There is no other side, so all of them stay."""
+        return False
+
+    @property
+    def errors(self) -> dict[Value, Origin]:
+        """What fails here. It is not kept, as the forecast reports it."""
+        return {}
+
+    def note_error(self, error: InvalidValue, written: Value) -> None:
+        """Pass over an expression that fails."""
+
+    def computed_arguments(self, block: Block, key: Value) -> Document:
+        """Return the arguments of an object, without what its provider adds."""
+        own = {name: written for name, written in block.body.items() if name not in META_ARGUMENTS}
+        return self.body_values(own, self.bound_in(block, key))
+
+    def traced(self, block: Block, name: str) -> Value:
+        """Return the values that an argument has in the instances of its block."""
+        return self.remembered(f"{name} at {block.spot}", self.values_of_argument, block, name)
+
+    def values_of_argument(self, block: Block, name: str) -> list[Value]:
+        """Compute what ``traced`` returns."""
+        written = block.body[name]
+        keys = [None]
+        if block.kind in ("module", *RESOURCES) and (name,) != repetition_of(block):
+            keys = self.keys_of(block)
+        if not re.search(r"\b(each|count)\b", str(written)):
+            keys = keys[:1]
+
+        def value_in(key: Value) -> Value:
+            value = self.value_of(block) if block.kind == "local" else (
+                self.body_values({name: written}, self.bound_in(block, key)))
+            # What could not be computed reads its files only when its symbol is made.
+            value_symbol(unknowns_in(value) if FILE_CALL.search(str(written)) else [])
+            return value
+        return [value_or_unknown(name, partial(value_in, key)) for key in keys]
+
+
+@cached_for_one_command
+def arguments_that_match(config: Config, pattern: re.Pattern[str]) -> list[tuple[Block, str]]:
+    """Return the arguments of a module in whose text a pattern is found."""
+    is_generated = not config.directory and config.inputs.generated
+    if not (is_generated or has_match(pattern, config.own_text)):
+        return []
+    return [(block, name) for block in [*config.blocks.values(), *config.others]
+            if pattern.search(str(block.body)) for name, written in block.body.items()
+            if (block.kind, name) != ("module", "source") and pattern.search(str(written))]
+
+
+@cached_for_one_command  # many stacks call the same module
+def has_match(pattern: re.Pattern[str], text: str) -> bool:
+    """Return whether a pattern is found in a text."""
+    return bool(pattern.search(text))
+
+
+NAMING_PATH = lazy_pattern(r"path\.(module|root|cwd)|\.\./|\"\.\.\\?\"")
+
+
+def is_beside_the_plan(block: Block, name: str) -> bool:
+    """Return whether an argument only gives access to a cloud or a machine, or runs a command."""
+    return block.kind == "provider" or name in AFTER_THE_PLAN
+
+
+def trace_functions(modules: list[TracingInstance]) -> None:
+    """Compute each argument that calls a function on files."""
+    reads = modules[0].inputs.files.reads
+    calls = [(module, block, name) for module in modules
+             for block, name in arguments_that_match(module.config, FILE_CALL)]
+    for module, block, name in calls:
+        if not is_beside_the_plan(block, name):
+            module.traced(block, name)
+    # A key or a password from a file that we cannot find decides nothing about an object.
+    before = set(reads)
+    for module, block, name in calls:
+        if is_beside_the_plan(block, name):
+            module.traced(block, name)
+    unseen = {each for each in reads - before if each.access is Access.UNSEEN}
+    reads -= unseen
+    reads |= {each._replace(access=Access.MENTION) for each in unseen if each.path != WILDCARD}
+
+
+def trace_data_source(module: TracingInstance, block: Block, with_guesses: bool) -> None:
+    """Record the paths that a data source reads, or may read."""
+    for name, written in block.body.items():
+        is_path = bool(PATH_ARGUMENT.match(name)) and not isinstance(written, NestedBlocks)
+        if name in META_ARGUMENTS or name.startswith("output_"):
+            continue
+        # 1. One that is made for files reads whatever it is given as a path.
+        if is_path and FILE_SOURCE.match(block.address):
+            for leaf in leaves_of(module.traced(block, name)):
+                for pattern in path_patterns(leaf) if isinstance(leaf, (str, Unknown)) else ():
+                    module.miss(pattern)
+        # 2. The data source "external" runs a command.
+        elif with_guesses and block.type == "data.external":
+            module.miss_command(module.traced(block, name))
+            module.miss(os.path.join(module.config.directory or ".", WILDCARD), Access.HANDED)
+        # 3. Any other may read what looks like a path.
+        elif with_guesses:
+            for word in words_in(module.traced(block, name)):
+                if is_path or "/" in word.removeprefix("./") or NAMING_PATH.search(str(written)):
+                    module.miss(word, Access.HANDED)
+
+
+def trace_missing_module(module: TracingInstance, call: Block) -> None:
+    """Record what the texts that a missing module gets would name, if it takes them for paths."""
+    if re.search(r"path\b|_(dir|file|folder)", str(call.body)):
+        for place in (".", module.config.directory or "."):
+            module.miss(os.path.join(place, WILDCARD), Access.HANDED_TO_MODULE)
+    for name in call.body.keys() - {*CALL_SETTINGS, "source", "version"}:
+        leaves = leaves_of(module.traced(call, name))
+        texts = {without_globs(text) for leaf in leaves if isinstance(leaf, (str, Unknown))
+                 for text in path_patterns(leaf) if text and "\n" not in text}
+        for text in texts:
+            if os.path.splitext(text)[1] or not text.startswith(WILDCARD):
+                for ending in ("", f".{WILDCARD}"):  # the module may add one
+                    module.miss(os.path.join(".", text + ending), Access.HANDED_TO_MODULE)
+
+
+def note_mentions(files: Files, value: Value) -> None:
+    """Record the paths in a value that lead out of the directory in which a stack is run."""
+    for word in words_in(value):
+        if "../" in word or re.match(r"/[\w.]", word):
+            files.note(word, Access.MENTION)
+
+
+def trace_guesses(module: TracingInstance) -> None:
+    """Record the paths that the arguments of a module only seem to name."""
+    for call in module.config.of_kind("module"):
+        if not module.config.modules.get(call.address):
+            trace_missing_module(module, call)
+    for block, name in arguments_that_match(module.config, NAMING_PATH):
+        note_mentions(module.inputs.files, module.traced(block, name))
+
+
+@cached_for_one_command
+def reads_of(config: Config, with_guesses: bool) -> set[PathRead]:
+    """Return what a loaded stack reads with its inputs. The guesses fit only data files."""
+    files = config.inputs.files
+    files.note(os.path.abspath(os.path.join(config.inputs.directory, LOCK_FILE)), Access.OWN_FILE)
+    root = TracingInstance(config, config.inputs)
+    try:
+        modules = cast("list[TracingInstance]", root.inwards())
+        for module in modules:
+            for block in module.config.of_kind("data"):
+                trace_data_source(module, block, with_guesses)
+        trace_functions(modules)
+        for module in modules if with_guesses else ():
+            trace_guesses(module)
+        is_cut_short = root.work.steps < 0
+    except LimitReached:
+        is_cut_short = True
+    if is_cut_short:
+        files.note(WILDCARD, Access.UNSEEN)
+    if with_guesses:
+        note_mentions(files, [each.value for each in config.inputs.variables.values()])
+    return set(files.reads)
 
 
 # === RACES ============================================================================
@@ -18092,8 +18461,9 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
 #   fetching:      Downloads, release_text, without_keys_of_access
 #   environments:  OWN_SETTINGS, NO_ENVIRONMENT, UsedEnvironment, InputsUsed
 #   their order:   StackOrder, stacks_below, stack_order, problems_between, EXCLUDED
-#   a change:      Comparison, StackPair, order_change, OrderChange, Told,
-#                  new_findings, new_errors
+#   a change:      comparison_of, Comparison, ComparedStack, order_change, OrderChange, Told,
+#                  new_findings, new_errors, new_problems_between
+#   its ledger:    Ledger, FileAccount, Account, inputs_used
 
 
 # --- Terragrunt units -----------------------------------------------------------------
@@ -18120,7 +18490,7 @@ class UnitFile(Evaluator):
         self.locals = {name: value for found in nested_blocks(self.settings.body, "locals")
                        for name, value in found.body.items()}
         self.names = unit.names
-        unit.asked.add(path)
+        unit.readable.note(path, Access.INCLUDE)
 
     def resolve(self, part: Part) -> Value:
         """Return the value of a reference. The outputs of a dependency are not in the files."""
@@ -18171,9 +18541,15 @@ class UnitFile(Evaluator):
             self.functions[name] = row._replace(run=partial(row.run, self))
         elif name not in FUNCTIONS and "file" not in self.functions:
             files = Files(os.path.dirname(self.path), self.unit.top, self.unit.disk)
-            files.asked = self.unit.asked
+            files.reads = self.unit.readable.reads
             self.functions.update(files.functions())
         return super().apply(name, values)
+
+    def miss(self, pattern: str, access: Access = Access.UNSEEN) -> None:
+        """Record a path that cannot be followed. It may begin at the unit or at this file."""
+        self.unit.readable.note(pattern, access)
+        if not pattern.startswith(WILDCARD) and pattern != f"./{WILDCARD}":
+            self.unit.readable.note(os.path.join(os.path.dirname(self.path), pattern), access)
 
     def parent_directory(self, *label: str) -> str:
         """Return the directory of the included file that path_relative_to_include() means."""
@@ -18191,9 +18567,9 @@ class UnitFile(Evaluator):
         while place != os.path.dirname(place):
             place = os.path.dirname(place)
             path = path_in(place, name)
+            self.unit.readable.note(path, Access.INCLUDE)  # it matters whether it is there
             if self.unit.disk.exists(path):
                 return path
-            self.unit.asked.add(path)  # if a change has deleted it, another file is found now
         require(fallback, "a file of this name")
         return fallback[0]
 
@@ -18210,6 +18586,9 @@ class UnitFile(Evaluator):
 
     def environment(self, name: str, *default: str) -> Value:
         """Return the result of get_env(). A variable of the environment may hold a secret."""
+        self.unit.asked_for.add(name)
+        if self.unit.has_any_environment:
+            return Unknown(STRING, Origin(f"${name}", "the pipeline sets"))
         if name in os.environ:
             return Sensitive(os.environ[name])
         self.unit.unset.add(f"${name}")
@@ -18251,22 +18630,25 @@ class Unit:
     """A unit of Terragrunt. ``files`` has its own file first, then those that it inherits from."""
 
     def __init__(self, disk: Disk, directory: str, top: str, path: str,
-                 values: Value = None) -> None:
+                 values: Value = None, has_any_environment: bool = False) -> None:
         self.disk = disk
+        self.has_any_environment = has_any_environment  # then get_env() gives an unknown value
         self.directory = directory
         self.work = Work(MAX_STEPS)
         self.readable = Files(directory, top or outermost_settings(directory), disk)
         self.top = self.readable.top
-        self.asked = self.readable.asked
+        self.readable.note(".", Access.ROOT)
         beside = os.path.join(directory, "terragrunt.values.hcl")
-        if values is None and self.disk.is_file(beside):
-            values = constant_value(read_settings(self.disk, beside).body)
-            self.asked.add(beside)
+        if values is None:
+            self.readable.note(beside, Access.INCLUDE)
+            if self.disk.is_file(beside):
+                values = constant_value(read_settings(self.disk, beside).body)
         self.names = {} if values is None else {"values": values}
         self.included = {}  # by label
         self.deep = set()  # the includes with merge_strategy = "deep"
         self.read: dict[str, UnitFile] = {}  # by path
-        self.unset: set[str] = set()  # the variables of the environment that it asks for in vain
+        self.asked_for: set[str] = set()  # the variables of the environment that it has asked for
+        self.unset: set[str] = set()  # those that it has asked for in vain, each with a "$"
         self.unread = []  # the places that name a file which we cannot read
         self.own = UnitFile(path, self, directory)
         self.files = [self.own]
@@ -18274,6 +18656,10 @@ class Unit:
         for labels, settings, place in nested_blocks(body, "include", 1) or (
                 nested_blocks(body, "include")):
             name = unmarked(self.own.value(settings.get("path")))
+            for pattern in path_patterns(name):
+                ending = ".hcl" if pattern.endswith(WILDCARD) else ""
+                access = Access.INCLUDE if isinstance(name, str) else Access.UNSEEN
+                self.readable.note(pattern + ending, access)
             if not isinstance(name, str) or not self.disk.is_file(
                     name := path_in(directory, name)):
                 self.unread.append(self.cause(self.own, "include.path", (*place, "path")))
@@ -18339,10 +18725,14 @@ class Unit:
         source = unmarked(self.setting("terraform", "source"))
         if source is None:
             return os.path.dirname(self.own.path)
+        for pattern in () if isinstance(source, str) else path_patterns(source):
+            if may_be_directory(pattern):
+                self.readable.note(pattern.replace("//", "/"), Access.UNSEEN_MODULE)
         # A condition may choose between a remote source and a local one.
         for each in source.recipe[2:] if operation_of(source) == "?" else [source]:
             if isinstance(each, str):
                 place = path_in(self.directory, each.replace("//", "/"))
+                self.readable.note(place, Access.MODULE)
                 if self.disk.is_directory(place):
                     return place
         return ""
@@ -18403,7 +18793,6 @@ class Unit:
         inputs = Inputs(self.directory, self.top, self.disk)
         files = inputs.files
         files.directory = self.module or self.directory
-        files.asked = self.asked
         if configuration_files(files.directory, self.disk):
             files.roots.add(files.directory)
         inputs.generated = {name: text for name, text in self.generated.items() if text}
@@ -18457,11 +18846,14 @@ class Unit:
             if not all(isinstance(each, str) for each in names) or any(
                     "-var" in comparable_text(word) for word in words) or any(
                     name.startswith("TF_VAR_") for name in as_map(settings.get("env_vars"))):
+                for pattern in words_in(words).union(*map(path_patterns, names)):
+                    self.own.miss(pattern)
                 return None
             for name in names:  # Terragrunt runs in a copy of the module, with the unit's files
                 paths = [path_in(place, name)
                          for place in (self.directory, self.module or self.directory)]
-                self.asked.update(paths)
+                for path in paths:
+                    self.readable.note(path, Access.VARIABLES)
                 path = max(paths, key=self.disk.is_file)
                 if not read_settings(self.disk, path).problem:
                     found.append(("var-file", os.path.relpath(path, self.directory)))
@@ -18517,7 +18909,8 @@ def units_made(stack: Unit, above: tuple[str, ...] = ()) -> Iterator[Unit]:
         own = path_in(os.path.dirname(file.path), str(source), name)
         own = own if stack.disk.is_file(own) else os.path.join(place, name)  # it may be generated
         unit = Unit(stack.disk, place, stack.top, own, file.value(body.get("values")))
-        unit.asked |= stack.asked
+        unit.readable.reads.update(each for each in stack.readable.reads
+                                   if each.access is not Access.ROOT)
         unit.read.update(stack.read, **{file.path: file})
         if not stack.disk.is_file(own) or own in above or len(above) > MAX_STACK_FILES:
             unit.files.clear()
@@ -18626,7 +19019,7 @@ class GitEntry(NamedTuple):
     repository: str = ""  # the top of the repository or submodule that has the content
 
 
-class GitDisk(Disk):
+class GitDisk(StillDisk):
     """The files of a commit or of the index. Nothing is copied.
 
     Only what git calls different comes from git. The rest is read from the work tree, so that line
@@ -18634,7 +19027,9 @@ class GitDisk(Disk):
     """
 
     def __init__(self, top: str, version: str) -> None:
+        super().__init__()
         self.top = top
+        self.maybe_links: set[str] = set()  # the links of the index, and what git does not track
         self.entries: dict[str, GitEntry] = {}  # what differs from the work tree, by its path
         self.folders: Deps = {}  # the names that these entries put into each directory
         self.readers: dict[str, Any] = {}  # one running "git cat-file" for each repository
@@ -18650,11 +19045,16 @@ class GitDisk(Disk):
         index = os.environ.get("GIT_INDEX_FILE", "")  # "git commit -a" gives hooks its own
         index = index if os.path.isabs(index) and top == self.top else ""
         found = {}
+        untracked = set()
         for line in git_names(top, index, "ls-files", "-tso", "--exclude-standard"):
             tag = line[0]
             name = line[2:].rstrip("/")
-            if tag != "?":
+            if tag == "?":
+                untracked.add(name)
+            else:
                 mode, checksum, _, name = re.split("[ \t]", name, maxsplit=3)
+            if tag == "?" or mode == LINK:
+                self.maybe_links.add(path_in(top, name))
             if not version or tag == "?" and version != WORK_TREE:
                 found[name] = GitEntry()
             elif tag == "S" and not os.path.lexists(os.path.join(top, name)):  # a sparse checkout
@@ -18671,7 +19071,8 @@ class GitDisk(Disk):
                 with suppress(MinigraphError):  # a shallow submodule lacks the commit
                     self.add_entries(path, entry.checksum)
                     continue
-            if set(name.split("/")).isdisjoint(TOOL_FOLDERS) and not STATE_FILE.search(name):
+            is_made = STATE_FILE.search(name) or set(name.split("/")).intersection(TOOL_FOLDERS)
+            if not (is_made and name in untracked):
                 self.entries[path] = entry
 
     def close(self) -> None:
@@ -18714,6 +19115,10 @@ class GitDisk(Disk):
         mode = self.mode(path)
         return mode == LINK if mode else os.path.islink(path)
 
+    def link_target(self, path: str) -> str:
+        """Return what a symbolic link holds in this version."""
+        return os.fsdecode(self.content(path)) if self.mode(path) else os.readlink(path)
+
     def real(self, path: str) -> str:
         """Follow the links of this version. A loop of links ends where it began."""
         parent, name = os.path.split(path)
@@ -18722,9 +19127,8 @@ class GitDisk(Disk):
         if path not in self.places:
             place = self.places[path] = path_in(self.real(parent), name)
             if self.is_link(place):
-                target = self.content(place) if self.mode(place) else os.readlink(place)
                 self.places[path] = self.real(
-                    os.path.join(os.path.dirname(place), os.fsdecode(target)))
+                    os.path.join(os.path.dirname(place), self.link_target(place)))
         return self.places[path]
 
     def is_file(self, path: str) -> bool:
@@ -19105,6 +19509,7 @@ class Environment(NamedTuple):
     var_files: tuple[str, ...] = ()  # seen from the stack; a later one wins
     workspace: str = ""
     ruled_out: frozenset[str] = frozenset()  # without a workspace, those that it is not
+    is_any: bool = False  # whether it stands for all of them, so that no input is known
 
     @property
     def last_file(self) -> str:
@@ -19113,6 +19518,7 @@ class Environment(NamedTuple):
 
 
 NO_ENVIRONMENT = Environment()
+ANY_ENVIRONMENT = Environment(var_files=(NO_FILE,), is_any=True)
 
 
 def matches_pattern(pattern: str, path: str) -> bool:
@@ -19231,10 +19637,11 @@ class RepositorySettings:
         """Return whether a path, or a directory above it, is to be left alone."""
         return any(matches_pattern(f"{each}/**", self.name_of(path)) for each in self.skip)
 
-    def blocks_for(self, stack: str) -> list[Nested]:
-        """Return the environment blocks that name a directory."""
+    def blocks_for(self, stack: str, literally: bool = False) -> list[Nested]:
+        """Return the environment blocks that name a directory, perhaps without a pattern."""
         return [block for block, patterns in zip(self.environments, self.patterns)
-                if any(matches_pattern(each, self.name_of(stack)) for each in patterns)]
+                if any(matches_pattern(each, self.name_of(stack)) for each in patterns
+                       if not (literally and "*" in each))]
 
     def environment(self, block: Nested, stack: str) -> Environment:
         """Return what a block says for one stack, also the files that this stack lacks."""
@@ -19282,6 +19689,7 @@ class RepositorySettings:
 
 # The names of directories are a guess at what they hold. So an answer lists what they leave out.
 SAMPLES = lazy_pattern(r"(^|/)(examples?|tests|\.[^/]+)(/|$)")  # only a unit is a stack in there
+EXAMPLES = lazy_pattern(r"(^|/)(examples?|tests)(/|$)")  # the same without the hidden ones
 # A module in a matching directory counts as a test or shared code, unless it has a backend. Outside
 # of a LIBRARY of modules, a provider block makes it a stack too.
 NO_STACK = lazy_pattern(r"(modules?|(^|/)test)(/|$)")
@@ -19299,9 +19707,10 @@ def load_stack(directory: str, options: VariableOptions = (), unit: Unit | None 
     return stack_with(directory, inputs, unit)
 
 
-def stack_with(directory: str, inputs: Inputs, unit: Unit | None) -> Config:
+def stack_with(directory: str, inputs: Inputs, unit: Unit | None,
+               with_references: bool = True) -> Config:
     """Return the configuration in a directory. It is incomplete if its unit is."""
-    config = load_config(directory or ".", inputs=inputs)
+    config = load_config(directory or ".", None, inputs, with_references)
     if unit and (unit.unread or not unit.module or unit.uncomputed):
         config.incomplete = True
     return config
@@ -19318,15 +19727,17 @@ class Snapshot:
     """Reads the stacks in and below a directory, from the work tree, the index or a commit."""
 
     def __init__(self, directory: str, options: VariableOptions = (),
-                 disk: Disk = DISK, root: str = "") -> None:
+                 disk: Disk | None = None, root: str = "",
+                 binding: Sequence[RepositorySettings] = ()) -> None:
         self.directory = directory
         self.options = options
-        self.disk = disk
+        self.disk = disk or StillDisk()
+        self.binding = binding  # the settings that choose the stacks, if not only its own do
         self.top = os.path.realpath(directory)
         # The settings are at the root, and files of variables may be anywhere below it.
         self.root = os.path.realpath(
             root or os.path.dirname(found_above(self.top, ".git")) or self.top)
-        self.outline = Loader(self.top, Inputs(self.top, "", disk), shown=self.folder_name,
+        self.outline = Loader(self.top, Inputs(self.top, "", self.disk), shown=self.folder_name,
                               is_outline=True)
         self.files = Config(self.outline.sources)  # the texts and the errors of all that was read
         self.files.problems = self.outline.problems
@@ -19343,19 +19754,17 @@ class Snapshot:
         """What .minigraph.hcl says in this snapshot."""
         return RepositorySettings(self.disk, self.root)
 
-    @cached_property
-    def binding_settings(self) -> list[RepositorySettings]:
-        """The settings that choose the stacks. A comparison adds those of its other side."""
-        return [self.own_settings]
+    @property
+    def binding_settings(self) -> Sequence[RepositorySettings]:
+        """The settings that choose the stacks. In a comparison, those of both sides do."""
+        return self.binding or [self.own_settings]
 
     @cached_property
     def whole(self) -> Snapshot:
         """The snapshot of the whole repository."""
         if self.root == self.top:
             return self
-        whole = Snapshot(self.root, (), self.disk, self.root)
-        whole.binding_settings = self.binding_settings
-        return whole
+        return Snapshot(self.root, (), self.disk, self.root, self.binding_settings)
 
     def check_settings(self, with_patterns: bool = True) -> None:
         """Raise ConfigError if .minigraph.hcl has a mistake, or a pattern that matches nothing."""
@@ -19377,9 +19786,9 @@ class Snapshot:
                        for settings in self.binding_settings)
         return is_listed(path) and not is_listed(self.top)
 
-    def is_declared(self, place: str) -> bool:
-        """Return whether the settings name a directory as a stack."""
-        return any(settings.blocks_for(settings.root + place[len(self.root):])
+    def is_declared(self, place: str, literally: bool = False) -> bool:
+        """Return whether the settings name a directory as a stack, perhaps without a pattern."""
+        return any(settings.blocks_for(settings.root + place[len(self.root):], literally)
                    for settings in self.binding_settings)
 
     @cached_property
@@ -19403,6 +19812,14 @@ class Snapshot:
                     self.disk.is_file(path)):
                 self.units[place] = Unit(self.disk, place, self.repository, path)
         return self.units.get(place)
+
+    @cached_for_one_command
+    def unit_for(self, place: str, environment: Environment) -> Unit | None:
+        """Return the unit in a directory, as it is in an environment."""
+        unit = self.unit_in(place)
+        if not (unit and environment.is_any):
+            return unit
+        return Unit(self.disk, place, unit.top, unit.own.path, unit.names.get("values"), True)
 
     def has_files(self, place: str) -> bool:
         """Return whether a directory is a module or a unit."""
@@ -19507,20 +19924,24 @@ class Snapshot:
 
     def load(self, stack: str, environment: Environment = NO_ENVIRONMENT,
              newer: Config | None = None,
-             fetched: Mapping[Release, Fetched] | None = None) -> Config:
+             fetched: Mapping[Release, Fetched] | None = None,
+             with_references: bool = True) -> Config:
         """Return a stack with its inputs. ``newer`` is the revision of it on which init has run."""
         options = [("var-file", name) for name in environment.var_files] + self.options_for(stack)
         disk = MountedDisk(self.disk) if fetched else self.disk
-        unit = self.unit_in(stack)
+        unit = self.unit_for(stack, environment)
         if unit and fetched:
             unit = unit.with_fetched(fetched)
         inputs = unit.inputs(options) if unit else Inputs(stack, self.root, disk).add_usual(options)
         inputs.workspace = environment.workspace or inputs.workspace
+        if environment.is_any and not unit:
+            inputs.give_up("depends on how the stack is run")
+            inputs.workspace = ""
         inputs.ruled_out = environment.ruled_out
         inputs.fetched = fetched or {}
         if newer and isinstance(self.disk, GitDisk):  # both revisions see the same .terraform
             inputs.installed = newer.inputs.releases
-        return stack_with(unit and unit.module or stack, inputs, unit)
+        return stack_with(unit and unit.module or stack, inputs, unit, with_references)
 
     def given_inputs(self, stack: str, *var_files: str) -> Inputs:
         """Return what a stack gets from its unit, its files and the command line."""
@@ -19610,7 +20031,7 @@ def add_stacks(tree: Snapshot, layout: StackLayout, plain: list[str], patterns: 
         config = tree.config_in(place)
         name = tree.name(place)
         is_free = tree.is_working(place) and not (place in called or LIBRARY.search(name))
-        is_declared = place not in called and tree.is_declared(place)
+        is_declared = tree.is_declared(place, literally=place in called)
         if backend_block(config) or is_declared or is_free and (
                 any(config.of_kind("provider")) or not NO_STACK.search(name)):
             found[place] = place
@@ -19641,7 +20062,6 @@ class Wiring:
                 block = config.blocks.get(f"var.{name}")
                 if not (block and "default" in block.body) and values[1:] == values[:-1]:
                     inputs.variables[name] = Given(constant_value(values[0]), "a file nearby")
-                    inputs.files.asked.update(self.tree.layout.variable_files[directory])
                 elif block and any(value != block.body.get("default") for value in values):
                     inputs.variables[name] = Given(unknown_because(block.address, NOT_GIVEN), "")
                 taken.add(name)
@@ -19664,31 +20084,37 @@ class Wiring:
 
         The path of a local state begins at ``home``.
         """
+        return list(self.backends_by_file(stack, home).values())
+
+    @cached_for_one_command
+    def backends_by_file(self, stack: str, home: str) -> dict[str, Backend]:
+        """Map each file of backend settings to its state. Without any, "" stands for the block."""
         unit = self.tree.unit_in(stack)
         config = self.tree.config_of(stack)
         if unit and (kind := unit.setting("remote_state", "backend")):
-            return [backend_from(kind, unit.setting("remote_state", "config"), home)]
+            return {"": backend_from(kind, unit.setting("remote_state", "config"), home)}
         block = backend_block(config)
         if not block:
             may_generate = unit and (unit.unread or not unit.module
                                      or None in unit.generated.values())
             is_open = config.incomplete or may_generate
-            return [backend_from(UNKNOWN if is_open else "local", {}, home)]
+            return {"": backend_from(UNKNOWN if is_open else "local", {}, home)}
         settings = block.body
         if templates_of(("backend",), settings):
             settings = as_map(value_or_unknown(
                 "the backend", partial(self.root_of(stack, config).evaluate, settings)))
         own = backend_from(block.labels[0], settings, home)
         endings = ".tfbackend", ".hcl", ".conf", ".config", ".tfvars"
-        names = variable_files(self.tree.disk, stack, endings) if WILDCARD in own.state else []
-        # That a .tfvars file is for the backend is a guess from its name. It counts only if it sets
-        # a part of the state's name.
-        files = [read_settings(self.tree.disk, os.path.join(stack, name)).body for name in names
-                 if "backend" in name or not name.endswith(".tfvars")]
-        found = [backend_from(block.labels[0], {**settings, **body}, home) for body in files]
-        return [each for each in found if each != own] or [own]
+        found = {}
+        for name in variable_files(self.tree.disk, stack, endings):
+            # That a file is for the backend is a guess from its name, or from a gap in the block.
+            # It counts only if it sets a part of the state's name.
+            if "backend" in name or WILDCARD in own.state and not name.endswith(".tfvars"):
+                body = read_settings(self.tree.disk, os.path.join(stack, name)).body
+                found[name] = backend_from(block.labels[0], {**settings, **body}, home)
+        return {name: each for name, each in found.items() if each != own} or {"": own}
 
-    def needs(self, stack: str) -> Iterator[Need]:
+    def needs(self, stack: str, with_any_inputs: bool = False) -> Iterator[Need]:
         """Yield a stack's dependencies. A file that cannot be read may hide any dependency."""
         unit = self.tree.units.get(stack)
         config = self.tree.config_of(stack)
@@ -19709,14 +20135,35 @@ class Wiring:
             spots = [item.spot for each in modules for item in each.problems]
             yield Need(UNKNOWN, Cause("", "a file has errors", next(iter(spots), None)))
         if any(address.startswith(READERS) for each in modules for address in each.blocks):
-            for module in self.root_of(stack, config).inwards():
+            root = self.root_of(stack, config)
+            if with_any_inputs and not unit:
+                root = ModuleInstance(config, Inputs(stack, self.tree.root, self.tree.disk))
+                root.inputs.give_up("depends on how the stack is run")
+            for module in root.inwards():
                 for block in module.config.of_kind("data"):
                     if block.address.startswith(READERS):
                         yield from states_read(module, block, stack)
 
+    @cached_property
+    def backends_by_name(self) -> dict[str, list[tuple[str, Backend]]]:
+        """The ``backends`` by the name of their state. Those that may keep any stand under ""."""
+        found = grouped(self.backends, lambda each: each[1].state[-1])
+        for name, backend in self.backends:
+            if backend.workspaces and backend.state[0] != "s3":
+                found.setdefault("", []).append((name, backend))
+        return found
+
+    def candidates_for(self, state: StateName) -> list[tuple[str, Backend]]:
+        """Return the backends whose name ends that of a state, so that few have to be tried."""
+        names = state[-1].split("/")
+        ends = ["/".join(names[at:]) for at in range(len(names))]
+        return [each for end in dict.fromkeys([*ends, ""])
+                for each in self.backends_by_name.get(end, ())]
+
     def keepers(self, node: str, state: StateName) -> tuple[str, list[str], list[str]]:
         """Return (why it is not sure, the stacks that keep a state, those that might keep it)."""
-        found = {name: backend.state for name, backend in self.backends if backend.keeps(state)}
+        found = {name: backend.state for name, backend in self.candidates_for(state)
+                 if backend.keeps(state)}
         if len(found) == 1 or len(set(found.values())) == 1 and (
                 WILDCARD not in "".join(next(iter(found.values())))):
             return "", list(found), []
@@ -19956,296 +20403,284 @@ def is_unreadable(config: Config) -> bool:
     return any(scope.config.incomplete and scope.config.problems for scope in scopes_in(config))
 
 
-# --- the stacks that a change touches -------------------------------------------------
-# modules/net/main.tf has changed  ->  {"live/net": Touch("modules/net/main.tf", "in a module ...")}
+# --- the files that differ ------------------------------------------------------------
+# PathRead("/repo/app/../current/boot.sh", FUNCTION), where the link "current" has changed
+#   ->  [Touch("/repo/current", FUNCTION, is_on_the_way=True)]
 
-SETTINGS_FILES = lazy_pattern(
-    rf"{CONFIG_FILE}$|\.(hcl|tfvars)(\.json)?$|\.(tfbackend|conf|config)$")
-BACKEND_FILES = lazy_pattern(r"backend[^/]*(/[^/]+)?\Z")  # init may be given these too
 CHOSEN_FILES = lazy_pattern(  # a command line may name these
     r"\.tf(vars(\.json)?|backend)\Z|/tfvars\.json\Z")
+BACKEND_FILES = lazy_pattern(r"(\.tfbackend|backend[^/]*\.(hcl|conf|config))\Z")
+VERSION_FILES = lazy_pattern(r"-versions?\Z")  # such as .terraform-version
 DOCUMENTS = lazy_pattern(
     r"(?i)(\.(md|rst|adoc|tftest\.hcl)|/(readme|license|codeowners|\.git\w+))\Z")
+MODULE_FILE = lazy_pattern(rf"{CONFIG_FILE}\Z")
+TOUCH_REASONS = {
+    Access.ROOT: "in a module that it uses",
+    Access.MODULE: "in a module that it uses",
+    Access.OWN_FILE: "it is run with this file",
+    Access.VARIABLES: "it is run with this file",
+    Access.INCLUDE: "it includes or reads this file",
+    Access.FUNCTION: "an expression reads this file",
+    Access.UNSEEN_MODULE: "it may use the module that has this file",
+    Access.ALTERNATIVE: "it reads this file if it is given other values",
+    Access.NAMED: "an expression reads this file",
+    Access.NEARBY: "it is among the stack's files, so it may be used",
+    Access.ABOVE: "it may be run with this file"}
 
 
 class Touch(NamedTuple):
-    """A changed file, and why it matters to a stack."""
+    """A changed file that a run reads, or may read."""
 
     file: str
-    reason: str
-    is_sure: bool = True
-    is_vague: bool = False  # whether nothing at all is known of the path that may lead to it
+    access: Access
+    is_on_the_way: bool = False  # whether it is a link or a submodule that leads to what is read
+    is_linked: bool = False  # whether it is read through a link
+
+    @property
+    def is_sure(self) -> bool:
+        """Whether the run is sure to read the file."""
+        return self.access is Access.NAMED or self.access.is_seen and (
+            self.access is not Access.LISTING)
+
+    def reason(self, stack: str) -> str:
+        """Return why the file matters to a stack."""
+        if self.is_on_the_way:
+            return "a link or a submodule of git that it uses"
+        is_beside = os.path.dirname(self.file) == stack
+        is_own = {Access.ROOT: is_beside or self.is_linked, Access.INCLUDE: is_beside,
+                  Access.OWN_FILE: is_inside(self.file, stack),
+                  Access.VARIABLES: is_inside(self.file, stack)}.get(self.access)
+        reason = "its own file" if is_own else (
+            TOUCH_REASONS.get(self.access, "an expression may read this file"))
+        return f"{reason}, through a link" if self.is_linked else reason
+
+
+def surest_first(touches: Iterable[Touch]) -> list[Touch]:
+    """Return some touches in order. That a file is nearby counts only if nothing else is known."""
+    found = sorted(set(touches), key=lambda each: (each.access.value, each.file, each[2:]))
+    known = {each.file for each in found if each.access is not Access.NEARBY}
+    return [each for each in found if each.access is not Access.NEARBY or each.file not in known]
 
 
 def is_data_file(path: str) -> bool:
     """Return whether a file is none of Terraform's own, so that only a function would read it."""
-    return not (CHOSEN_FILES.search(path)
-                or re.search(rf"({CONFIG_FILE}|\.lock\.hcl|/{UNIT})\Z", path))
+    return not (CHOSEN_FILES.search(path) or MODULE_FILE.search(path)
+                or path.endswith((".lock.hcl", f"/{UNIT}", f"/{UNIT}.json", f"/{UNITS}")))
 
 
-def chooses_local_module(config: Config) -> bool:
-    """Return whether a module computes a source that may be a directory."""
-    sources = [str(call.body.get("source")) for call in config.of_kind("module")]
-    return any("{" in each and each.startswith((".", "${", "%{")) for each in sources)
+def places_on_the_way(disk: Disk, path: str) -> frozenset[str]:
+    """Return each directory, link and file that the system passes when it opens a path."""
+    found = set()
+    pending = [path]
+    for each in pending:  # the list grows in the loop
+        parent, name = os.path.split(each)
+        if parent == each:
+            continue
+        place = path_in(disk.recalled(real_path, parent), name)
+        if place not in found and disk.is_link(place):  # a loop of links is followed only once
+            pending.append(os.path.join(os.path.dirname(place), disk.link_target(place)))
+        found.add(place)
+        if each is path:
+            found |= disk.recalled(places_on_the_way, parent)
+        else:
+            pending.append(parent)
+    return frozenset(found)
 
 
-def touched_stacks(tree: Snapshot, changed: Sequence[str],
-                   chosen_modules: Callable[[str], set[str]]) -> dict[str, list[Touch]]:
-    """Return the stacks that changed files touch, or may touch. The surest file comes first.
-
-    ``chosen_modules`` gives the directories that a stack calls once it has its inputs.
-    """
-    homes = {}
-    may_call_any = set()
-    for stack in tree.stacks:
-        modules = tree.modules_in(tree.config_of(stack))
-        homes[stack] = [stack, *(each.directory for each in modules)]
-        if any(map(chooses_local_module, modules)):
-            try:
-                homes[stack] += sorted(chosen_modules(stack))
-            except ConfigError:
-                may_call_any.add(stack)
-    removed_units = {os.path.dirname(path) for path in changed if path.endswith(f"/{UNIT}")}
-    owners = {*tree.outline.known, *tree.units, *removed_units}
-    owned: dict[str, list[str]] = {}  # the changed files of each module or unit, and its folders
-    for path in changed:
-        place = path  # a submodule of git is listed as a directory
-        while place not in owners and place != os.path.dirname(place):
-            place = os.path.dirname(place)
-        if not DOCUMENTS.search(path):
-            owned.setdefault(place, []).append(path)
-    shared = [(path, stacks_around(tree, path)) for place in sorted(owned) for path in owned[place]
-              if place not in tree.stacks and re.search(
-                  r"\.(tfvars(\.json)?|tfbackend)\Z|backend[^/]*\.(hcl|conf)\Z|-versions?\Z", path)]
-    others = [path for path in changed if not re.search(rf"{CONFIG_FILE}\Z|/{UNIT}\Z", path)]
-    found = {}
-    every = set(changed)
-    for stack, places in homes.items():
-        touches = [touch for place in dict.fromkeys(places) for touch in module_touches(
-            tree.disk, place, owned, every,
-            "its own file" if place == stack else "in a module that it uses")]
-        try:
-            touches += read_touches(tree, stack, every, others)
-        except ConfigError:  # loading the stack will show the error
-            touches += [Touch(path, "what the stack reads cannot be worked out", False)
-                        for path in others if not DOCUMENTS.search(path)]
-        if stack in may_call_any:
-            touches += [Touch(path, "which modules it calls cannot be worked out", False)
-                        for path in changed if not DOCUMENTS.search(path)]
-        touches += [Touch(path, "it may be run with this file", False)
-                    for path, around in shared if is_inside(stack, around)]
-        touches += [Touch(path, "-var-file names it") for option, text in tree.options_for(stack)
-                    if option == "var-file"
-                    and (path := tree.disk.real(os.path.join(stack, text))) in every]
-        if touches:
-            found[stack] = sorted(touches, key=lambda each: not each.is_sure)
-    return found
+def real_path(disk: Disk, path: str) -> str:
+    """Return a full path without links, in the form that ``Disk.recalled`` takes."""
+    return disk.real(path)
 
 
-def stacks_around(tree: Snapshot, path: str) -> str:
-    """Return the nearest directory above a file that has stacks in it."""
-    while tree.stacks and not any(is_inside(stack, path) for stack in tree.stacks):
+def directories_above(path: str) -> Iterator[str]:
+    """Yield the directory of a path, and then each one above it."""
+    while path != os.path.dirname(path):
         path = os.path.dirname(path)
-    return path
+        yield path
 
 
-def module_touches(disk: Disk, place: str, owned: dict[str, list[str]], changed: set[str],
-                   reason: str) -> Iterator[Touch]:
-    """Yield the changed files in the directory of a module or unit, also through links."""
-    for path in owned.get(place, ()):
-        is_beside = os.path.dirname(path) == place
-        if SETTINGS_FILES.search(path) and (is_beside
-                                            or path.endswith((".tfvars", ".tfvars.json"))):
-            yield Touch(path, reason)
-        elif not re.search(rf"{CONFIG_FILE}\Z|/{UNIT}\Z", path):
-            yield Touch(path, "it is among the stack's files, so it may be used", False)
-    for path in (os.path.join(place, name) for name in sorted(disk.listing(place))):
-        if disk.real(path) != path and disk.real(path) in changed:
-            yield Touch(disk.real(path), f"{reason}, through a link")
-    for around in (place, disk.real(place)):
-        while around != os.path.dirname(around):
-            if around in changed:
-                yield Touch(around, "a link or a submodule of git that it uses")
-            around = os.path.dirname(around)
+def fits_pattern(read: PathRead, path: str) -> bool:
+    """Return whether a pattern names a file, or a directory above it."""
+    pattern, access = read
+    if not (may_be_same(pattern, path) or may_be_same(f"{pattern}/{WILDCARD}", path)):
+        return False
+    if access is Access.LISTING:
+        return may_be_same(pattern, path)
+    fixed = os.path.dirname(pattern.partition(WILDCARD)[0]) if WILDCARD in pattern else pattern
+    ending = pattern.rpartition(WILDCARD)[2]
+    # 1. An unknown piece does not lead into a hidden folder, such as that of the workflows.
+    if "/." in os.path.dirname(path)[len(fixed):] and "/." not in pattern[len(fixed):]:
+        return False
+    if access is Access.UNSEEN_MODULE:
+        return not DOCUMENTS.search(path)
+    # 2. Only a function reads a file of Terraform's own, and then its path has the ending.
+    if not is_data_file(path):
+        return access is Access.UNSEEN and not is_data_file(ending)
+    # 3. A document fits only a function's path of which something is known.
+    return not DOCUMENTS.search(path) or access is Access.UNSEEN and pattern != WILDCARD
 
 
-@cached_for_one_command
-def may_name_files(config: Config) -> bool:
-    """Return False for a module that calls no function on files and has no path but its sources."""
-    text = config.own_text
-    sources = "".join(str(call.body.get("source")) for call in config.of_kind("module"))
-    leads_outside = text.count("../") > sources.count("../") or '".."' in text
-    return leads_outside or "path." in text or bool(FILE_CALL.search(text))
+class Revisions:
+    """Two snapshots, and the files in which they differ. Paths are those of the new one."""
+
+    def __init__(self, old: Snapshot, new: Snapshot) -> None:
+        self.old = old
+        self.new = new
+
+    def in_old(self, path: str) -> str:
+        """Return what a path of the new snapshot is in the old one."""
+        return rerooted(path, self.new.root, self.old.root)
+
+    def in_new(self, side: Snapshot, path: str) -> str:
+        """Return what a path of either side is in the new snapshot."""
+        return rerooted(path, side.root, self.new.root)
+
+    def files_of(self, side: Snapshot) -> list[str]:
+        """Return the files and the links below the top of one side, if it is not in git."""
+        found = []
+        for place, below, names in side.disk.walk(side.top):
+            below[:] = [name for name in below if name not in TOOL_FOLDERS]
+            found += [os.path.join(place, name) for name in names]
+            found += filter(side.disk.is_link, (os.path.join(place, name) for name in below))
+        return found
+
+    @cached_property
+    def changed(self) -> set[str]:
+        """The paths of the files that differ, new and deleted ones too."""
+        old = self.old.disk
+        new = self.new.disk
+        if isinstance(old, GitDisk) and isinstance(new, GitDisk):
+            return {path for path, _ in old.entries.items() ^ new.entries.items()}
+        paths = {self.in_new(side, path) for side in (self.old, self.new)
+                 for path in self.files_of(side)}
+        return {path for path in paths if not are_same_files(self.in_old(path), path)}
+
+    @cached_property
+    def has_new_data(self) -> bool:
+        """Whether a file has changed that a guess about a path could fit."""
+        return any(is_data_file(path) and not DOCUMENTS.search(path) for path in self.changed)
+
+    @cached_property
+    def by_directory(self) -> dict[str, list[str]]:
+        """The changed files directly in each directory."""
+        return grouped(sorted(self.changed), os.path.dirname)
+
+    @cached_property
+    def links(self) -> list[str]:
+        """The symbolic links of the new snapshot."""
+        disk = self.new.disk
+        paths = {*disk.maybe_links, *disk.entries} if isinstance(disk, GitDisk) else (
+            self.files_of(self.new))
+        return sorted(filter(disk.is_link, paths))
+
+    @cached_property
+    def aliases(self) -> list[tuple[str, str]]:
+        """Each name under which a changed file can be reached, with that file, in order."""
+        disk = self.new.disk
+        found = sorted([*((path, path) for path in self.changed),
+                        *((link, path) for link in self.links
+                          for path in disk.recalled(places_on_the_way, link) & self.changed)])
+        through_folders = [(link + name[len(target):], path) for link in self.links
+                           for target in [disk.real(link)]
+                           for name, path in beginning_with(found, target + os.sep)]
+        return sorted({*found, *through_folders})
+
+    @cached_property
+    def nearby(self) -> dict[str, list[str]]:
+        """The changed files in the folders of each module or unit, apart from its configuration."""
+        owners = {*self.new.layout.directories, *self.new.units}
+        found: dict[str, list[str]] = {}
+        for name, path in self.aliases:
+            is_own = MODULE_FILE.search(name) or name.endswith(f"/{UNIT}")
+            owner = next(filter(owners.__contains__, directories_above(name)), "")
+            if owner and not (is_own or DOCUMENTS.search(name)):
+                found.setdefault(owner, []).append(path)
+        return found
+
+    def on_the_way(self, side: Snapshot, read: PathRead) -> Iterator[Touch]:
+        """Yield the changed file at a path, and the changed links and submodules before it."""
+        for place in side.disk.recalled(places_on_the_way, read.path):
+            if (path := self.in_new(side, place)) in self.changed:
+                is_written = place == os.path.normpath(read.path)
+                is_end = is_written or place == side.disk.real(read.path)
+                yield Touch(path, read.access, not is_end, is_end and not is_written)
+
+    @cached_for_one_command  # many runs have the same module
+    def in_module(self, side: Snapshot, read: PathRead) -> list[Touch]:
+        """Return the changed files that the directory of a module or a unit has."""
+        found = [each._replace(is_on_the_way=True) for each in self.on_the_way(side, read)]
+        place = side.disk.real(read.path)
+        for path in self.by_directory.get(self.in_new(side, place), ()):
+            if MODULE_FILE.search(path):
+                found.append(Touch(path, read.access))
+            elif read.access is Access.ROOT and READ_ALWAYS.fullmatch(os.path.basename(path)):
+                found.append(Touch(path, Access.VARIABLES))
+        for name in side.disk.listing(place):
+            if MODULE_FILE.search(name) and side.disk.is_link(path := os.path.join(place, name)):
+                found += self.on_the_way(side, read._replace(path=path))
+        return found + [Touch(path, Access.NEARBY)
+                        for path in self.nearby.get(self.in_new(side, place), ())]
+
+    @cached_for_one_command  # many runs have the same pattern
+    def fitting(self, side: Snapshot, read: PathRead) -> list[Touch]:
+        """Return the changed files that a pattern may stand for."""
+        pattern, access = read
+        fixed = os.path.dirname(pattern.partition(WILDCARD)[0]) if WILDCARD in pattern else pattern
+        rest = pattern[len(fixed):]
+        found: list[Touch] = []
+        if fixed and ".." not in rest:
+            found += self.on_the_way(side, PathRead(fixed, access))
+            fixed = self.in_new(side, side.disk.real(fixed)).rstrip(os.sep)
+            rest = re.sub(r"/(\.?/)+", "/", rest)
+        else:  # it may lead anywhere
+            fixed, rest = "", WILDCARD + rest.rpartition("..")[2].lstrip(WILDCARD)
+        names = beginning_with(self.aliases, fixed + rest.partition(WILDCARD)[0])
+        if rest == f"/{WILDCARD}" and access in (Access.HANDED, Access.HANDED_TO_MODULE):
+            own = set(self.nearby.get(fixed, ()))  # the stacks below it have files of their own
+            names = [(name, path) for name, path in names if path in own]
+        if not fixed:  # what is above the repository says nothing about a file
+            names = [(name[len(self.new.root):], path) for name, path in names]
+        found = [each._replace(access=Access.NAMED) if access is Access.MENTION and not rest
+                 else each for each in found]
+        return found + [Touch(path, access) for name, path in names
+                        if fits_pattern(PathRead(fixed + rest, access), name)]
+
+    def touches(self, side: Snapshot, stack: str, reads: Iterable[PathRead]) -> list[Touch]:
+        """Return the changed files among what a stack has read on one side."""
+        found: list[Touch] = []
+        for read in reads:
+            is_guess = read.access in (Access.HANDED, Access.HANDED_TO_MODULE, Access.MENTION)
+            if read.access in (Access.ROOT, Access.MODULE):
+                found += self.in_module(side, read._replace(path=read.path.removesuffix("/.")))
+            elif read.access.is_seen and WILDCARD not in read.path:
+                found += self.on_the_way(side, read)
+            # A text such as "/" or ".." is only the start of a path.
+            elif not (is_guess and is_inside(os.path.dirname(stack), os.path.normpath(read.path))):
+                found += self.fitting(side, read)
+        return surest_first(found)
 
 
-def may_mention(tree: Snapshot, stack: str, modules: list[Config], path: str) -> bool:
-    """Return False for a document elsewhere whose ending and folders a stack does not name."""
-    if any(is_inside(path, place) for place in (stack, *(each.directory for each in modules))):
-        return True
-    unit = tree.units.get(stack)
-    texts = [each.own_text for each in modules]
-    texts += [read_settings(tree.disk, name).text
-              for name in (*tree.layout.variable_files.get(stack, ()), *(unit.asked if unit else ()))]
-    *folders, name = os.path.relpath(path, os.path.commonpath([stack, path])).split(os.sep)
-    ending = re.escape(os.path.splitext(name)[1] or name)
-    named = "".join(rf"|\.\./{re.escape(each)}\b" for each in folders[:1])
-    return bool(re.search(rf'"[^"\s:]*{ending}"{named}', "\n".join(texts)))
+def rerooted(path: str, root: str, other: str) -> str:
+    """Return a path as it is below another root."""
+    if root == other:
+        return path
+    return other + path[len(root):] if is_inside(path, root) else path
 
 
-def varies_by_instance(written: str) -> bool:
-    """Return whether an argument can have another value in each instance of its block."""
-    return any(used.root in ("each", "count") for used in references_in(tree_of(written)))
+def are_same_files(one: str, other: str) -> bool:
+    """Return whether two paths are links with the same target, or files with the same content."""
+    import filecmp
+    if os.path.islink(one) and os.path.islink(other):
+        return os.readlink(one) == os.readlink(other)
+    with suppress(OSError):
+        return filecmp.cmp(one, other, shallow=False)
+    return False
 
 
-def paths_in_stack(tree: Snapshot, stack: str, changed: set[str]) -> set[str]:
-    """Return a pattern for each path that the expressions and the variables of a stack name."""
-    config = tree.config_of(stack)
-    home = tree.stacks[stack] or stack
-
-    def paths_with(inputs: Inputs) -> set[str]:
-        root = ModuleInstance(config, inputs)
-        found: set[str] = set()
-        for name in inputs.unchosen + list(inputs.sources):
-            body = read_settings(tree.disk, os.path.join(stack, name)).body
-            found.update(paths_named(root, body if ".tfvars" in name else {}, UNBOUND, home))
-        for module in root.inwards():
-            for block, texts in blocks_with_paths(module.config):
-                keys = [None] if block.kind == "local" else module.keys_of(block)
-                for text in texts:
-                    for key in keys if varies_by_instance(text) else keys[:1]:
-                        found.update(paths_named(module, text, module.bound_in(block, key), home))
-        return found | inputs.files.asked & changed
-    inputs = tree.given_inputs(stack)
-    patterns = paths_with(inputs)
-    # A path of which nothing is known may be known with each of the stack's files of variables.
-    names = [name for name in inputs.unchosen if WILDCARD in patterns and any(
-        f"var.{key}" in config.blocks
-        for key in read_settings(tree.disk, os.path.join(stack, name)).body)]
-    if names:
-        patterns.remove(WILDCARD)
-        patterns.update(*(paths_with(tree.given_inputs(stack, name)) for name in names))
-    return patterns
-
-
-def read_touches(tree: Snapshot, stack: str, changed: set[str],
-                 others: list[str]) -> Iterator[Touch]:
-    """Yield the changed files that a stack includes or reads. ``others`` are not configuration."""
-    unit = tree.units.get(stack)
-    patterns: set[str] = set()
-    if unit:
-        unit.variable_options()
-        for file in {*unit.files, *unit.included.values()}:
-            file.value(file.locals)
-        for file in {*unit.files, *unit.included.values(), *unit.read.values()}:
-            hooks = {**settings_of(file.body, "terraform"), "source": None}
-            body = [file.locals, hooks, *map(file.body.get, ("inputs", "generate"))]
-            for place in {os.path.dirname(file.path), stack} if others else ():
-                patterns.update(paths_named(file, body, UNBOUND, place))
-        for path in sorted(unit.asked & changed):
-            yield Touch(path, "it includes or reads this file")
-        source = name_pattern(unit.setting("terraform", "source"))
-        if unit.unread or not unit.module and source.startswith((WILDCARD, ".", "/")):
-            yield from (Touch(path, "not all of its files are known, so it may use this one", False)
-                        for path in sorted(changed) if SETTINGS_FILES.search(path)
-                        and os.path.dirname(path) not in tree.stacks)
-    modules = tree.modules_in(tree.config_of(stack)) if any(map(is_data_file, others)) else []
-    may_read = modules and (tree.layout.variable_files.get(stack) or any(map(may_name_files, modules)))
-    if may_read and any(is_data_file(path) and (
-            not DOCUMENTS.search(path) or may_mention(tree, stack, modules, path))
-                        for path in others):
-        patterns |= paths_in_stack(tree, stack, changed)
-    patterns = {each for each in patterns if not is_inside(stack, each)}  # only the start of a path
-    for path, pattern in product(others, sorted(patterns)):
-        if path == pattern:
-            yield Touch(path, "an expression reads this file")
-        elif may_lead_to(pattern, path):
-            if not (DOCUMENTS.search(path) and pattern in (WILDCARD, stack)):
-                yield Touch(path, "an expression may read this file", False, pattern == WILDCARD)
-
-
-class PathNode(NamedTuple):
-    """A part of an argument that may hold a path."""
-
-    node: Expression
-    is_path: bool  # whether it surely is one
-    loops: tuple[Expression, ...] = ()  # each "for" around it, the outermost first
-
-
-@cached_for_one_command
-def path_nodes(written: str) -> list[PathNode]:
-    """Return the parts of an argument that may hold a path."""
-    found = []
-    may_hold = False
-    pending: list[tuple[Expression, tuple[Expression, ...]]] = [(tree_of(written), ())]
-    for node, loops in pending:  # the list grows in the loop
-        name = node.value if node.kind == "call" else ""
-        if name == "fileset" and len(node.parts) > 1:
-            pieces = node.parts[0], tree_of("/"), node.parts[1]
-            found.append(PathNode(Expression("template", None, pieces), True, loops))
-        elif node.parts and name in FILE_FUNCTIONS:
-            found.append(PathNode(node.parts[0], True, loops))
-        leads_up = node.kind == "literal" and "../" in f"{node.value}/"
-        may_name_path = node.kind == "reference" and node.value.root in ("path", "local")
-        may_hold |= name in UNIT_FUNCTIONS or leads_up or may_name_path
-        pending += [(part, (*loops, node) if node.kind == "for" and number else loops)
-                    for number, part in enumerate(node.parts)]
-    return [*found, PathNode(tree_of(written), False)] if found or may_hold else []
-
-
-def rounds_of(evaluator: Evaluator, loops: Sequence[Expression], bound: Bound) -> list[Bound]:
-    """Return the variables in each round of some loops. An unknown collection has one round."""
-    rounds = [bound]
-    for loop in loops:
-        outer, rounds = rounds, []
-        for names in outer:
-            items = unmarked(value_or_unknown(
-                "a collection", partial(evaluator.compute, loop.parts[0], names)))
-            is_listed = isinstance(items, COLLECTIONS) and len(rounds) + len(items) <= MAX_INSTANCES
-            rounds += [{**names, loop.value.key: key, loop.value.value: item}
-                       for key, item in (pairs_of(items) if is_listed else [(UNKNOWN, UNKNOWN)])]
-    return rounds
-
-
-@cached_for_one_command
-def blocks_with_paths(config: Config) -> list[tuple[Block, list[str]]]:
-    """Return the blocks of a module that may name a file, each with the arguments that may."""
-    found = []
-    for block in config.blocks.values():
-        texts = [text for name, text in texts_in(block.body)
-                 if (block.kind, name) != ("module", "source")
-                 and ("/" in text or "path." in text or FILE_CALL.search(text))
-                 and path_nodes(text)]
-        if texts:
-            found.append((block, texts))
-    return found
-
-
-def paths_named(evaluator: Evaluator, body: Value, bound: Bound, directory: str) -> Iterator[str]:
-    """Yield the paths that functions in some arguments read, or that their values mention."""
-    for _, written in texts_in(body):
-        for node, is_path, loops in path_nodes(written):
-            values = [value_or_unknown("a path", partial(evaluator.compute, node, names))
-                      for names in rounds_of(evaluator, loops, bound)]
-            for text in map(name_pattern, leaves_of(values)):
-                for word in [text] if is_path else re.split(r"[\s\"'=;]", text):
-                    is_relative = word.startswith((".", "/")) and "../" in word
-                    if is_path or is_relative or re.match(r"/[\w.]", word):
-                        yield path_pattern(directory, word)
-
-
-def path_pattern(directory: str, name: str) -> str:
-    """Return the full form of a path, with a WILDCARD for each piece that is unknown or a glob."""
-    name = re.sub(r"\*\*/?|[*?]|\{[^{}]*\}|\[[^\[\]]*\]", WILDCARD, name)
-    if name.startswith(WILDCARD):
-        return WILDCARD + name.rpartition("..")[2].lstrip(WILDCARD)
-    path = path_in(directory, name)
-    known = os.path.dirname(path.partition(WILDCARD)[0]) if WILDCARD in path else path
-    return os.path.realpath(known).rstrip(os.sep) + path[len(known.rstrip(os.sep)):] or os.sep
-
-
-def may_lead_to(pattern: str, path: str) -> bool:
-    """Return whether a partly known path may name a file, or a directory above it."""
-    return may_be_same(pattern, path) or may_be_same(f"{pattern}/{WILDCARD}", path)
+def beginning_with(pairs: list[tuple[str, str]], start: str) -> list[tuple[str, str]]:
+    """Return those of some sorted pairs whose first text begins in a certain way."""
+    from bisect import bisect_left
+    return pairs[bisect_left(pairs, (start,)):bisect_left(pairs, (start + chr(sys.maxunicode),))]
 
 
 # --- binding files of variables to a stack --------------------------------------------
@@ -20253,13 +20688,16 @@ def may_lead_to(pattern: str, path: str) -> bool:
 #   ->  [Binding(["vars/live/common.tfvars", "vars/live/db.tfvars"]), Binding(["vars/test/..."])]
 #
 # Nothing in a stack says with which files it is run. This is the evidence that we go by:
-# 1. A file in a stack, or directly above it, is its own.
+# 1. A file in a stack, or directly above it, is its own, unless a stack further down declares more
+#    of its variables.
 # 2. Any other file can belong only to the stacks below the nearest directory that has stacks.
 # 3. If its path names some of those stacks, and it sets their variables, it belongs to them alone.
 # 4. Otherwise it is shared by the stacks that require one of its variables.
 # 5. Files that set the same variable are alternatives. The words in which their paths differ tell
 #    the environments apart, and the files that agree in those words are used together.
 # 6. A file with fewer such words lies beneath the others, if they need one of its variables.
+#
+# A file that these rules reject may still be used. ``Binder.rejected`` keeps it for a possible run.
 
 SHARED_FILE, NAMED_FILE, OWN_FILE = range(3)  # how close a file is to a stack; the closer one wins
 COMMON_WORDS = {"all", "base", "common", "defaults"}  # these name a file for all environments
@@ -20312,7 +20750,7 @@ def variables_of(files: Iterable[VariableFile]) -> set[str]:
 
 def has_marker(files: Iterable[VariableFile]) -> bool:
     """Return whether a stack has an empty file. Then it has a file wherever it is run."""
-    return any(not file.variables for file in files)
+    return any(not file.variables and file.closeness == NAMED_FILE for file in files)
 
 
 def distinguishing_words(files: list[VariableFile], required: set[str]) -> set[str]:
@@ -20357,6 +20795,9 @@ def bindings_of(files: list[VariableFile], required: set[str]) -> list[Binding]:
             if file.variables & required - variables_of(chosen):
                 chosen.append(file)
         is_whole = needed <= variables_of(chosen)
+        # An empty file of its own is an environment only if the stack can do with it.
+        if first.closeness == OWN_FILE and not first.variables and not is_whole:
+            continue
         # Shared files alone make no environment of a stack that needs a file of its own as well.
         if first.closeness == SHARED_FILE and has_close_files and (
                 has_marker(files) or not is_whole):
@@ -20372,39 +20813,37 @@ def bindings_of(files: list[VariableFile], required: set[str]) -> list[Binding]:
     return sorted(found, key=lambda each: each.name)
 
 
-def directories_named(path: str, directories: set[str]) -> set[str]:
+def directories_named(path: str, directories: Collection[str]) -> set[str]:
     """Return those of some directory names that the path of a file of variables mentions."""
     stem = stem_of(path)
-    in_stem = {name for name in directories if name in stem
-               and re.search(rf"(\A|[-._]){re.escape(name)}([-._]|\Z)", stem)}
+    breaks = [at for at, sign in enumerate(stem) if sign in "-._"]
+    pieces = {stem[start + 1:end] for start in [-1, *breaks] for end in [*breaks, len(stem)]}
+    in_stem = {name for name in pieces if name in directories}
     longest = {name for name in in_stem if not any(name in other for other in in_stem - {name})}
-    return longest | directories.intersection(path.split(os.sep)[:-1]) - PLAIN_WORDS
+    return longest | {name for name in path.split(os.sep)[:-1] if name in directories} - PLAIN_WORDS
 
 
 class LooseFile(NamedTuple):
-    """A file of variables that lies in no stack, with the stacks that it can belong to."""
+    """A file of variables that is no stack's own, with the stacks that it can belong to."""
 
-    eligible: set[str]  # those that its path does not rule out
+    eligible: set[str]  # those that its path and its variables do not rule out
     named: set[str]  # the names of their directories that its path has
 
     @property
     def is_named(self) -> bool:
         """Whether it has the name of its stacks."""
-        return any(os.path.basename(stack) in self.named for stack in self.eligible)
+        return bool(self.named) and any(os.path.basename(stack) in self.named
+                                        for stack in self.eligible)
 
 
 class Binder:
     """Finds the files of variables of each stack. All that either revision says is evidence."""
 
-    def __init__(self, old: Snapshot, new: Snapshot, changed: Sequence[str]) -> None:
-        self.old = old
-        self.new = new
-        self.changed = changed
-
-    @cached_for_one_command
-    def in_old(self, path: str) -> str:
-        """Return what a path of the new snapshot is in the old one."""
-        return path_in(self.old.root, os.path.relpath(path, self.new.root))
+    def __init__(self, revisions: Revisions) -> None:
+        self.old = revisions.old
+        self.new = revisions.new
+        self.changed = revisions.changed
+        self.in_old = revisions.in_old
 
     def versions(self, path: str, former: str = "") -> list[Settings]:
         """Return a file's old and new content. ``former`` is its old path, if that is another."""
@@ -20418,6 +20857,7 @@ class Binder:
         sides = self.versions(path, former)
         return {key for side in sides for key in ([""] if side.problem else side.body)}
 
+    @cached_for_one_command
     def changed_keys(self, path: str) -> set[str]:
         """Return the variables that a file sets differently now."""
         old, new = self.versions(path)
@@ -20432,6 +20872,11 @@ class Binder:
             for block in side.config_of(place).of_kind("variable") if side.has_files(place) else ():
                 found[block.name] = found.get(block.name) or "default" not in block.body
         return found
+
+    def declared_in(self, keys: AbstractSet[str], stack: str) -> set[str]:
+        """Return those of some variables that a directory declares in either revision."""
+        declared = self.declared(stack, self.in_old(stack))
+        return {key for key in keys if key in declared}
 
     @cached_for_one_command
     def given(self, stack: str, former: str) -> list[Inputs]:
@@ -20449,75 +20894,112 @@ class Binder:
             name in each.variables and each.variables[name].source for each in sides)}
 
     @cached_property
-    def outside(self) -> list[str]:
-        """The files of variables that are not in the directory of a module, nor samples."""
+    def paths(self) -> list[str]:
+        """The files of variables that a command line may choose, without those of samples."""
         whole = self.new.whole
         paths = {os.path.join(place, name) for place, names in whole.listed.items()
                  for name in names if ".tfvars" in name}.union(self.changed)
         return [path for path in sorted(paths)
                 if VARIABLE_FILE.fullmatch(os.path.basename(path)) and ".auto." not in path
-                and not (SAMPLES.search(whole.name(path)) or LIBRARY.search(whole.name(path))
-                         or whole.is_skipped(path))]
+                and not (EXAMPLES.search(whole.name(path)) or LIBRARY.search(whole.name(path))
+                         or whole.is_skipped(path) or self.is_read_always(path))]
+
+    def is_read_always(self, path: str) -> bool:
+        """Return whether a file is one that the module beside it reads without being told."""
+        whole = self.new.whole
+        place = os.path.dirname(path)
+        return bool(READ_ALWAYS.fullmatch(os.path.basename(path)) and whole.has_files(place) and (
+            whole.unit_in(place) or whole.is_working(place)))
 
     @cached_property
-    def ways_to(self) -> dict[str, list[str]]:
-        """Maps each file of ``outside`` to itself, and to those that are links to it."""
-        found = {path: [path] for path in self.outside}
-        for link in filter(self.new.disk.is_link, self.outside):
-            found.setdefault(self.new.disk.real(link), []).append(link)
-        return found
-
-    @cached_property
-    def places(self) -> list[str]:
-        """The stacks that a file may be for, also those that are skipped or have been removed."""
+    def below(self) -> dict[str, list[str]]:
+        """Maps each directory to the stacks in and below it, also skipped and removed ones."""
         whole = self.new.whole
         gone = {os.path.dirname(path) for path in self.changed
-                if re.search(rf"{CONFIG_FILE}\Z", path) and not whole.disk.exists(path)}
-        return sorted({*whole.layout.stacks, *filterfalse(whole.has_files, gone)})
+                if MODULE_FILE.search(path) and not whole.disk.exists(path)}
+        # A directory that has nothing but a backend is a folder of the stack around it.
+        working = [stack for stack in whole.layout.stacks
+                   if whole.unit_in(stack) or whole.is_working(stack)]
+        found: dict[str, list[str]] = {}
+        for stack in sorted({*working, *filterfalse(whole.has_files, gone)}):
+            for place in (stack, *directories_above(stack)):
+                found.setdefault(place, []).append(stack)
+        return found
+
+    def scope_of(self, path: str) -> str:
+        """Return the nearest directory above a file that has stacks, or ""."""
+        return next(filter(self.below.__contains__, directories_above(path)), "")
+
+    def stacks_near(self, path: str) -> list[str]:
+        """Return the stacks in and below the nearest directory above a file that has any."""
+        return self.below.get(self.scope_of(path), [])
 
     @cached_for_one_command
-    def stacks_near(self, directory: str) -> tuple[str, dict[str, list[str]]]:
-        """Return the nearest directory that has stacks, and the names on the way to each."""
-        while self.places and not any(is_inside(stack, directory) for stack in self.places):
-            directory = os.path.dirname(directory)
-        return directory, {stack: os.path.relpath(stack, directory).split(os.sep)
-                           for stack in self.places if is_inside(stack, directory)}
+    def by_name(self, scope: str) -> dict[str, set[str]]:
+        """Map each name of a directory below a scope to the stacks that it leads to."""
+        found: dict[str, set[str]] = {}
+        for stack in self.below[scope]:
+            for name in stack[len(scope):].split(os.sep):
+                found.setdefault(name, set()).add(stack)
+        found.pop("", None)
+        return found
 
     @cached_for_one_command
-    def twins(self, directory: str) -> list[dict[str, str]]:
+    def twins(self, scope: str) -> list[dict[str, str]]:
         """Return groups of stacks whose paths differ in one word, like app-live and app-test."""
         groups: dict[tuple[str, ...], dict[str, str]] = {}
-        for stack, names in self.stacks_near(directory)[1].items():
-            words = re.findall(r"[^\W_]+", "/".join(names).lower())
+        for stack in self.below[scope]:
+            words = re.findall(r"[^\W_]+", stack[len(scope):].lower())
             for at, word in enumerate(words if len(words) > 1 else ()):
                 groups.setdefault((*words[:at], "", *words[at + 1:]), {})[word] = stack
         return [group for group in groups.values() if len(group) > 1]
 
+    def fit(self, path: str, stacks: Iterable[str]) -> int:
+        """Return how many of a file's variables the best of some stacks declares."""
+        keys = self.keys_in(path)
+        return max((len(self.declared_in(keys, stack)) for stack in stacks), default=0)
+
     @cached_for_one_command
     def loose(self, path: str) -> LooseFile | None:
-        """Return which stacks a file can belong to, or None if it lies in a stack or a module."""
+        """Return which stacks a file can belong to, or None if it is a stack's or a module's."""
         whole = self.new.whole
-        place = os.path.dirname(path)
-        scope, around = self.stacks_near(place)
-        while place != scope and is_inside(place, scope) and not whole.is_working(place):
-            place = os.path.dirname(place)
-        if place != scope or scope in whole.stacks:
+        scope = self.scope_of(path)
+        folders = takewhile(scope.__ne__, directories_above(path))
+        if not scope or any(whole.has_files(each) and whole.is_working(each) for each in folders):
             return None
-        inside = os.path.relpath(path, scope)
-        named = directories_named(inside, set().union(*around.values()))
-        eligible = {stack for stack, names in around.items() if named and named.issubset(names)}
-
-        def fit(stacks: Iterable[str]) -> int:
-            return max((len(self.keys_in(path) & self.declared(stack, self.in_old(stack)).keys())
-                        for stack in stacks), default=0)
+        around = self.below[scope]
+        inside = path[len(scope):].lstrip(os.sep)
+        by_name = self.by_name(scope)
+        named = directories_named(inside, by_name)
+        sets = sorted((by_name[name] for name in named), key=len)
+        eligible = set.intersection(*sets) if sets else set()
+        if scope in whole.stacks:
+            return self.for_inner_stacks(path, scope, LooseFile(eligible, named))
         # A name alone can mislead, as when an environment is called like a stack.
-        is_half = fit(eligible) * 2 > len(self.keys_in(path))
-        if eligible and (is_half or not self.keys_in(path) or fit(eligible) * 2 > fit(around)):
+        size = len(self.keys_in(path))
+        fit = self.fit(path, eligible)
+        if eligible and (fit * 2 > size or not size or fit * 2 > self.fit(path, around)):
             return LooseFile(eligible, named)
         words = path_words(inside)
         others = {stack for group in self.twins(scope) if not words.isdisjoint(group)
                   for word, stack in group.items() if word not in words}
-        return LooseFile(around.keys() - others, set())
+        return LooseFile({*around} - others, set())
+
+    def for_inner_stacks(self, path: str, owner: str, by_name: LooseFile) -> LooseFile | None:
+        """Return the stacks below a file's owner that declare more of its variables, or None."""
+        inner = self.below[owner][1:]
+        if not inner:
+            return None
+        own_fit = self.fit(path, [owner])
+        is_all_known = own_fit == len(self.keys_in(path))
+        # 1. If its path names a stack, that one has to fit as well as the owner does.
+        if by_name.eligible and self.fit(path, by_name.eligible) >= max(own_fit, 1):
+            return by_name
+        # 2. Otherwise a stack has to fit better.
+        best = 0 if is_all_known else self.fit(path, inner)
+        if best > own_fit:
+            return LooseFile({stack for stack in inner if self.fit(path, [stack]) == best}, set())
+        return None
 
     @cached_property
     def claimed(self) -> set[str]:
@@ -20528,59 +21010,133 @@ class Binder:
                 for name in settings.environment(block, self.in_old(stack)).var_files
                 } if settings.environments else set()
 
+    @cached_property
+    def offered(self) -> dict[str, list[str]]:
+        """Maps each stack to the files in it, and to the loose ones that can belong to it."""
+        found: dict[str, list[str]] = {}
+        for path in filterfalse(self.claimed.__contains__, self.paths):
+            loose = self.loose(path)
+            for stack in {self.scope_of(path), *(loose.eligible if loose else ())}:
+                found.setdefault(stack, []).append(path)
+        return found
+
+    def variable_file(self, stack: str, former: str, path: str) -> VariableFile:
+        """Return a file that is not one of a stack's own, as that stack sees it."""
+        loose = self.loose(path)
+        name = rest = os.path.relpath(path, stack)
+        for each in sorted(loose.named) if loose else ():
+            rest = re.sub(rf"(?<![^\W_]){re.escape(each)}(?![^\W_])", "", rest)
+        closeness = NAMED_FILE if loose and loose.is_named else SHARED_FILE
+        variables = self.keys_in(path) & self.declared(stack, former).keys()
+        return VariableFile(name, closeness, frozenset(variables), path_words(rest))
+
     @cached_for_one_command
     def files_of(self, stack: str, former: str) -> list[VariableFile]:
-        """Return the files that may belong to a stack."""
+        """Return the files that seem to belong to a stack."""
         declared = self.declared(stack, former).keys()
+        is_unit = bool(self.new.unit_in(stack))
         own = {name for inputs in self.given(stack, former) for name in inputs.unchosen}
-        found = {}
-        # 1. An own file counts if it sets a variable. The others have the settings of a backend.
+        found = []
+        # 1. An own file counts if it sets a variable, or is empty since all defaults are right.
+        #    The others have the settings of a backend.
         for name in sorted(own):
-            keys = self.keys_in(path_in(stack, name), former and path_in(former, name))
-            if keys & declared:
-                found[name] = VariableFile(name, OWN_FILE, frozenset(keys & declared),
-                                           path_words(name))
-        own_words = {word for file in found.values() for word in file.words}
-        for path in () if self.new.unit_in(stack) else self.outside:
-            keys = self.keys_in(path)
+            path = path_in(stack, name)
+            keys = self.keys_in(path, former and path_in(former, name))
+            loose = None if is_unit or stack not in self.new.whole.stacks else self.loose(path)
+            is_taken = loose and (stack not in loose.eligible or path in self.claimed)
+            is_empty = not keys and "backend" not in name and not name.startswith("..")
+            if (keys & declared or is_empty) and not is_taken:
+                found.append(VariableFile(name, OWN_FILE, frozenset(keys & declared),
+                                          path_words(name)))
+        own_words = {word for file in found for word in file.words}
+        for path in () if is_unit else self.offered.get(stack, ()):
+            if is_inside(path, stack) or SAMPLES.search(self.new.whole.name(path)):
+                continue
+            file = self.variable_file(stack, former, path)
             # 2. An empty file with the stack's name shows that the stack is run there.
-            is_marker = not keys and stem_of(path) == os.path.basename(stack)
-            loose = (keys & declared or is_marker) and self.may_be_loose(path, stack) and (
-                self.loose(path))
-            if not loose:
-                continue
-            name = os.path.relpath(path, stack)
-            if stack not in loose.eligible or path in self.claimed:
-                found.pop(name, None)
-                continue
-            rest = name
-            for each in sorted(loose.named):
-                rest = re.sub(rf"(?<![^\W_]){re.escape(each)}(?![^\W_])", "", rest)
+            is_marker = not self.keys_in(path) and stem_of(path) == os.path.basename(stack)
             # 3. A stack that has files of its own shares none from a folder with a foreign name.
-            is_foreign = own_words and path_words(f"{os.path.dirname(rest)}/") - own_words - (
-                PLAIN_WORDS)
-            if name not in own and (loose.is_named or not is_foreign):
-                found[name] = VariableFile(name, NAMED_FILE if loose.is_named else SHARED_FILE,
-                                           frozenset(keys & declared), path_words(rest))
-        return list(found.values())
-
-    def may_be_loose(self, path: str, stack: str) -> bool:
-        """Return False for a file in a stack or a module. This does not need all the stacks."""
-        is_read_there = READ_ALWAYS.fullmatch(os.path.basename(path)) and configuration_files(
-            os.path.dirname(path), self.new.disk)
-        return not (is_read_there or is_inside(path, stack))
+            folder_words = path_words(f"{os.path.dirname(file.name)}/") & file.words
+            is_foreign = own_words and folder_words - own_words - PLAIN_WORDS
+            if (file.variables or is_marker) and file.name not in own and (
+                    file.closeness == NAMED_FILE or not is_foreign):
+                found.append(file)
+        return found
 
     @cached_for_one_command
     def bindings(self, stack: str, former: str) -> list[Binding]:
         """Return the environments that the files of variables give a stack."""
         return bindings_of(self.files_of(stack, former), self.required(stack, former))
 
+    @cached_property
+    def changed_by_variable(self) -> dict[str, list[str]]:
+        """Maps each variable to the changed files that set it differently now."""
+        found: dict[str, list[str]] = {}
+        for path in filter(self.changed.__contains__, self.paths):
+            for key in self.changed_keys(path):
+                found.setdefault(key, []).append(path)
+        return found
+
+    def rejected(self, stack: str, former: str) -> list[VariableFile]:
+        """Return the files that are in no environment of a stack, though it may use them."""
+        files = self.files_of(stack, former)
+        bound = [file for each in self.bindings(stack, former) for file in each.files]
+        close = [file for file in files if file.closeness > SHARED_FILE]
+        required = self.required(stack, former)
+        folders = {os.path.dirname(file.name) for file in bound}
+        has_own_source = variables_of(close) & required or has_marker(close)
+        paths = []
+        for path in () if self.new.unit_in(stack) else self.offered.get(stack, ()):
+            loose = self.loose(path)
+            # 1. A file in the stack is a sign, unless it is plainly for a stack further down.
+            if is_inside(path, stack):
+                is_sign = not (loose and loose.named) or (
+                    self.fit(path, [stack]) == len(self.keys_in(path)))
+            # 2. So is a loose one, unless the stack has files of its own for what it requires.
+            #    Then it has to lie beside them.
+            else:
+                is_beside = os.path.dirname(os.path.relpath(path, stack)) in folders
+                is_sign = not has_own_source or is_beside and not has_marker(close)
+            paths += [path] if is_sign else []
+        # 3. Any other changed file is one, if nothing else gives the stack a value that it needs.
+        paths += [path for name in sorted(required - variables_of(files))
+                  for path in self.changed_by_variable.get(name, ())
+                  if is_inside(stack, self.scope_of(path)) and not self.has_twin_of(stack, path)]
+        names = {file.name for file in bound}
+        found = (self.variable_file(stack, former, path) for path in dict.fromkeys(paths))
+        return [file for file in found if file.variables - {""} and file.name not in names]
+
+    def has_twin_of(self, stack: str, path: str) -> bool:
+        """Return whether a stack has a file of its own name where another stack has this one."""
+        own = os.path.join(os.path.dirname(path), f"{os.path.basename(stack)}.tfvars")
+        return own != path and self.new.disk.is_file(own)
+
+
+def combined_bindings(bindings: list[Binding]) -> list[list[VariableFile]]:
+    """Return the ways in which several environments may be layers of one."""
+    found = []
+    # 1. Those with no variable in common, as env/prod and region/us, may be used together.
+    groups: list[tuple[set[str], list[Binding]]] = []
+    for binding in bindings:
+        own = variables_of(binding.files)
+        rivals = [group for group in groups if group[0] & own]
+        groups = [group for group in groups if not group[0] & own]
+        if own:
+            groups.append((own.union(*(names for names, _ in rivals)),
+                           [each for _, members in rivals for each in members] + [binding]))
+    if len(groups) > 1:
+        choices = islice(product(*(members for _, members in groups)), MAX_ENVIRONMENTS + 1)
+        found += [[file for each in chosen for file in each.files] for chosen in choices]
+    # 2. One with a name such as "default" may lie beneath each other to which it adds a variable.
+    for lower in bindings:
+        vague = [file for file in lower.files if file.is_vague]
+        found += [[file, *upper.files] for file in vague for upper in bindings
+                  if file not in upper.files and file.variables - variables_of(upper.files)]
+    return found
+
 
 # --- the environments of a stack ------------------------------------------------------
 # the settings, the bound files and the workspaces of both revisions  ->  [EnvironmentPair(...)]
-
-
-NOT_RENAMED = "It is gone, and was not compared with the new {}."
 
 
 class EnvironmentPair(NamedTuple):
@@ -20590,12 +21146,28 @@ class EnvironmentPair(NamedTuple):
     old: Environment | None
     new: Environment | None
     is_guess: bool = False  # whether it is in doubt that the old side is what its state holds
-    doubt: tuple[str, str] | None = None  # what is not compared although it is, and the advice
+    doubt: NotCompared | None = None  # what is not compared although it is
+    is_declared: bool = False  # whether it comes from the settings
+    is_possible: bool = False  # whether there is only a sign that the stack is run like this
 
     @property
     def latest(self) -> Environment:
         """The new side, or the old one if the environment is gone."""
         return self.new or self.old or NO_ENVIRONMENT
+
+    @property
+    def is_declared_anew(self) -> bool:
+        """Whether its settings have changed in a way that matters."""
+        return self.is_declared and (not (self.old and self.new) or bool(self.doubt)
+                                     or self.old[1:] != self.new[1:])
+
+
+AS_IT_IS = EnvironmentPair("", NO_ENVIRONMENT, NO_ENVIRONMENT)
+
+
+def not_renamed(gone: str, came: str) -> NotCompared:
+    """Return that an environment which is gone may go on under another name."""
+    return NotCompared(OpenKind.STATE, gone, f"It is gone, and was not compared with the new {came}.")
 
 
 def block_to_paste(settings: RepositorySettings, stacks: Sequence[str],
@@ -20603,7 +21175,8 @@ def block_to_paste(settings: RepositorySettings, stacks: Sequence[str],
     """Return the advice to declare an environment with some files."""
     def listed(paths: Iterable[str]) -> str:
         return re.sub(r"([$%])\{", r"\1\1{", json.dumps([*map(settings.name_of, paths)]))
-    words = re.findall(r"[^\W_]+", settings.name_of(re.sub(r"\.tfvars.*", "", files[-1])))
+    words = re.findall(r"[^\W_]+", settings.name_of(re.sub(r"\.tfvars.*", "", files[-1]))
+                       ) if files else []
     name = "-".join(word for word in words if word not in PLAIN_WORDS) or "default"
     return (f"Choose the files with -var-file, or say in {OWN_SETTINGS} how they are used:\n"
             f'environment "{name}" {{\n  stacks    = {listed(stacks)}\n'
@@ -20617,16 +21190,78 @@ class StackEnvironments:
         self.binder = binder
         self.stack = stack
         self.former = former
-        is_chosen = "var-file" in dict(binder.new.options)  # that is the one environment then
-        self.then = [] if is_chosen else self.declared(binder.old, former)
-        self.now = [] if is_chosen else self.declared(binder.new, stack)
-        # A change cannot weaken its own check, so what we infer holds until the settings are old.
-        self.is_inferred = not (is_chosen or self.then or self.now and not former)
-        self.bindings = binder.bindings(stack, former) if self.is_inferred else []
-        self.pairs = self.declared_pairs()
-        taken = {each.latest[1:] for each in self.pairs}
-        self.pairs += [each for each in map(self.inferred_pair, self.bindings)
-                       if each.latest[1:] not in taken]
+        self.is_chosen = "var-file" in dict(binder.new.options)  # that is the one environment then
+
+    @cached_property
+    def then(self) -> list[Environment]:
+        """The environments that the old settings declare."""
+        return [] if self.is_chosen else self.declared(self.binder.old, self.former)
+
+    @cached_property
+    def now(self) -> list[Environment]:
+        """The environments that the new settings declare."""
+        return [] if self.is_chosen else self.declared(self.binder.new, self.stack)
+
+    @property
+    def is_inferred(self) -> bool:
+        """Whether we infer. A change cannot weaken its own check, so only old settings end that."""
+        return not (self.is_chosen or self.then or self.now and not self.former)
+
+    @property
+    def bindings(self) -> list[Binding]:
+        """The environments that the files of variables give the stack."""
+        return self.binder.bindings(self.stack, self.former) if self.is_inferred else []
+
+    @cached_property
+    def pairs(self) -> list[EnvironmentPair]:
+        """The declared and the inferred environments."""
+        found = [each._replace(is_declared=True) for each in self.declared_pairs()]
+        taken = {each.latest[1:] for each in found}
+        return found + [each for each in map(self.inferred_pair, self.bindings)
+                        if each.latest[1:] not in taken]
+
+    @cached_property
+    def every(self) -> list[EnvironmentPair]:
+        """All ways in which the stack may be run. The possible ones come last."""
+        found = self.pairs or [AS_IT_IS]
+        if not self.is_inferred:
+            return found
+        # Without files it may be run if all that they set has a default. Before its first, it was.
+        if self.pairs and self.former and self.can_do_without_files():
+            bare = Environment(var_files=(NO_FILE,))
+            found = [*found, EnvironmentPair("", bare, bare, is_possible=self.had_files)]
+        # The settings end the doubt at once, or else their author would never see a green check.
+        taken = {frozenset(each.latest.var_files) for each in found}
+        return found + [each for each in self.possible_pairs() if not self.now
+                        and frozenset(each.latest.var_files) not in taken]
+
+    def can_do_without_files(self) -> bool:
+        """Return whether the old revision needs none of the variables that its environments set."""
+        needed = self.binder.required(self.stack, self.former) & self.old_variables
+        with suppress(ConfigError):  # loading the stack will show the error
+            if needed:
+                needed -= self.binder.old.given_inputs(self.former, NO_FILE).variables.keys()
+        old = self.binder.old.config_of(self.former)
+        return not any(block.name in needed and "default" not in block.body
+                       for block in old.of_kind("variable"))
+
+    def possible_pairs(self) -> Iterator[EnvironmentPair]:
+        """Yield the environments that the inference has rejected, if both revisions have them."""
+        rejected = self.binder.rejected(self.stack, self.former) if self.former else []
+        needed = self.binder.required(self.stack, self.former) & variables_of(
+            file for each in self.bindings for file in each.files)
+        choices = combined_bindings(self.bindings)
+        # Among themselves, the rejected files make environments as if all they set were required.
+        others = bindings_of(rejected, variables_of(rejected))
+        for files in [*(each.files for each in others), *combined_bindings(others)]:
+            is_enough = needed <= variables_of(files)
+            choices += [files] if is_enough else [each.files + files for each in self.bindings]
+        for names in dict.fromkeys(tuple(dict.fromkeys(file.name for file in files))
+                                   for files in choices) if self.former else ():
+            whole = Environment(" + ".join(names), names)
+            old, new = self.in_old(whole), self.in_new(whole)
+            if NO_FILE not in (*old.var_files, *new.var_files) or not self.pairs:
+                yield EnvironmentPair(whole.name, old, new, is_possible=True)
 
     def declared(self, side: Snapshot, place: str) -> list[Environment]:
         """Return the environments that the settings of one side give the stack."""
@@ -20659,9 +21294,9 @@ class StackEnvironments:
         came = list(self.now)
         names = {each.name for each in self.then}
 
-        def doubt_of_rename(candidates: list[Environment]) -> tuple[str, str] | None:
+        def doubt_of_rename(name: str, candidates: list[Environment]) -> NotCompared | None:
             others = [each.name for each in candidates if each.name not in names]
-            return (NOT_RENAMED.format(others[0]), PLAN_SETTLES) if others else None
+            return not_renamed(name, others[0]) if others else None
         for old in self.then:
             # 1. An environment goes on under its name, or under another one with the same files.
             rivals = [each for each in came
@@ -20676,10 +21311,10 @@ class StackEnvironments:
                 pairs.append(EnvironmentPair(successors[0].name, old, successors[0]))
             # 2. One that goes is compared once more, unless one of its files goes with it.
             elif kept == old:
-                pairs.append(EnvironmentPair(name, old, kept, doubt=doubt_of_rename(rivals)))
+                pairs.append(EnvironmentPair(name, old, kept, doubt=doubt_of_rename(name, rivals)))
                 continue
             else:
-                pairs.append(EnvironmentPair(name, old, None, doubt=doubt_of_rename(came)))
+                pairs.append(EnvironmentPair(name, old, None, doubt=doubt_of_rename(name, came)))
             # 3. The edit of a file still counts, if the file is out of use after the same change.
             used = {file for each in successors[:1] or self.now for file in each.var_files}
             if any(path_in(self.stack, file) in self.binder.changed
@@ -20721,30 +21356,6 @@ class StackEnvironments:
         return variables_of(file for each in self.bindings if self.presence[each.name][0]
                             for file in each.files)
 
-    def possible_layer(self, binding: Binding) -> VariableFile | None:
-        """Return a file that may be used together with those of an environment, or None."""
-        own = variables_of(binding.files)
-        bound = {file for each in self.bindings for file in each.files}
-        folders = {os.path.dirname(file.name) for file in binding.files}
-        # 1. A file beside them sets a variable of the stack, but is in no environment.
-        for file in self.binder.files_of(self.stack, self.former):
-            if file not in bound and os.path.dirname(file.name) in folders and (
-                    file.variables - own and not has_marker(bound)):
-                return file
-        # 2. One of them has changed, and another environment has no variable in common with them,
-        #    or one of the two has a name such as "default" and adds a variable to the other.
-        if all(path_in(self.stack, file.name) not in self.binder.changed for file in binding.files):
-            return None
-        for other in self.bindings:
-            theirs = variables_of(other.files)
-            is_beneath = any(file.is_vague and file not in upper.files and file.variables - rest
-                             for lower, upper,
-                             rest in ((other, binding, own), (binding, other, theirs))
-                             for file in lower.files)
-            if other is not binding and (own.isdisjoint(theirs) or is_beneath):
-                return next(file for file in other.files if file.name == other.name)
-        return None
-
     def inferred_pair(self, binding: Binding) -> EnvironmentPair:
         """Return what a binding compares, and what that leaves open."""
         name = binding.name
@@ -20752,26 +21363,20 @@ class StackEnvironments:
         came = [other for other, (before, _) in self.presence.items() if self.former and not before]
         is_guess = not binding.is_likely
         doubt = None
-        # 1. The environment may have a file more than we can tell.
-        if (more := self.possible_layer(binding)) and not self.now:
-            files = sorted([*binding.files, more], key=lambda file: not file.is_vague)
-            doubt = (f"It was tried alone, but it may be used with {more.name}.", block_to_paste(
-                self.binder.new.own_settings, [self.stack],
-                [path_in(self.stack, file.name) for file in files]))
-        # 2. Where its file comes or goes, the stack may have been run with the rest, or may be now.
+        # 1. Where its file comes or goes, the stack may have been run with the rest, or may be now.
         rest = [file for file in binding.files if file.name != name]
         needed = self.binder.required(self.stack, self.former) & variables_of(binding.files)
         if self.former and not (old and new) and rest and needed <= variables_of(rest):
             whole = Environment(name, tuple(file.name for file in binding.files))
             return EnvironmentPair(name, self.in_old(whole), self.in_new(whole), True, doubt)
-        # 3. A file that goes while another comes may have been renamed.
+        # 2. A file that goes while another comes may have been renamed.
         if came and not new:
-            doubt = NOT_RENAMED.format(came[0]), PLAN_SETTLES
+            doubt = not_renamed(name, came[0])
             is_guess = True
-        # 4. A first file takes over what was there, but nothing tells that it has the same state.
+        # 3. A first file takes over what was there, but nothing tells that it has the same state.
         if self.former and not self.had_files:
             return EnvironmentPair(name, NO_ENVIRONMENT, new, True, doubt)
-        # 5. In the same way, the stack without files may take over from one that goes.
+        # 4. In the same way, the stack without files may take over from one that goes.
         if old and not new and not came and self.goes_on_without(binding):
             return EnvironmentPair(name, old, Environment(name, (NO_FILE,)), True, doubt)
         return EnvironmentPair(name, old, new, is_guess, doubt)
@@ -20792,15 +21397,6 @@ class StackEnvironments:
         paths = {path_in(self.stack, name) for side in (pair.old, pair.new) if side
                  for name in side.var_files if name != NO_FILE}
         return paths.union(map(self.binder.new.disk.real, paths))
-
-    def is_declared(self, pair: EnvironmentPair) -> bool:
-        """Return whether a pair comes from the settings."""
-        return pair.name not in self.presence and bool(pair.name)
-
-    def is_declared_anew(self, pair: EnvironmentPair) -> bool:
-        """Return whether the settings of an environment have changed in a way that matters."""
-        return self.is_declared(pair) and (not (pair.old and pair.new) or bool(pair.doubt)
-                                           or pair.old[1:] != pair.new[1:])
 
 
 class WorkspaceTables(NamedTuple):
@@ -20898,440 +21494,776 @@ def in_workspaces(pair: EnvironmentPair, old: Config, new: Config,
     # non-prod.tfvars has the word prod too, so only the whole name rules the fallback out.
     is_sure_of_own = own and own in re.split(r"[/.]", pair.name)
     if keys and not (is_sure_of_own or then.required or now.required):
-        found.append(within("any other workspace", ruled_out=frozenset(keys)))
+        other = within("any other workspace", ruled_out=frozenset(keys))
+        found.append(other._replace(is_possible=True))
     return found or [pair]
 
 
-# --- one stack in two revisions -------------------------------------------------------
-# prod.tfvars has changed  ->  a StackPair for its stack, with a forecast for that environment
+# --- the runs of a change -------------------------------------------------------------
+# stacks/prod is gone, and the new envs/prod has its backend
+#   ->  [StackPair("/repo/envs/prod", former="/repo/stacks/prod")]
+#
+# A run is one stack with its inputs and its state. An old stack and a new one are a pair if they
+# have the same state. Where the backends do not tell, their directories do.
+
+MOST_LIKENESSES = 20  # how many removed stacks a new directory is compared with, word by word
+
+
+class StackPair(NamedTuple):
+    """A stack before and after a change."""
+
+    stack: str
+    former: str  # its old directory, or "" if it is new
+    is_removed: bool = False
+    is_possible: bool = False  # whether there is only a sign that it is applied on its own
+    has_sign: bool = True  # False if only a data file that it alone reads could be that sign
+    is_guess: bool = False  # whether it is in doubt that it has the state of the former one
+    model: str = ""  # the old directory that a new stack was made from, though not its state
+
+
+class Run(NamedTuple):
+    """A stack in one of its environments, before and after a change."""
+
+    pair: StackPair
+    environment: EnvironmentPair
+
+    @property
+    def is_possible(self) -> bool:
+        """Whether it is neither declared nor inferred. Then it adds only what it may destroy."""
+        return self.pair.is_possible or self.environment.is_possible
+
+
+def backends_in(side: Snapshot, stack: str) -> dict[str, Backend]:
+    """Map each file of backend settings to its state, named alike in both revisions."""
+    return wiring_of(side).backends_by_file(stack, os.path.relpath(stack, side.root))
+
+
+def is_told(backend: Backend) -> bool:
+    """Return whether the files tell which state a backend has."""
+    return WILDCARD not in "".join(backend.state)
+
+
+@cached_for_one_command
+def state_holders(side: Snapshot) -> dict[Backend, list[tuple[str, str]]]:
+    """Map each known state of a repository to its stacks, each with its file of settings."""
+    found: dict[Backend, list[tuple[str, str]]] = {}
+    for stack in sorted(side.whole.layout.stacks):
+        for file, backend in backends_in(side.whole, stack).items():
+            if is_told(backend):
+                found.setdefault(backend, []).append((stack, file))
+    return found
+
+
+def uses_workspaces(side: Snapshot, stack: str) -> bool:
+    """Return whether there is a sign that a stack has a state for each of several workspaces."""
+    settings = side.own_settings
+    return ".workspace" in side.config_of(stack).own_text or any(
+        "workspace" in block.body for block in settings.blocks_for(stack))
+
+
+def has_own_inputs(side: Snapshot, place: str) -> bool:
+    """Return whether a directory has a file of variables or a state, as only a stack needs."""
+    return bool(side.layout.variable_files.get(place)) or (
+        side.disk.exists(os.path.join(place, "terraform.tfstate")))
+
+
+class StackPairing:
+    """Finds the old stack of each new one."""
+
+    def __init__(self, revisions: Revisions, binder: Binder) -> None:
+        self.revisions = revisions
+        self.binder = binder
+        self.old = revisions.old
+        self.new = revisions.new
+
+    def in_place(self, stack: str) -> str:
+        """Return the same directory in the old snapshot, or "" if it had no configuration."""
+        former = self.revisions.in_old(stack)
+        return former if self.old.has_files(former) else ""
+
+    def is_edited(self, stack: str) -> bool:
+        """Return whether a file in the directory of a stack has changed."""
+        return stack in self.revisions.by_directory
+
+    @cached_property
+    def former_stacks(self) -> list[str]:
+        """The old stacks that are none now, by their new paths."""
+        if not any(MODULE_FILE.search(path) or ".hcl" in path or not self.new.disk.is_file(path)
+                   or self.new.units for path in self.revisions.changed):
+            return []  # no other file decides what a stack is
+        stacks = (self.revisions.in_new(self.old, each) for each in self.old.stacks)
+        return sorted(each for each in stacks if each not in self.new.stacks)
+
+    def is_emptied(self, stack: str) -> bool:
+        """Return whether a former stack has files left that nobody calls, so an apply destroys."""
+        return self.is_edited(stack) and self.new.has_files(stack) and (
+            stack not in self.new.layout.called)
+
+    @cached_property
+    def removed(self) -> list[str]:
+        """The former stacks that are gone, or that have lost their backend to become modules."""
+        def had_state(stack: str) -> bool:
+            former = self.revisions.in_old(stack)
+            return bool(self.old.unit_in(former) or backend_block(self.old.config_in(former)))
+        return [stack for stack in self.former_stacks if not self.is_emptied(stack) and (
+            not configuration_files(stack, self.new.disk)
+            or self.is_edited(stack) and had_state(stack))]
+
+    def words_of(self, side: Snapshot, place: str) -> set[str]:
+        """Return the words in a stack's files and in its local modules, and the name of it."""
+        unit = side.unit_in(place)
+        texts = [each.own_text for each in side.modules_in(side.config_in(place))]
+        texts += [unit.own.settings.text] if unit else []
+        return {*" ".join(texts).split(), f"/{os.path.basename(place)}"}
+
+    @cached_property
+    def models(self) -> dict[str, str]:
+        """Maps each new stack to a removed one that had most of the same words. This is a guess."""
+        gone = {former: self.words_of(self.old.whole, former)
+                for former in sorted(self.old.whole.layout.stacks)
+                if not self.new.whole.has_files(self.revisions.in_new(self.old, former))}
+        having: dict[str, dict[str, None]] = {}  # those that are left, by each of their words
+        for former, words in gone.items():
+            for word in words:
+                having.setdefault(word, {})[former] = None
+        found = {}
+        for stack in filterfalse(self.in_place, sorted(self.new.layout.stacks)) if gone else ():
+            own = self.words_of(self.new, stack)
+            rarest = sorted((len(having[word]), word) for word in own if having.get(word))
+            rivals = islice((each for _, word in rarest for each in having[word]), MOST_LIKENESSES)
+            share, best = max(((len(own & gone[each]) / len(gone[each]), each) for each in rivals),
+                              default=(0, ""))
+            if share > 0.5:
+                found[stack] = best
+                for word in gone[best]:
+                    del having[word][best]
+        return found
+
+    def by_state(self, stack: str) -> StackPair | None:
+        """Pair a stack with the old one that had its state, if that was in another directory."""
+        states = [each for each in backends_in(self.new, stack).values() if is_told(each)]
+        former = self.in_place(stack)
+        if former and not {*states}.isdisjoint(backends_in(self.old, former).values()):
+            return None
+        for state in states:
+            holders = {holder for holder, _ in state_holders(self.old).get(state, ())}
+            # If several stacks had it, the pipeline must be telling their states apart.
+            if len(holders) == 1:
+                holder, = holders
+                # A stack that gets another backend may be meant to take its own state along.
+                is_guess = bool(former) or uses_workspaces(self.new, stack) and (
+                    self.revisions.in_new(self.old, holder) in self.new.whole.stacks)
+                return StackPair(stack, holder, is_guess=is_guess)
+        return None
+
+    def by_likeness(self, stack: str) -> StackPair:
+        """Pair a new directory with the removed one that it looks like, if the backends agree."""
+        model = self.models.get(stack, "")
+        then = wiring_of(self.old).backends_of(model, "") if model else []
+        alike = [each for each in wiring_of(self.new).backends_of(stack, "") if each in then]
+        # A local state moves with its directory, but only if it lies in there.
+        alike = [each for each in alike if not each.state[-1].startswith("..")]
+        if not alike:
+            return StackPair(stack, "", model=model)
+        return StackPair(stack, model, is_guess=not all(map(is_told, alike)))
+
+    def paired(self, stack: str) -> StackPair:
+        """Return a new stack with the old one that has its objects."""
+        former = self.in_place(stack)
+        may_have_moved = not former or self.is_edited(stack)
+        found = self.by_state(stack) if may_have_moved else None
+        return found or (StackPair(stack, former) if former else self.by_likeness(stack))
+
+    @cached_property
+    def lenders(self) -> set[str]:
+        """The directories whose configuration files are the targets of links in others."""
+        targets = {link: self.new.disk.real(link) for link in self.revisions.links}
+        return {os.path.dirname(target) for link, target in targets.items()
+                if MODULE_FILE.search(link) and os.path.dirname(target) != os.path.dirname(link)}
+
+    def only_lends_files(self, stack: str) -> bool:
+        """Return whether others link to a stack's files, and nothing shows that it is applied."""
+        if stack not in self.lenders or self.new.unit_in(stack) or self.new.is_declared(stack):
+            return False
+        has_backend = backend_block(self.new.config_in(stack)) and any(
+            state_holders(self.new).get(each) == [(stack, file)]
+            for file, each in backends_in(self.new, stack).items())
+        return not (has_backend or has_own_inputs(self.new, stack) or stack == self.new.top)
+
+    def shows_use(self, place: str) -> bool:
+        """Return whether there is a sign that a directory is applied, though it is no stack."""
+        config = self.new.config_in(place)
+        if backend_block(config) or has_own_inputs(self.new, place):
+            return True
+        # A module with a provider of its own could be applied, if it needs no values.
+        is_library = self.new.units or LIBRARY.search(self.new.name(place))
+        providers = [each for each in config.of_kind("provider") if "alias" not in each.body]
+        if is_library or not providers or EXAMPLES.search(self.new.name(place)):
+            return False
+        needed = self.binder.required(place, self.in_place(place))
+        return not needed or self.new.disk.exists(os.path.join(place, LOCK_FILE)) or any(
+            needed & self.binder.keys_in(path) for path in self.binder.paths)
+
+    def possible(self) -> Iterator[StackPair]:
+        """Yield the directories that are no stacks, but may be applied all the same."""
+        new = self.new
+        run_by_units = set(new.layout.stacks.values())
+        for place in new.layout.directories:
+            is_other = place in new.layout.stacks or place in run_by_units or new.is_skipped(place)
+            if is_other or not (self.in_place(place) and new.is_working(place)):
+                continue
+            is_hidden = SAMPLES.search(new.name(place)) and not EXAMPLES.search(new.name(place))
+            if self.shows_use(place) or is_hidden and place not in new.layout.called:
+                yield StackPair(place, self.in_place(place), is_possible=True)
+            elif self.revisions.has_new_data and place not in new.layout.called:
+                yield StackPair(place, self.in_place(place), is_possible=True, has_sign=False)
+
+    @cached_property
+    def pairs(self) -> list[StackPair]:
+        """All stacks of both revisions. The removed ones and the possible ones come last."""
+        new = self.new
+        in_old = self.revisions.in_old
+        emptied = list(filter(self.is_emptied, self.former_stacks))
+        found = [self.paired(stack) for stack in sorted({*new.layout.stacks, *emptied})]
+        # 1. A stack whose state has moved to a new directory begins anew.
+        taken = {each.former for each in found
+                 if each.former != in_old(each.stack) and not each.is_guess}
+        found = [each._replace(former="", model=each.former)
+                 if each.former == in_old(each.stack) and each.former in taken
+                 and self.has_left_its_state(each) else each for each in found]
+        # 2. What the settings skip is left out, but a move to there is checked once more.
+        found = [each for each in found if not new.is_skipped(each.stack)
+                 or each.former and not self.old.is_skipped(each.former)]
+        found = [each._replace(is_possible=self.only_lends_files(each.stack)) for each in found]
+        formers = {each.former for each in found}
+        found += [StackPair(stack, in_old(stack), is_removed=True) for stack in self.removed
+                  if in_old(stack) not in formers]
+        stacks = {each.stack for each in found}
+        return found + [each for each in self.possible() if each.stack not in stacks]
+
+    def has_left_its_state(self, pair: StackPair) -> bool:
+        """Return whether a stack has none of the states that its directory had."""
+        then = backends_in(self.old, pair.former).values()
+        return {*then}.isdisjoint(backends_in(self.new, pair.stack).values())
+
+
+def newly_shared_states(revisions: Revisions, pair: StackPair) -> Iterator[str]:
+    """Yield each run that has one state with a run of a stack, and did not before the change."""
+    old = revisions.old
+    new = revisions.new
+    then = backends_in(old, pair.former) if pair.former == revisions.in_old(pair.stack) else {}
+    for file, backend in backends_in(new, pair.stack).items():
+        if then.get(file) == backend or not is_told(backend) or uses_workspaces(new, pair.stack):
+            continue
+        if len(state_holders(old).get(backend, ())) < 2:
+            yield from (new.name(path_in(stack, name))
+                        for stack, name in state_holders(new).get(backend, ())
+                        if (stack, name) != (pair.stack, file))
+
+
+# --- the runs that a change touches ---------------------------------------------------
+# config/prod.yaml has changed  ->  {Run(app, prod.tfvars): [Touch("config/prod.yaml", FUNCTION)]}
+#
+# One side is enough to clear a run. If nothing that it has read is changed, the other side reads
+# the same files with the same content, and so it has the same plan.
+
+
+def unit_reads(unit: Unit, with_guesses: bool) -> set[PathRead]:
+    """Return what Terragrunt reads for a unit, whose inputs have been computed."""
+    for file in {*unit.files, *unit.included.values()}:
+        own = {name: file.local(name) for name in file.locals}
+        rest = {name: file.value(written) for name, written in file.body.items()
+                if name != "locals" and FILE_CALL.search(str(written))}
+        value_or_unknown("a unit", partial(value_symbol, unknowns_in([own, rest])))
+        if with_guesses:
+            hooks = {**settings_of(file.body, "terraform"), "source": None}
+            note_mentions(unit.readable, [own, file.value(hooks)])
+    for _ in unit.needs():  # a command or a file may tell the path of a dependency
+        pass
+    unit.setting("remote_state", "config")
+    return unit.readable.reads
+
+
+def is_alternative(pattern: str, read: str, other: str) -> bool:
+    """Return whether two paths differ only where a pattern is unknown, as dev.hcl and prod.hcl."""
+    names, others = read.split(os.sep), other.split(os.sep)
+    differing = [name for name, theirs in zip(names, others) if name != theirs]
+    is_same_kind = read.rpartition(".")[2] == other.rpartition(".")[2] or "." not in names[-1]
+    return is_same_kind and len(names) == len(others) and (
+        len(differing) <= pattern.count(WILDCARD))
+
+
+class Observer:
+    """Finds the changed files that each run reads."""
+
+    def __init__(self, revisions: Revisions, binder: Binder, runs: Sequence[Run]) -> None:
+        self.revisions = revisions
+        self.binder = binder
+        self.runs = runs
+
+    def side_of(self, run: Run) -> tuple[Snapshot, str, Environment]:
+        """Return the side on which a run is observed: the new one, unless it is gone from there."""
+        if run.environment.new and not run.pair.is_removed:
+            return self.revisions.new, run.pair.stack, run.environment.new
+        return self.revisions.old, run.pair.former, run.environment.old or NO_ENVIRONMENT
+
+    def reads_in(self, side: Snapshot, stack: str, environment: Environment,
+                 config: Config) -> set[PathRead]:
+        """Return all that a loaded stack reads, with its unit and its backend."""
+        unit = side.unit_for(stack, environment)
+        found = reads_of(config, self.revisions.has_new_data)
+        if unit:
+            found = found | unit_reads(unit, self.revisions.has_new_data)
+        if self.revisions.nearby.get(self.revisions.in_new(side, stack)):
+            found = found | {PathRead(os.path.join(stack, name), Access.OWN_FILE)
+                             for name in backends_in(side, stack) if name}
+        return found
+
+    @cached_for_one_command
+    def observed(self, side: Snapshot, stack: str, environment: Environment) -> set[PathRead]:
+        """Return what a stack reads in an environment. One that cannot be loaded may read more."""
+        try:
+            config = side.load(stack, environment, with_references=False)
+            return self.reads_in(side, stack, environment, config)
+        except ConfigError:  # comparing it will show the error
+            if environment.is_any:
+                return {PathRead(stack, Access.ROOT), PathRead(WILDCARD, Access.UNSEEN_MODULE)}
+            return self.observed(side, stack, ANY_ENVIRONMENT) | chosen_reads(stack, environment)
+
+    def may_concern(self, run: Run) -> bool:
+        """Return False for a run that cannot read a changed file. This only spares work.
+
+        It observes a stack once, with all inputs unknown, instead of once in each environment.
+        """
+        side, stack, environment = self.side_of(run)
+        # With unknown inputs, a guess about a path could miss. A unit has its inputs anyway.
+        if self.revisions.has_new_data or side.unit_in(stack) or not environment.var_files:
+            return True
+        if self.revisions.touches(side, stack, chosen_reads(stack, environment)):
+            return True
+        return self.may_concern_stack(side, stack)
+
+    @cached_for_one_command
+    def may_concern_stack(self, side: Snapshot, stack: str) -> bool:
+        """Return whether a stack may read a changed file with some inputs."""
+        reads = self.observed(side, stack, ANY_ENVIRONMENT)
+        if any(each.access is Access.UNSEEN_MODULE for each in reads):
+            return True
+        # An unknown piece may turn out to be any text, so all files fit, as they do for fileset().
+        wide = {PathRead(each.path + ending, Access.LISTING) for each in reads
+                if not each.access.is_seen for ending in ("", f"/{WILDCARD}")}
+        return bool(self.revisions.touches(side, stack, reads | wide))
+
+    @cached_property
+    def chosen(self) -> set[str]:
+        """The files of variables that some run is given."""
+        return {read.path for run in self.runs for side in run.environment[1:3] if side
+                for read in chosen_reads(run.pair.stack, side)}
+
+    @cached_property
+    def above(self) -> dict[str, str]:
+        """Maps directories to a changed file that a pipeline may give to the stacks below them."""
+        stacks = self.revisions.new.stacks
+        return {self.binder.scope_of(path): path
+                for path in sorted(self.revisions.changed, reverse=True)
+                if (BACKEND_FILES.search(path) or VERSION_FILES.search(path))
+                and self.binder.scope_of(path) not in stacks.keys() - {os.path.dirname(path)}}
+
+    def matters(self, run: Run, touch: Touch) -> bool:
+        """Return False for a changed file that is near a run, or that it reads in vain."""
+        if touch.access is Access.NEARBY:
+            return touch.file not in self.chosen  # it is for another run
+        if touch.access is Access.VARIABLES and not is_inside(touch.file, run.pair.stack):
+            declared = self.binder.declared(run.pair.stack, run.pair.former)
+            return touch.is_on_the_way or any(
+                key in declared for key in self.binder.changed_keys(touch.file))
+        return True
+
+    def touches_among(self, run: Run,
+                      sides: Iterable[tuple[Snapshot, str, set[PathRead]]]) -> list[Touch]:
+        """Return the changed files that matter to a run, given what its sides have read."""
+        found = [each for side in sides for each in self.revisions.touches(*side)]
+        stack = run.pair.stack
+        found += [Touch(self.above[place], Access.ABOVE) for place in directories_above(stack)
+                  if place in self.above]
+        settings = self.revisions.new.own_settings.path
+        if run.environment.is_declared_anew and settings in self.revisions.changed:
+            found.append(Touch(settings, Access.OWN_FILE))
+        return surest_first(each for each in found if self.matters(run, each))
+
+    def has_other_sides(self, run: Run) -> bool:
+        """Return whether a run comes, goes or moves, so that one side cannot clear it."""
+        _, old, new, *_ = run.environment
+        is_in_place = run.pair.former == self.revisions.in_old(run.pair.stack)
+        return run.pair.is_removed or not is_in_place or not (old and new) or old[1:] != new[1:]
+
+    def first_touches(self, run: Run) -> list[Touch]:
+        """Return the changed files that a run reads on the side on which it is observed."""
+        side, stack, environment = self.side_of(run)
+        is_looked_at = self.has_other_sides(run) or self.may_concern(run)
+        reads = self.observed(side, stack, environment) if is_looked_at else set()
+        found = self.touches_among(run, [(side, stack, reads)])
+        if self.has_other_sides(run) and run.pair.former and run.environment.old:
+            old = self.revisions.old, run.pair.former
+            reads = self.observed(*old, run.environment.old)
+            found = surest_first(found + self.touches_among(run, [(*old, reads)]))
+        return found
+
+    def with_other_values(self, runs: list[Run], read_by_any: set[str]) -> Iterator[Touch]:
+        """Yield the changed files that a stack would read if it got other values from outside."""
+        side, stack, _ = self.side_of(runs[0])
+        unit = side.unit_in(stack)
+        if runs[0].pair.is_removed or side.is_declared(stack) or (
+                not unit.asked_for if unit else not any(side.config_in(stack).of_kind("variable"))):
+            return
+        reads = set().union(*(self.observed(*self.side_of(run)) for run in runs))
+        own = {each.file for each in self.revisions.touches(side, stack, reads)
+               if each.access.is_seen or each.access.is_hidden}
+        exact = [os.path.normpath(each.path) for each in reads if WILDCARD not in each.path
+                 and each.access in (Access.INCLUDE, Access.FUNCTION, Access.UNSEEN)]
+        has_files = any(run.environment.latest.last_file for run in runs if not run.is_possible)
+        for read in self.observed(side, stack, ANY_ENVIRONMENT) - reads:
+            is_function = read.access is Access.FUNCTION
+            if not (is_function or read.access is Access.UNSEEN):
+                continue
+            for touch in self.revisions.touches(side, stack, [read]):
+                if touch.file in own:
+                    continue
+                # 1. A block that is switched off here reads it. The forecast looks behind that.
+                if is_function:
+                    yield Touch(touch.file, Access.MENTION)
+                # 2. It stands where a file stands that get_env() or the default of a variable has
+                #    chosen. For a default, it is enough that another run explains the file.
+                elif (unit or not has_files and touch.file not in read_by_any) and any(
+                        is_alternative(read.path, path, touch.file) for path in exact):
+                    yield Touch(touch.file, Access.ALTERNATIVE)
+
+    @cached_property
+    def touched(self) -> dict[Run, list[Touch]]:
+        """The runs that are not cleared, each with its changed files. The surest comes first."""
+        found = {run: self.first_touches(run) for run in self.runs}
+        read_by_any = {each.file for run, touches in found.items() for each in touches
+                       if each.access.is_seen and run.pair.has_sign}
+        for run in self.runs:
+            if not run.pair.has_sign and all(
+                    each.file in read_by_any or each.access not in (Access.FUNCTION, Access.LISTING)
+                    for each in found[run]):
+                del found[run]
+        by_stack = grouped(found, lambda run: run.pair) if self.revisions.has_new_data else {}
+        for runs in by_stack.values():
+            more = list(self.with_other_values(runs, read_by_any))
+            for run in runs if more else ():
+                found[run] = surest_first(found[run] + more)
+        return {run: touches for run, touches in found.items()
+                if touches or self.has_other_sides(run)}
+
+
+def chosen_reads(stack: str, environment: Environment) -> set[PathRead]:
+    """Return the files of variables of an environment as reads."""
+    return {PathRead(path_in(stack, name), Access.VARIABLES)
+            for name in environment.var_files if name != NO_FILE}
+
+
+# --- one run in two revisions ---------------------------------------------------------
+# Run(app, prod.tfvars)  ->  Outcome(its forecast, the changed files that it read, what is open)
 
 MEND_FIRST = "Mend that, and ask again."
 CHECK_SOURCE = 'Check its source and your login. It has to work with "tofu get" or "terraform get".'
-AS_IT_IS = EnvironmentPair("", NO_ENVIRONMENT, NO_ENVIRONMENT)
+AS_THE_PIPELINE = "Set the environment as your pipeline does."
 
 
-class UsedEnvironment(NamedTuple):
-    """With which files and in which workspace a stack was compared."""
+class Sides(NamedTuple):
+    """A stack before and after a change. A side that lacks it has no blocks."""
 
-    stack: str
-    name: str
-    var_files: list[str]
-    workspace: str
-    sure: bool  # False if it is in doubt that these are its files, or that it has this state
+    old: Config
+    new: Config
 
 
-class StackPair:
-    """A stack before and after a change. ``former`` is its old directory, or "" if it is new.
+class RefusedInputs(ConfigError):
+    """The change brings an error in the inputs of a run, so that no plan can be made."""
 
-    It makes a forecast for each environment in which the stack may be run. Whatever it cannot
-    compare is in ``not_compared``.
-    """
+    def __init__(self, reason: str, errors: list[Diagnostic]) -> None:
+        super().__init__(reason)
+        self.errors = errors
 
-    def __init__(self, change: Comparison, stack: str, former: str, is_removed: bool) -> None:
-        self.change = change
-        self.stack = stack
-        self.former = former
-        self.is_removed = is_removed
-        self.name = change.new.name(stack)
-        self.files = {touch.file for touch in change.touches.get(stack, ())}
-        self.not_compared: list[NotCompared] = []
-        self.read: set[str] = set()  # the files that the forecasts have seen
-        self.outputs: set[str] = set()  # the names of the outputs that get another value
-        self.forecasts: dict[str, AskedChange] = {}  # by the name of the environment
-        self.environments: dict[str, EnvironmentPair] = {}  # those that have a forecast
-        self.fetched: dict[Release, Fetched] = {}  # the modules that -get has brought for it
-        self.unfetched: set[str] = set()  # the calls for which that has failed
-        self.errors: list[Diagnostic] = []  # those that the change brings in its inputs
-        self.old = self.new = self.nothing = load_config(stack, {"": {}})
-        try:
-            self.old, self.new = self.loaded(AS_IT_IS)
-            known = len(self.fetched)
-            if self.can_compare() and self.can_plan():
-                self.note_other_settings()
-                self.add_forecasts()
-            if len(self.fetched) > known:  # the findings may be in the files of those modules
-                self.old, self.new = self.sides(AS_IT_IS)
-        except ConfigError as error:  # a limit is reached, or an old -var-file is broken
-            self.leave_out(OpenKind.UNREADABLE,
-                           "", f"{error}")
-        self.directory = change.new.shown(self.new.inputs.files.directory)
 
-    def leave_out(self, kind: OpenKind, address: str, reason: str, fix: str = PLAN_SETTLES) -> None:
-        """Note that something cannot be compared."""
-        if kind is OpenKind.MODULE_TO_FETCH and self.change.downloads:  # that has been tried
-            if address in self.unfetched:
-                return
-            kind, fix = OpenKind.MODULE_MISSING, PLAN_SETTLES
-        self.not_compared.append(NotCompared(kind, address, reason, fix, self.name))
+class SideLoader:
+    """Loads both sides of the runs of a stack, with the modules that -get brings for them."""
 
-    def sides(self, environment: EnvironmentPair) -> tuple[Config, Config]:
-        """Return both sides. One that lacks the stack or the environment has no blocks."""
-        new = old = self.nothing
-        errors = []
-        try:
-            if environment.new and not self.is_removed:
-                new = self.change.new.load(self.stack, environment.new, None, self.fetched)
-        except LimitReached:
-            raise
-        except ConfigError as error:
-            errors = error.diagnostics
-        if environment.old and self.former:
-            old = self.change.old.load(self.former, environment.old, new, self.fetched)
-        if errors:  # they count as the change's own only now that the old side has been read
-            self.errors += errors
-            raise ConfigError(errors)
-        for problem in old.inputs.problems:
-            self.leave_out(OpenKind.UNREADABLE,
-                           "", "The old revision has variables that cannot be read:"
-                           f" {problem.detail}")
-        if environment.latest.var_files:
-            errors = new_errors(*(input_problems(root_instance(each)) for each in (new, old)))
-            self.errors += errors
-        if errors:
-            raise ConfigError("It has an error, so no plan can be made with it.")
-        return old, new
+    def __init__(self, observer: Observer, pair: StackPair, downloads: Downloads | None) -> None:
+        self.observer = observer
+        self.revisions = observer.revisions
+        self.pair = pair
+        self.downloads = downloads
+        self.fetched: dict[Release, Fetched] = {}
+        self.failures: dict[str, NotCompared] = {}  # by the call whose download has failed
 
-    def loaded(self, environment: EnvironmentPair) -> tuple[Config, Config]:
-        """Return both sides. With -get, they have the modules that the change can affect."""
-        old, new = self.sides(environment)
-        downloads = self.change.downloads
-        for _ in range(MAX_FETCHED_DEPTH):  # a fetched module may call more
-            if not downloads:
-                break
-            wanted = self.wanted_releases(old, new)
-            fetched = downloads.fetch(release for _, release in wanted)
-            for call, release in wanted:
-                if release not in fetched:
-                    self.unfetched.add(call)
-                    self.leave_out(OpenKind.MODULE_MISSING,
-                                   call, f"{release_text(release)} could not be fetched."
-                                   f" {downloads.failures[release]}", CHECK_SOURCE)
-            if fetched.keys() <= self.fetched.keys():
-                break
-            self.fetched.update(fetched)
-            old, new = self.sides(environment)
-        return old, new
+    @cached_property
+    def nothing(self) -> Config:
+        """The side that lacks the stack or the environment."""
+        return load_config(self.pair.stack, {"": {}})
 
     @property
     def units(self) -> list[Unit | None]:
         """The old and the new unit of Terragrunt, if the stack is one."""
-        return [self.change.old.units.get(self.former), self.change.new.units.get(self.stack)]
+        return [self.revisions.old.unit_in(self.pair.former) if self.pair.former else None,
+                self.revisions.new.unit_in(self.pair.stack)]
 
-    def wanted_releases(self, old: Config, new: Config) -> list[tuple[str, Release]]:
+    def as_fetched(self, environment: EnvironmentPair) -> Sides:
+        """Return both sides with the modules that have been fetched so far."""
+        new = old = self.nothing
+        refusal = None
+        try:
+            if environment.new and not self.pair.is_removed:
+                new = self.revisions.new.load(self.pair.stack, environment.new, None, self.fetched)
+        except LimitReached:
+            raise
+        except ConfigError as error:
+            refusal = RefusedInputs(f"{error}", error.diagnostics)
+        if environment.old and self.pair.former:
+            old = self.revisions.old.load(self.pair.former, environment.old, new, self.fetched)
+        if refusal:  # it counts as the change's own only now that the old side has been read
+            raise refusal
+        if environment.latest.var_files and (
+                errors := new_errors(*(input_problems(root_instance(each)) for each in (new, old)))):
+            raise RefusedInputs("It has an error, so no plan can be made with it.", errors)
+        return Sides(old, new)
+
+    def sides(self, environment: EnvironmentPair) -> Sides:
+        """Return both sides. With -get, they have the modules that the change can affect."""
+        sides = self.as_fetched(environment)
+        for _ in range(MAX_FETCHED_DEPTH):  # a fetched module may call more
+            if not self.downloads:
+                break
+            wanted = self.wanted_releases(environment, sides)
+            fetched = self.downloads.fetch(release for _, release in wanted)
+            for call, release in wanted:
+                if release not in fetched:
+                    self.failures.setdefault(call, NotCompared(
+                        OpenKind.MODULE_MISSING, call, f"{release_text(release)} could not be"
+                        f" fetched. {self.downloads.failures[release]}", CHECK_SOURCE))
+            if fetched.keys() <= self.fetched.keys():
+                break
+            self.fetched.update(fetched)
+            sides = self.as_fetched(environment)
+        return sides
+
+    def wanted_releases(self, environment: EnvironmentPair,
+                        sides: Sides) -> list[tuple[str, Release]]:
         """Return the missing modules that the change can affect, each with its call."""
         own = [("", unit.release) for unit in self.units
                if unit and unit.release and unit.release not in self.fetched]
-        missing = [*missing_releases(old).items(), *missing_releases(new).items()]
-        if own or not missing or is_unreadable(old) or is_unreadable(new):
+        missing = [each for side in sides for each in missing_releases(side).items()]
+        if own or not missing or any(map(is_unreadable, sides)):
             return own
-        data = self.data_files(old, new)
+        touches = self.touches(environment, sides)
         # A file that nothing here is known to read may be for any module, by a name of its own.
-        explained = {each.file for each in self.change.touches.get(self.stack, ()) if each.is_sure}
-        if any(map(is_data_file, data - explained)):
+        if any(is_data_file(each.file) and not each.is_sure for each in touches):
             return missing
-        affected = Forecast(old, new, (old.inputs, new.inputs), tool_of(lock_file_of(new).text),
-                            bool(data)).affected
-        readers = remote_readers(new, list(filter(is_data_file, data)))
-        return [(call, release) for call, release in missing if call in affected or call in readers]
+        affected = self.forecast(sides, touches).affected
+        return [(call, release) for call, release in missing if call in affected]
 
-    def data_files(self, old: Config, new: Config) -> set[str]:
-        """Return the changed files of the stack that are not its configuration."""
-        own = {os.path.abspath(os.path.join(new.inputs.files.directory, name))
-               for name in (*new.sources, *old.sources)}
-        return self.files - own - {self.change.new.own_settings.path}
+    def touches(self, environment: EnvironmentPair, sides: Sides) -> list[Touch]:
+        """Return the changed files that either side of a run reads."""
+        observer = self.observer
+        run = Run(self.pair, environment)
+        places = zip((self.revisions.old, self.revisions.new), (self.pair.former, self.pair.stack),
+                     (environment.old, environment.new), sides)
+        reads = [(side, stack, observer.reads_in(side, stack, inputs, config))
+                 for side, stack, inputs, config in places if inputs and config is not self.nothing]
+        return observer.touches_among(run, reads)
 
-    def can_compare(self) -> bool:
-        """Return whether both sides can be read, and note what is missing of them."""
-        for side, config, unit in zip(("new", "old"), (self.new, self.old), self.units[::-1]):
-            # 1. A unit whose module is remote has nothing to compare.
-            if unit and not unit.module and unit.release not in self.fetched:
-                what = "It is removed, and its" if self.is_removed else "Its"
-                self.leave_out(OpenKind.MODULE_TO_FETCH if unit.release else OpenKind.MODULE_MISSING,
-                               "", f"{what} module is not here.", GET_SETTLES if unit.release else
-                               'Run "terragrunt plan", and pass that to "minigraph review -plan".')
-                return False
-            # 2. A file that cannot be read may hold any block.
-            if is_unreadable(config) or unit and any(file.settings.problem for file in unit.files):
-                self.leave_out(OpenKind.UNREADABLE,
-                               "", f"The {side} revision has a file that cannot be read.",
-                               MEND_FIRST if side == "new" else PLAN_SETTLES)
-                return False
-            # 3. What is not known of a unit matters only if the change is in Terragrunt's files.
-            if unit and (config.inputs.others or config.incomplete):
-                if any(path.endswith(".hcl") or path in unit.asked for path in self.files):
-                    self.leave_out(OpenKind.INPUTS,
-                                   "", "Some of its inputs or generated files are not known.")
-        return True
+    def forecast(self, sides: Sides, touches: Sequence[Touch]) -> Forecast:
+        """Return the forecast for two sides, which has not compared anything yet."""
+        old, new = sides
+        has_moved = self.pair.former not in ("", self.revisions.in_old(self.pair.stack))
+        has_new_data = has_moved or any(
+            each.is_on_the_way or each.access not in (Access.ROOT, Access.MODULE)
+            for each in touches)
+        return Forecast(old, new, (old.inputs, new.inputs), tool_of(lock_file_of(new).text),
+                        has_new_data)
 
-    def can_plan(self) -> bool:
-        """Return False if the change brings an error or a loop, for which no plan would be made."""
-        has_new_loop = has_loop(self.new) and not has_loop(self.predecessor)
-        if self.own_errors or has_new_loop:
-            self.leave_out(OpenKind.INVALID,
-                           "", "The new revision has an error, so no plan can be made.", MEND_FIRST)
-        return not (self.own_errors or has_new_loop)
+    def predecessor(self, sides: Sides) -> Config:
+        """Return the old files, whose problems are not the fault of this change."""
+        return sides.old if self.pair.former else self.old_module(sides.new)
 
-    def note_other_settings(self) -> None:
-        """Note what the two sides are run with differently, apart from their own files."""
-        change = self.change
-        if self.old.sources and self.new.sources:
-            then = set(wiring_of(change.old).backends_of(self.former, ""))
-            if not then.issubset(wiring_of(change.new).backends_of(self.stack, "")):
-                self.leave_out(OpenKind.STATE,
-                               "", "Its backend has changed, so it may get another state.",
-                               'Take the state along with "terraform init -migrate-state".')
-        for name in sorted(self.old.inputs.chosen - {"-var", NO_FILE}):
-            if not change.old.disk.exists(os.path.join(self.former, name)):
-                self.leave_out(OpenKind.INPUTS,
-                               os.path.basename(name), "The old revision lacks this file, so its"
-                               " present values count for both.")
+    @cached_for_one_command
+    def old_module(self, new: Config) -> Config:
+        """Return what a new stack was made from: a unit's old module, or a removed stack."""
+        module = self.revisions.in_old(new.inputs.files.directory)
+        return self.revisions.old.load(self.pair.model or module, NO_ENVIRONMENT, new, self.fetched)
 
-    def add_forecasts(self) -> None:
-        """Make a forecast for each environment in which the stack may be run."""
-        found = self.change.environments(self.stack, self.former)
-        paths = {path for each in found.pairs for path in found.paths_in(each)}
-        self.read |= paths
-        # 1. A stack without any is compared as it is.
-        if not found.pairs:
-            self.add_environment(AS_IT_IS)
-            return
-        # 2. If the change is only in files of variables, nothing changes where they are not used.
-        unchosen = {path_in(self.stack, name) for name in self.new.inputs.unchosen}
-        is_only_in_files = bool(self.files) and (
-            self.files <= {*paths, *unchosen, self.change.new.own_settings.path})
-        for each in found.pairs:
-            if not is_only_in_files or found.paths_in(each) & self.files or (
-                    found.is_declared_anew(each)):
-                self.add_environment(each)
-        if is_only_in_files or not found.is_inferred:
-            return
-        # 3. The stack may be run without any of the files too, if all that they set has a default.
-        bare = Environment(var_files=(NO_FILE,))
-        old = self.change.old.load(self.former, bare) if self.former else self.nothing
-        needed = {block.name for block in old.of_kind("variable")
-                  if "default" not in block.body and block.name not in old.inputs.variables}
-        if old.sources and not needed & found.old_variables:
-            self.add_environment(EnvironmentPair("", bare, bare), found.had_files)
-
-    def add_environment(self, environment: EnvironmentPair, is_unlikely: bool = False) -> None:
-        """Make the forecast for an environment, or one for each of its workspaces."""
-        if environment.doubt:
-            self.leave_out(OpenKind.INPUTS,
-                           environment.name, *environment.doubt)
-        is_last_resort = bool(self.forecasts) and not environment.name
-        try:
-            old, new = (self.old, self.new) if environment is AS_IT_IS else self.loaded(environment)
-            inferred = self.change.environments(self.stack, self.former).presence
-            for each in in_workspaces(environment, old, new, inferred):
-                if len(self.forecasts) >= MAX_ENVIRONMENTS:
-                    raise LimitReached("Too many environments", f"The limit is {MAX_ENVIRONMENTS}.")
-                is_other = bool(each.latest.ruled_out)
-                sides = (old, new) if each is environment else self.loaded(each)
-                self.add_forecast(each, *sides, is_last_resort or is_other, is_unlikely or is_other)
-        except ConfigError as error:
-            self.leave_out(OpenKind.UNREADABLE,
-                           environment.name, f"{error}")
-
-    def add_forecast(self, environment: EnvironmentPair, old: Config, new: Config,
-                     is_last_resort: bool, is_unlikely: bool) -> None:
-        """Make one forecast. ``is_unlikely`` says that perhaps nobody runs the stack like this."""
-        inputs = new.inputs
-        is_guess = environment.is_guess
-        data = self.data_files(old, new)
-        forecast = Forecast(old, new, (old.inputs, inputs), tool_of(lock_file_of(new).text),
-                            bool(data))
-        plan = forecast.plan()
-        # 1. A stack that has moved keeps its state only if its backend says so.
-        has_moved = self.former not in ("", self.change.in_old(self.stack))
-        if has_moved and WILDCARD in wiring_of(self.change.new).backends_of(self.stack, "")[0].state:
-            is_guess = True
-            self.leave_out(OpenKind.STATE,
-                           "", f"It was compared with {self.change.old.name(self.former)}, but the"
-                           " files do not tell whether it has the same state.")
-        # 2. Whichever state it is, a block that is deleted loses its objects. The rest is a "may".
-        if is_guess:
-            plan = plan._replace(changes=[each if new.sources and each.reason == BLOCK_DELETED
-                                          else each._replace(doubt=MAY_HAPPEN)
-                                          for each in plan.changes])
-        self.outputs.update(changed_outputs(forecast))
-        # 3. A run without a file of variables, or in another workspace, adds only what is news.
-        if is_last_resort:
-            plan = plan._replace(changes=self.news_in(plan, old, is_unlikely))
-        # 4. A module's callers choose its values, so the blocks that are off by default count too.
-        elif self.is_for_callers(old):
-            plan = plan._replace(dormant=dormant_changes(forecast, plan))
-        self.environments[environment.name] = environment
-        self.forecasts[environment.name] = AskedChange(
-            plan, planned_configuration(new, plan.tool), old)
-        for side in (old, new):
-            self.read.update(map(side.inputs.disk.real, side.inputs.files.asked))
-        self.note_unseen_inputs(forecast, data)
-        spots = list(blind_spots(forecast, plan))
-        if old.sources and new.sources:
-            spots += other_majors(old, new)
-            if gets_values_from_outside(old):
-                spots += behind_switches(forecast, plan)
-        for spot in spots:
-            self.leave_out(*spot[:4])
-
-    def news_in(self, plan: RealPlan, old: Config, is_unlikely: bool) -> list[Planned]:
-        """Return the changes of a run that the other runs lack."""
-        # With values of its own, it is an environment like the others, and each object counts.
-        is_environment = has_given_values(old) and not old.inputs.ruled_out
-        shown = {(each.name if is_environment else each.block, each.action)
-                 for other in self.forecasts.values() for each in other.plan.changes
-                 if is_unlikely or not each.doubt}
-        news = [each for each in plan.changes
-                if shown.isdisjoint([(each.block, each.action), (each.name, each.action)])]
-        if is_environment or not is_unlikely:
-            return news
-        return [each._replace(doubt=MAY_HAPPEN) for each in news]
-
-    def is_for_callers(self, old: Config) -> bool:
-        """Return whether this looks like a module for others to call, and has blocks to switch."""
-        is_run_here = (has_given_values(old) or backend_block(old) or any(old.of_kind("provider"))
-                       or os.path.exists(os.path.join(self.stack, "terraform.tfstate")))
-        return not is_run_here and any(repetition_of(block) for scope in scopes_in(old)
-                                       for block in scope.config.blocks.values())
-
-    def unseen_paths(self, forecast: Forecast) -> set[str]:
-        """Return a pattern for each path that something may read without our seeing it."""
-        files = forecast.new.inputs.files
-        # 1. A function was given a path that is partly unknown, or it is one that we never run.
-        names = set(forecast.new.work.missed_files)
-        # 2. These two are guesses from names, and they can only add a doubt: a data source such as
-        #    archive_file, and a module that is not here and gets something like a path.
-        for block in forecast.blocks:
-            if re.search(r"data\.\w+_file\.", block):
-                names.update(paths_among(bodies_of(forecast.new, block).values()))
-        if calls_with_paths(forecast.new.config) or any(
-                "data.external." in block for block in forecast.blocks):
-            names.add(os.path.join(files.directory, WILDCARD))
-            names.update(each.file for each in self.change.touches.get(self.stack, ())
-                         if not each.is_vague)
-        # 3. Terragrunt has several directories in which a path may begin.
-        units = list(filter(None, self.units))
-        names.update(name for unit in units for name in unit.work.missed_files)
-        if units:
-            names = {name if os.path.isabs(name) else WILDCARD + os.sep + os.path.normpath(name)
-                     for name in names}
-        patterns = {path_pattern(files.directory, name) for name in names}
-        patterns.update(*paths_given(forecast.new.config).values())
-        # 4. A directory that is packed may have links to files elsewhere.
-        return patterns | {files.disk.real(path) for top in patterns if WILDCARD not in top
-                           for place, below, inside in files.disk.walk(top)
-                           for name in below + inside
-                           if files.disk.is_link(path := os.path.join(place, name))}
-
-    def note_unseen_inputs(self, forecast: Forecast, data: set[str]) -> None:
-        """Name the changed data files and the environment that a forecast could not see."""
-        data = data | differing_downloads(forecast.old.inputs, forecast.new.inputs)
-        unread = sorted(filter(is_data_file, data - self.read))
-        patterns = self.unseen_paths(forecast) if unread else set()
-        unread = [path for path in unread if any(may_lead_to(each, path) for each in patterns)]
-        if unread:
-            may_fetch = not self.change.downloads and remote_readers(forecast.new.config, unread)
-            self.leave_out(OpenKind.UNSEEN_READ,
-                           "", f"It may read {some([*map(self.change.new.name, unread)], 2)} in a"
-                           " way that minigraph cannot follow.",
-                           GET_SETTLES if may_fetch else PLAN_SETTLES)
-        unit, newer = self.units
-        if unit and newer and (unset := sorted(newer.unset - unit.unset)):
-            self.leave_out(OpenKind.INPUTS,
-                           "", f"It now reads {some(unset)}, which is not set here.",
-                           "Set the environment as your pipeline does.")
-        if unit and unit.unset and forecast.switched_off:
-            self.leave_out(OpenKind.INPUTS,
-                           some(sorted(forecast.switched_off)),
-                           f"It has no instances while {some(sorted(unit.unset))} is not set.",
-                           "Set the environment as your pipeline does.")
-
-    @cached_property
-    def ways(self) -> dict[str, WayBack]:
-        """The forecasts with their causes."""
-        return {name: WayBack(*each) for name, each in self.forecasts.items()}
-
-    @cached_property
-    def changes(self) -> list[ToldChange]:
-        """What happens to the objects, in each environment."""
-        return self.told_changes(with_all_causes=True)
-
-    def told_changes(self, with_all_causes: bool) -> list[ToldChange]:
-        """Return ``changes``, perhaps with the causes only of what is destroyed."""
-        return [each._replace(stack=self.name, environment=name,
-                              var_file=self.environments[name].latest.last_file)
-                for name, way in self.ways.items() for each in told_changes(way, with_all_causes)]
-
-    def used(self) -> list[UsedEnvironment]:
-        """Return the files and the workspace of each environment that has any."""
-        return [UsedEnvironment(self.name, name, [
-            self.change.new.name(path_in(self.stack, file))
-            for file in each.latest.var_files if file != NO_FILE], each.latest.workspace,
-            not each.is_guess)
-            for name, each in self.environments.items() if name]
-
-    def imports_elsewhere(self) -> list[Block]:
-        """Return the import blocks of other directories, which may take over what goes here."""
-        change = self.change
-        places = {*change.new.outline.known, *map(os.path.dirname, change.changed)}
-        return [block for place in sorted(places - {self.new.inputs.files.directory})
-                for block in change.new.config_in(place).others if block.kind == "import"]
-
-    def dangers(self) -> list[Located]:
-        """Return the findings on what the forecasts do. One that several have stands once."""
-        found: dict[tuple[str, ...], tuple[Spot, Finding, list[str]]] = {}
-        is_in_module = self.directory != self.change.new.shown(self.stack)
-        for name, way in self.ways.items():
-            # What is removed as a whole has no place for a comment or a block that would accept it.
-            if not way.facts.root.config.sources:
-                continue
-            imports = self.imports_elsewhere() if way.facts.losses.gone else []
-            is_one_file = self.environments[name].latest.var_files == (name,)
-            for spot, each in change_findings(way, imports):
-                *_, names = found.setdefault((each.rule, each.address, each.fix), (spot, each, []))
-                names += [f"-var-file={name}" if is_one_file else name] if name else []
-        where = f" This is in {self.name}." if is_in_module else ""
-        return [(spot, each._replace(message=each.message + where + (
-            f" This is with {some([*dict.fromkeys(names)], 3)}." if names else "")))
-            for spot, each, names in found.values()]
-
-    @cached_property
-    def predecessor(self) -> Config:
-        """The old files, whose problems are not the fault of this change."""
-        if self.former:
-            return self.old
-        # A new unit may run an old module, and a stack may have been moved to a new state.
-        module = self.change.in_old(self.new.inputs.files.directory)
-        return self.change.old.load(self.change.models.get(self.stack, module), NO_ENVIRONMENT,
-                                    self.new, self.fetched)
-
-    @cached_property
-    def own_errors(self) -> list[Diagnostic]:
-        """The errors in the files that the change brings."""
-        errors = validation_errors(self.new)
+    @cached_for_one_command
+    def own_errors(self, sides: Sides) -> list[Diagnostic]:
+        """Return the errors in the files that the change brings."""
+        errors = validation_errors(sides.new)
         if not errors:
             return []
-        old = self.predecessor
+        old = self.predecessor(sides)
         errors = new_errors(errors, validation_errors(old))
         if is_unreadable(old):  # it hides its other problems, so only a new line has new ones
             return [each for each in errors
                     if each.place and each.place.source not in old.sources.get(each.place.file, "")]
         return errors
 
-    @cached_property
-    def review(self) -> Reviewed:
-        """The findings and the errors that the change brings."""
-        new = self.new
-        result = review_config(new, [*self.dangers(), *references_lost(self.old, new)], self.old,
-                               standing_in(each.plan for each in self.forecasts.values()))
-        findings = result.findings
-        if findings and is_unreadable(self.predecessor):  # all its problems may be old
-            findings = []
-        elif findings:
-            findings = new_findings(findings, review_config(self.predecessor).findings, new)
-        errors = list(dict.fromkeys(self.errors + self.own_errors))
-        findings = findings + [finding_from(each, "invalid") for each in errors]
-        return result._replace(problems=errors, findings=findings)
+
+class Outcome(NamedTuple):
+    """What the comparison of one run has found. It knows nothing of the other runs."""
+
+    run: Run
+    touches: list[Touch]
+    not_compared: list[NotCompared]
+    change: AskedChange | None = None  # None if no forecast could be made
+    outputs: frozenset[str] = frozenset()  # the names of the outputs that get another value
+    errors: Sequence[Diagnostic] = ()  # those that the change brings in its inputs
+
+
+def compared_runs(loader: SideLoader, run: Run, touches: list[Touch],
+                  plain: Sides, inferred: Collection[str]) -> Iterator[Outcome]:
+    """Compare a run, or each of its workspaces. ``plain`` is its stack without an environment."""
+    environment = run.environment
+    # These come from the stack with unknown inputs, so no side of the run has them.
+    beside = [each for each in touches if each.access in (Access.MENTION, Access.ALTERNATIVE)]
+    try:
+        sides = plain if environment is AS_IT_IS else loader.sides(environment)
+        for each in in_workspaces(environment, *sides, inferred):
+            own = sides if each is environment else loader.sides(each)
+            found = surest_first(loader.touches(each, own) + beside)
+            if found or each is environment or loader.observer.has_other_sides(Run(run.pair, each)):
+                yield compare_run(loader, Run(run.pair, each), own, found)
+    except RefusedInputs as error:
+        part = NotCompared(OpenKind.INVALID, environment.name, f"{error}")
+        yield Outcome(run, touches, [part], errors=() if run.is_possible else error.errors)
+    except ConfigError as error:  # a limit is reached, or an old file of variables is broken
+        yield Outcome(run, touches, [NotCompared(OpenKind.UNREADABLE, environment.name, f"{error}")])
+
+
+def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]) -> Outcome:
+    """Make the forecast of one run, and list what it leaves open."""
+    old, new = sides
+    forecast = loader.forecast(sides, touches)
+    plan = forecast.plan()
+    # 1. A run that may not exist is sure of nothing.
+    if run.is_possible:
+        plan = plan._replace(changes=[each._replace(doubt=MAY_HAPPEN) for each in plan.changes])
+    # 2. Whichever state it is, a block that is deleted loses its objects. The rest is a "may".
+    elif run.environment.is_guess or run.pair.is_guess:
+        is_own_state = run.pair.former == loader.revisions.in_old(run.pair.stack) or (
+            loader.revisions.in_new(loader.revisions.old, run.pair.former)
+            not in loader.revisions.new.whole.stacks)
+        plan = plan._replace(changes=[
+            each if new.sources and is_own_state and each.reason == BLOCK_DELETED
+            else each._replace(doubt=MAY_HAPPEN) for each in plan.changes])
+    # 3. A module's callers choose its values, so the blocks that are off by default count too.
+    if is_for_callers(old) and any(repetition_of(block) for scope in scopes_in(old)
+                                   for block in scope.config.blocks.values()):
+        plan = plan if run.is_possible else plan._replace(dormant=dormant_changes(forecast, plan))
+    parts = [*filter(None, [run.environment.doubt]), *unreadable_inputs(loader, sides, touches),
+             *hidden_reads(loader, run, sides, touches), *unset_variables(loader, forecast),
+             *other_state(sides), *blind_spots(forecast, plan)]
+    if old.sources and new.sources:
+        parts += other_majors(old, new)
+        if gets_values_from_outside(old):
+            parts += behind_switches(forecast, plan)
+    change = AskedChange(plan, planned_configuration(new, plan.tool), old)
+    outputs = frozenset(changed_outputs(forecast) if new.sources else ())
+    return Outcome(run, touches, parts, change, outputs)
+
+
+def is_for_callers(config: Config) -> bool:
+    """Return whether a directory looks like a module for others to call, and not like a stack."""
+    has_state = os.path.exists(os.path.join(config.inputs.directory, "terraform.tfstate"))
+    has_values = any(each.source for each in config.inputs.variables.values())
+    return not (has_values or has_state or backend_block(config) or any(config.of_kind("provider")))
+
+
+def unreadable_inputs(loader: SideLoader, sides: Sides,
+                      touches: Sequence[Touch]) -> Iterator[NotCompared]:
+    """Yield the files of a run that we cannot read, or that the real tool may not read."""
+    old, new = sides
+    name_of = loader.revisions.new.name
+    for problem in old.inputs.problems:
+        yield NotCompared(OpenKind.UNREADABLE, "", "The old revision has variables that cannot be"
+                          f" read: {problem.detail}")
+    lock = lock_file_of(new)
+    changed = [each.file for each in touches if each.access.is_seen]
+    for path in changed if lock.problem and lock.text else ():
+        if path.endswith(LOCK_FILE):
+            yield NotCompared(OpenKind.UNREADABLE, LOCK_FILE, "It cannot be read, so init will"
+                              " fail.", MEND_FIRST, files=(path,))
+    # We read x.tofu in place of x.tf, as OpenTofu does. Terraform does not.
+    own = sorted(name for side in sides for name in side.sources if ".tofu" in name)
+    hidden = [path for path in changed if own and MODULE_FILE.search(path) and ".tofu" not in path
+              and loader.revisions.new.disk.exists(re.sub(r"\.tf(\.json)?\Z", r".tofu\1", path))]
+    is_tofu = tool_of(lock.text).name == "OpenTofu"
+    if own and not is_tofu and (hidden or "registry.terraform.io" in lock.text):
+        what = name_of(hidden[0]) if hidden else "the stack"
+        yield NotCompared(OpenKind.OTHER_TOOL, "", f"It was compared with {own[0]}, which only"
+                          f" OpenTofu reads, but Terraform may be what runs {what}.",
+                          f'If you use OpenTofu, commit the {LOCK_FILE} that "tofu init" writes.')
+
+
+def hidden_reads(loader: SideLoader, run: Run, sides: Sides,
+                 touches: Sequence[Touch]) -> Iterator[NotCompared]:
+    """Yield the changed files on which a plan may depend, without the forecast having seen them."""
+    new = loader.revisions.new
+    hidden = [each for each in touches if each.access.is_hidden]
+    downloaded = sorted(differing_downloads(sides.old.inputs, sides.new.inputs))
+    reads = reads_of(sides.new, True) if downloaded else set()
+    hidden += [Touch(path, read.access) for read in reads if read.access.is_hidden
+               for path in downloaded
+               if fits_pattern(read._replace(path=os.path.normpath(read.path)), path)]
+    alternatives = sorted({each.file for each in hidden if each.access is Access.ALTERNATIVE})
+    unseen = sorted({each.file for each in hidden}.difference(alternatives))
+    if unseen:
+        is_for_module = missing_releases(sides.new) and not loader.downloads and any(
+            each.access is Access.HANDED_TO_MODULE for each in hidden)
+        yield NotCompared(OpenKind.MODULE_TO_FETCH if is_for_module else OpenKind.UNSEEN_READ, "",
+                          f"It may read {some([*map(new.name, unseen)], 2)} in a way that minigraph"
+                          " cannot follow.", GET_SETTLES if is_for_module else PLAN_SETTLES,
+                          files=tuple(unseen))
+    if alternatives:
+        yield other_values_part(new, run.pair.stack, alternatives)
+
+
+def other_values_part(new: Snapshot, stack: str, files: list[str]) -> NotCompared:
+    """Return that a stack would read some changed files if it got other values from outside."""
+    names = some([*map(new.name, files)], 2)
+    if new.unit_in(stack):
+        return NotCompared(OpenKind.INPUTS, "", f"It may read {names}, depending on what get_env()"
+                           " gives.", AS_THE_PIPELINE, files=tuple(files))
+    return NotCompared(OpenKind.INPUTS, "", f"It may read {names}, if a variable is given another"
+                       " value.", "Pass the values with -var or -var-file.", files=tuple(files))
+
+
+def unset_variables(loader: SideLoader, forecast: Forecast) -> Iterator[NotCompared]:
+    """Yield what a unit leaves open because a variable of the environment is not set here."""
+    unit, newer = loader.units
+    if unit and newer and (unset := sorted(newer.unset - unit.unset)):
+        yield NotCompared(OpenKind.INPUTS, "", f"It now reads {some(unset)}, which is not set here.",
+                          AS_THE_PIPELINE)
+    if unit and unit.unset and forecast.switched_off:
+        yield NotCompared(OpenKind.INPUTS, some(sorted(forecast.switched_off)),
+                          f"It has no instances while {some(sorted(unit.unset))} is not set.",
+                          AS_THE_PIPELINE)
+
+
+OTHER_BACKEND = NotCompared(OpenKind.STATE, "", "Its backend has changed, so it may get another"
+                            " state.", 'Take the state along with "terraform init -migrate-state".')
+
+
+def other_state(sides: Sides) -> Iterator[NotCompared]:
+    """Yield that a run's own inputs give its backend another state, as OpenTofu allows."""
+    states = set()
+    for config in sides:
+        block = backend_block(config)
+        if not (block and templates_of(("backend",), block.body)):
+            return
+        settings = value_or_unknown("the backend",
+                                    partial(root_instance(config).evaluate, block.body))
+        states.add(backend_from(block.labels[0], settings, ""))
+    if len(states) > 1:
+        yield OTHER_BACKEND
 
 
 def differing_downloads(old: Inputs, new: Inputs) -> set[str]:
@@ -21355,64 +22287,9 @@ def differing_downloads(old: Inputs, new: Inputs) -> set[str]:
     return set(filterfalse(DOCUMENTS.search, paths))
 
 
-def calls_with_paths(config: Config) -> list[str]:
-    """Return the calls of missing modules that get something like a path."""
-    _, causes = shared_graph(config)
-    return [node for node in causes.missing if (call := causes.block_of(node))
-            and re.search(r"path\b|_(dir|file|folder)", str(call.body))]
-
-
-@cached_for_one_command
-def paths_given(config: Config) -> dict[str, set[str]]:
-    """Map each call of a missing module to what its texts would name, if it takes them as paths."""
-    files = config.inputs.files
-    missing = shared_graph(config)[1].missing
-    found: dict[str, set[str]] = {}
-    for module in root_instance(config).inwards() if missing else ():
-        for call in module.config.of_kind("module"):
-            node = without_keys(module.address_of(call))
-            if node not in missing:
-                continue
-            names = call.body.keys() - {*CALL_SETTINGS, "source", "version"}
-            values = [module.known_argument(call, (name,), key)
-                      for name, key in product(sorted(names), module.keys_of(call))]
-            patterns = {path_pattern(files.directory, text)
-                        for text in set(map(name_pattern, leaves_of(values))) if "\n" not in text}
-            for each in patterns:
-                if is_inside(each, files.top):  # the module may add an ending
-                    found.setdefault(node, set()).update([each, f"{each}.{WILDCARD}"])
-                elif each.startswith(WILDCARD) and os.path.splitext(each)[1]:
-                    found.setdefault(node, set()).add(each)
-    return found
-
-
-def remote_readers(config: Config, files: list[str]) -> set[str]:
-    """Return the calls of remote modules that are not here, and that may read one of the files."""
-    if not files:
-        return set()
-    named = [call for call, patterns in paths_given(config).items()
-             if any(may_lead_to(*pair) for pair in product(patterns, files))]
-    return missing_releases(config).keys() & {*calls_with_paths(config), *named}
-
-
-def paths_among(bodies: Iterable[Term]) -> Iterator[str]:
-    """Yield each argument of some data sources that has the name of a path to read."""
-    for body in bodies:
-        for name, written in body.block.body.items():
-            if re.search("path|dir|file|source$", name) and not name.startswith("output_") and (
-                    not isinstance(written, NestedBlocks)):
-                value = body.module.known_argument(body.block, (name,), body.key)
-                yield from map(name_pattern, leaves_of(value))
-
-
 def has_loop(config: Config) -> bool:
     """Return whether the blocks of a stack are sure to form a loop."""
     return find_cycle(certain(*shared_graph(config))) is not None
-
-
-def has_given_values(config: Config) -> bool:
-    """Return whether a stack gets any variable from a file, an option or the environment."""
-    return any(each.source for each in config.inputs.variables.values())
 
 
 def changed_outputs(forecast: Forecast) -> Iterator[str]:
@@ -21436,16 +22313,465 @@ def dormant_changes(forecast: Forecast, plan: RealPlan) -> list[Planned]:
             if each.block not in running and each.action in (Action.CREATE, Action.DELETE)]
 
 
-# --- comparing two snapshots ----------------------------------------------------------
-# Comparison(main, the work tree).pairs  ->  {"/repo/live/shop": StackPair(...)}
+# --- one stack in two revisions -------------------------------------------------------
+# the outcomes of prod.tfvars and test.tfvars  ->  a ComparedStack with the findings of both
+
+
+class UsedEnvironment(NamedTuple):
+    """With which files and in which workspace a stack was compared."""
+
+    stack: str
+    name: str
+    var_files: list[str]
+    workspace: str
+    sure: bool  # False if it is in doubt that these are its files, or that it has this state
+
+
+def obstacle_of(loader: SideLoader, plain: Sides) -> NotCompared | None:
+    """Return what keeps every run of a stack from being compared, or None."""
+    for side, config, unit in zip(("new", "old"), plain[::-1], loader.units[::-1]):
+        # 1. A unit whose module is remote has nothing to compare.
+        if unit and not unit.module and unit.release not in loader.fetched:
+            what = "It is removed, and its" if loader.pair.is_removed else "Its"
+            if unit.release:
+                return NotCompared(OpenKind.MODULE_TO_FETCH, "", f"{what} module is not here.",
+                                   GET_SETTLES)
+            return NotCompared(OpenKind.MODULE_MISSING, "", f"{what} module is not here.",
+                               'Run "terragrunt plan", and pass that to "minigraph review -plan".')
+        # 2. A file that cannot be read may hold any block.
+        if is_unreadable(config) or unit and any(file.settings.problem for file in unit.files):
+            return NotCompared(OpenKind.UNREADABLE, "", f"The {side} revision has a file that cannot"
+                               " be read.", MEND_FIRST if side == "new" else PLAN_SETTLES)
+    # 3. The change brings an error or a loop, for which no plan would be made.
+    if loader.own_errors(plain) or has_loop(plain.new) and not has_loop(loader.predecessor(plain)):
+        return NotCompared(OpenKind.INVALID, "", "The new revision has an error, so no plan can be"
+                           " made.", MEND_FIRST)
+    return None
+
+
+def open_in_stack(loader: SideLoader, plain: Sides,
+                  touches: Iterable[Touch]) -> Iterator[NotCompared]:
+    """Yield what is open for all runs of a stack, although they can be compared."""
+    old = loader.revisions.old
+    new = loader.revisions.new
+    stack, former, *_ = loader.pair
+    # 1. What is not known of a unit matters only if the change is in what Terragrunt reads.
+    is_partly_known = any(unit and (config.inputs.others or config.incomplete)
+                          for unit, config in zip(loader.units, plain))
+    if is_partly_known and any(each.file.endswith(".hcl") or each.access is Access.FUNCTION
+                               for each in touches):
+        yield NotCompared(OpenKind.INPUTS, "", "Some of its inputs or generated files are not"
+                          " known.")
+    # 2. The two sides may have different states.
+    if loader.pair.is_guess:
+        yield NotCompared(OpenKind.STATE, "", f"It was compared with {old.name(former)}, but the"
+                          " files do not tell whether it has the same state.")
+    if plain.old.sources and plain.new.sources and former == loader.revisions.in_old(stack):
+        if not {*backends_in(old, former).values()} <= {*backends_in(new, stack).values()}:
+            yield OTHER_BACKEND
+    # 3. A file that the command line names is new.
+    for name in sorted(plain.old.inputs.chosen - {"-var", NO_FILE}):
+        if not old.disk.exists(os.path.join(former, name)):
+            yield NotCompared(OpenKind.INPUTS, os.path.basename(name), "The old revision lacks this"
+                              " file, so its present values count for both.")
+
+
+def only_news(outcome: Outcome, shown: AbstractSet[tuple[str, Action]]) -> Outcome:
+    """Return an outcome without the changes that other runs show. Each is a name and an action."""
+    if not outcome.change:
+        return outcome
+    plan = outcome.change.plan
+    # Without a file or a workspace of its own, a run has nothing that would tell its keys apart.
+    latest = outcome.run.environment.latest
+    is_bare = not (latest.last_file or latest.workspace or outcome.run.pair.is_possible)
+    news = [each for each in plan.changes
+            if (each.block if is_bare else each.name, each.action) not in shown]
+    if outcome.run.is_possible:
+        news = [each for each in news if each.action.destroys]
+    told = {each.block for each in plan.changes} - {each.block for each in news}
+    parts = [each for each in outcome.not_compared
+             if not (each.kind is OpenKind.POSSIBLE_LOSS and each.address in told)]
+    return outcome._replace(change=outcome.change._replace(plan=plan._replace(changes=news)),
+                            not_compared=parts)
+
+
+def merged_outcomes(outcomes: Iterable[Outcome], new: Snapshot) -> Iterator[Outcome]:
+    """Yield the outcomes of a stack. A run that is not named or only possible adds only news."""
+    shown: set[tuple[str, Action]] = set()
+    sure: set[tuple[str, Action]] = set()
+    for number, outcome in enumerate(sorted(outcomes, key=lambda each: each.run.is_possible)):
+        if outcome.run.is_possible:
+            outcome = only_news(outcome, shown)
+        elif number and not outcome.run.environment.name:
+            outcome = only_news(outcome, sure)
+        changes = outcome.change.plan.changes if outcome.change else []
+        if outcome.run.is_possible and changes:
+            part = possible_run_part(outcome.run, new)
+            outcome = outcome._replace(not_compared=[part, *outcome.not_compared])
+        for each in changes:
+            keys = {(each.block, each.action), (each.name, each.action)}
+            shown |= keys
+            sure |= set() if each.doubt else keys
+        yield outcome
+
+
+def possible_run_part(run: Run, new: Snapshot) -> NotCompared:
+    """Return why a run that would destroy something is only possible, and what ends the doubt."""
+    settings = new.own_settings
+    stack = run.pair.stack
+    latest = run.environment.latest
+    files = [path_in(stack, name) for name in latest.var_files if name != NO_FILE]
+    fix = block_to_paste(settings, [stack], files)
+    if run.pair.is_possible:
+        return NotCompared(OpenKind.POSSIBLE_RUN, "", "It may be applied on its own, and then this"
+                           " change destroys something there.",
+                           f'If it is not, add "{settings.name_of(stack)}" to skip. {fix}')
+    how = f"with {some([*map(new.name, files)])}" if files else "without a file of variables"
+    if latest.ruled_out:
+        how = "in a workspace that its tables lack"
+    if latest.ruled_out or not files:
+        fix = f"Declare each of its environments in {OWN_SETTINGS}."
+    return NotCompared(OpenKind.POSSIBLE_RUN, "", f"It may be run {how}, and then this change"
+                       " destroys something.", fix)
+
+
+def compared_stack(loader: SideLoader, runs: Mapping[Run, list[Touch]],
+                   inferred: Collection[str]) -> ComparedStack:
+    """Compare those runs of a stack that a change touches."""
+    plain = Sides(loader.nothing, loader.nothing)
+    outcomes: list[Outcome] = []
+    errors: list[Diagnostic] = []
+    parts: list[NotCompared] = []
+    try:
+        plain = loader.sides(AS_IT_IS)
+        obstacle = obstacle_of(loader, plain)
+        if not obstacle:
+            parts += open_in_stack(loader, plain, itertools.chain(*runs.values()))
+            known = len(loader.fetched)
+            every = (each for run, touches in runs.items()
+                     for each in compared_runs(loader, run, touches, plain, inferred))
+            outcomes += merged_outcomes(islice(every, MAX_ENVIRONMENTS), loader.revisions.new)
+            if next(every, None):
+                raise LimitReached("Too many environments", f"The limit is {MAX_ENVIRONMENTS}.")
+            if len(loader.fetched) > known:  # the findings may be in the files of those modules
+                plain = loader.as_fetched(AS_IT_IS)
+    except RefusedInputs as error:
+        obstacle = NotCompared(OpenKind.INVALID, "", f"{error}")
+        errors = error.errors
+    except ConfigError as error:  # a limit is reached, or an old -var-file is broken
+        obstacle = NotCompared(OpenKind.UNREADABLE, "", f"{error}")
+    if obstacle:
+        outcomes += [Outcome(run, touches, [obstacle], errors=errors)
+                     for run, touches in runs.items()]
+    return ComparedStack(loader, plain, outcomes, parts)
+
+
+class ComparedStack:
+    """What the runs of one stack come to: its changes, its findings and what is open."""
+
+    def __init__(self, loader: SideLoader, plain: Sides, outcomes: list[Outcome],
+                 parts: list[NotCompared]) -> None:
+        self.loader = loader
+        self.pair = loader.pair
+        self.snapshot = loader.revisions.new
+        self.name = self.snapshot.name(self.pair.stack)
+        self.plain = plain  # the stack without an environment
+        self.old, self.new = plain
+        self.directory = self.snapshot.shown(self.new.inputs.files.directory)
+        self.outcomes = outcomes
+        self.parts = parts  # what is open for all its runs
+
+    @cached_property
+    def forecasts(self) -> dict[str, AskedChange]:
+        """The forecasts by the name of their environment. A possible one is there if it adds any."""
+        return {each.run.environment.name: each.change for each in self.outcomes
+                if each.change and (each.change.plan.changes or not each.run.is_possible)}
+
+    @cached_property
+    def environments(self) -> dict[str, EnvironmentPair]:
+        """The environments that have a forecast."""
+        found = {each.run.environment.name: each.run.environment for each in self.outcomes}
+        return {name: found[name] for name in self.forecasts}
+
+    @property
+    def errors(self) -> list[Diagnostic]:
+        """The errors that the change brings in the inputs."""
+        return [*dict.fromkeys(error for each in self.outcomes for error in each.errors)]
+
+    @property
+    def own_errors(self) -> list[Diagnostic]:
+        """The errors that the change brings in the files."""
+        return self.loader.own_errors(self.plain)
+
+    @cached_property
+    def not_compared(self) -> list[NotCompared]:
+        """All that is open, each with the changed files that it leaves open."""
+        loader = self.loader
+        everywhere = [touch for each in self.outcomes for touch in each.touches]
+        parts = [(part, everywhere) for part in [*loader.failures.values(), *self.parts]]
+        parts += [(part, each.touches) for each in self.outcomes for part in each.not_compared]
+        files: dict[NotCompared, set[str]] = {}
+        for part, touches in parts:
+            if part.kind is OpenKind.MODULE_TO_FETCH and loader.downloads:  # that has been tried
+                if part.address in loader.failures:
+                    continue
+                part = part._replace(kind=OpenKind.MODULE_MISSING, fix=PLAN_SETTLES)
+            files.setdefault(part._replace(stack=self.name, files=()), set()).update(
+                part.files or files_behind(touches))
+        return [part._replace(files=tuple(sorted(found))) for part, found in files.items()]
+
+    @cached_property
+    def ways(self) -> dict[str, WayBack]:
+        """The forecasts with their causes."""
+        return {name: WayBack(*each) for name, each in self.forecasts.items()}
+
+    @cached_property
+    def changes(self) -> list[ToldChange]:
+        """What happens to the objects, in each environment."""
+        return self.told_changes(with_all_causes=True)
+
+    def told_changes(self, with_all_causes: bool) -> list[ToldChange]:
+        """Return ``changes``, perhaps with the causes only of what is destroyed."""
+        return [each._replace(stack=self.name, environment=name,
+                              var_file=self.environments[name].latest.last_file)
+                for name, way in self.ways.items() for each in told_changes(way, with_all_causes)]
+
+    def used(self) -> list[UsedEnvironment]:
+        """Return the files and the workspace of each environment that has any."""
+        return [UsedEnvironment(self.name, name, [
+            self.snapshot.name(path_in(self.pair.stack, file))
+            for file in each.latest.var_files if file != NO_FILE], each.latest.workspace,
+            not (each.is_guess or each.is_possible))
+            for name, each in self.environments.items() if name]
+
+    def imports_elsewhere(self) -> list[Block]:
+        """Return the import blocks of other directories, which may take over what goes here."""
+        return [block for place, block in import_blocks(self.snapshot)
+                if place != self.new.inputs.files.directory]
+
+    def dangers(self) -> list[Located]:
+        """Return the findings on what the forecasts do. One that several have stands once."""
+        found: dict[tuple[str, ...], tuple[Spot, Finding, list[str]]] = {}
+        is_in_module = self.directory != self.snapshot.shown(self.pair.stack)
+        for name, way in self.ways.items():
+            # What is removed as a whole has no place for a comment or a block that would accept it.
+            if not way.facts.root.config.sources:
+                continue
+            imports = self.imports_elsewhere() if way.facts.losses.gone else []
+            is_one_file = self.environments[name].latest.var_files == (name,)
+            for spot, each in change_findings(way, imports):
+                *_, names = found.setdefault((each.rule, each.address, each.fix), (spot, each, []))
+                names += [f"-var-file={name}" if is_one_file else name] if name else []
+        where = f" This is in {self.name}." if is_in_module else ""
+        return [(spot, each._replace(message=each.message + where + (
+            f" This is with {some([*dict.fromkeys(names)], 3)}." if names else "")))
+            for spot, each, names in found.values()]
+
+    def shared_states(self) -> list[Located]:
+        """Return a finding if the change gives the stack a state that another run has."""
+        others = [] if self.pair.is_removed else sorted(
+            set(newly_shared_states(self.loader.revisions, self.pair)))
+        if not others:
+            return []
+        blocks = [each for each in self.new.of_kind("terraform")
+                  if each.body.keys() & {"backend", "cloud"}]
+        return [(blocks[-1].spot if blocks else Spot(UNIT), Finding(
+            "shared-state", "error", "", "", f"{self.name} has the same state as"
+            f" {some(others, 3)}. Each apply would destroy or replace what the other has made.",
+            "Give it a state of its own, with another key or path in its backend."))]
+
+    @cached_property
+    def review(self) -> Reviewed:
+        """The findings and the errors that the change brings. A possible stack has none."""
+        if self.pair.is_possible:
+            return Reviewed([], 0, [])
+        new = self.new
+        losses = [*self.dangers(), *self.shared_states(), *references_lost(self.old, new)]
+        result = review_config(new, losses, self.old,
+                               standing_in(each.plan for each in self.forecasts.values()))
+        findings = result.findings
+        if findings:
+            predecessor = self.loader.predecessor(self.plain)
+            findings = [] if is_unreadable(predecessor) else (  # all its problems may be old
+                new_findings(findings, review_config(predecessor).findings, new))
+        errors = list(dict.fromkeys(self.errors + self.own_errors))
+        findings = findings + [finding_from(each, "invalid") for each in errors]
+        return result._replace(problems=errors, findings=findings)
+
+
+@cached_for_one_command
+def import_blocks(tree: Snapshot) -> list[tuple[str, Block]]:
+    """Return the import blocks of a snapshot, each with its directory."""
+    return [(place, block) for place in sorted(tree.layout.directories)
+            for block in tree.config_in(place).others if block.kind == "import"]
+
+
+def files_behind(touches: Sequence[Touch]) -> set[str]:
+    """Return the changed files that a run reads, or else those that are only near it."""
+    read = {each.file for each in touches if each.access.is_seen or each.access.is_hidden}
+    return read or {each.file for each in touches}
+
+
+# --- what is open between stacks ------------------------------------------------------
+# the output "subnet" of net has changed, and app reads it  ->  NotCompared(OpenKind.OUTPUT, ...)
+
+
+def variables_without_value(config: Config) -> set[str]:
+    """Return the required variables of a run that nothing here gives a value."""
+    inputs = config.inputs
+    return set() if inputs.others else {
+        block.name for block in config.of_kind("variable")
+        if "default" not in block.body and block.name not in inputs.variables}
+
+
+def lacking_variables(stacks: Collection[ComparedStack], binder: Binder) -> Iterator[NotCompared]:
+    """Yield each run that the change leaves without a value for a required variable."""
+    runs = [(stack, each, each.change.old, each.change.config) for stack in stacks
+            for each in stack.outcomes if each.change and each.change.old]
+    supplied: dict[str, set[str]] = {}  # what any run of a module is given
+    for _, _, old, new in runs:
+        supplied.setdefault(new.inputs.files.directory, set()).update(
+            name for side in (old, new) for name, given in side.inputs.variables.items()
+            if given.source)
+    for stack, outcome, old, new in runs:
+        run = outcome.run
+        lacking = variables_without_value(new) - variables_without_value(old)
+        if not lacking or run.is_possible or run.environment.is_guess:
+            continue
+        # A value may come from outside, unless the old run needed none from there, or other runs
+        # get this one from their files.
+        if not old.sources or gets_values_from_outside(old) or is_for_callers(old):
+            files = binder.files_of(run.pair.stack, run.pair.former)
+            lacking &= supplied[new.inputs.files.directory] | variables_of(files)
+        if lacking:
+            names = some([f"var.{name}" for name in sorted(lacking)], 3)
+            yield NotCompared(
+                OpenKind.LACKING_VALUE, run.environment.name, f"Nothing here gives it {names}, so"
+                " its plan fails unless the pipeline does.", "Set it in a file of variables. If the"
+                " pipeline does set it, pass it here too, with -var or TF_VAR_.", stack.name,
+                tuple(sorted(files_behind(outcome.touches))))
+
+
+def may_be_written_by(new: Snapshot, stack: str, need: Need) -> bool:
+    """Return whether a state that we could not match may be that of a stack after all."""
+    # A pipeline may give a local state any path, or put a backend into a stack that has none.
+    return isinstance(need.target, tuple) and any(
+        each.state[0] == "local" and is_inside(each.state[-1], stack) or each.may_keep(need.target)
+        for each in wiring_of(new).backends_of(stack, stack))
+
+
+def readers_of(new: Snapshot, stacks: Mapping[str, str],
+               readers: Iterable[str]) -> dict[str, dict[str, set[str]]]:
+    """Map the name of each of some stacks to those that may read its state, with their blocks."""
+    wiring = wiring_of(new)
+    found: dict[str, dict[str, set[str]]] = {}
+    for reader in readers:
+        node = new.name(reader)
+        # The values that we have for a reader are only those of one of its runs.
+        for need in [*wiring.needs(reader), *wiring.needs(reader, with_any_inputs=True)]:
+            if not need.cause.argument:  # it stands for a file with errors
+                continue
+            doubt, sure, possible = wiring.targets(node, need)
+            names = {name for name in (*sure, *possible) if name in stacks}
+            if doubt:
+                names |= {name for name, stack in stacks.items()
+                          if may_be_written_by(new, stack, need)}
+            for name in names - {node}:
+                found.setdefault(name, {}).setdefault(reader, set()).add(
+                    need.cause.argument.rpartition(".")[0])
+    return found
+
+
+def owed_outputs(new: Snapshot, stacks: Collection[ComparedStack],
+                 readers: Iterable[str]) -> Iterator[NotCompared]:
+    """Yield each stack whose outputs change while another may read them."""
+    changed = [(stack, outcomes) for stack in stacks
+               if (outcomes := [each for each in stack.outcomes if each.outputs])]
+    if not changed:
+        return
+    blocks = readers_of(new, {stack.name: stack.pair.stack for stack, _ in changed}, readers)
+    for stack, outcomes in changed:
+        outputs = {name for each in outcomes for name in each.outputs}
+        seen = {new.name(reader): outputs & outputs_read(new, reader, names, outputs)
+                for reader, names in blocks.get(stack.name, {}).items()}
+        if users := sorted(name for name, names in seen.items() if names):
+            files = files_behind([touch for each in outcomes for touch in each.touches])
+            yield NotCompared(
+                OpenKind.OUTPUT, "", f"Its output {some(sorted(set().union(*seen.values())))} gets"
+                f" another value, which may change {some(users)}.", "Plan there after this apply.",
+                stack.name, tuple(sorted(files)))
+
+
+def names_taken_from(start: str, texts: dict[str, str]) -> set[str] | None:
+    """Return the entries that some texts take from an object, or None if they may use all of it.
+
+    ``start`` is a pattern for the object. A local that is nothing but the object stands for it too.
+    """
+    found = set()
+    starts = [start]
+    seen = set()
+    for pattern in starts:  # the list grows in the loop
+        use = re.compile(rf"(?<![\w.])(?:{pattern})(?![\w-])"
+                         r'(?:\.([\w-]+)|\["([\w-]+)"\]|(?:,\s*"([\w-]+)"\s*,))?')
+        for name, text in texts.items():
+            for match in use.finditer(text):
+                is_looked_up = text[:match.start()].rstrip().endswith("lookup(")
+                if entry := match[1] or match[2] or is_looked_up and match[3]:
+                    found.add(entry)
+                elif not name.startswith("local.") or text.strip("${} \n") != match[0]:
+                    return None
+                elif name not in seen:
+                    seen.add(name)
+                    starts.append(re.escape(name))
+    return found
+
+
+def all_written(value: Value) -> str:
+    """Return all texts in a body, also the keys of objects, which may be expressions too."""
+    items = [value]
+    for item in items:  # the list grows in the loop
+        items += [*item, *as_map(item).values()] if isinstance(item, COLLECTIONS) else []
+    return "\n".join(item for item in items if isinstance(item, str) and "{" in item)
+
+
+def outputs_read(side: Snapshot, reader: str, blocks: set[str], outputs: set[str]) -> set[str]:
+    """Return the outputs that a stack takes from some blocks, or all ``outputs`` if it may."""
+    unit = side.units.get(reader)
+    # 1. A file that we cannot read may use any.
+    modules = side.modules_in(side.config_of(reader))
+    if any(config.incomplete for config in modules) or unit and unit.unread:
+        return outputs
+    groups = [{address: all_written(block.body)
+               for address, block in [*config.blocks.items(),
+                                      *((f"#{at}", each) for at, each in enumerate(config.others))]}
+              for config in modules]
+    if unit:
+        files = [*unit.files, *unit.included.values(), *unit.read.values()]
+        written = all_written([file.body for file in files])
+        groups.append({UNIT: written})
+        if re.search(r"\.dependency\b|(?<![\w-])dependency(?![\w-]|\.\w)", written):
+            return outputs  # it reaches its dependencies in a way that we do not follow
+    found: set[str] = set()
+    for block in blocks:
+        way = r"(?:\[[^\[\]]*\]|\.\d+)?\.(?:outputs|values|nonsensitive_values)\b"
+        for texts in groups:
+            # 2. Whoever uses the block in another way, or takes all outputs, can see each of them.
+            takes_all = re.search(rf"{re.escape(block)}(?![\w-]|{way})", "\n".join(texts.values()))
+            names = names_taken_from(re.escape(block) + way, texts)
+            if takes_all or names is None:
+                return outputs
+            found |= names
+    return found
+
+
+# --- the ledger -----------------------------------------------------------------------
+# config/prod.yaml has changed, and one run reads it
+#   ->  FileAccount("/repo/config/prod.yaml", Account.COMPARED, [("app", "prod.tfvars")])
 #
-# A comparison takes two snapshots, and pairs each stack that the change touches with what it was
-# before. A changed file of configuration or variables that no pair has read is ``not_compared``.
-#
-# The method:
-# 1. List the files that differ, and find the new stacks that they touch.
-# 2. Find the old stacks that are gone, and the new directories that look like them.
-# 3. Pair each touched stack with the old one that has its state. Only these stacks are loaded.
+# A green check is a claim, and needs evidence. So each changed file starts as open, and only what
+# we have seen closes it. An answer is complete only if no file stays open.
+
+NO_KNOWN_USER = "It has changed, but no stack here is known to use it."
 
 
 class Driver(NamedTuple):
@@ -21468,12 +22794,247 @@ DRIVERS = (
     Driver("a decrypting tool", "", r"\.tfvars(\.json)?\.(enc|gpg|sops|age|vault)\Z"))
 
 
+class Account(Enum):
+    """What has become of a changed file. If two comparisons differ, the later account holds."""
+
+    UNREAD = "unread"  # every run was observed, and none reads it
+    SKIPPED = "skipped"
+    COMPARED = "compared"
+    OPEN = "open"
+
+
+class FileAccount(NamedTuple):
+    """A changed file with its account."""
+
+    file: str
+    account: Account
+    runs: Sequence[tuple[str, str]] = ()  # the stack and the environment of each that reads it
+
+
+class Ledger(NamedTuple):
+    """Each changed file with its account, and all that is open."""
+
+    files: list[FileAccount]
+    not_compared: list[NotCompared]
+
+
+class Bookkeeper:
+    """Decides which changed files the compared runs account for."""
+
+    def __init__(self, revisions: Revisions, binder: Binder,
+                 stacks: Collection[ComparedStack]) -> None:
+        self.revisions = revisions
+        self.new = revisions.new
+        self.binder = binder
+        self.stacks = stacks
+
+    @cached_property
+    def readers(self) -> dict[str, list[tuple[Run, Access]]]:
+        """Maps each changed file to the runs that read it, or may."""
+        found: dict[str, list[tuple[Run, Access]]] = {}
+        for outcome in (each for stack in self.stacks for each in stack.outcomes):
+            for touch in outcome.touches:
+                if touch.access.is_seen or touch.access.is_hidden:
+                    found.setdefault(touch.file, []).append((outcome.run, touch.access))
+        return found
+
+    def doubt_about(self, path: str) -> NotCompared | None:
+        """Return why a file stays open, apart from what the runs that read it leave open."""
+        name = self.new.name(path)
+        readers = self.readers.get(path, [])
+        sure = {access for run, access in readers if not run.is_possible} - {Access.LISTING}
+        # 1. We have only one side of a submodule, or none.
+        if self.lacks_submodule(path):
+            return NotCompared(OpenKind.SUBMODULE, name, "The old or the new commit of this"
+                               " submodule is not here.", 'Fetch it with "git submodule update'
+                               ' --init", without a depth.')
+        # 2. A run reads the whole file.
+        if sure - {Access.VARIABLES}:
+            return None
+        # 3. A file of variables is accounted for key by key.
+        if sure or CHOSEN_FILES.search(path) or self.looks_like_variables(path):
+            return self.doubt_about_keys(path)
+        # 4. A file that only Terraform or Terragrunt would read is for something that we missed.
+        is_module = MODULE_FILE.search(path) or self.is_link_to_module(path)
+        if is_module or not (is_data_file(path) or path.endswith(".lock.hcl")):
+            place = path if self.is_link_to_module(path) else os.path.dirname(path)
+            return NotCompared(OpenKind.UNUSED_FILE, self.new.name(place), NO_KNOWN_USER,
+                               "Ask there, or above the stacks that use it. If nothing applies it,"
+                               f" add it to skip in {OWN_SETTINGS}.")
+        if BACKEND_FILES.search(path):
+            return NotCompared(OpenKind.STATE, name, "It may set up a backend.", BY_HAND)
+        # 5. So is a file of a tool that drives Terraform.
+        if driver := self.driver_of(path):
+            return NotCompared(OpenKind.OTHER_TOOL, name, f"It is for {driver.name}, and minigraph"
+                               " does not read such files.")
+        return None
+
+    def lacks_submodule(self, path: str) -> bool:
+        """Return whether a path is a submodule of git whose files one side does not have."""
+        old = self.revisions.old.disk
+        if not isinstance(old, GitDisk) or not isinstance(self.new.disk, GitDisk):
+            return False
+        is_empty = self.new.disk.is_directory(path) and not self.new.disk.listing(path)
+        return SUBMODULE in (old.mode(path), self.new.disk.mode(path)) or (
+            is_empty and not self.new.disk.is_link(path))
+
+    def is_link_to_module(self, path: str) -> bool:
+        """Return whether a path is a link to a directory with configuration, on either side."""
+        sides = (self.revisions.old, self.revisions.in_old(path)), (self.new, path)
+        return any(side.disk.is_link(place) and side.disk.is_directory(place)
+                   and side.has_files(place) for side, place in sides)
+
+    def looks_like_variables(self, path: str) -> bool:
+        """Return whether a file with another ending mostly sets the variables of a stack nearby."""
+        if not is_data_file(path) or DOCUMENTS.search(path) or not may_hold_variables(
+                self.new.disk, path) and not may_hold_variables(
+                self.revisions.old.disk, self.revisions.in_old(path)):
+            return False
+        keys = self.binder.keys_in(path) - {""}
+        for stack in self.declaring(path, self.binder.changed_keys(path) - {""}):
+            required = self.binder.required(stack, self.revisions.in_old(stack))
+            is_needed = keys & required and not path.endswith(".json")
+            if is_needed or len(self.binder.declared_in(keys, stack)) * 2 > len(keys):
+                return True
+        return False
+
+    @cached_property
+    def declarers(self) -> dict[str, list[str]]:
+        """Maps each variable to the stacks here that declare it."""
+        found: dict[str, list[str]] = {}
+        for stack in sorted(self.new.stacks):
+            for name in self.binder.declared(stack, self.revisions.in_old(stack)):
+                found.setdefault(name, []).append(stack)
+        return found
+
+    def declaring(self, path: str, keys: AbstractSet[str]) -> list[str]:
+        """Return the stacks near a file that declare one of some variables."""
+        near = self.binder.stacks_near(path)
+        if len(near) == 1:  # most files lie in a stack, and this spares a look at all the others
+            return [each for each in near
+                    if each in self.new.stacks and self.binder.declared_in(keys, each)]
+        scope = self.binder.scope_of(path)
+        return sorted({stack for key in keys for stack in self.declarers.get(key, ())
+                       if is_inside(stack, scope)})
+
+    def keys_used_elsewhere(self, path: str) -> set[str]:
+        """Return the keys of a file that are for a skipped stack, or for one outside the top."""
+        found = set()
+        whole = self.new.whole
+        declared = filter(self.new.is_declared, whole.layout.stacks)
+        others = {*self.binder.stacks_near(path), *declared} - self.new.stacks.keys()
+        for stack in others & whole.layout.stacks.keys():
+            former = self.revisions.in_old(stack)
+            listed = StackEnvironments(self.binder, stack,
+                                       former if self.revisions.old.has_files(former) else "")
+            is_own = os.path.dirname(path) == stack and self.binder.is_read_always(path)
+            if is_own or any(path in listed.paths_in(each) for each in listed.pairs):
+                found |= self.binder.declared_in(self.binder.keys_in(path), stack)
+        return found
+
+    def doubt_about_keys(self, path: str) -> NotCompared | None:
+        """Return the changed keys of a file of variables that no compared run declares, or None."""
+        new = self.new
+        readers = self.readers.get(path, [])
+        users = {run.pair for run, _ in readers if not run.is_possible}
+        keys = set(self.binder.changed_keys(path))
+        for pair in users:
+            keys = {key for key in keys if key not in self.binder.declared(pair.stack, pair.former)}
+        if keys:
+            keys -= self.keys_used_elsewhere(path)
+        if not keys:
+            return None
+        name = new.name(path)
+        if BACKEND_FILES.search(path) or "backend" in os.path.basename(path):
+            return NotCompared(OpenKind.STATE, name, "It may set up a backend.", BY_HAND)
+        stacks = self.declaring(path, keys - {""}) or [
+            stack for stack in sorted(new.stacks) if self.binder.declared_in(keys - {""}, stack)]
+        reason = NO_KNOWN_USER
+        if users or not stacks and "" not in keys:
+            reason = (f"It changes {some(sorted(keys), 3)}, which no stack that is known to use it"
+                      " declares.")
+        fix = "If that is a slip of the pen, mend it. Otherwise check by hand what reads it."
+        if stacks and new.disk.exists(path):
+            fix = block_to_paste(new.own_settings, stacks, [path])
+        return NotCompared(OpenKind.UNUSED_FILE, name, reason, fix)
+
+    def is_marked(self, driver: Driver, path: str) -> bool:
+        """Return whether a tool's marker stands in a directory above a path, in the repository."""
+        return any(self.new.disk.is_file(os.path.join(place, driver.marker))
+                   for place in directories_above(path) if is_inside(place, self.new.root))
+
+    def driver_of(self, path: str) -> Driver | None:
+        """Return the tool that a file is for, if it is one that we do not read."""
+        if re.search(r"(\A|/)\.(?!\.|atmos)[^/]*(/|\Z)", self.new.name(path)):
+            return None
+        return next((driver for driver in DRIVERS if re.search(driver.files, path)
+                     and (not driver.marker or self.is_marked(driver, path))), None)
+
+    def driven_stacks(self) -> Iterator[NotCompared]:
+        """Yield the compared stacks that a tool may give values which we do not read."""
+        for stack, driver in product(self.stacks, DRIVERS):
+            if driver.marker and any(stack.new.of_kind("variable")) and (
+                    self.is_marked(driver, stack.pair.stack)):
+                files = files_behind([touch for each in stack.outcomes for touch in each.touches])
+                yield NotCompared(OpenKind.OTHER_TOOL, "", "It may get its variables from"
+                                  f" {driver.name}, whose files minigraph does not read.",
+                                  stack=stack.name, files=tuple(sorted(files)))
+
+    def ledger(self, parts: Sequence[NotCompared], left_to_others: Collection[str]) -> Ledger:
+        """Return the account of each changed file. ``parts`` is what the runs leave open."""
+        new = self.new
+        parts = [*parts, *self.driven_stacks()]
+        left_open = {path for part in parts for path in part.files}
+        accounts = []
+        for path in sorted(self.revisions.changed):
+            runs = sorted({(new.name(run.pair.stack), run.environment.name)
+                           for run, _ in self.readers.get(path, ())})
+            is_unclaimed = not runs and path not in left_open
+            if is_unclaimed and path in left_to_others:
+                continue
+            is_skipped = new.is_skipped(path)
+            doubt = None if is_skipped and not runs else self.doubt_about(path)
+            if doubt:
+                parts.append(doubt._replace(files=(path,)))
+            if doubt or path in left_open:
+                account = Account.OPEN
+            elif runs or path == new.own_settings.path:
+                account = Account.COMPARED
+            elif is_skipped:
+                account = Account.SKIPPED
+            else:
+                has_same_values = CHOSEN_FILES.search(path) and not self.binder.changed_keys(path)
+                account = Account.COMPARED if has_same_values else Account.UNREAD
+            accounts.append(FileAccount(path, account, runs))
+        return Ledger(accounts, [*dict.fromkeys(part._replace(files=()) for part in parts)])
+
+
+def may_hold_variables(disk: Disk, path: str) -> bool:
+    """Return False for a file that begins neither with a JSON object nor with an argument."""
+    with suppress(OSError):
+        lines = (line.strip() for line in decoded_text(disk.read(path)).splitlines())
+        first = next((line for line in lines if line and not line.startswith(("#", "//"))), "")
+        return bool(re.match(r"\{" if path.endswith(".json") else r"[\w-]+\s*=|/\*", first))
+    return False
+
+
+# --- comparing two snapshots ----------------------------------------------------------
+# comparison_of(main, the work tree).stacks  ->  {"/repo/live/shop": ComparedStack(...)}
+#
+# The method:
+# 1. List the runs of both revisions, and pair them by their state.
+# 2. Observe what each run reads. It is cleared if none of that has changed.
+# 3. Make a forecast for each of the others.
+# 4. Account for every changed file.
+
+
 class InputsUsed(NamedTuple):
-    """The environments that were compared, what -get has resolved, and the skipped files."""
+    """The environments that were compared, what -get has resolved, and the changed files."""
 
     environments: Sequence[UsedEnvironment] = ()
     resolved: Mapping[Release, str] = {}
     skipped: Sequence[str] = ()
+    files: Sequence[FileAccount] | None = None  # a saved plan has no changed files
 
 
 def stricter_part(name: str, row: TypeRow) -> TypeRow:
@@ -21514,238 +23075,70 @@ def use_rows_of_both(old: Mapping[str, TypeRow], new: Mapping[str, TypeRow]) -> 
     use_team_rows(rows)
 
 
+def comparison_of(old: Snapshot, new: Snapshot, downloads: Downloads | None) -> Comparison:
+    """Return the comparison of two snapshots, under the settings of both."""
+    # A change cannot weaken its own check, so only what both sides skip is skipped.
+    binding = [old.own_settings, new.own_settings]
+    old, new = (Snapshot(side.directory, side.options, side.disk, side.root, binding)
+                for side in (old, new))
+    new.check_settings()
+    use_rows_of_both(old.own_settings.rows, new.own_settings.rows)
+    return Comparison(Revisions(old, new), downloads)
+
+
 class Comparison:
-    """Pairs the stacks of two snapshots."""
+    """Takes the four steps for two revisions, each when its result is first asked for."""
 
-    def __init__(self, old: Snapshot, new: Snapshot, downloads: Downloads | None = None) -> None:
-        self.old = old
-        self.new = new
+    def __init__(self, revisions: Revisions, downloads: Downloads | None) -> None:
+        self.revisions = revisions
+        self.old = revisions.old
+        self.new = revisions.new
         self.downloads = downloads
-        # A change cannot weaken its own check, so only what both sides skip is skipped.
-        old.binding_settings = new.binding_settings = [old.own_settings, new.own_settings]
-        new.check_settings()
-        use_rows_of_both(old.own_settings.rows, new.own_settings.rows)
-        self.changed = self.differing_files()
-        self.binder = Binder(old, new, self.changed)
-        self.touches = {}
-        if self.changed:
-            self.touches = touched_stacks(new, self.changed, self.modules_in_any_environment)
-        self.bound: set[str] = set()  # the changed files of variables whose stacks we know
-        self.add_touched_by_variables()
-        self.removed: list[str] = []
-        settings = [path for path in self.changed if SETTINGS_FILES.search(path)
-                    and path not in self.bound and path != new.own_settings.path]
-        self.models = self.moved_directories(set(map(os.path.dirname, settings)))
-        for place, former in self.models.items():  # a move to what is skipped is checked once more
-            if place in new.layout.stacks and new.is_skipped(place) and not old.is_skipped(former):
-                new.stacks[place] = new.layout.stacks[place]
-                self.touches[place] = [Touch(path, "its own file") for path in settings
-                                       if os.path.dirname(path) == place]
-        if self.may_lose_stacks(settings):  # finding all the old stacks takes time
-            self.find_removed(settings)
+        self.binder = Binder(revisions)
+        self.pairing = StackPairing(revisions, self.binder)
 
     @cached_for_one_command
-    def environments(self, stack: str, former: str) -> StackEnvironments:
+    def environments(self, pair: StackPair) -> StackEnvironments:
         """Return the environments of a stack."""
-        return StackEnvironments(self.binder, stack, former)
-
-    def environments_in_place(self, stack: str) -> StackEnvironments:
-        """Return the environments of a stack, as if it had not moved."""
-        former = self.in_old(stack)
-        return self.environments(stack, former if self.old.has_files(former) else "")
-
-    def add_touched_by_variables(self) -> None:
-        """Add the stacks whose environments have changed, in their files or in the settings."""
-        new = self.new
-        settings = new.own_settings.path
-        touches: list[tuple[str, Touch]] = []
-        for stack in new.stacks if settings in self.changed else ():
-            found = self.environments_in_place(stack)
-            if any(map(found.is_declared_anew, found.pairs)):
-                touches.append((stack, Touch(settings, "it gives the stack other environments")))
-        for path in self.changed:
-            users = self.users_of(path)
-            loose = self.binder.loose(path) if path in self.binder.ways_to else None
-            is_skipped = loose and loose.named and all(map(new.is_skipped, loose.eligible))
-            is_known_file = (users or is_skipped) and not BACKEND_FILES.search(path)
-            if is_known_file and not self.possible_users(path, users):
-                self.bound.add(path)
-            keys = self.binder.changed_keys(path) if users else set()
-            touches += [(stack, Touch(path, "it is run with this file")) for stack in users
-                        if stack in new.stacks
-                        and keys & self.binder.declared(stack, self.in_old(stack)).keys()]
-        for stack, others in list(self.touches.items()):
-            others[:] = [each for each in others if each.is_sure or each.file not in self.bound]
-            if not others:
-                del self.touches[stack]
-        for stack, touch in touches:
-            others = self.touches.get(stack, [])
-            if not any(each.is_sure and each.file == touch.file for each in others):
-                self.touches[stack] = sorted([*others, touch], key=lambda each: not each.is_sure)
-
-    def modules_in_any_environment(self, stack: str) -> set[str]:
-        """Return the directories of the modules that a stack calls, whichever way it is run."""
-        found: set[str] = set()
-        for pair in [AS_IT_IS, *self.environments_in_place(stack).pairs]:
-            if not pair.new:  # the environment is gone, so nothing runs in it any more
-                continue
-            config = self.new.load(stack, pair.new)
-            for each in in_workspaces(pair, config, config, ()):
-                chosen = config if each is pair else self.new.load(stack, each.latest)
-                found.update(path_in(chosen.inputs.files.directory, scope.config.directory)
-                             for scope in scopes_in(chosen))
-        return found
-
-    @cached_for_one_command
-    def users_of(self, path: str) -> list[str]:
-        """Return the stacks of the repository that are run with a file outside of them."""
-        binder = self.binder
-        if "var-file" in dict(self.new.options):
-            return []
-        stacks = set(self.declared_stacks)
-        for name in binder.ways_to.get(path, ()):
-            loose = binder.loose(name)
-            stacks.update(loose.eligible if loose else binder.stacks_near(os.path.dirname(name))[1])
-        found = {stack: self.environments_in_place(stack) for stack in sorted(stacks)
-                 if stack in self.new.whole.stacks}
-        return [stack for stack, each in found.items()
-                if any(path in each.paths_in(pair) for pair in each.pairs)]
-
-    def stacks_near(self, path: str) -> list[str]:
-        """Return the stacks here that lie below the nearest directory above a file that has any."""
-        return [stack for stack in self.binder.stacks_near(os.path.dirname(path))[1]
-                if stack in self.new.stacks]
+        return StackEnvironments(self.binder, pair.stack, pair.former)
 
     @cached_property
-    def declared_stacks(self) -> list[str]:
-        """The stacks of the repository that the old or the new settings give an environment."""
-        has_any = self.old.own_settings.environments or self.new.own_settings.environments
-        return list(filter(self.new.is_declared, self.new.whole.stacks)) if has_any else []
+    def observer(self) -> Observer:
+        """What observes the runs of both revisions."""
+        pairs = self.pairing.pairs if self.revisions.changed else []
+        return Observer(self.revisions, self.binder, [
+            Run(pair, each) for pair in pairs for each in self.environments(pair).every])
 
-    def possible_users(self, path: str, users: list[str]) -> list[str]:
-        """Return the other stacks here that a change of a file would reach, if they use it."""
-        binder = self.binder
-        if path not in binder.ways_to:
-            return []
-        loose = binder.loose(path)
-        is_declared = any(path in found.paths_in(pair) and found.is_declared(pair)
-                          for found in map(self.environments_in_place, users)
-                          for pair in found.pairs)
-        keys = binder.changed_keys(path)
-        found = []
-        for stack in self.stacks_near(path):
-            former = self.in_old(stack)
-            if stack in users or self.old.own_settings.blocks_for(former):
-                continue
-            reached = keys & binder.declared(stack, former).keys()
-            is_eligible = loose and stack in loose.eligible and not is_declared
-            if not reached or not is_eligible and self.has_file_beside(stack, path):
-                continue
-            close = [file
-                     for file in binder.files_of(stack, former) if file.closeness > SHARED_FILE]
-            needed = binder.required(stack, former)
-            # 1. A shared file may be given to any stack, unless that lacks its own file for it.
-            if is_eligible:
-                is_possible = not (variables_of(close) & needed or has_marker(close))
-            # 2. Any other file is in doubt only for a stack that has no other source of a value.
-            else:
-                is_possible = bool(reached & needed - variables_of(binder.files_of(stack, former)))
-            if is_possible and not self.is_linked(stack, path):
-                found.append(stack)
+    @cached_property
+    def touched(self) -> dict[str, Touch]:
+        """Maps each stack that the change touches to the surest of its changed files."""
+        runs = [(run, touches) for run, touches in self.observer.touched.items()
+                if touches and not (run.pair.is_removed or run.pair.is_possible)]
+        found: dict[str, Touch] = {}
+        for run, (touch, *_) in sorted(runs, key=lambda each: (each[0].is_possible,
+                                                               each[1][0].access.value)):
+            is_guess = run.is_possible and touch.access is Access.VARIABLES
+            found.setdefault(run.pair.stack,
+                             touch._replace(access=Access.ABOVE) if is_guess else touch)
         return found
 
-    def has_file_beside(self, stack: str, path: str) -> bool:
-        """Return whether a stack has a file of its own name where another stack has this one."""
-        own = os.path.join(os.path.dirname(path), f"{os.path.basename(stack)}.tfvars")
-        return own != path and self.new.disk.is_file(own)
+    def compared(self, pair: StackPair, runs: Iterable[Run]) -> ComparedStack:
+        """Compare some runs of a stack."""
+        touches = {run: self.observer.touched.get(run, []) for run in runs}
+        return compared_stack(SideLoader(self.observer, pair, self.downloads), touches,
+                              self.environments(pair).presence)
 
-    def is_linked(self, stack: str, path: str) -> bool:
-        """Return whether a stack has a link to a file, so that it reads the file as its own."""
-        return any(each.is_sure and each.file == path for each in self.touches.get(stack, ()))
+    @cached_property
+    def all_stacks(self) -> dict[str, ComparedStack]:
+        """The stacks with a run that is not cleared, by their directory."""
+        by_pair = grouped(self.observer.touched, lambda run: run.pair)
+        return {pair.stack: self.compared(pair, runs) for pair, runs in by_pair.items()}
 
-    def in_old(self, path: str) -> str:
-        """Return what a path of the new snapshot is in the old one."""
-        return path_in(self.old.top, os.path.relpath(path, self.new.top))
-
-    def differing_files(self) -> list[str]:
-        """Return the paths of the files that differ, new and deleted ones too."""
-        old = self.old
-        new = self.new
-        if isinstance(old.disk, GitDisk) and isinstance(new.disk, GitDisk):
-            return sorted({path for path, _ in old.disk.entries.items() ^ new.disk.entries.items()})
-        import filecmp
-        names = set()
-        for top in (old.top, new.top):
-            for place, below, files in DISK.walk(top):
-                below[:] = [name for name in below if name not in TOOL_FOLDERS]
-                names |= {os.path.relpath(os.path.join(place, name), top) for name in files}
-        same = filecmp.cmpfiles(old.top, new.top, names, shallow=False)[0]
-        return [os.path.join(new.top, name) for name in sorted(names.difference(same))]
-
-    def may_lose_stacks(self, settings: list[str]) -> bool:
-        """Return whether the changed configuration and settings can have removed a stack."""
-        new = self.new
-        # 1. A file is deleted, or one that generates units has changed.
-        if any(path.endswith(UNITS) or not new.disk.exists(path) for path in settings):
-            return True
-        for place in {*map(os.path.dirname, settings), *self.touches}:
-            # 2. The change reaches a generated unit.
-            if GENERATED in place:
-                return True
-            # 3. It is in a directory that is no stack now, unless that is only a called module.
-            is_only_module = place in new.layout.called and not self.old.unit_in(self.in_old(place))
-            if place not in new.stacks and not is_only_module:
-                return True
-        return False
-
-    def find_removed(self, settings: list[str]) -> None:
-        """Look at each old stack that is none now."""
-        new = self.new
-        for former in self.old.stacks:
-            stack = new.top + former[len(self.old.top):]
-            if stack in new.stacks:
-                continue
-            own = [Touch(path, "its own file")
-                   for path in settings if os.path.dirname(path) == stack]
-            # 1. If files are left that nobody calls, it has been emptied, and an apply destroys.
-            if own and new.has_files(stack) and stack not in new.layout.called:
-                new.stacks[stack] = stack
-                self.touches[stack] = own
-            # 2. Otherwise it is removed, unless its files are untouched and still there.
-            elif own or not configuration_files(stack, new.disk):
-                self.removed.append(stack)
-
-    def moved_directories(self, places: set[str]) -> dict[str, str]:
-        """Map each new directory to one that is gone and had most of the same words.
-
-        This is a guess. It makes a pair only if the backends agree too; see ``former``.
-        """
-        def words(side: Snapshot, place: str) -> set[str]:
-            unit = side.unit_in(place)
-            return set(f"{side.text_in(place)} {unit.own.settings.text if unit else ''}".split())
-        old = self.old
-        new = self.new
-        found = {}
-        gone = {self.in_old(place): words(old, self.in_old(place))
-                for place in sorted(places) if not new.has_files(place)}
-        for place in sorted(places):
-            if gone and new.has_files(place) and not old.has_files(self.in_old(place)):
-                own = words(new, place)
-                share, best = max((len(own & theirs) / (len(theirs) or 1), former)
-                                  for former, theirs in gone.items())
-                if share > 0.5:
-                    found[place] = best
-                    del gone[best]
-        return found
-
-    def former(self, stack: str) -> str:
-        """Return the old directory of a stack, or "" if the stack is new."""
-        # 1. A directory that looks like one that is gone, and has the same backend, has moved.
-        model = self.models.get(stack)
-        if model and set(wiring_of(self.old).backends_of(model, "")) & set(wiring_of(self.new).backends_of(stack, "")):
-            return model
-        # 2. Any other stack is what its directory was.
-        return self.in_old(stack) if self.old.has_files(self.in_old(stack)) else ""
+    @property
+    def stacks(self) -> dict[str, ComparedStack]:
+        """The same without the possible stacks that add nothing."""
+        return {place: each for place, each in self.all_stacks.items()
+                if each.forecasts or not each.pair.is_possible}
 
     @cached_property
     def is_above(self) -> bool:
@@ -21754,265 +23147,49 @@ class Comparison:
             not self.old.is_stack)
 
     @cached_property
-    def pairs(self) -> dict[str, StackPair]:
-        """The touched and the removed stacks, by their directory."""
-        formers = {stack: self.former(stack) for stack, touches in sorted(self.touches.items())
-                   if not all(is_from_afar(touch, stack) for touch in touches)}
-        taken_over = set(formers.values())
-        formers.update((stack, self.in_old(stack)) for stack in self.removed
-                       if self.in_old(stack) not in taken_over)
-        return {stack: StackPair(self, stack, former, stack in self.removed)
-                for stack, former in formers.items()}
-
-    def own_pair(self) -> StackPair:
-        """Return the pair of the directory in which we ask, even if nothing has touched it."""
+    def own_stack(self) -> ComparedStack:
+        """The directory in which we ask, even if nothing has touched it."""
         top = self.new.top
-        if top not in self.pairs:
-            self.pairs[top] = StackPair(self, top, self.former(top), False)
-        return self.pairs[top]
+        if top in self.all_stacks:
+            return self.all_stacks[top]
+        pair = self.pairing.paired(top)
+        return self.compared(pair, [Run(pair, each) for each in self.environments(pair).every
+                                    if not each.is_possible])
 
-    def unused_files(self) -> list[str]:
-        """Return the changed configuration and variable files that no stack here has read."""
-        used = set()
-        homes = set(self.removed)  # the directories of the modules that were loaded
-        for pair in self.pairs.values():
-            used |= pair.read | {path for path in pair.files if not CHOSEN_FILES.search(path)}
-            homes.update(path_in(side.inputs.files.directory, os.path.dirname(name))
-                         for side in (pair.old, pair.new) for name in side.sources)
-        found = []
-        for path in self.changed:
-            places = {os.path.dirname(path), os.path.dirname(self.in_old(path))}
-            is_loaded = not CHOSEN_FILES.search(path) and not homes.isdisjoint(places)
-            is_settled = path in used or path in self.bound or self.new.is_skipped(path)
-            if not (is_settled or is_loaded or is_data_file(path) or path.endswith(".lock.hcl")):
-                found.append(path)
-        return found
+    def ledger(self, left_to_others: Collection[str] = (), with_own: bool = False) -> Ledger:
+        """Return the account of each changed file, except those that are left to others.
 
-    def not_compared(self, skipped: Collection[str] = ()) -> list[NotCompared]:
-        """Return all that was not compared. The caller takes care of the ``skipped`` files."""
-        found = [each for pair in self.pairs.values() for each in pair.not_compared]
-        found += [*self.missing_submodules(), *self.unbound_files(skipped), *self.read_outputs(),
-                  *self.possible_stacks(), *self.driven_files(skipped)]
-        return list(dict.fromkeys(found))
-
-    def missing_submodules(self) -> Iterator[NotCompared]:
-        """Yield each changed submodule of git whose old files we do not have."""
-        for path in sorted({path for pair in self.pairs.values() for path in pair.files}):
-            if isinstance(self.old.disk, GitDisk) and self.old.disk.mode(path) == SUBMODULE:
-                yield NotCompared(OpenKind.SUBMODULE,
-                                  self.new.name(path),
-                                  "The old commit of this submodule is not here.",
-                                  'Fetch it with "git submodule update --init", without a depth.')
-
-    def unbound_files(self, skipped: Collection[str]) -> Iterator[NotCompared]:
-        """Yield each changed file of variables or module of which we may not know all users."""
-        new = self.new
-        unused = set(self.unused_files())
-        for path in self.changed:
-            if path in skipped or path in self.bound:
-                continue
-            users = self.users_of(path)
-            possible = self.possible_users(path, users) if users or path in unused else []
-            reason = "It has changed, but no stack here is known to use it."
-            if users and possible:
-                reason = f"It may also be used by {some([*map(new.name, possible)], 3)}."
-            elif users and BACKEND_FILES.search(path):
-                yield NotCompared(OpenKind.STATE,
-                                  new.name(path), "It may set up a backend too.", BY_HAND)
-                continue
-            elif path not in unused:
-                continue
-            if not CHOSEN_FILES.search(path):
-                yield NotCompared(OpenKind.UNUSED_FILE,
-                                  new.name(os.path.dirname(path)), reason,
-                                  "Ask there, or above the stacks that use it.")
-            elif stacks := self.stacks_to_declare(path, users + possible):
-                yield NotCompared(OpenKind.UNUSED_FILE,
-                                  new.name(path), reason,
-                                  block_to_paste(new.own_settings, stacks, [path]))
-            else:
-                yield NotCompared(OpenKind.UNUSED_FILE,
-                                  new.name(path), reason, BY_HAND)
-
-    def stacks_to_declare(self, path: str, likely: list[str]) -> list[str]:
-        """Return the stacks that a block for a file would name. It has to set their variables."""
-        if ".tfvars" not in path or not self.new.disk.exists(path):
-            return []
-        keys = self.binder.keys_in(path)
-        return sorted(likely) or [stack for stack in sorted(self.new.stacks) if
-                                  keys & self.binder.declared(stack,
-                                                              self.in_old(stack)).keys()] or (
-            [] if BACKEND_FILES.search(path) else self.stacks_near(path))
-
-    def is_marked(self, driver: Driver, path: str) -> bool:
-        """Return whether a tool's marker stands in a directory above a path, in the repository."""
-        disk = self.new.disk
-        top = disk.top if isinstance(disk, GitDisk) else self.new.top
-        while is_inside(path, top) and path != top:
-            path = os.path.dirname(path)
-            if disk.is_file(os.path.join(path, driver.marker)):
-                return True
-        return False
-
-    def driven_files(self, skipped: Collection[str]) -> Iterator[NotCompared]:
-        """Yield the changed files of a tool that we do not read, and the stacks that it runs."""
-        read = {path for pair in self.pairs.values() for path in pair.read}
-        paths = [path for path in self.changed if path not in read and path not in skipped
-                 and not self.new.is_skipped(path)
-                 and not re.search(r"(\A|/)\.(?!\.|atmos)[^/]*(/|\Z)", self.new.name(path))]
-        for driver in DRIVERS:
-            for path in paths:
-                if re.search(driver.files, path) and (
-                        not driver.marker or self.is_marked(driver, path)):
-                    yield NotCompared(OpenKind.OTHER_TOOL,
-                                      self.new.name(path), f"It is for {driver.name}, and"
-                                      " minigraph does not read such files.")
-            for pair in self.pairs.values() if driver.marker else ():
-                if self.is_marked(driver, pair.stack) and any(pair.new.of_kind("variable")):
-                    yield NotCompared(OpenKind.OTHER_TOOL, "",
-                                      f"It may get its variables from {driver.name},"
-                                      " whose files minigraph does not read.", stack=pair.name)
-
-    def read_outputs(self) -> Iterator[NotCompared]:
-        """Yield each stack whose outputs change while other stacks read them."""
-        for pair in self.pairs.values():
-            users = invert(stack_order(self.new).deps).get(pair.name, ()) if pair.outputs else ()
-            seen = {self.new.name(stack): pair.outputs & outputs_read(self.new, stack, pair)
-                    for stack in self.new.stacks if self.new.name(stack) in users}
-            if readers := sorted(name for name, outputs in seen.items() if outputs):
-                outputs = sorted(set().union(*seen.values()))
-                yield NotCompared(
-                    OpenKind.OUTPUT, "", f"Its output {some(outputs)} gets another value,"
-                    f" which may change {some(readers)}.", "Plan there after this apply.",
-                    pair.name)
-
-    def could_be_applied(self, place: str) -> bool:
-        """Return whether a called module has its own provider, and a source for its variables."""
-        disk = self.old.disk
-        former = self.in_old(place)
-        providers = list(self.old.config_in(former).of_kind("provider"))
-        if not providers:
-            return False
-        needed = {name for name, lacks in self.binder.declared(place, former).items() if lacks}
-        if not needed or variable_files(disk, former) or disk.exists(f"{former}/terraform.tfstate"):
-            return True
-        is_fed = any(needed & self.binder.keys_in(path) for path in self.binder.outside)
-        has_default_provider = any("alias" not in each.body for each in providers)
-        return has_default_provider and (is_fed or disk.exists(f"{former}/.terraform.lock.hcl"))
-
-    def possible_stacks(self) -> Iterator[NotCompared]:
-        """Yield the directories that we do not take for stacks, though they may be changed ones."""
-        new = self.new
-        # 1. A called module may be applied on its own too, if it has all that a stack needs.
-        for place in sorted(set(map(os.path.dirname,
-                                    self.changed)) & new.layout.called - new.stacks.keys()):
-            is_library = new.units or LIBRARY.search(place)
-            if not (is_library or new.is_skipped(place)) and (
-                    self.could_be_applied(place)):
-                yield NotCompared(OpenKind.UNUSED_FILE,
-                                  new.name(place), "It was compared as a module, but it has a"
-                                  " provider, as a stack would.", "Ask there.")
-        # 2. What was left out as an example or a test may read a changed data file.
-        names = {os.path.basename(path) for path in self.changed
-                 if is_data_file(path) and not DOCUMENTS.search(path)}
-        for place in sorted(set(new.layout.directories) - new.layout.called - new.stacks.keys()) if names else ():
-            mentioned = re.findall(r'[/"]([^/"\s]+)"', new.text_in(place))
-            if not (names.isdisjoint(mentioned) or new.is_skipped(place)):
-                yield NotCompared(OpenKind.UNUSED_FILE,
-                                  new.name(place),
-                                  "It names a file that has changed, but it is"
-                                  " not a stack from here.", "Ask there.")
-
-    @property
-    def used(self) -> InputsUsed:
-        """What the comparison went by, besides the files of the stacks."""
-        pairs = self.pairs.values()
-        resolved = {package_and_folder(release)[0]: each.resolved for pair in pairs
-                    for release, each in pair.fetched.items() if each.resolved}
-        return InputsUsed([each for pair in pairs for each in pair.used()], resolved,
-                          [*map(self.new.name, filter(self.new.is_skipped, self.changed))])
-
-    def problems(self) -> list[Diagnostic]:
-        """Return the problems between the stacks that the old revision did not have."""
-        if not ((self.touches or self.removed) and problems_between(stack_order(self.new))):
-            return []
-        then = stack_order(self.old)
-        names = {self.old.name(old): self.new.name(new) for new, old in self.models.items()}
-        known = {(names.get(node, node), names.get(need, need))
-                 for node, need in loop_edges(then.deps)}
-        return new_errors(problems_between(stack_order(self.new), known),
-                          problems_between(then, loop_edges(then.deps)))
+        ``with_own`` adds what is open in the directory in which we ask, even if it is not touched.
+        """
+        own = {self.new.top: self.own_stack} if with_own else {}
+        stacks = {**self.all_stacks, **own}.values()
+        readers = (each.stack for each in self.pairing.pairs if not each.is_removed)
+        parts = [*(part for each in stacks for part in each.not_compared),
+                 *lacking_variables(stacks, self.binder), *owed_outputs(self.new, stacks, readers)]
+        return Bookkeeper(self.revisions, self.binder, stacks).ledger(parts, left_to_others)
 
 
-def names_taken_from(start: str, texts: dict[str, str]) -> set[str] | None:
-    """Return the entries that some texts take from an object, or None if they may use all of it.
-
-    ``start`` is a pattern for the object. A local that is nothing but the object stands for it too.
-    """
-    found = set()
-    starts = [start]
-    seen = set()
-    for pattern in starts:  # the list grows in the loop
-        use = re.compile(rf"(?<![\w.])(?:{pattern})(?![\w-])"
-                         r'(?:\.([\w-]+)|\["([\w-]+)"\]|(?:,\s*"([\w-]+)"\s*,))?')
-        for name, text in texts.items():
-            for match in use.finditer(text):
-                is_looked_up = text[:match.start()].rstrip().endswith("lookup(")
-                if entry := match[1] or match[2] or is_looked_up and match[3]:
-                    found.add(entry)
-                elif not name.startswith("local.") or text.strip("${} \n") != match[0]:
-                    return None
-                elif name not in seen:
-                    seen.add(name)
-                    starts.append(re.escape(name))
-    return found
+def inputs_used(change: Comparison, ledger: Ledger) -> InputsUsed:
+    """Return what a comparison went by, besides the files of the stacks."""
+    stacks = change.stacks.values()
+    resolved = {package_and_folder(release)[0]: each.resolved for stack in stacks
+                for release, each in stack.loader.fetched.items() if each.resolved}
+    name_of = change.new.name
+    return InputsUsed([each for stack in stacks for each in stack.used()], resolved,
+                      [*map(name_of, filter(change.new.is_skipped, sorted(change.revisions.changed)))],
+                      [each._replace(file=name_of(each.file)) for each in ledger.files])
 
 
-def all_written(value: Value) -> str:
-    """Return all texts in a body, also the keys of objects, which may be expressions too."""
-    items = [value]
-    for item in items:  # the list grows in the loop
-        items += [*item, *as_map(item).values()] if isinstance(item, COLLECTIONS) else []
-    return "\n".join(item for item in items if isinstance(item, str) and "{" in item)
-
-
-def outputs_read(side: Snapshot, reader: str, pair: StackPair) -> set[str]:
-    """Return those changed outputs of a stack that an expression in another one can see."""
-    unit = side.units.get(reader)
-    # 1. A file that we cannot read may use any.
-    modules = side.modules_in(side.config_of(reader))
-    if any(config.incomplete for config in modules) or unit and unit.unread:
-        return pair.outputs
-    # 2. Only the blocks that lead to this stack count.
-    blocks = {need.cause.argument.rpartition(".")[0] for need in wiring_of(side).needs(reader)
-              if pair.name in wiring_of(side).targets(side.name(reader), need)[1]}
-    groups = [{address: all_written(block.body)
-               for address, block in [*config.blocks.items(),
-                                      *((f"#{at}", each) for at, each in enumerate(config.others))]}
-              for config in modules]
-    if unit:
-        files = [*unit.files, *unit.included.values(), *unit.read.values()]
-        written = all_written([file.body for file in files])
-        groups.append({UNIT: written})
-        if re.search(r"\.dependency\b|(?<![\w-])dependency(?![\w-]|\.\w)", written):
-            return pair.outputs  # it reaches its dependencies in a way that we do not follow
-    found: set[str] = set()
-    for block in blocks:
-        way = r"(?:\[[^\[\]]*\]|\.\d+)?\.(?:outputs|values|nonsensitive_values)\b"
-        for texts in groups:
-            # 3. Whoever uses the block in another way, or takes all outputs, can see each of them.
-            takes_all = re.search(rf"{re.escape(block)}(?![\w-]|{way})", "\n".join(texts.values()))
-            names = names_taken_from(re.escape(block) + way, texts)
-            if takes_all or names is None:
-                return pair.outputs
-            found |= names
-    return found
-
-
-def is_from_afar(touch: Touch, stack: str) -> bool:
-    """Return whether a file of variables lies elsewhere, so only -var-file would bring it in."""
-    is_above = is_inside(stack, os.path.dirname(touch.file))
-    return touch.file.endswith((".tfvars", ".tfvars.json")) and not (touch.is_sure or is_above)
+def new_problems_between(change: Comparison) -> list[Diagnostic]:
+    """Return the problems between the stacks that the old revision did not have."""
+    if not (change.observer.touched and problems_between(stack_order(change.new))):
+        return []
+    then = stack_order(change.old)
+    names = {change.old.name(each.former or each.model): change.new.name(each.stack)
+             for each in change.pairing.pairs if each.former or each.model}
+    known = {(names.get(node, node), names.get(need, need)) for node, need in loop_edges(then.deps)}
+    return new_errors(problems_between(stack_order(change.new), known),
+                      problems_between(then, loop_edges(then.deps)))
 
 
 # === LOGS =============================================================================
@@ -23602,8 +24779,12 @@ def used_document(used: InputsUsed) -> Document:
     """Return the keys of a JSON answer that say what a comparison went by."""
     modules = [{"source": without_keys_of_access(release.source), "version": release.version,
                 "resolved": resolved} for release, resolved in sorted(used.resolved.items())]
-    return present(environments=[each._asdict() for each in used.environments], modules=modules,
-                   skipped=list(used.skipped))
+    files = [{"file": each.file, "account": each.account.value,
+              "runs": [{"stack": stack, "environment": name} for stack, name in each.runs]}
+             for each in used.files or ()]
+    return {**present(environments=[each._asdict() for each in used.environments], modules=modules,
+                      skipped=list(used.skipped)),
+            **({} if used.files is None else {"files": files})}
 
 
 def used_items(used: InputsUsed) -> list[str]:
@@ -23630,7 +24811,18 @@ def used_lines(used: InputsUsed, whole: bool) -> list[str]:
     """Return what a comparison went by, under titles."""
     skipped = [some(used.skipped, 3)] if used.skipped else []
     return (titled("Compared with:", cut_short(used_items(used), MOST_CHANGE_LINES, whole))
-            + titled(f"Skipped, as {OWN_SETTINGS} says:", skipped))
+            + titled(f"Skipped, as {OWN_SETTINGS} says:", skipped)
+            + titled("Changed files:", [*map(account_text, used.files or ())] if whole else []))
+
+
+def account_text(entry: FileAccount) -> str:
+    """Return a changed file with its account, and the runs that read it."""
+    runs = ", ".join(("this stack" if stack == "." else stack) + (name and f" with {name}")
+                     for stack, name in entry.runs)
+    words = {Account.UNREAD: "read by no run", Account.SKIPPED: "skipped",
+             Account.COMPARED: f"compared in {runs}" if runs else "compared, and no run changes",
+             Account.OPEN: f"open in {runs}" if runs else "open"}
+    return f"{entry.file}: {words[entry.account]}"
 
 
 def inputs_text(stack: str, environments: Sequence[str]) -> str:
@@ -23896,6 +25088,7 @@ RULES_TOLD = {
     "renamed": "An object is destroyed and recreated under another address.",
     "removed-too-early": "An object is destroyed before its users stop using it.",
     "gone-while-used": "An object is destroyed while others use it, and recreated later.",
+    "shared-state": "Two runs have one state, so each would destroy what the other has made.",
     "name-taken": "An object is recreated under a name that the old one still has.",
     "order-lost": "A moved object can be destroyed before what uses it."}
 
@@ -24122,6 +25315,8 @@ def render_markdown(answer: ReviewAnswer, whole: bool) -> str:
         ("\n**Compared with**\n\n",
          (f"- {markdown_text(line)}\n" for line in used_items(answer.used)), ""),
         ("\n**Skipped**\n\n", (f"- {markdown_text(name)}\n" for name in answer.used.skipped), ""),
+        ("\n**Changed files**\n\n", (f"- {markdown_text(account_text(each))}\n"
+                                    for each in answer.used.files or () if whole), ""),
         (FOLDED.format(f"{sum(map(len, folded))} more destroyed"), map(change_markdown, folded),
          "\n</details>\n"),
         ("\n| stack, in order | replace | delete | update | create | not sure |\n"
@@ -25157,7 +26352,7 @@ class Setting(NamedTuple):
             before, after = (self.opened.enter_context(Snapshot(
                 self.directory, [*options, *self.variables], self.kept[top + name]))
                 for name in (old, new))
-            self.kept[key] = Comparison(before, after, self.downloads)
+            self.kept[key] = comparison_of(before, after, self.downloads)
         return cast(Comparison, self.kept[key])
 
     def answer(self, document: Value, text: str) -> None:
@@ -25627,7 +26822,7 @@ def read_planned(context: Setting) -> AskedChange:
     name = context.options["plan"]
     since = context.options["since"]
     old = None
-    fetched = context.comparison(since).own_pair().fetched if context.downloads else {}
+    fetched = context.comparison(since).own_stack.loader.fetched if context.downloads else {}
     if is_own_plan(context.path(name)):
         own = load_plan(context, name)
         plan = own_record(own)
@@ -25646,8 +26841,8 @@ def read_planned(context: Setting) -> AskedChange:
         change = context.comparison(since, WORK_TREE, [
             ("var-file", each) for each in sorted(files)
             if VARIABLE_FILE.fullmatch(each) and not READ_ALWAYS.fullmatch(each)])
-        old = change.old.load(change.former(change.new.top) or change.old.top, NO_ENVIRONMENT,
-                              config, fetched)
+        old = change.old.load(change.pairing.paired(change.new.top).former or change.old.top,
+                              NO_ENVIRONMENT, config, fetched)
     if not plan.source.has_unchanged:
         plan = completed_text(plan, config, old)
     return AskedChange(plan, planned_configuration(config, plan.tool), old)
@@ -25660,7 +26855,7 @@ def forecast_here(context: Setting) -> AskedChange:
     if change.is_above:
         raise ConfigError("This question needs a single stack", "Choose one with -chdir."
                           f' "minigraph order -since={since}" lists those that the change touches.')
-    pair = change.own_pair()
+    pair = change.own_stack
     if not (pair.old.sources or pair.new.sources or pair.not_compared):
         raise ConfigError("No configuration files", what_is_here(change.new.top))
     errors = pair.errors + pair.own_errors
@@ -25673,9 +26868,10 @@ def forecast_here(context: Setting) -> AskedChange:
     notes = [f"This is a forecast, if {since} is what was applied."]
     if name or len(sizes) > 1:
         notes.append(f"It is for {name or 'the default values'}. Choose a file with -var-file.")
-    notes += [f"Compared with {line}" for line in used_items(change.used._replace(
+    ledger = change.ledger(with_own=True)
+    notes += [f"Compared with {line}" for line in used_items(inputs_used(change, ledger)._replace(
         environments=[each for each in pair.used() if each.name == name]))]
-    left_out = change.not_compared()
+    left_out = ledger.not_compared
     notes += [f"Not compared: {left_out_text(each)}" for each in left_out]
     if any(each.kind is OpenKind.MODULE_TO_FETCH for each in left_out):
         notes.append(GET_SETTLES)
@@ -25899,25 +27095,31 @@ def touched_document(change: Comparison, full: bool = True) -> Document:
     new = change.new
     below = stack_order(new)
     deps = contract(below.deps, below.deps.keys() - set(() if full else below.notes[EXCLUDED]))
-    touched = {new.name(stack): touches[0] for stack, touches in change.touches.items()}
+    touched = {new.name(stack): stack for stack in change.touched}
+    # A stack that the change has emptied, or has moved to what is skipped, is in no order.
+    deps.update((name, set()) for name in touched.keys() - below.deps.keys())
     found = order_answer(Drawn(deciding_edges(deps, touched.keys()))).document()["waves"]
-    return {"waves": found, "touched": [
-        {"stack": name, "wave": number, "file": new.name(touched[name].file),
-         "reason": touched[name].reason, "sure": touched[name].is_sure}
-        for number, wave in enumerate(found, 1) for name in wave],
+
+    def entry(name: str, wave: int) -> Document:
+        touch = change.touched[touched[name]]
+        return {"stack": name, "wave": wave, "file": new.name(touch.file),
+                "reason": touch.reason(touched[name]), "sure": touch.is_sure}
+    return {
+        "waves": found,
+        "touched": [entry(name, number) for number, wave in enumerate(found, 1) for name in wave],
         "dependents": sorted(reachable(invert(deps), *touched) - touched.keys()),
-        "removed": sorted(map(new.name, change.removed)), **open_facts(below.causes),
+        "removed": sorted(map(new.name, change.pairing.removed)), **open_facts(below.causes),
         **present(excluded=below.notes[EXCLUDED])}
 
 
 def note_on_touched(context: Setting, change: Comparison) -> int:
     """Print the new problems and the notes on the touched stacks, and return the exit status."""
     below = stack_order(change.new)
-    names = set(map(change.new.name, change.touches))
+    names = set(map(change.new.name, change.touched))
     errors = [item for item in placed(below.files.problems, below.files.sources)
               if item.spot and ".hcl" not in item.spot.file
-              and path_in(change.new.top, item.spot.file) in change.changed]
-    found = change.problems()
+              and path_in(change.new.top, item.spot.file) in change.revisions.changed]
+    found = new_problems_between(change)
     if errors:
         found += new_errors(errors, stack_order(change.old).files.problems)
     context.view.diagnostics(found)
@@ -26551,7 +27753,8 @@ def asked_comparisons(context: Setting) -> list[Comparison]:
         new = os.environ.get("PRE_COMMIT_TO_REF") or "HEAD"
         since = f"{os.environ['PRE_COMMIT_FROM_REF']}...{new}"
     found = [context.comparison(since, new)] if is_hook or not context.arguments else []
-    unused = found[0].unused_files() if found and context.arguments else []
+    files = found[0].ledger().files if found and context.arguments else []
+    unused = {each.file for each in files if each.account is Account.OPEN and not each.runs}
     here = Snapshot(context.directory)
     for name in context.arguments:
         path = place = path_in(here.top, name)
@@ -26565,21 +27768,27 @@ def asked_comparisons(context: Setting) -> list[Comparison]:
     return list({each.new.top: each for each in found}.values())
 
 
-def used_by_all(comparisons: list[Comparison], here: Snapshot) -> InputsUsed:
+def used_by_all(ledgers: Mapping[Comparison, Ledger], here: Snapshot) -> InputsUsed:
     """Return what several comparisons went by, with the paths seen from where we ask."""
     environments = []
     resolved: dict[Release, str] = {}
     skipped: list[str] = []
-    for change in comparisons:
+    files: dict[str, FileAccount] = {}
+    for change, ledger in ledgers.items():
         def from_here(name: str, top: str = change.new.top) -> str:
             return here.name(path_in(top, name))
-        used = change.used
+        used = inputs_used(change, ledger)
         environments += [each._replace(stack=from_here(each.stack),
                                        var_files=[*map(from_here, each.var_files)])
                          for each in used.environments]
         resolved.update(used.resolved)
         skipped += map(from_here, used.skipped)
-    return InputsUsed(environments, resolved, [*dict.fromkeys(skipped)])
+        for file, account, runs in used.files or ():
+            earlier = files.get(from_here(file), FileAccount(from_here(file), account))
+            files[earlier.file] = FileAccount(
+                earlier.file, max(earlier.account, account, key=list(Account).index),
+                [*earlier.runs, *((from_here(stack), name) for stack, name in runs)])
+    return InputsUsed(environments, resolved, [*dict.fromkeys(skipped)], list(files.values()))
 
 
 def review_changes(context: Setting) -> ReviewAnswer:
@@ -26587,24 +27796,26 @@ def review_changes(context: Setting) -> ReviewAnswer:
     comparisons = asked_comparisons(context)
     here = Snapshot(context.directory)
     pairs = {}
+    ledgers = {}
     left_out = []
     problems = []
     ends = []
     for change in comparisons:
         top = change.new.top
-        if not (change.new.stacks or change.new.layout.directories or change.changed
+        if not (change.new.stacks or change.new.layout.directories or change.revisions.changed
                 or os.environ.get("PRE_COMMIT")):
             raise ConfigError("No configuration files", what_is_here(top))
         document = touched_document(change)
         rank = {each["stack"]: each["wave"] for each in document["touched"]}
-        for pair in sorted(change.pairs.values(), key=lambda each: rank.get(each.name, math.inf)):
-            pairs[here.name(pair.stack)] = pair
+        for pair in sorted(change.stacks.values(), key=lambda each: rank.get(each.name, math.inf)):
+            pairs[here.name(pair.pair.stack)] = pair
         others = {each.new.top for each in comparisons} - {top}
-        skipped = {path for path in change.changed if os.path.dirname(path) in others
-                   or context.arguments and not is_inside(path, top)}
+        ledgers[change] = change.ledger({
+            path for path in change.revisions.changed
+            if os.path.dirname(path) in others or context.arguments and not is_inside(path, top)})
         left_out += [each._replace(stack=here.name(path_in(top, each.stack)))
-                     for each in change.not_compared(skipped)]
-        problems += change.problems()
+                     for each in ledgers[change].not_compared]
+        problems += new_problems_between(change)
         ends += [each for each in document.get("not_known", ())
                  if change.is_above and each["address"] in rank]
     result = merged_reviews((pair.directory, pair.review) for pair in pairs.values())
@@ -26616,7 +27827,7 @@ def review_changes(context: Setting) -> ReviewAnswer:
         [each._replace(stack=name) for name, pair in pairs.items()
          for each in pair.told_changes(with_all_causes)],
         left_out, {name: pair.ways for name, pair in pairs.items()},
-        used=used_by_all(comparisons, here))
+        used=used_by_all(ledgers, here))
 
 
 def cmd_review(context: Setting) -> int:
@@ -26674,7 +27885,7 @@ class DiffAnswer(NamedTuple):
     errors: list[Diagnostic]
 
 
-def stack_diff(pair: StackPair, whole: bool, not_compared: Sequence[NotCompared]) -> DiffAnswer:
+def stack_diff(pair: ComparedStack, whole: bool, not_compared: Sequence[NotCompared]) -> DiffAnswer:
     """Return the difference between two revisions of a stack. The text has only its order."""
     earlier = reading_errors(pair.old)
     causes = shared_graph(pair.new)[1]
@@ -26690,7 +27901,7 @@ def stack_diff(pair: StackPair, whole: bool, not_compared: Sequence[NotCompared]
         pair.errors + errors_among(check_config(pair.new, causes)))
 
 
-def findings_of_diff(pairs: Iterable[StackPair]) -> list[Finding]:
+def findings_of_diff(pairs: Iterable[ComparedStack]) -> list[Finding]:
     """Return the findings that ``diff`` lists. It reports errors in the files as errors."""
     merged = merged_reviews((pair.directory, pair.review) for pair in pairs)
     return [each for each in merged.findings if each.level != "note" and each.rule != "invalid"]
@@ -26707,28 +27918,29 @@ def diff_between_stacks(change: Comparison, whole: bool) -> DiffAnswer:
     touched = touched_document(change)
     lines = edge_changes(order) or ["The edges between the stacks are the same.", ""]
     # The report names the removed stacks that have objects.
-    told = {pair.name for pair in change.pairs.values() if pair.is_removed and pair.changes}
+    told = {pair.name for pair in change.stacks.values() if pair.pair.is_removed and pair.changes}
     listed = {**touched, "removed": [name for name in touched["removed"] if name not in told]}
     if touched["touched"] or listed["removed"] or not told:
         lines += cut_short(touched_lines(listed), MOST_CHANGE_LINES, whole)
-    return DiffAnswer({**change_document(order), "same": not (any(order) or change.removed),
+    return DiffAnswer({**change_document(order), "same": not (any(order) or touched["removed"]),
                        **touched, "stacks": {}, "errors_before": 0, "findings": []},
                       lines if lines[-1] else lines[:-1], [])
 
 
 def whole_diff(change: Comparison, since: str, whole: bool) -> DiffAnswer:
     """Return the report on a change, the order at the top, and that inside each stack below it."""
-    own = None if change.is_above else change.own_pair()
+    own = None if change.is_above else change.own_stack
     if own and not (own.old.sources or own.new.sources or own.not_compared):
         raise ConfigError("No configuration files", what_is_here(change.new.top))
-    left_out = change.not_compared()
-    general = [each for each in left_out if each.stack == "."]
-    document, order, errors = stack_diff(own, whole, general) if own else (
+    ledger = change.ledger(with_own=bool(own))
+    left_out = ledger.not_compared
+    by_stack = grouped(left_out, lambda each: each.stack)
+    document, order, errors = stack_diff(own, whole, by_stack.get(".", [])) if own else (
         diff_between_stacks(change, whole))
     inside = {}
-    for pair in change.pairs.values():
+    for pair in change.stacks.values():
         if pair is not own:
-            inner = stack_diff(pair, whole, list(dict.fromkeys(pair.not_compared)))
+            inner = stack_diff(pair, whole, by_stack.get(pair.name, []))
             document.setdefault("stacks", {})[pair.name] = inner.document
             document["same"] &= inner.document["same"]
             for key in ("errors_before", "findings"):
@@ -26738,14 +27950,15 @@ def whole_diff(change: Comparison, since: str, whole: bool) -> DiffAnswer:
     for text, names in grouped(filter(inside.get, inside), inside.__getitem__).items():
         order += ["", f"Inside {some(names, len(names) if whole else 3)}:",
                   *(f"  {line}".rstrip() for line in text)]
-    changes = [each for pair in change.pairs.values() for each in pair.changes]
-    findings = findings_of_diff(change.pairs.values())
+    changes = [each for pair in change.stacks.values() for each in pair.changes]
+    findings = findings_of_diff(change.stacks.values())
     report = report_lines(findings, changes, left_out, whole, partial(forecast_heading, since))
-    report += [] if changes or left_out or not change.pairs else ["No object changes."]
+    report += [] if changes or left_out or not (own or change.stacks) else ["No object changes."]
+    used = inputs_used(change, ledger)
     lines = [*verdict_on(changes, left_out, findings).lines, *report, *order,
-             *["", *used_lines(change.used, whole)][:-1]]
+             *["", *used_lines(used, whole)][:-1]]
     return DiffAnswer({**document, **forecast_document(changes, left_out),
-                       **used_document(change.used)}, lines, errors)
+                       **used_document(used)}, lines, errors)
 
 
 def cmd_diff(context: Setting) -> int:
@@ -26754,7 +27967,7 @@ def cmd_diff(context: Setting) -> int:
     if len(names) == 2 and all(os.path.isdir(context.path(name)) for name in names):
         before, after = (Snapshot(path, context.variables, root=path)
                          for path in map(context.path, names))
-        change = Comparison(before, after, context.downloads)
+        change = comparison_of(before, after, context.downloads)
     else:
         start, end = range_ends(old)
         if end not in ("", "HEAD") and not new:  # main...topic compares two commits

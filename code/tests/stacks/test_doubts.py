@@ -24,11 +24,23 @@ class AFileMayBeRead(Doubts):
             file("images/${var.x}")  ->  open
             file(var.x)  ->  open
             templatefile("a.txt", var.x)  ->  settled
-            templatefile("b.txt", var.x)  ->  open
+            templatefile("b.txt", var.x)  ->  settled
+            templatefile("c.txt", var.x)  ->  open
+            file(var.x == 1 ? "a.txt" : "values/${var.x}")  ->  settled
+            file(var.x == 1 ? "a.txt" : "images/${var.x}")  ->  open
+            file({ a = "a.txt", b = "b.txt" }[var.x])  ->  settled
+            file(lookup({ a = "a.txt" }, var.x, "images/a.png"))  ->  open
+            file(format("%s/%s.yaml", path.module, var.x))  ->  settled
+            file(format("%s/%s.png", path.module, var.x))  ->  open
+            file(join("/", ["values", var.x]))  ->  settled
+            file(join("/", ["images", var.x]))  ->  open
+            fileset(var.x, "*.yaml")  ->  settled
+            fileset(var.x, "*.png")  ->  open
             [[for each in local.known : file(each)], file("values/${var.x}")]  ->  settled
             [for each in var.x : file(each)]  ->  open""", lambda text: self.is_open({
             "app/main.tf": start + block("terraform_data.a", f"input = {text}"), "app/a.txt": "a",
-            "app/b.txt": '${file("images/a.png")}', "app/images/a.png": "«a¦b»"}))
+            "app/b.txt": '${file("images/a.png")}', "app/c.txt": '${file("images/${a}")}',
+            "app/images/a.png": "«a¦b»"}))
 
     def test_a_path_may_be_known_in_each_environment(self):
         texts = {"app/main.tf": block('variable "x"') + block("x_y.a", "a = file(var.x)"), "app/a.txt": "a",
@@ -90,7 +102,7 @@ class ACalledModuleMayBeAStack(Doubts):
 
     def test_only_if_it_could_be_applied_on_its_own(self):
         def is_open(variable, **more):
-            site = block('provider "aws"') + block('variable "a"', variable) + block("terraform_data.a", 'input = "«a¦b»"')
+            site = block('provider "aws"') + block('variable "a"', variable) + block("aws_vpc.a", 'cidr_block = "«a¦b»"')
             return self.is_open({"app/main.tf": block('module "m"', 'source = "./site"', "a = 1"), "app/site/main.tf": site,
                                  **{f"app/site/{name}": text for name, text in more.items()}})
         self.assertEqual(["settled", "open", "open", "open"], [

@@ -36,7 +36,7 @@ class Bound(Specs):
         found = self.answer(texts, *words)
         return "; ".join([*(f"{each['action']}{'' if each['sure'] else '?'} {each['stack']} {each['environment']}".strip()
                             for each in found["changes"]),
-                          *(f"{each['address']}: {each['reason']}" for each in found["not_compared"])]) or "nothing"
+                          *(f"{each['kind']} {each['address'] or each['stack']}" for each in found["not_compared"])]) or "nothing"
 
 
 class WithoutSettings(Bound):
@@ -87,11 +87,12 @@ class WithoutSettings(Bound):
         self.says(self.bound({"app": "a= b="}, {"app/e/common": "a b", "app/e/live": "a", "app/e/test": "a"}), """
             app: app/e/common + app/e/live; app: app/e/common + app/e/test""")
 
-    def test_a_file_that_may_be_a_layer_is_named(self):
-        self.assertIn("may be used with e/default.tfvars", self.outcome({
-            "main.tf": stack("a=", "b="), "e/default.tfvars": 'a = "1"\nb = "1"', "e/live.tfvars": 'a = "«2¦3»"'}))
-        self.assertIn("may be used with ../../e/live.tfvars", self.outcome({
-            "s/db/main.tf": stack("a", "b="), "e/common.tfvars": 'a = "«1¦2»"', "e/live.tfvars": 'b = "1"'}))
+    def test_a_file_that_may_be_a_layer_is_tried_as_one(self):
+        text = stack("a=", "b=").replace('"${var.a}-${var.b}"', 'var.b == "1" ? var.a : "same"')
+        self.assertIn("replace? . e/default.tfvars + e/live.tfvars", self.outcome({
+            "main.tf": text, "e/default.tfvars": 'a = "1"\nb = "1"', "e/live.tfvars": 'a = "«2¦3»"'}))
+        self.assertIn("replace? s/db ../../e/common.tfvars + ../../e/live.tfvars", self.outcome({
+            "s/db/main.tf": text.replace('default = "d"', "", 1), "e/common.tfvars": 'a = "«1¦2»"', "e/live.tfvars": 'b = "1"'}))
 
     def test_stacks_whose_names_differ_in_one_word_take_the_file_with_that_word(self):
         self.says(self.bound({"s/db-live": "a", "s/db-test": "a"}, {"v/live": "a", "v/test": "a"}), """
@@ -104,7 +105,7 @@ class WithoutSettings(Bound):
             delete s/a ../../v/a.tfvars""")
 
     def test_a_file_that_is_called_just_tfvars_json_is_named(self):
-        self.assertIn("no stack here", self.outcome({"s/main.tf": stack("a"), "v/tfvars.json": '{"a": "«1¦2»"}'}))
+        self.assertIn("unused-file v/tfvars.json", self.outcome({"s/main.tf": stack("a"), "v/tfvars.json": '{"a": "«1¦2»"}'}))
 
     def test_the_files_of_modules_and_examples_belong_to_no_stack(self):
         self.says(self.bound({"s/db": "a"}, {"modules/x/live": "a", "examples/live": "a", "v/a.auto": "a"}), "nothing")
@@ -117,13 +118,16 @@ class WithoutSettings(Bound):
 
     def test_a_stack_that_might_use_a_file_is_named_with_a_block_that_settles_it(self):
         texts = {"s/db/main.tf": stack("a"), "s/web/main.tf": stack("a="), "v/live.tfvars": 'a = "«1¦2»"'}
-        self.says(self.outcome(texts), "replace s/db ../../v/live.tfvars; v/live.tfvars: It may also be used by s/web.")
+        self.says(self.outcome(texts), """
+            replace s/db ../../v/live.tfvars; replace? s/web ../../v/live.tfvars;
+            possible-run s/web; possible-loss aws_s3_bucket.b""")
         advice = self.answer(texts)["not_compared"][0]["fix"].partition("\n")[2]
-        self.says(self.outcome({**texts, ".minigraph.hcl": f"«¦{advice}»"}), "replace s/db v-live; replace s/web v-live")
+        self.says(self.outcome({**texts, ".minigraph.hcl": f"«¦{advice}»"}), """
+            replace s/db ../../v/live.tfvars; replace s/web v-live""")
 
     def test_a_file_for_a_backend_stays_in_doubt(self):
         self.says(self.outcome({"s/db/main.tf": stack("a"), "v/backend.tfvars": 'a = "1"\nbucket = "«a¦b»"'}), """
-            v/backend.tfvars: It may set up a backend too.""")
+            state v/backend.tfvars""")
 
     def test_an_environment_may_come_or_go_but_an_optional_file_only_may_change_one(self):
         texts = {"s/db/main.tf": stack("a", "b="), "v/live/common.tfvars": 'a = "1"'}
@@ -155,7 +159,7 @@ class WithoutSettings(Bound):
             "parts/one/main.tf": block("aws_vpc.a", 'cidr_block = file("${path.module}/data/a.txt")')}))
 
     def test_an_environment_that_cannot_be_read_may_choose_any_module(self):
-        self.assertIn("live.tfvars: Invalid file of variables", self.outcome({
+        self.assertIn("unreadable live.tfvars", self.outcome({
             **self.CHOOSER, "s/live.tfvars": 'r = "one"\nbroken = var.x', "parts/one/main.tf": block("x_y.a") + "# «a¦b»"}))
 
 
@@ -206,11 +210,11 @@ class WithSettings(Bound):
         def edited(name, *lines):
             return self.with_settings(environment(name, "c/«base¦y».tfvars", *lines, stacks="stacks/mail"),
                                       **{"c/y.tfvars": 'a = "y"', "c/x-shop.tfvars": ""})
-        self.says(edited("«live¦prod»"), "live: It is gone, and was not compared with the new prod.")
+        self.says(edited("«live¦prod»"), "state live")
         self.says(edited("live", '«¦workspace = "default"»'), "replace stacks/mail live")
 
     def test_a_stack_that_they_leave_out_is_named_if_it_has_no_other_source_of_a_value(self):
-        self.assertIn("It may also be used by new/db.", self.with_settings(self.LIVE, **{"new/db/main.tf": stack("a")}))
+        self.assertIn("possible-run new/db", self.with_settings(self.LIVE, **{"new/db/main.tf": stack("a")}))
 
     def test_an_environment_that_comes_with_its_file_is_new_and_one_that_goes_with_it_is_removed(self):
         more = environment("test", "c/base.tfvars c/t.tfvars", stacks="stacks/mail")
@@ -318,7 +322,7 @@ class WorkspaceTables(Bound):
     def test_a_workspace_without_a_file_may_go_with_any(self):
         self.says(self.by_workspace('live = "a", spare = "«b¦c»"', '"${local.t[local.space]}${var.a}"',
                                     rest=block('variable "a"'), **{"live.tfvars": 'a = "1"'}), """
-            replace? . live.tfvars in workspace spare; aws_s3_bucket.b: It holds data and may be replaced, because of bucket.""")
+            replace? . live.tfvars in workspace spare; possible-loss aws_s3_bucket.b""")
 
     def test_a_selected_workspace_is_the_only_one(self):
         os.environ["TF_WORKSPACE"] = "test"

@@ -108,6 +108,7 @@ class WhichStacksItTouches(Committed):
         for name in ("data/x.txt", "modules/b/more.tf", "net/env/prod.tfvars"):
             self.files({name: "# changed"})
             self.assertEqual(([("net", name)], ["app"], []), self.touched())
+            self.commit({})
 
     def test_a_path_inside_a_command_counts(self):
         self.commit({"old/run.tf": 'resource "x_y" "z" { command = format("sh %s/../data/y.sh", path.module) }'})

@@ -251,8 +251,8 @@ class WhichInputsItTries(Edited):
     def test_defaults_that_every_file_overrides_may_never_be_used(self):
         self.assertEqual('delete? each["a"]', self.forecast({"main.tf": self.STACK, "prod.tfvars": 'names = ["p"]'}))
 
-    def test_the_file_that_is_always_read_counts_beside_the_others(self):
-        self.assertEqual('delete each["t"]', self.forecast(
+    def test_the_file_that_is_always_read_may_be_an_environment_beside_the_others(self):
+        self.assertEqual('delete? each["t"]', self.forecast(
             {"main.tf": DATABASES, "prod.tfvars": 'names = ["p"]', "terraform.tfvars": 'names = [«"t"¦»]'}))
 
     def test_a_new_file_creates_and_a_deleted_one_destroys_unless_it_was_only_renamed(self):

@@ -39,10 +39,10 @@ class WhatTouchesAStack(Specs):
 
     def test_a_path_is_worked_out_for_each_instance_only_if_it_depends_on_that(self):
         for path, times in ("../data/${count.index}.json", 3), ("../data/2.json", 1):
-            with self.subTest(path), mock.patch("main.paths_named", wraps=main.paths_named) as spy:
+            with self.subTest(path), mock.patch.object(main.Files, "text", autospec=True, return_value="") as spy:
                 found = self.touched({"app/main.tf": block("x_y.a", "count = 3", f'v = file("{path}")'),
                                       "data/2.json": "«1¦2»"})
-                self.assertEqual(("app: an expression reads this file", times), (found, spy.call_count))
+                self.assertEqual(("nothing", times), (found, spy.call_count))
 
     def test_a_file_by_its_place(self):
         self.agree("""
@@ -53,7 +53,8 @@ class WhatTouchesAStack(Specs):
             app/examples/a.tf  ->  nothing
             m/b.tf  ->  app: in a module that it uses
             m/run.sh  ->  app: it is among the stack's files, so it may be used
-            common.tfvars
+            common.tfvars  ->  nothing
+            common.tfbackend
                 ->  app: it may be run with this file; other: it may be run with this file
             .terraform-version
                 ->  app: it may be run with this file; other: it may be run with this file
@@ -64,7 +65,7 @@ class WhatTouchesAStack(Specs):
     def test_a_unit_whose_files_are_not_all_known_may_use_any_setting(self):
         self.says(self.touched({"app/terragrunt.hcl": block("include", 'path = run_cmd("a")'),
                                 "shared/a.hcl": "# «1¦2»"}), """
-            app: not all of its files are known, so it may use this one""")
+            app: an expression may read this file""")
 
     def test_a_deleted_file_that_a_unit_would_have_found(self):
         self.says(self.touched({
@@ -79,7 +80,7 @@ class FilesOfVariables(Specs):
         found = self.answer({"main.tf": VPC, **texts}, *words)
         return "; ".join([*(f"{each['action']}{'' if each['sure'] else '?'} with"
                             f" {each['var_file'] or 'none'}" for each in found["changes"]),
-                          *(f"{each['address']}: {each['reason']}"
+                          *(f"{each['kind']} {each['address']}".strip()
                             for each in found["not_compared"])]) or "nothing"
 
     def test_each_gets_a_forecast_of_its_own(self):
@@ -89,13 +90,13 @@ class FilesOfVariables(Specs):
         self.says(self.by_file({**files, "main.tf": VPC.replace("var.cidr", '«var.cidr¦"a"»')}), """
             replace with b.tfvars""")
         self.says(self.by_file({**files, "main.tf": VPC.replace('"a"', '"«a¦z»"')}), """
-            replace? with none""")
+            replace? with none; possible-run""")
 
     def test_one_that_comes_or_goes(self):
         self.says(self.by_file({"a.tfvars": '«¦cidr = "b"»'}), "replace? with a.tfvars")
         self.says(self.by_file({"a.tfvars": 'cidr = "a"', "b.tfvars": '«¦cidr = "b"»'}), """
             create with b.tfvars""")
-        self.assertIn("a.tfvars: It is gone, and was not compared with the new b.tfvars.",
+        self.assertIn("state a.tfvars",
                       self.by_file({"a.tfvars": '«cidr = "a"¦»', "b.tfvars": '«¦cidr = "a"»'}))
 
     def test_with_the_first_one_only_a_deleted_block_is_sure(self):
@@ -104,19 +105,19 @@ class FilesOfVariables(Specs):
             delete with a.tfvars; replace? with a.tfvars""")
 
     def test_those_without_a_common_variable_may_be_layers(self):
-        self.says(self.by_file({"main.tf": VPC + block('variable "size"', "default = 2"),
-                                "b.tfvars": "size = 1", "a.tfvars": 'cidr = "«a¦b»"'}), """
-            replace with a.tfvars; a.tfvars: It was tried alone, but it may be used with b.tfvars.
-            """)
+        text = VPC.replace("var.cidr", 'var.size == 1 ? var.cidr : "a"') + block('variable "size"', "default = 2")
+        self.says(self.by_file({"main.tf": text, "b.tfvars": "size = 1", "a.tfvars": 'cidr = "«a¦b»"'}), """
+            replace? with b.tfvars; possible-run""")
 
     def test_a_broken_one_is_not_compared(self):
-        self.says(self.by_file({"a.tfvars": 'cidr = «"a"¦[»'}), """
+        self.says(self.by_file({"a.tfvars": 'cidr = «"a"¦[»'}), "invalid a.tfvars")
+        self.says(self.by_file({"a.tfvars": 'cidr = «"a"¦[»'}, "-var-file=a.tfvars"), "invalid")
+        self.says(self.left_out({"main.tf": VPC, "a.tfvars": 'cidr = «"a"¦[»'}), """
             a.tfvars: Invalid file of variables: a.tfvars:1: Missing value.""")
-        self.assertIn("Invalid file of variables: a.tfvars:1: Missing value.",
-                      self.by_file({"a.tfvars": 'cidr = «"a"¦[»'}, "-var-file=a.tfvars"))
-        self.says(self.by_file({"terraform.tfvars": 'cidr = «[¦"a"»'}), """
-            replace? with none; : The old revision has variables that cannot be read:
-                terraform.tfvars:1: Missing value.""")
+        broken_before = {"main.tf": VPC, "terraform.tfvars": 'cidr = «[¦"a"»'}
+        self.says(self.by_file(broken_before), "replace? with none; unreadable")
+        self.says(self.left_out(broken_before), """
+            : The old revision has variables that cannot be read: terraform.tfvars:1: Missing value.""")
 
 
 class WhatIsLeftOut(Specs):
@@ -163,9 +164,9 @@ class WhatIsLeftOut(Specs):
             + block("terraform_data.a", "input = var.v")}), "update? module.m.a")
 
     def test_a_module_that_has_a_provider_may_be_a_stack_too(self):
-        self.says(self.left_out({"app/main.tf": block('module "m"', 'source = "../base"'),
-                                 "base/main.tf": block('provider "aws"') + VPC + "# «1¦2»"}), """
-            base: It was compared as a module, but it has a provider, as a stack would.""")
+        self.says(self.left_out({"app/main.tf": block('module "m"', 'source = "../base"', 'cidr = "c"'),
+                                 "base/main.tf": block('provider "aws"') + VPC.replace('"a"', '"«a¦b»"')}), """
+            : It may be applied on its own, and then this change destroys something there.""")
 
     def test_a_stack_that_is_moved_keeps_its_objects_only_with_its_state(self):
         def moved(key):
@@ -252,7 +253,7 @@ class SeveralTouches(Specs):
             1 | app/a.sh | app/b.tf  ->  app: app/b.tf
             file("../z.txt") | app/a.sh | z.txt  ->  app: z.txt
             file("../${var.x}.txt") | a.txt | app/b.tf  ->  app: app/b.tf
-            1 | a.tfvars | app/b.tf  ->  app: app/b.tf; z: a.tfvars
+            1 | a.tfbackend | app/b.tf  ->  app: app/b.tf; z: a.tfbackend
             1 | z/a.tfvars  ->  z: z/a.tfvars
             file(var.x) | doc/a.md  ->  nothing
             file(var.x) | doc/a.txt  ->  app: doc/a.txt
@@ -324,15 +325,13 @@ class Units(Specs):
             found = self.answer({"m/main.tf": VPC, "m/b.tf": "«¦# new»",
                                  "app/terragrunt.hcl": lines.replace("; ", "\n") + "\n"})
             return "; ".join([*(each["action"] for each in found["changes"]),
-                              *(each["reason"] for each in found["not_compared"]
+                              *(each["kind"] for each in found["not_compared"]
                                 if each["stack"] == "app")]) or "nothing"
         self.agree("""
             terraform { source = "../m" }; inputs = { cidr = "«a¦b»" }  ->  replace
-            terraform { source = "«../m¦git::x»" }  ->  Its module is not here.
-            terraform { source = "../m" }; inputs = «{¦{}»
-                ->  The old revision has a file that cannot be read.
-            terraform { source = "../m" }; inputs = run_cmd("«a¦b»")
-                ->  Some of its inputs or generated files are not known.
+            terraform { source = "«../m¦git::x»" }  ->  module-to-fetch
+            terraform { source = "../m" }; inputs = «{¦{}»  ->  unreadable
+            terraform { source = "../m" }; inputs = run_cmd("«a¦b»")  ->  inputs
             terraform { source = "../m" }; inputs = run_cmd("a")  ->  nothing""", answer)
 
 
@@ -379,7 +378,7 @@ class AUnitWithUnknownFiles(Specs):
             shared/a.hcl  ->  app: shared/a.hcl
             shared/a.txt  ->  nothing
             db/terragrunt.hcl  ->  db: db/terragrunt.hcl
-            shared/a.hcl app/a.sh  ->  app: app/a.sh""", touch)
+            shared/a.hcl app/a.sh  ->  app: shared/a.hcl""", touch)
 
 
 class TheTopOfTheComparison(Specs):
