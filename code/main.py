@@ -17014,7 +17014,7 @@ def trace_data_source(module: TracingInstance, block: Block, with_guesses: bool)
         # 2. The data source "external" runs a command.
         elif with_guesses and block.type == "data.external":
             module.miss_command(module.traced(block, name))
-            module.miss(os.path.join(module.config.directory or ".", WILDCARD), Access.HANDED)
+            module.miss(os.path.join(module.config.directory, ".", WILDCARD), Access.HANDED)
         # 3. Any other may read what looks like a path.
         elif with_guesses:
             for word in words_in(module.traced(block, name)):
@@ -17025,8 +17025,8 @@ def trace_data_source(module: TracingInstance, block: Block, with_guesses: bool)
 def trace_missing_module(module: TracingInstance, call: Block) -> None:
     """Record what the texts that a missing module gets would name, if it takes them for paths."""
     if re.search(r"path\b|_(dir|file|folder)", str(call.body)):
-        for place in (".", module.config.directory or "."):
-            module.miss(os.path.join(place, WILDCARD), Access.HANDED_TO_MODULE)
+        for place in ("", module.config.directory):
+            module.miss(os.path.join(place, ".", WILDCARD), Access.HANDED_TO_MODULE)
     for name in call.body.keys() - {*CALL_SETTINGS, "source", "version"}:
         leaves = leaves_of(module.traced(call, name))
         texts = {without_globs(text) for leaf in leaves if isinstance(leaf, (str, Unknown))
@@ -20499,6 +20499,12 @@ def directories_above(path: str) -> Iterator[str]:
         yield path
 
 
+def is_anything_nearby(read: PathRead) -> bool:
+    """Return whether all we know of a command or a missing module is the directory that it is in."""
+    is_handed = read.access in (Access.HANDED, Access.HANDED_TO_MODULE)
+    return is_handed and read.path.endswith(f"/./{WILDCARD}")
+
+
 def fits_pattern(read: PathRead, path: str) -> bool:
     """Return whether a pattern names a file, or a directory above it."""
     pattern, access = read
@@ -20635,9 +20641,8 @@ class Revisions:
         else:  # it may lead anywhere
             fixed, rest = "", WILDCARD + rest.rpartition("..")[2].lstrip(WILDCARD)
         names = beginning_with(self.aliases, fixed + rest.partition(WILDCARD)[0])
-        if rest == f"/{WILDCARD}" and access in (Access.HANDED, Access.HANDED_TO_MODULE):
-            own = set(self.nearby.get(fixed, ()))  # the stacks below it have files of their own
-            names = [(name, path) for name, path in names if path in own]
+        if is_anything_nearby(read):
+            names = [(path, path) for path in self.nearby.get(fixed, ())]  # not of stacks below
         if not fixed:  # what is above the repository says nothing about a file
             names = [(name[len(self.new.root):], path) for name, path in names]
         found = [each._replace(access=Access.NAMED) if access is Access.MENTION and not rest
@@ -20648,16 +20653,21 @@ class Revisions:
     def touches(self, side: Snapshot, stack: str, reads: Iterable[PathRead]) -> list[Touch]:
         """Return the changed files among what a stack has read on one side."""
         found: list[Touch] = []
+        vague: list[Touch] = []
         for read in reads:
             is_guess = read.access in (Access.HANDED, Access.HANDED_TO_MODULE, Access.MENTION)
             if read.access in (Access.ROOT, Access.MODULE):
                 found += self.in_module(side, read._replace(path=read.path.removesuffix("/.")))
             elif read.access.is_seen and WILDCARD not in read.path:
                 found += self.on_the_way(side, read)
+            elif is_anything_nearby(read):
+                vague += self.fitting(side, read)
             # A text such as "/" or ".." is only the start of a path.
             elif not (is_guess and is_inside(os.path.dirname(stack), os.path.normpath(read.path))):
                 found += self.fitting(side, read)
-        return surest_first(found)
+        # A file that the run is seen to read has its use. The vaguest guess adds nothing to that.
+        explained = {each.file for each in found if each.access.is_seen}
+        return surest_first(found + [each for each in vague if each.file not in explained])
 
 
 def rerooted(path: str, root: str, other: str) -> str:
@@ -22071,7 +22081,7 @@ class SideLoader:
                      (environment.old, environment.new), sides)
         reads = [(side, stack, observer.reads_in(side, stack, inputs, config))
                  for side, stack, inputs, config in places if inputs and config is not self.nothing]
-        return observer.touches_among(run, reads)
+        return observer.touches_among(run, without_one_sided(reads, sides))
 
     def forecast(self, sides: Sides, touches: Sequence[Touch]) -> Forecast:
         """Return the forecast for two sides, which has not compared anything yet."""
@@ -22105,6 +22115,29 @@ class SideLoader:
             return [each for each in errors
                     if each.place and each.place.source not in old.sources.get(each.place.file, "")]
         return errors
+
+
+def without_one_sided(reads: list[tuple[Snapshot, str, set[PathRead]]],
+                      sides: Sides) -> list[tuple[Snapshot, str, set[PathRead]]]:
+    """Return the reads of both sides, with a mere mention for a hidden file that only one names.
+
+    Then the argument that names it has changed too, and the forecast does see that.
+    """
+    def as_written(read: PathRead, config: Config) -> str:
+        return os.path.relpath(read.path, config.inputs.files.directory)
+
+    def named(found: set[PathRead]) -> set[PathRead]:
+        return {each for each in found if each.access.is_hidden and WILDCARD not in each.path}
+    if len(reads) < 2:
+        return reads
+    old, new = ({as_written(each, config) for each in named(found)}
+                for (_, _, found), config in zip(reads, sides))
+    result = []
+    for (side, stack, found), config in zip(reads, sides):
+        lone = {each for each in named(found) if as_written(each, config) not in old & new}
+        mentions = {each._replace(access=Access.MENTION) for each in lone}
+        result.append((side, stack, found - lone | mentions))
+    return result
 
 
 class Outcome(NamedTuple):
@@ -22159,10 +22192,10 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
                                    for block in scope.config.blocks.values()):
         plan = plan if run.is_possible else plan._replace(dormant=dormant_changes(forecast, plan))
     parts = [*filter(None, [run.environment.doubt]), *unreadable_inputs(loader, sides, touches),
-             *hidden_reads(loader, run, sides, touches), *unset_variables(loader, forecast),
-             *other_state(sides), *blind_spots(forecast, plan)]
-    if old.sources and new.sources:
-        parts += other_majors(old, new)
+             *blind_spots(forecast, plan)]
+    if old.sources and new.sources:  # else all its objects come or stay behind, whatever it reads
+        parts += [*hidden_reads(loader, run, sides, touches), *unset_variables(loader, forecast),
+                  *other_state(sides), *other_majors(old, new)]
         if gets_values_from_outside(old):
             parts += behind_switches(forecast, plan)
     change = AskedChange(plan, planned_configuration(new, plan.tool), old)
@@ -22726,6 +22759,14 @@ def names_taken_from(start: str, texts: dict[str, str]) -> set[str] | None:
     return found
 
 
+def without_loops_over(block: str, text: str) -> str:
+    """Return a text in which the name of a block stands for each element of a loop over it."""
+    loop = re.compile(rf"\bfor\s+(?:[\w-]+\s*,\s*)?([\w-]+)\s+in\s+{re.escape(block)}\s*:")
+    for element in loop.findall(text) if block in text else ():
+        text = re.sub(rf"(?<![\w.-]){re.escape(element)}(?![\w-])", block, loop.sub("", text))
+    return text
+
+
 def all_written(value: Value) -> str:
     """Return all texts in a body, also the keys of objects, which may be expressions too."""
     items = [value]
@@ -22754,7 +22795,8 @@ def outputs_read(side: Snapshot, reader: str, blocks: set[str], outputs: set[str
     found: set[str] = set()
     for block in blocks:
         way = r"(?:\[[^\[\]]*\]|\.\d+)?\.(?:outputs|values|nonsensitive_values)\b"
-        for texts in groups:
+        for written_texts in groups:
+            texts = {name: without_loops_over(block, text) for name, text in written_texts.items()}
             # 2. Whoever uses the block in another way, or takes all outputs, can see each of them.
             takes_all = re.search(rf"{re.escape(block)}(?![\w-]|{way})", "\n".join(texts.values()))
             names = names_taken_from(re.escape(block) + way, texts)
