@@ -18821,6 +18821,8 @@ class Unit:
         inputs.sources[name] = file.settings.text
         spot = spot_inside(Block("", "", file.body, Spot(name)), ("inputs",))
         value = UNKNOWN if file.settings.problem else file.value(written)
+        if isinstance(value, Sensitive) and isinstance(value.value, dict):
+            value = {key: as_sensitive(item) for key, item in value.value.items()}
         for table in value.recipe[1:] if operation_of(value) == "merge" else [value]:
             if not isinstance(table, dict):
                 inputs.give_up(f"may be among the inputs in {name} that only Terragrunt knows")
@@ -19080,6 +19082,7 @@ class GitDisk(StillDisk):
         while self.readers:
             self.readers.popitem()[1].communicate()
 
+    @cached_for_one_command  # many stacks may read the same file
     def content(self, path: str) -> bytes:
         """Return an entry as a checkout would write it."""
         mode, checksum, repository = self.entries[path]
@@ -19443,6 +19446,8 @@ def backend_from(kind: Value, settings: Value, directory: str) -> Backend:
     prefix = spaces.get("prefix")
     if kind == "s3":
         prefix = f"{as_map(settings).get('workspace_key_prefix', 'env:')}/"
+    if kind == "local" and isinstance(folder := as_map(settings).get("workspace_dir"), str):
+        prefix = f"{path_in(directory, folder)}/"
     return Backend(state_name(kind, settings, directory), prefix if isinstance(prefix, str) else "",
                    str(spaces.get("tags", "")))
 
@@ -19821,6 +19826,7 @@ class Snapshot:
             return unit
         return Unit(self.disk, place, unit.top, unit.own.path, unit.names.get("values"), True)
 
+    @cached_for_one_command
     def has_files(self, place: str) -> bool:
         """Return whether a directory is a module or a unit."""
         return bool(configuration_files(place, self.disk) or self.unit_in(place))
@@ -20500,7 +20506,7 @@ def directories_above(path: str) -> Iterator[str]:
 
 
 def is_anything_nearby(read: PathRead) -> bool:
-    """Return whether all we know of a command or a missing module is the directory that it is in."""
+    """Return whether all we know of a command or a missing module is its directory."""
     is_handed = read.access in (Access.HANDED, Access.HANDED_TO_MODULE)
     return is_handed and read.path.endswith(f"/./{WILDCARD}")
 
@@ -20602,6 +20608,15 @@ class Revisions:
             if owner and not (is_own or DOCUMENTS.search(name)):
                 found.setdefault(owner, []).append(path)
         return found
+
+    def lacks_submodule(self, path: str) -> bool:
+        """Return whether a path is a submodule of git whose files one side does not have."""
+        old = self.old.disk
+        if not isinstance(old, GitDisk) or not isinstance(self.new.disk, GitDisk):
+            return False
+        is_empty = self.new.disk.is_directory(path) and not self.new.disk.listing(path)
+        return SUBMODULE in (old.mode(path), self.new.disk.mode(path)) or (
+            is_empty and not self.new.disk.is_link(path))
 
     def on_the_way(self, side: Snapshot, read: PathRead) -> Iterator[Touch]:
         """Yield the changed file at a path, and the changed links and submodules before it."""
@@ -21177,7 +21192,8 @@ AS_IT_IS = EnvironmentPair("", NO_ENVIRONMENT, NO_ENVIRONMENT)
 
 def not_renamed(gone: str, came: str) -> NotCompared:
     """Return that an environment which is gone may go on under another name."""
-    return NotCompared(OpenKind.STATE, gone, f"It is gone, and was not compared with the new {came}.")
+    return NotCompared(OpenKind.STATE, gone,
+                       f"It is gone, and was not compared with the new {came}.")
 
 
 def block_to_paste(settings: RepositorySettings, stacks: Sequence[str],
@@ -21873,11 +21889,10 @@ class Observer:
     @cached_property
     def above(self) -> dict[str, str]:
         """Maps directories to a changed file that a pipeline may give to the stacks below them."""
-        stacks = self.revisions.new.stacks
         return {self.binder.scope_of(path): path
                 for path in sorted(self.revisions.changed, reverse=True)
-                if (BACKEND_FILES.search(path) or VERSION_FILES.search(path))
-                and self.binder.scope_of(path) not in stacks.keys() - {os.path.dirname(path)}}
+                if VERSION_FILES.search(path) or BACKEND_FILES.search(path)
+                and self.binder.scope_of(path) not in self.revisions.new.stacks}
 
     def matters(self, run: Run, touch: Touch) -> bool:
         """Return False for a changed file that is near a run, or that it reads in vain."""
@@ -22034,9 +22049,9 @@ class SideLoader:
             old = self.revisions.old.load(self.pair.former, environment.old, new, self.fetched)
         if refusal:  # it counts as the change's own only now that the old side has been read
             raise refusal
-        if environment.latest.var_files and (
-                errors := new_errors(*(input_problems(root_instance(each)) for each in (new, old)))):
-            raise RefusedInputs("It has an error, so no plan can be made with it.", errors)
+        if environment.latest.var_files:
+            if errors := new_errors(*(input_problems(root_instance(each)) for each in (new, old))):
+                raise RefusedInputs("It has an error, so no plan can be made with it.", errors)
         return Sides(old, new)
 
     def sides(self, environment: EnvironmentPair) -> Sides:
@@ -22168,7 +22183,8 @@ def compared_runs(loader: SideLoader, run: Run, touches: list[Touch],
         part = NotCompared(OpenKind.INVALID, environment.name, f"{error}")
         yield Outcome(run, touches, [part], errors=() if run.is_possible else error.errors)
     except ConfigError as error:  # a limit is reached, or an old file of variables is broken
-        yield Outcome(run, touches, [NotCompared(OpenKind.UNREADABLE, environment.name, f"{error}")])
+        part = NotCompared(OpenKind.UNREADABLE, environment.name, f"{error}")
+        yield Outcome(run, touches, [part])
 
 
 def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]) -> Outcome:
@@ -22176,8 +22192,11 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
     old, new = sides
     forecast = loader.forecast(sides, touches)
     plan = forecast.plan()
-    # 1. A run that may not exist is sure of nothing.
-    if run.is_possible:
+    other_tool = list(files_of_opentofu(loader, sides, touches))
+    lacks_files = any(each.is_on_the_way and loader.revisions.lacks_submodule(each.file)
+                      for each in touches)
+    # 1. Nothing is sure in a run that may not exist, or that may have other files than we read.
+    if run.is_possible or other_tool or lacks_files:
         plan = plan._replace(changes=[each._replace(doubt=MAY_HAPPEN) for each in plan.changes])
     # 2. Whichever state it is, a block that is deleted loses its objects. The rest is a "may".
     elif run.environment.is_guess or run.pair.is_guess:
@@ -22191,8 +22210,8 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
     if is_for_callers(old) and any(repetition_of(block) for scope in scopes_in(old)
                                    for block in scope.config.blocks.values()):
         plan = plan if run.is_possible else plan._replace(dormant=dormant_changes(forecast, plan))
-    parts = [*filter(None, [run.environment.doubt]), *unreadable_inputs(loader, sides, touches),
-             *blind_spots(forecast, plan)]
+    parts = [*filter(None, [run.environment.doubt]), *unreadable_inputs(sides, touches),
+             *other_tool, *blind_spots(forecast, plan)]
     if old.sources and new.sources:  # else all its objects come or stay behind, whatever it reads
         parts += [*hidden_reads(loader, run, sides, touches), *unset_variables(loader, forecast),
                   *other_state(sides), *other_majors(old, new)]
@@ -22210,11 +22229,9 @@ def is_for_callers(config: Config) -> bool:
     return not (has_values or has_state or backend_block(config) or any(config.of_kind("provider")))
 
 
-def unreadable_inputs(loader: SideLoader, sides: Sides,
-                      touches: Sequence[Touch]) -> Iterator[NotCompared]:
-    """Yield the files of a run that we cannot read, or that the real tool may not read."""
+def unreadable_inputs(sides: Sides, touches: Sequence[Touch]) -> Iterator[NotCompared]:
+    """Yield the files of variables and the lock file of a run, if they cannot be read."""
     old, new = sides
-    name_of = loader.revisions.new.name
     for problem in old.inputs.problems:
         yield NotCompared(OpenKind.UNREADABLE, "", "The old revision has variables that cannot be"
                           f" read: {problem.detail}")
@@ -22224,13 +22241,19 @@ def unreadable_inputs(loader: SideLoader, sides: Sides,
         if path.endswith(LOCK_FILE):
             yield NotCompared(OpenKind.UNREADABLE, LOCK_FILE, "It cannot be read, so init will"
                               " fail.", MEND_FIRST, files=(path,))
-    # We read x.tofu in place of x.tf, as OpenTofu does. Terraform does not.
+
+
+def files_of_opentofu(loader: SideLoader, sides: Sides,
+                      touches: Sequence[Touch]) -> Iterator[NotCompared]:
+    """Yield that we have read x.tofu in place of x.tf, although Terraform may run the stack."""
+    lock = lock_file_of(sides.new)
+    changed = [each.file for each in touches if each.access.is_seen]
     own = sorted(name for side in sides for name in side.sources if ".tofu" in name)
     hidden = [path for path in changed if own and MODULE_FILE.search(path) and ".tofu" not in path
               and loader.revisions.new.disk.exists(re.sub(r"\.tf(\.json)?\Z", r".tofu\1", path))]
     is_tofu = tool_of(lock.text).name == "OpenTofu"
     if own and not is_tofu and (hidden or "registry.terraform.io" in lock.text):
-        what = name_of(hidden[0]) if hidden else "the stack"
+        what = loader.revisions.new.name(hidden[0]) if hidden else "the stack"
         yield NotCompared(OpenKind.OTHER_TOOL, "", f"It was compared with {own[0]}, which only"
                           f" OpenTofu reads, but Terraform may be what runs {what}.",
                           f'If you use OpenTofu, commit the {LOCK_FILE} that "tofu init" writes.')
@@ -22273,8 +22296,8 @@ def unset_variables(loader: SideLoader, forecast: Forecast) -> Iterator[NotCompa
     """Yield what a unit leaves open because a variable of the environment is not set here."""
     unit, newer = loader.units
     if unit and newer and (unset := sorted(newer.unset - unit.unset)):
-        yield NotCompared(OpenKind.INPUTS, "", f"It now reads {some(unset)}, which is not set here.",
-                          AS_THE_PIPELINE)
+        yield NotCompared(OpenKind.INPUTS, "",
+                          f"It now reads {some(unset)}, which is not set here.", AS_THE_PIPELINE)
     if unit and unit.unset and forecast.switched_off:
         yield NotCompared(OpenKind.INPUTS, some(sorted(forecast.switched_off)),
                           f"It has no instances while {some(sorted(unit.unset))} is not set.",
@@ -22373,8 +22396,8 @@ def obstacle_of(loader: SideLoader, plain: Sides) -> NotCompared | None:
                                'Run "terragrunt plan", and pass that to "minigraph review -plan".')
         # 2. A file that cannot be read may hold any block.
         if is_unreadable(config) or unit and any(file.settings.problem for file in unit.files):
-            return NotCompared(OpenKind.UNREADABLE, "", f"The {side} revision has a file that cannot"
-                               " be read.", MEND_FIRST if side == "new" else PLAN_SETTLES)
+            return NotCompared(OpenKind.UNREADABLE, "", f"The {side} revision has a file that"
+                               " cannot be read.", MEND_FIRST if side == "new" else PLAN_SETTLES)
     # 3. The change brings an error or a loop, for which no plan would be made.
     if loader.own_errors(plain) or has_loop(plain.new) and not has_loop(loader.predecessor(plain)):
         return NotCompared(OpenKind.INVALID, "", "The new revision has an error, so no plan can be"
@@ -22516,7 +22539,7 @@ class ComparedStack:
 
     @cached_property
     def forecasts(self) -> dict[str, AskedChange]:
-        """The forecasts by the name of their environment. A possible one is there if it adds any."""
+        """The forecasts by the name of their environment, without possible ones that are empty."""
         return {each.run.environment.name: each.change for each in self.outcomes
                 if each.change and (each.change.plan.changes or not each.run.is_possible)}
 
@@ -22687,10 +22710,19 @@ def lacking_variables(stacks: Collection[ComparedStack], binder: Binder) -> Iter
 
 def may_be_written_by(new: Snapshot, stack: str, need: Need) -> bool:
     """Return whether a state that we could not match may be that of a stack after all."""
-    # A pipeline may give a local state any path, or put a backend into a stack that has none.
-    return isinstance(need.target, tuple) and any(
-        each.state[0] == "local" and is_inside(each.state[-1], stack) or each.may_keep(need.target)
-        for each in wiring_of(new).backends_of(stack, stack))
+    if not isinstance(need.target, tuple):
+        return False
+    name = need.target[-1]
+    for backend in wiring_of(new).backends_of(stack, stack):
+        own = backend.state[-1]
+        # 1. A pipeline may give a local state any path, or put a backend into a stack without one.
+        if backend.state[0] == "local" and (is_inside(own, stack) or is_inside(name, stack)):
+            return True
+        # 2. Most backends make the name of a workspace's state by adding to their own.
+        if backend.may_keep(need.target) or backend.is_near(need.target) and (
+                name.startswith(own) or f"/{own}" in name and WILDCARD in name):
+            return True
+    return False
 
 
 def readers_of(new: Snapshot, stacks: Mapping[str, str],
@@ -22886,7 +22918,7 @@ class Bookkeeper:
         readers = self.readers.get(path, [])
         sure = {access for run, access in readers if not run.is_possible} - {Access.LISTING}
         # 1. We have only one side of a submodule, or none.
-        if self.lacks_submodule(path):
+        if self.revisions.lacks_submodule(path):
             return NotCompared(OpenKind.SUBMODULE, name, "The old or the new commit of this"
                                " submodule is not here.", 'Fetch it with "git submodule update'
                                ' --init", without a depth.')
@@ -22910,15 +22942,6 @@ class Bookkeeper:
             return NotCompared(OpenKind.OTHER_TOOL, name, f"It is for {driver.name}, and minigraph"
                                " does not read such files.")
         return None
-
-    def lacks_submodule(self, path: str) -> bool:
-        """Return whether a path is a submodule of git whose files one side does not have."""
-        old = self.revisions.old.disk
-        if not isinstance(old, GitDisk) or not isinstance(self.new.disk, GitDisk):
-            return False
-        is_empty = self.new.disk.is_directory(path) and not self.new.disk.listing(path)
-        return SUBMODULE in (old.mode(path), self.new.disk.mode(path)) or (
-            is_empty and not self.new.disk.is_link(path))
 
     def is_link_to_module(self, path: str) -> bool:
         """Return whether a path is a link to a directory with configuration, on either side."""
@@ -22959,13 +22982,18 @@ class Bookkeeper:
         return sorted({stack for key in keys for stack in self.declarers.get(key, ())
                        if is_inside(stack, scope)})
 
+    @cached_property
+    def other_stacks(self) -> list[str]:
+        """The stacks of the repository that are skipped, or lie outside the top."""
+        return sorted(self.new.whole.layout.stacks.keys() - self.new.stacks.keys())
+
     def keys_used_elsewhere(self, path: str) -> set[str]:
         """Return the keys of a file that are for a skipped stack, or for one outside the top."""
         found = set()
-        whole = self.new.whole
-        declared = filter(self.new.is_declared, whole.layout.stacks)
-        others = {*self.binder.stacks_near(path), *declared} - self.new.stacks.keys()
-        for stack in others & whole.layout.stacks.keys():
+        scope = self.binder.scope_of(path)
+        for stack in self.other_stacks:
+            if not (is_inside(stack, scope) or self.new.is_declared(stack)):
+                continue
             former = self.revisions.in_old(stack)
             listed = StackEnvironments(self.binder, stack,
                                        former if self.revisions.old.has_files(former) else "")
@@ -22989,8 +23017,8 @@ class Bookkeeper:
         name = new.name(path)
         if BACKEND_FILES.search(path) or "backend" in os.path.basename(path):
             return NotCompared(OpenKind.STATE, name, "It may set up a backend.", BY_HAND)
-        stacks = self.declaring(path, keys - {""}) or [
-            stack for stack in sorted(new.stacks) if self.binder.declared_in(keys - {""}, stack)]
+        stacks = self.declaring(path, keys - {""}) or sorted(
+            {stack for key in keys - {""} for stack in self.declarers.get(key, ())})
         reason = NO_KNOWN_USER
         if users or not stacks and "" not in keys:
             reason = (f"It changes {some(sorted(keys), 3)}, which no stack that is known to use it"
@@ -23217,8 +23245,9 @@ def inputs_used(change: Comparison, ledger: Ledger) -> InputsUsed:
     resolved = {package_and_folder(release)[0]: each.resolved for stack in stacks
                 for release, each in stack.loader.fetched.items() if each.resolved}
     name_of = change.new.name
+    skipped = sorted(filter(change.new.is_skipped, change.revisions.changed))
     return InputsUsed([each for stack in stacks for each in stack.used()], resolved,
-                      [*map(name_of, filter(change.new.is_skipped, sorted(change.revisions.changed)))],
+                      [*map(name_of, skipped)],
                       [each._replace(file=name_of(each.file)) for each in ledger.files])
 
 

@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import json
+import os
 import re
 import textwrap
 from typing import Callable
@@ -128,3 +129,24 @@ class Values(Specs):
                 if each["rule"] == "unknown-until-apply":
                     known[codes[int(each["address"].removeprefix("x_y.v"))]] = "late"
         self.agree(table, lambda code: known.get(code) or self.why_not_known(code))
+
+
+class Checked(Specs):
+    """Specs on what the check makes of a repository. A text "-> TARGET" is a link."""
+
+    def answer(self, texts, *words):
+        links = {name: text[3:] for name, text in texts.items() if text.startswith("-> ")}
+        self.compared({name: text for name, text in texts.items() if name not in links}, "-help")
+        for side, kept in (("old", r"\1"), ("new", r"\2")):
+            for name, target in links.items():
+                if target := re.sub(r"«(.*?)¦(.*?)»", kept, target):
+                    os.makedirs(os.path.dirname(self.path(f"{side}/{name}")), exist_ok=True)
+                    os.symlink(target, self.path(f"{side}/{name}"))
+        return json.loads(self.run_main("diff", "old", "new", "-json", *words).out)
+
+    def outcome(self, texts, *words):
+        """Return each change with its run, and the kind of each open part with its place."""
+        found = self.answer(texts, *words)
+        return "; ".join([*(f"{each['action']}{'' if each['sure'] else '?'} {each['stack']} {each['environment']}".strip()
+                            for each in found["changes"]),
+                          *(f"{each['kind']} {each['address'] or each['stack']}" for each in found["not_compared"])]) or "nothing"

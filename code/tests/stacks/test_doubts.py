@@ -84,6 +84,9 @@ class AnOutputMayChangeAStack(Doubts):
             STATE.motto  ->  open
             { (STATE.outputs.motto) = 1 }  ->  open
             10-STATE.outputs.motto  ->  open
+            [for each in STATE : each.outputs.zone]  ->  settled
+            [for name, each in STATE : each.outputs.motto]  ->  open
+            [for each in STATE : each]  ->  open
             local.base.zone  ->  settled
             local.base.motto  ->  open
             local.base  ->  open""", is_open)

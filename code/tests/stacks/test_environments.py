@@ -6,7 +6,7 @@ import os
 
 from native import Committed, block
 from support import run
-from tables import Specs
+from tables import Checked
 
 
 def stack(*variables):
@@ -22,7 +22,7 @@ def environment(name, files, *lines, stacks="stacks/*"):
     return block(f'environment "{name}"', f'stacks = ["{stacks}"]', f"var_files = [{listed}]", *lines)
 
 
-class Bound(Specs):
+class Bound(Checked):
 
     def bound(self, stacks, files):
         """Return the files of each environment after an edit of every stack. A file maps to the variables that it sets."""
@@ -31,12 +31,6 @@ class Bound(Specs):
                       for name, keys in files.items()})
         return "; ".join(f"{each['stack']}: {' + '.join(each['var_files']).replace('.tfvars', '')}{'' if each['sure'] else '?'}"
                          for each in self.answer(texts).get("environments", ())) or "nothing"
-
-    def outcome(self, texts, *words):
-        found = self.answer(texts, *words)
-        return "; ".join([*(f"{each['action']}{'' if each['sure'] else '?'} {each['stack']} {each['environment']}".strip()
-                            for each in found["changes"]),
-                          *(f"{each['kind']} {each['address'] or each['stack']}" for each in found["not_compared"])]) or "nothing"
 
 
 class WithoutSettings(Bound):

@@ -1,0 +1,139 @@
+"""What a run reads is observed with its own inputs, and only that clears it. «OLD¦NEW» marks an edit."""
+from __future__ import annotations
+
+import os
+import pathlib
+import sys
+from unittest import mock
+
+from native import block
+from support import CODE, main, run
+from tables import Checked
+
+sys.path.append(str(CODE / "tools" / "random_repos"))
+
+from applying import create  # noqa: E402
+from choices import Draw  # noqa: E402
+from drawing import Revision  # noqa: E402
+from topics import round_of  # noqa: E402
+
+OTHER = {"other/main.tf": block("x_y.a")}
+
+
+def network(cidr):
+    return block("aws_vpc.a", f"cidr_block = {cidr}")
+
+
+class ARunReads(Checked):
+    CHOOSER = block('variable "env"', 'default = "dev"') + network('file("../../config/${var.env}.txt")')
+    CONFIG = {"config/dev.txt": "a", "config/prod.txt": "«b¦c»"}
+
+    def test_the_file_that_its_own_variables_choose(self):
+        self.says(self.outcome({"s/app/main.tf": self.CHOOSER, **self.CONFIG, "v/dev/app.tfvars": 'env = "dev"',
+                                "v/prod/app.tfvars": 'env = "prod"'}), "replace s/app ../../v/prod/app.tfvars")
+
+    def test_perhaps_one_beside_the_file_that_a_default_chooses_unless_another_run_explains_it(self):
+        texts = {"s/app/main.tf": self.CHOOSER, **self.CONFIG}
+        self.says(self.outcome(texts), "inputs s/app")
+        self.says(self.outcome({**texts, "s/live/main.tf": self.CHOOSER.replace("dev", "prod")}), "replace s/live")
+        self.says(self.outcome({**texts, "config/prod.txt": "b", "config/notes.json": "«a¦b»"}), "nothing")
+
+    def test_perhaps_one_beside_the_file_that_get_env_chooses(self):
+        unit = 'inputs = read_terragrunt_config("../values/${get_env("NO_SUCH_STAGE", "dev")}.hcl").locals\n'
+        texts = {"app/terragrunt.hcl": unit, "app/main.tf": block('variable "a"') + network("var.a"),
+                 "values/dev.hcl": block("locals", "a = 1"), "values/prod.hcl": block("locals", "a = «2¦3»")}
+        self.says(self.outcome(texts), "inputs app")
+        os.environ["NO_SUCH_STAGE"] = "prod"
+        self.says(self.outcome(texts), "replace app")
+
+    def test_the_files_of_another_stack(self):
+        self.says(self.outcome({"app/main.tf": network('jsondecode(file("../net/terraform.tfvars.json")).a'),
+                                "net/main.tf": block('variable "a"') + block("x_y.a"),
+                                "net/terraform.tfvars.json": '{"a": «1¦2»}'}), "replace app")
+
+    def test_each_link_on_the_way_and_a_name_that_was_not_there(self):
+        self.says(self.outcome({**OTHER, "app/main.tf": network('file("../current/a")'), "current": "-> v«1¦2»",
+                                "v1/a": "one", "v2/a": "two"}), "replace app")
+        self.says(self.outcome({**OTHER, "app/main.tf": network('fileexists("../flag")'), "flag": "«¦on»"}), "replace app")
+
+    def test_a_template_although_its_variables_are_not_known(self):
+        texts = {"main.tf": block('variable "x"') + network('templatefile("t", var.x)'), "t": "«a¦b»"}
+        self.says(self.outcome(texts), "replace? .")
+        self.says(self.outcome({**texts, "t": '${file("inner")}', "inner": "«a¦b»"}), "replace? .")
+
+    def test_a_file_in_a_loop_that_cannot_be_computed(self):
+        self.says(self.outcome({**OTHER, "data/a.txt": "«a¦b»", "app/main.tf": block('variable "x"') + network(
+            'join("", [for each in var.x : "${each}${file("../data/a.txt")}"])')}), "replace? app")
+
+    def test_a_file_behind_a_switch_if_values_come_from_outside(self):
+        text = block('variable "on"', "default = false") + block('variable "token"') + block(
+            "aws_vpc.a", "count = var.on ? 1 : 0", 'cidr_block = file("../a.txt")')
+        self.says(self.outcome({**OTHER, "app/main.tf": text, "a.txt": "«a¦b»"}), "inputs aws_vpc.a")
+
+
+class WhatCannotBeFollowedIsAPattern(Checked):
+
+    def with_edit_of(self, name, *blocks):
+        return self.outcome({**OTHER, "app/main.tf": block('variable "x"') + block("x_y.a") + "".join(blocks), name: "«a¦b»"})
+
+    def test_a_data_source_may_read_what_looks_like_a_path(self):
+        self.agree("""
+            pattern = "${path.module}/k8s/*.yaml"  ->  unseen-read app
+            pattern = "${path.module}/k8s/*.json"  ->  nothing
+            anything = "k8s/a.yaml"  ->  unseen-read app
+            path = "k8s"  ->  unseen-read app
+            name = "k8s"  ->  nothing
+            path = var.x  ->  nothing
+            path = "/"  ->  nothing""", lambda line: self.with_edit_of("app/k8s/a.yaml", block("data.x_y.d", line)))
+
+    def test_also_through_a_link_in_its_folder(self):
+        self.says(self.outcome({**OTHER, "app/main.tf": block("data.archive_file.a", 'source_dir = "src"'),
+                                "app/src/lib": "-> ../../lib", "lib/a.py": "«a¦b»"}), "unseen-read app")
+
+    def test_a_command_may_read_what_it_names_and_what_lies_in_its_stack(self):
+        command = block("data.external.e", 'program = ["sh", "../bin/a.sh"]')
+        self.agree("""
+            bin/a.sh  ->  unseen-read app
+            bin/b.sh  ->  nothing
+            app/b.sh  ->  unseen-read app
+            app/README.md  ->  nothing""", lambda name: self.with_edit_of(name, command))
+
+    def test_a_path_of_which_nothing_is_known_leads_to_no_workflow_and_no_document(self):
+        self.agree("""
+            ci/a.yaml  ->  unseen-read app
+            .github/workflows/a.yaml  ->  nothing
+            README.md  ->  nothing""", lambda name: self.with_edit_of(name, network("file(var.x)")))
+
+    def test_a_key_for_a_cloud_or_a_machine_raises_no_doubt(self):
+        for text in (block('provider "x"', "credentials = file(var.x)"),
+                     block("x_y.b", block("connection", "private_key = file(var.x)"))):
+            self.says(self.with_edit_of("ci/a.yaml", text), "nothing")
+
+    def test_a_module_whose_source_is_not_known_may_be_any_that_fits(self):
+        call = block('module "m"', 'source = "../parts/${var.x}"')
+        self.assertIn("unseen-read app", self.outcome({"app/main.tf": block('variable "x"') + call,
+                                                       "parts/a/main.tf": network("«1¦2»")}))
+
+
+class TheFilterOnlySparesWork(Checked):
+
+    def test_the_answer_is_the_same_without_it(self):
+        topics = [each for each in round_of(False) if "submodule" not in each.name]
+        spared = []
+        may_concern = main.Observer.may_concern
+
+        def recorded(observer, each):
+            spared.append(not may_concern(observer, each))
+            return not spared[-1]
+        for seed in range(int(os.environ.get("ROUNDS", 40))):
+            scratch = pathlib.Path(self.path(str(seed)))
+            scratch.mkdir()
+            draw = Draw(str(seed), topics[seed % len(topics)], False, scratch)
+            old = Revision(draw).make()
+            create(scratch / "top", old, Revision(draw, old.some_edits()).make())
+            answers = []
+            for function in (recorded, lambda observer, each: True):
+                with mock.patch.object(main.Observer, "may_concern", function):
+                    answers.append(run(str(scratch / "top"), "diff", "-json", "HEAD^"))
+            self.assertEqual(*answers, f"seed {seed}")
+        self.assertGreater(sum(spared), 10)
