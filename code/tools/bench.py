@@ -520,7 +520,8 @@ def bench_stacks(options: argparse.Namespace) -> list[str]:
 
 def commit_all(directory: Path) -> None:
     """Commit all files of a directory, in a new repository if it has none."""
-    for words in ("init -q", "add .", "-c user.name=bench -c user.email=bench@example.invalid commit -qm next"):
+    for words in ("init -q", "add .",
+                  "-c gc.auto=0 -c user.name=bench -c user.email=bench@example.invalid commit -qm next"):
         subprocess.run(["git", "-C", str(directory), *words.split()], check=True)
 
 
@@ -629,12 +630,68 @@ def bench_startup(options: argparse.Namespace) -> list[str]:
     return []
 
 
+NAMED_BUCKET = 'variable "name" {}\nresource "aws_s3_bucket" "a" { bucket = var.name }\n'
+READING_BUCKET = 'resource "aws_s3_bucket" "a" { bucket = file("${path.module}/%s") }\n'
+Files = dict[str, str]
+
+
+def repository_changes(size: int) -> dict[str, tuple[Files, Files]]:
+    """Return the old and the new files of each kind of change, in a repository of some size."""
+    def each(path: str, text: str) -> Files:
+        return {path.replace("#", str(number)): text.replace("#", str(number)) for number in range(size)}
+
+    def edited(files: Files, path: str, text: str) -> tuple[Files, Files]:
+        return files, {**files, path: text}
+    stacks = each("stacks/app#/main.tf", NAMED_BUCKET)
+    backend = 'terraform {\n  backend "s3" {\n    bucket = "states"\n    key = "app#"\n  }\n}\n'
+    one_stack = {"app/main.tf": 'resource "aws_s3_object" "a" {\n  for_each = fileset(path.module, "files/*")\n'
+                                "  content = file(each.key)\n}\n"}
+    return {
+        "own variables": edited({**stacks, **each("stacks/app#/prod.tfvars", 'name = "a"')},
+                                "stacks/app0/prod.tfvars", 'name = "b"'),
+        "central variables": edited({**stacks, **each("vars/prod/app#.tfvars", 'name = "a"')},
+                                    "vars/prod/app0.tfvars", 'name = "b"'),
+        "shared variables": edited({**stacks, "vars/prod.tfvars": 'name = "a"'}, "vars/prod.tfvars", 'name = "b"'),
+        "shared file": edited({**each("stacks/app#/main.tf", READING_BUCKET % "../../name.txt"), "name.txt": "a"},
+                              "name.txt", "b"),
+        "many files in one stack": ({**one_stack, **each("app/files/#", "a")}, {**one_stack, **each("app/files/#", "b")}),
+        "moved stacks": (each("old/app#/main.tf", backend + NAMED_BUCKET), each("new/app#/main.tf", backend + NAMED_BUCKET)),
+        "moved without a backend": (each("old/app#/main.tf", NAMED_BUCKET), each("new/app#/main.tf", NAMED_BUCKET)),
+        "a README": edited({**each("stacks/app#/main.tf", READING_BUCKET % "name.txt"), **each("stacks/app#/name.txt", "a")},
+                           "README.md", "new")}
+
+
+def bench_repositories(options: argparse.Namespace) -> list[str]:
+    """Print what the review of each kind of change takes among 200 and among 2,000 stacks or files."""
+    took: dict[str, list[float]] = {}
+    for size in (200, 2000):
+        for kind, (old, new) in repository_changes(size).items():
+            with tempfile.TemporaryDirectory(prefix="minigraph-bench-") as name:
+                directory = Path(name)
+                for files in (old, new):
+                    for path, text in files.items():
+                        (directory / path).parent.mkdir(parents=True, exist_ok=True)
+                        (directory / path).write_text(text)
+                    if files is old:
+                        commit_all(directory)
+                for path in old.keys() - new.keys():
+                    (directory / path).unlink()
+                (directory / ".git/info/exclude").write_text("log.txt\n")
+                command = minigraph_command(directory, "review -since=HEAD")
+                took.setdefault(kind, []).append(fastest(command, directory, options.runs))
+    print("\nreview -since, processor seconds")
+    print_table(("change", "200", "2,000", "growth"),
+                [(kind, f"{few:.2f}", f"{many:.2f}", f"{many / few:.1f}") for kind, (few, many) in took.items()])
+    return [f"{kind}: ten times the size takes over twelve times as long"
+            for kind, (few, many) in took.items() if many > 12 * few]
+
+
 # --- the command line -----------------------------------------------------------------
 
 PARTS: dict[str, Callable[[argparse.Namespace], list[str]]] = {
     "walk": bench_walk, "reduction": bench_reduction, "sleeps": bench_sleeps, "questions": bench_questions,
     "joins": bench_joins, "stacks": bench_stacks, "forecast": bench_forecast, "edits": bench_edits,
-    "page": bench_page, "startup": bench_startup}
+    "repositories": bench_repositories, "page": bench_page, "startup": bench_startup}
 
 
 def read_options(arguments: Optional[Sequence[str]]) -> argparse.Namespace:
