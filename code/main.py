@@ -16252,7 +16252,9 @@ def written_forms(root: ModuleInstance) -> dict[str, str]:
         around = [found.get(f"{scope.parent.prefix}(call)") if scope.parent else "",
                   [call.get(name) for name in (*CALL_SETTINGS, "source", "version")],
                   releases.get(prefix.removesuffix("."))]
-        found[f"{prefix}(call)"] = shared = digest(ascii(around).encode())
+        reads_files = FILE_CALL.search(ascii(around))  # that has to stay visible in the short form
+        shared = digest(ascii(around).encode()) + (" file()" if reads_files else "")
+        found[f"{prefix}(call)"] = shared
         for address, block in scope.config.blocks.items():
             # 2. A variable depends on what it is given.
             given = call.get(address.removeprefix("var."), ())
@@ -21982,6 +21984,16 @@ class Observer:
         return {run: touches for run, touches in found.items()
                 if touches or self.has_other_sides(run)}
 
+    @cached_property
+    def takers(self) -> Counter[str]:
+        """How many of the touched stacks there are on the state of each old one."""
+        return Counter(pair.former for pair in {run.pair for run in self.touched})
+
+    def is_second_on_state(self, pair: StackPair) -> bool:
+        """Return whether a stack gets the state of another, which the change may apply first."""
+        is_in_place = pair.former in ("", self.revisions.in_old(pair.stack))
+        return not is_in_place and self.takers[pair.former] > 1
+
 
 def chosen_reads(stack: str, environment: Environment) -> set[PathRead]:
     """Return the files of variables of an environment as reads."""
@@ -22195,8 +22207,8 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
     other_tool = list(files_of_opentofu(loader, sides, touches))
     lacks_files = any(each.is_on_the_way and loader.revisions.lacks_submodule(each.file)
                       for each in touches)
-    # 1. Nothing is sure in a run that may not exist, or that may have other files than we read.
-    if run.is_possible or other_tool or lacks_files:
+    # 1. Nothing is sure if a run may not exist, or may have other files or objects than we think.
+    if run.is_possible or other_tool or lacks_files or loader.observer.is_second_on_state(run.pair):
         plan = plan._replace(changes=[each._replace(doubt=MAY_HAPPEN) for each in plan.changes])
     # 2. Whichever state it is, a block that is deleted loses its objects. The rest is a "may".
     elif run.environment.is_guess or run.pair.is_guess:
@@ -22451,11 +22463,34 @@ def only_news(outcome: Outcome, shown: AbstractSet[tuple[str, Action]]) -> Outco
                             not_compared=parts)
 
 
+def beside_possible_files(plain: Outcome, others: list[Outcome], new: Snapshot) -> Outcome:
+    """Return a run without files, unsure of each destruction that all its possible files avert.
+
+    If the stack is always run with one of those, its defaults are never used.
+    """
+    plans = [each.change.plan for each in others
+             if each.change and each.run.environment.latest.last_file]
+    if not (plain.change and plans):
+        return plain
+    shared = {each.block for plan in plans for each in plan.changes if each.action.destroys}
+    before = plain.change.plan.changes
+    changes = [each._replace(doubt=MAY_HAPPEN) if each.action.destroys and each.block not in shared
+               else each for each in before]
+    if all(one is other for one, other in zip(before, changes)):
+        return plain
+    return plain._replace(
+        change=plain.change._replace(plan=plain.change.plan._replace(changes=changes)),
+        not_compared=[possible_run_part(plain.run, new), *plain.not_compared])
+
+
 def merged_outcomes(outcomes: Iterable[Outcome], new: Snapshot) -> Iterator[Outcome]:
     """Yield the outcomes of a stack. A run that is not named or only possible adds only news."""
     shown: set[tuple[str, Action]] = set()
     sure: set[tuple[str, Action]] = set()
-    for number, outcome in enumerate(sorted(outcomes, key=lambda each: each.run.is_possible)):
+    ordered = sorted(outcomes, key=lambda each: each.run.is_possible)
+    if ordered and ordered[0].run.environment == AS_IT_IS:
+        ordered[0] = beside_possible_files(ordered[0], ordered[1:], new)
+    for number, outcome in enumerate(ordered):
         if outcome.run.is_possible:
             outcome = only_news(outcome, shown)
         elif number and not outcome.run.environment.name:

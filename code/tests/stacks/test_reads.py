@@ -56,6 +56,11 @@ class ARunReads(Checked):
                                 "v1/a": "one", "v2/a": "two"}), "replace app")
         self.says(self.outcome({**OTHER, "app/main.tf": network('fileexists("../flag")'), "flag": "«¦on»"}), "replace app")
 
+    def test_the_file_that_tells_the_instances_of_a_module(self):
+        call = block('module "m"', 'source = "./m"', 'for_each = jsondecode(file("keys.json"))')
+        self.says(self.outcome({"main.tf": call, "m/main.tf": block('module "n"', 'source = "../n"'), "n/main.tf": network(1),
+                                "keys.json": '{"a": 1«, "b": 2¦»}'}), "delete .")
+
     def test_a_template_although_its_variables_are_not_known(self):
         texts = {"main.tf": block('variable "x"') + network('templatefile("t", var.x)'), "t": "«a¦b»"}
         self.says(self.outcome(texts), "replace? .")

@@ -53,6 +53,10 @@ class TwoRunsOnOneState(Checked):
             shared-state (error): prod has the same state as staging. Each apply would destroy or replace what the other
             has made. -> Give it a state of its own, with another key or path in its backend.""")
 
+    def test_or_may_if_the_original_changes_too(self):
+        self.says(self.outcome({"staging/main.tf": backend("k") + network("«1¦2»"),
+                                "prod/main.tf": f"«¦{backend('k')}{network(2)}»"}), "replace? prod; replace staging")
+
     def test_so_it_is_for_an_edited_backend_and_for_a_copied_file_of_settings(self):
         self.says(self.rules({**self.STAGING, "prod/main.tf": backend("«prod¦staging»") + network(2)}), "shared-state")
         self.says(self.rules({"main.tf": block("terraform", block('backend "s3"', 'bucket = "b"')) + network(1),
@@ -71,6 +75,10 @@ class WhatInferenceRejectsStaysPossible(Checked):
     def test_a_file_from_outside_that_sets_a_variable_with_a_default(self):
         self.says(self.outcome({"s/app/main.tf": BY_ENV, "e/dev.tfvars": 'env = "dev"', "e/prod.tfvars": 'env = "prod"'}), """
             replace? s/app ../../e/prod.tfvars; possible-run s/app""")
+
+    def test_and_then_the_default_that_it_overrides_may_never_be_used(self):
+        self.says(self.outcome({"s/app/main.tf": ENV.replace("dev", "«a¦b»") + network("var.env"),
+                                "e/prod.tfvars": 'env = "prod"'}), "replace? s/app; possible-run s/app")
 
     def test_a_file_beside_a_backend_or_in_a_hidden_folder(self):
         self.says(self.outcome({"main.tf": BY_ENV, "e/prod/terraform.tfvars": 'env = "prod"', "e/prod/b.tf": backend("k")}), """
