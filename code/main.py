@@ -16268,7 +16268,10 @@ def written_forms(root: ModuleInstance) -> dict[str, str]:
             elif prefix + address in causes.missing:
                 given = providers, releases.get(prefix + address)
             found[prefix + address] = f"{shared} {block.body} {given!r}"
-    return found
+    # 5. Whatever asks for a full path depends on where the stack is.
+    place = os.path.relpath(root.inputs.files.directory, root.inputs.files.top)
+    return {node: f"{text} {place}" if "abspath" in text or "path.cwd" in text else text
+            for node, text in found.items()}
 
 
 def edited_nodes(old: ModuleInstance, new: ModuleInstance, has_new_data: bool) -> set[str]:
@@ -16556,7 +16559,7 @@ class Forecast:
         return is_open and value_symbol(then) != value_symbol(now)
 
     def try_edited_values(self) -> None:
-        """Compute the edited locals and outputs. An error stops a plan even in an unused one."""
+        """Compute the edited values that no argument needs, as their errors stop a plan too."""
         for root in (self.old, self.new):
             _, causes = shared_graph(root.config)
             for node in sorted(self.edited):
@@ -16564,6 +16567,11 @@ class Forecast:
                 if block and block.kind in ("local", "output"):
                     for body in bodies_of(root, node).values():
                         body.module.value_of(block)
+                elif block and FILE_CALL.search(str(block.body.get("provisioner"))):
+                    for body in islice(bodies_of(root, node).values(), 1):
+                        cast(ForecastInstance, body.module).body_values(
+                            {"provisioner": block.body["provisioner"]},
+                            body.module.bound_in(block, body.key))
 
     def plan(self) -> RealPlan:
         """Return the forecast as the record that a real plan is read into."""
@@ -16700,6 +16708,7 @@ def blind_spots(forecast: Forecast, plan: RealPlan) -> Iterator[NotCompared]:
     for place, origin in forecast.new_errors.items():
         if place not in forecast.old_errors:
             yield NotCompared(OpenKind.INVALID, "", f"It needs {origin.told}.")
+    yield from failing_conditions(forecast)
     # 5. A provider comes from another publisher.
     sources = provider_sources(forecast.new.config)
     for name, source in provider_sources(forecast.old.config).items():
@@ -16730,6 +16739,28 @@ def blind_spots(forecast: Forecast, plan: RealPlan) -> Iterator[NotCompared]:
             if change.kind == "module":
                 yield lack_of_module(forecast, change.block, "It is destroyed, and only its files"
                                      " would tell whether it holds data.")
+
+
+def is_refused(root: ModuleInstance, node: str) -> bool:
+    """Return whether a validation or a precondition of a block is sure to fail."""
+    block = shared_graph(root.config)[1].block_of(node)
+    if not block or node.endswith(CALL):
+        return False
+    holder = settings_of(block.body, "lifecycle") if block.kind in RESOURCES else block.body
+    conditions = [each.body.get("condition") for kind in ("validation", "precondition")
+                  for each in nested_blocks(holder, kind) if block.kind not in ("local", "module")]
+    return any(unmarked(value_or_unknown(node, partial(
+        body.module.compute, tree_of(written), body.module.bound_in(block, body.key)))) is False
+        for written in conditions for body in bodies_of(root, node).values()
+        if not open_switches(body))
+
+
+def failing_conditions(forecast: Forecast) -> Iterator[NotCompared]:
+    """Yield each block with a condition that fails now, and did not before."""
+    for node in sorted(forecast.affected):
+        if is_refused(forecast.new, node) and not is_refused(forecast.old, node):
+            yield NotCompared(OpenKind.INVALID, node, "One of its conditions fails now, so no plan"
+                              " can be made.", "Mend the value or the condition.")
 
 
 def unintended_losses(plan: RealPlan, config: Config) -> list[Planned]:
@@ -16840,10 +16871,22 @@ def open_change(forecast: Forecast, change: Planned) -> NotCompared | None:
     return None
 
 
+def outdated_locks(config: Config) -> set[str]:
+    """Return the providers whose locked release the constraints do not allow."""
+    releases = provider_releases(config)
+    return {name for name, version in locked_versions(lock_file_of(config).body).items()
+            if releases[name] != version}
+
+
 def other_majors(old: Config, new: Config) -> Iterator[NotCompared]:
-    """Yield each provider that gets another major release, which may change any of its objects."""
+    """Yield each provider that gets another major release, or one that is not the locked one."""
     then, now = ({name: highest_major(text) for name, text in provider_releases(side).items()}
                  for side in (old, new))
+    for name in sorted(outdated_locks(new) - outdated_locks(old)):
+        if then.get(name) == now[name]:
+            yield NotCompared(OpenKind.PROVIDER, f"provider.{name}", "Its constraints rule out the"
+                              " release in the lock file, so init will fail.",
+                              f'Run "init -upgrade", and commit {LOCK_FILE}.')
     for name in sorted(then.keys() & now.keys()):
         if then[name] not in (now[name], math.inf):  # a first constraint is no step
             target = "the newest one" if now[name] == math.inf else now[name]
@@ -20418,9 +20461,12 @@ def is_unreadable(config: Config) -> bool:
 CHOSEN_FILES = lazy_pattern(  # a command line may name these
     r"\.tf(vars(\.json)?|backend)\Z|/tfvars\.json\Z")
 BACKEND_FILES = lazy_pattern(r"(\.tfbackend|backend[^/]*\.(hcl|conf|config))\Z")
+STATE_SETTINGS = lazy_pattern(r"\.(tfbackend|hcl|conf|config)\Z|backend.*\.tfvars(\.json)?\Z")
 VERSION_FILES = lazy_pattern(r"-versions?\Z")  # such as .terraform-version
 DOCUMENTS = lazy_pattern(
     r"(?i)(\.(md|rst|adoc|tftest\.hcl)|/(readme|license|codeowners|\.git\w+))\Z")
+HOUSEKEEPING = lazy_pattern(r"/\.(github|gitlab|circleci|buildkite|devcontainer|vscode|idea|husky"
+                            r"|terraform|terragrunt-cache)/|/\.(pre-commit|tflint|gitlab-ci)[^/]*\Z")
 MODULE_FILE = lazy_pattern(rf"{CONFIG_FILE}\Z")
 TOUCH_REASONS = {
     Access.ROOT: "in a module that it uses",
@@ -20522,8 +20568,8 @@ def fits_pattern(read: PathRead, path: str) -> bool:
         return may_be_same(pattern, path)
     fixed = os.path.dirname(pattern.partition(WILDCARD)[0]) if WILDCARD in pattern else pattern
     ending = pattern.rpartition(WILDCARD)[2]
-    # 1. An unknown piece does not lead into a hidden folder, such as that of the workflows.
-    if "/." in os.path.dirname(path)[len(fixed):] and "/." not in pattern[len(fixed):]:
+    # 1. An unknown piece does not lead into the folder of a tool, such as that of the workflows.
+    if HOUSEKEEPING.search(path[len(fixed):]) and not HOUSEKEEPING.search(pattern[len(fixed):]):
         return False
     if access is Access.UNSEEN_MODULE:
         return not DOCUMENTS.search(path)
@@ -20573,6 +20619,11 @@ class Revisions:
     def has_new_data(self) -> bool:
         """Whether a file has changed that a guess about a path could fit."""
         return any(is_data_file(path) and not DOCUMENTS.search(path) for path in self.changed)
+
+    @cached_property
+    def changed_names(self) -> set[str]:
+        """The names of the changed files, without their directories."""
+        return set(map(os.path.basename, self.changed))
 
     @cached_property
     def by_directory(self) -> dict[str, list[str]]:
@@ -20731,6 +20782,15 @@ COMMON_WORDS = {"all", "base", "common", "defaults"}  # these name a file for al
 VAGUE_WORDS = {"default", "global", "globals", "shared"}  # these may name an environment too
 PLAIN_WORDS = {*COMMON_WORDS, *VAGUE_WORDS, "config", "configs", "env", "environments", "envs",
                "settings", "terraform", "tfvars", "variables", "vars"}
+
+
+OTHER_VARIABLE_FILES = lazy_pattern(  # -var-file takes any name, and these are in use
+    r"(?i)\.(tf|tofu)?vars(\.json)?\Z|/(env(ironment)?|(tf)?var(iable)?)s?/([^/]+/)?[^/]+\.json\Z")
+
+
+def is_variable_file(path: str) -> bool:
+    """Return whether a file has the usual name of one that -var-file chooses."""
+    return bool(VARIABLE_FILE.fullmatch(os.path.basename(path))) and ".auto." not in path
 
 
 def stem_of(path: str) -> str:
@@ -20925,11 +20985,24 @@ class Binder:
         """The files of variables that a command line may choose, without those of samples."""
         whole = self.new.whole
         paths = {os.path.join(place, name) for place, names in whole.listed.items()
-                 for name in names if ".tfvars" in name}.union(self.changed)
-        return [path for path in sorted(paths)
-                if VARIABLE_FILE.fullmatch(os.path.basename(path)) and ".auto." not in path
-                and not (EXAMPLES.search(whole.name(path)) or LIBRARY.search(whole.name(path))
-                         or whole.is_skipped(path) or self.is_read_always(path))]
+                 for name in names if "vars" in name.lower() or name.endswith(".json")}
+        return [path for path in sorted(paths | self.changed)
+                if (is_variable_file(path) or self.is_under_another_name(path))
+                and not (EXAMPLES.search(whole.name(path)) or whole.is_skipped(path)
+                         or self.is_read_always(path) or self.is_in_module(path))]
+
+    def is_under_another_name(self, path: str) -> bool:
+        """Return whether a file such as prod.vars or envs/prod.json sets only known variables."""
+        if not OTHER_VARIABLE_FILES.search(path) or not is_data_file(path):
+            return False
+        keys = self.keys_in(path)
+        return "" not in keys and 0 < len(keys) == self.fit(path, self.stacks_near(path))
+
+    def is_in_module(self, path: str) -> bool:
+        """Return whether a file lies in a module that is no stack, or in a folder of that."""
+        whole = self.new.whole
+        folders = takewhile(self.scope_of(path).__ne__, directories_above(path))
+        return any(whole.has_files(each) and whole.is_working(each) for each in folders)
 
     def is_read_always(self, path: str) -> bool:
         """Return whether a file is one that the module beside it reads without being told."""
@@ -20991,8 +21064,7 @@ class Binder:
         """Return which stacks a file can belong to, or None if it is a stack's or a module's."""
         whole = self.new.whole
         scope = self.scope_of(path)
-        folders = takewhile(scope.__ne__, directories_above(path))
-        if not scope or any(whole.has_files(each) and whole.is_working(each) for each in folders):
+        if not scope or self.is_in_module(path):
             return None
         around = self.below[scope]
         inside = path[len(scope):].lstrip(os.sep)
@@ -21077,7 +21149,9 @@ class Binder:
                                           path_words(name)))
         own_words = {word for file in found for word in file.words}
         for path in () if is_unit else self.offered.get(stack, ()):
-            if is_inside(path, stack) or SAMPLES.search(self.new.whole.name(path)):
+            below_scope = path[len(self.scope_of(path)):]
+            is_unusual = SAMPLES.search(below_scope) or LIBRARY.search(below_scope)
+            if is_inside(path, stack) or is_unusual or not is_variable_file(path):
                 continue
             file = self.variable_file(stack, former, path)
             # 2. An empty file with the stack's name shows that the stack is run there.
@@ -21120,10 +21194,13 @@ class Binder:
                 is_sign = not (loose and loose.named) or (
                     self.fit(path, [stack]) == len(self.keys_in(path)))
             # 2. So is a loose one, unless the stack has files of its own for what it requires.
-            #    Then it has to lie beside them.
+            #    Then it has to lie beside them, or change a variable that they leave alone.
             else:
                 is_beside = os.path.dirname(os.path.relpath(path, stack)) in folders
-                is_sign = not has_own_source or is_beside and not has_marker(close)
+                changes = self.changed_keys(path) if path in self.changed else set()
+                adds_change = self.declared_in(changes - variables_of(close) - {""}, stack)
+                is_sign = not has_own_source or not has_marker(close) and bool(
+                    is_beside or adds_change)
             paths += [path] if is_sign else []
         # 3. Any other changed file is one, if nothing else gives the stack a value that it needs.
         paths += [path for name in sorted(required - variables_of(files))
@@ -21198,17 +21275,36 @@ def not_renamed(gone: str, came: str) -> NotCompared:
                        f"It is gone, and was not compared with the new {came}.")
 
 
-def block_to_paste(settings: RepositorySettings, stacks: Sequence[str],
-                   files: Sequence[str]) -> str:
-    """Return the advice to declare an environment with some files."""
-    def listed(paths: Iterable[str]) -> str:
-        return re.sub(r"([$%])\{", r"\1\1{", json.dumps([*map(settings.name_of, paths)]))
-    words = re.findall(r"[^\W_]+", settings.name_of(re.sub(r"\.tfvars.*", "", files[-1]))
-                       ) if files else []
-    name = "-".join(word for word in words if word not in PLAIN_WORDS) or "default"
-    return (f"Choose the files with -var-file, or say in {OWN_SETTINGS} how they are used:\n"
-            f'environment "{name}" {{\n  stacks    = {listed(stacks)}\n'
-            f"  var_files = {listed(files)}\n}}")
+MOST_BLOCKS = 8  # environments in one piece of advice
+
+
+def blocks_to_paste(settings: RepositorySettings, stacks: Sequence[str],
+                    environments: Sequence[Environment]) -> str:
+    """Return the advice to declare some environments, whose files have full paths.
+
+    It has to name all of them, because minigraph tries no others once a stack has any.
+    """
+    def written(value: Value) -> str:
+        return re.sub(r"([$%])\{", r"\1\1{", json.dumps(value))
+    lines = []
+    names: Counter[str] = Counter()
+    for each in environments[:MOST_BLOCKS]:
+        files = [settings.name_of(path) for path in each.var_files if path != NO_FILE]
+        told = [re.sub(r"\.tfvars.*", "", file) for file in files] + [each.workspace]
+        own = {word for stack in stacks for word in settings.name_of(stack).split("/")}
+        words = re.findall(r"[^\W_]+", " ".join(told))
+        name = "-".join(dict.fromkeys(word for word in words if word not in PLAIN_WORDS | own))
+        name = name or "default"
+        names[name] += 1
+        number = f"-{names[name]}" if names[name] > 1 else ""
+        lines += [f'environment "{name}{number}" {{',
+                  f"  stacks    = {written([*map(settings.name_of, stacks)])}",
+                  *([f"  var_files = {written(files)}"] if files else []),
+                  *([f"  workspace = {written(each.workspace)}"] if each.workspace else []), "}"]
+    if len(environments) > MOST_BLOCKS:
+        lines.append(f"# Declare the other {len(environments) - MOST_BLOCKS} in the same way.")
+    return "\n".join([f"Say in {OWN_SETTINGS} how it is run. Keep each block that is real, and add"
+                      " any that is missing:", *lines])
 
 
 class StackEnvironments:
@@ -21245,8 +21341,35 @@ class StackEnvironments:
         """The declared and the inferred environments."""
         found = [each._replace(is_declared=True) for each in self.declared_pairs()]
         taken = {each.latest[1:] for each in found}
-        return found + [each for each in map(self.inferred_pair, self.bindings)
-                        if each.latest[1:] not in taken]
+        inferred = self.with_split_files([*map(self.inferred_pair, self.bindings)])
+        return found + [each for each in inferred if each.latest[1:] not in taken]
+
+    def has_given_keys(self, pair: EnvironmentPair, name: str) -> bool:
+        """Return whether an environment has lost a variable that a new file sets as it did."""
+        added = self.binder.versions(path_in(self.stack, name))[1].body
+        sides = (self.binder.versions(path_in(self.stack, file)) for file in pair.latest.var_files)
+        return any(key not in new.body and repr(added.get(key)) == repr(value)
+                   for old, new in sides for key, value in old.body.items())
+
+    def with_split_files(self, pairs: list[EnvironmentPair]) -> list[EnvironmentPair]:
+        """Return the inferred environments, where a new file may be a part of an old one."""
+        needed = self.binder.required(self.stack, self.former) & variables_of(
+            file for each in self.bindings for file in each.files)
+        found = {each.name: each for each in pairs}
+        for binding in self.bindings if self.former else ():
+            name = binding.name
+            is_new = name in found and not found[name].old
+            givers = [each for each in found.values() if is_new and each.old and each.new
+                      and self.has_given_keys(each, name)]
+            # If it cannot be run alone, it is surely a layer. Otherwise that is only possible.
+            is_layer = bool(givers) and not needed <= variables_of(binding.files)
+            for each in givers:
+                layered = each.latest._replace(var_files=(name, *each.latest.var_files))
+                found[each.name] = each._replace(new=layered) if is_layer else (
+                    each._replace(is_guess=True))
+            if is_layer:
+                del found[name]
+        return list(found.values())
 
     @cached_property
     def every(self) -> list[EnvironmentPair]:
@@ -21255,10 +21378,11 @@ class StackEnvironments:
         if not self.is_inferred:
             return found
         # Without files it may be run if all that they set has a default. Before its first, it was.
-        if self.pairs and self.former and self.can_do_without_files():
+        is_settled = self.now and self.had_files
+        if self.pairs and self.former and not is_settled and self.can_do_without_files():
             bare = Environment(var_files=(NO_FILE,))
             found = [*found, EnvironmentPair("", bare, bare, is_possible=self.had_files)]
-        # The settings end the doubt at once, or else their author would never see a green check.
+        # New settings end such doubts at once, or else their author would never see a green check.
         taken = {frozenset(each.latest.var_files) for each in found}
         return found + [each for each in self.possible_pairs() if not self.now
                         and frozenset(each.latest.var_files) not in taken]
@@ -21438,16 +21562,38 @@ class WorkspaceTables(NamedTuple):
         return not self.required or workspace in self.required
 
 
-def lookups_in(tree: Expression) -> Iterator[tuple[Expression, Expression, bool]]:
-    """Yield (table, key, whether a missing key is an error) for each lookup by a name or a call."""
+def nodes_reached(tree: Expression) -> Iterator[tuple[Expression, bool]]:
+    """Yield each node of a tree, with whether an error in it is sure to count."""
     pending = [(tree, True)]
     for node, is_reached in pending:  # the list grows in the loop
-        is_lookup = node.kind == "index" or node.kind == "call" and node.value == "lookup"
-        if is_lookup and len(node.parts) > 1 and node.parts[1].kind in ("reference", "call"):
-            yield node.parts[0], node.parts[1], is_reached and len(node.parts) == 2
+        yield node, is_reached
         may_pass_over = node.kind in ("conditional", "for") or (
             node.kind == "call" and node.value in ("try", "can"))
         pending += [(part, is_reached and not may_pass_over) for part in node.parts]
+
+
+def lookups_in(tree: Expression) -> Iterator[tuple[Expression, Expression, bool]]:
+    """Yield (table, key, whether a missing key is an error) for each lookup by a name or a call."""
+    for node, is_reached in nodes_reached(tree):
+        is_lookup = node.kind == "index" or node.kind == "call" and node.value == "lookup"
+        if is_lookup and len(node.parts) > 1 and node.parts[1].kind in ("reference", "call"):
+            yield node.parts[0], node.parts[1], is_reached and len(node.parts) == 2
+
+
+def workspaces_with_files(module: ModuleInstance, path: Expression) -> set[str]:
+    """Return the workspaces that have a file at a path such as "${terraform.workspace}.yaml"."""
+    value = value_or_unknown("a path", partial(module.compute, path))
+    pieces = value.recipe[1:] if operation_of(value) == "template" else ()
+    unknowns = unknowns_in(list(pieces))
+    if len(unknowns) != 1 or unknowns[0].origin != NO_WORKSPACE or unknowns[0].recipe:
+        return set()
+    files = module.inputs.files
+    start, _, end = name_pattern(value).partition(WILDCARD)
+    folder, prefix = os.path.split(os.path.join(files.directory, start))
+    suffix = end.partition("/")[0]
+    names = (name.removeprefix(prefix).removesuffix(suffix) for name in files.disk.listing(folder))
+    return {name for name in names
+            if name and files.disk.is_file(os.path.join(files.directory, start + name + end))}
 
 
 @cached_for_one_command
@@ -21459,13 +21605,19 @@ def in_workspace(config: Config, workspace: str) -> ModuleInstance:
 
 
 def workspace_tables(config: Config) -> WorkspaceTables:
-    """Return the keys of each table that is looked up by the name of the workspace."""
+    """Return the keys of each table or folder that is looked up by the name of the workspace."""
     found = WorkspaceTables(set(), set())
     if config.inputs.workspace or not any(".workspace" in text for text in config.sources.values()):
         return found
     for module in root_instance(config).inwards():
         for block in module.config.blocks.values():
             is_sure_to_run = not (module.parent or repetition_of(block) or "dynamic" in block.body)
+            for node, is_reached in (each for _, text in texts_in(block.body) if "file" in text
+                                     for each in nodes_reached(tree_of(text))):
+                if node.kind == "call" and node.value in FILE_FUNCTIONS and node.parts:
+                    is_strict = is_reached and is_sure_to_run and node.value != "fileexists"
+                    keys = found.required if is_strict else found.optional
+                    keys.update(workspaces_with_files(module, node.parts[0]))
             for table, key, is_strict in (each for _, text in texts_in(block.body)
                                           if "[" in text or "lookup" in text
                                           for each in lookups_in(tree_of(text))):
@@ -21845,7 +21997,18 @@ class Observer:
         if self.revisions.nearby.get(self.revisions.in_new(side, stack)):
             found = found | {PathRead(os.path.join(stack, name), Access.OWN_FILE)
                              for name in backends_in(side, stack) if name}
-        return found
+        return found.union(*(self.named_in(side, each) for each in found
+                             if each.access is Access.HANDED and WILDCARD not in each.path))
+
+    @cached_for_one_command
+    def named_in(self, side: Snapshot, script: PathRead) -> set[PathRead]:
+        """Return the changed files whose names stand in a script, since it may read them."""
+        with suppress(OSError, ValueError):  # most of what is handed over names no file
+            if is_inside(side.disk.real(script.path), side.root):
+                words = set(re.findall(r"[\w.-]+", decoded_text(side.disk.read(script.path))))
+                return {PathRead(f"{WILDCARD}/{name}", Access.HANDED)
+                        for name in words & self.revisions.changed_names if "." in name}
+        return set()
 
     @cached_for_one_command
     def observed(self, side: Snapshot, stack: str, environment: Environment) -> set[PathRead]:
@@ -21936,7 +22099,16 @@ class Observer:
             found = surest_first(found + self.touches_among(run, [(*old, reads)]))
         return found
 
-    def with_other_values(self, runs: list[Run], read_by_any: set[str]) -> Iterator[Touch]:
+    def chosen_by_values(self, runs: list[Run], found: Mapping[Run, list[Touch]]) -> set[str]:
+        """Return the changed files that a stack reads only because of the values that it gets."""
+        files = {each.file for run in runs for each in found[run] if each.access is Access.FUNCTION}
+        side, stack, _ = self.side_of(runs[0])
+        if not files or side.unit_in(stack):
+            return files
+        always = self.revisions.touches(side, stack, self.observed(side, stack, ANY_ENVIRONMENT))
+        return files - {each.file for each in always if each.access is Access.FUNCTION}
+
+    def with_other_values(self, runs: list[Run], chosen: set[str]) -> Iterator[Touch]:
         """Yield the changed files that a stack would read if it got other values from outside."""
         side, stack, _ = self.side_of(runs[0])
         unit = side.unit_in(stack)
@@ -21960,8 +22132,8 @@ class Observer:
                 if is_function:
                     yield Touch(touch.file, Access.MENTION)
                 # 2. It stands where a file stands that get_env() or the default of a variable has
-                #    chosen. For a default, it is enough that another run explains the file.
-                elif (unit or not has_files and touch.file not in read_by_any) and any(
+                #    chosen. For a default, it is enough that the values of another stack choose it.
+                elif (unit or not has_files and touch.file not in chosen) and any(
                         is_alternative(read.path, path, touch.file) for path in exact):
                     yield Touch(touch.file, Access.ALTERNATIVE)
 
@@ -21977,8 +22149,9 @@ class Observer:
                     for each in found[run]):
                 del found[run]
         by_stack = grouped(found, lambda run: run.pair) if self.revisions.has_new_data else {}
+        chosen = {file for runs in by_stack.values() for file in self.chosen_by_values(runs, found)}
         for runs in by_stack.values():
-            more = list(self.with_other_values(runs, read_by_any))
+            more = list(self.with_other_values(runs, chosen))
             for run in runs if more else ():
                 found[run] = surest_first(found[run] + more)
         return {run: touches for run, touches in found.items()
@@ -22230,7 +22403,7 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
         if gets_values_from_outside(old):
             parts += behind_switches(forecast, plan)
     change = AskedChange(plan, planned_configuration(new, plan.tool), old)
-    outputs = frozenset(changed_outputs(forecast) if new.sources else ())
+    outputs = frozenset(changed_outputs(forecast) if old.sources and new.sources else ())
     return Outcome(run, touches, parts, change, outputs)
 
 
@@ -22275,7 +22448,9 @@ def hidden_reads(loader: SideLoader, run: Run, sides: Sides,
                  touches: Sequence[Touch]) -> Iterator[NotCompared]:
     """Yield the changed files on which a plan may depend, without the forecast having seen them."""
     new = loader.revisions.new
-    hidden = [each for each in touches if each.access.is_hidden]
+    # For a workspace that no table has, the runs of the others have said all that is open.
+    hidden = [each for each in touches
+              if each.access.is_hidden and not run.environment.latest.ruled_out]
     downloaded = sorted(differing_downloads(sides.old.inputs, sides.new.inputs))
     reads = reads_of(sides.new, True) if downloaded else set()
     hidden += [Touch(path, read.access) for read in reads if read.access.is_hidden
@@ -22320,17 +22495,19 @@ OTHER_BACKEND = NotCompared(OpenKind.STATE, "", "Its backend has changed, so it 
                             " state.", 'Take the state along with "terraform init -migrate-state".')
 
 
+def computed_state(config: Config) -> Backend | None:
+    """Return the state of a run whose inputs choose it, as OpenTofu allows, or else None."""
+    block = backend_block(config)
+    if not (block and templates_of(("backend",), block.body)):
+        return None
+    settings = value_or_unknown("the backend", partial(root_instance(config).evaluate, block.body))
+    return backend_from(block.labels[0], settings, "")
+
+
 def other_state(sides: Sides) -> Iterator[NotCompared]:
-    """Yield that a run's own inputs give its backend another state, as OpenTofu allows."""
-    states = set()
-    for config in sides:
-        block = backend_block(config)
-        if not (block and templates_of(("backend",), block.body)):
-            return
-        settings = value_or_unknown("the backend",
-                                    partial(root_instance(config).evaluate, block.body))
-        states.add(backend_from(block.labels[0], settings, ""))
-    if len(states) > 1:
+    """Yield that a run's own inputs give its backend another state."""
+    old, new = map(computed_state, sides)
+    if old and new and old != new:
         yield OTHER_BACKEND
 
 
@@ -22361,13 +22538,14 @@ def has_loop(config: Config) -> bool:
 
 
 def changed_outputs(forecast: Forecast) -> Iterator[str]:
-    """Yield the names of the old outputs that get another value, or are gone."""
-    for block in forecast.old.config.of_kind("output"):
-        if block.address in forecast.affected:
-            successor = forecast.new.config.blocks.get(block.address)
-            was = value_symbol(forecast.old.value_of(block))
-            if was != value_symbol(forecast.new.value_of(successor) if successor else None):
-                yield block.name
+    """Yield the names of the outputs that get another value, or that come or go."""
+    sides = forecast.old, forecast.new
+    outputs = {block.address for side in sides for block in side.config.of_kind("output")}
+    for address in sorted(outputs & forecast.affected):
+        was, becomes = (value_symbol(side.value_of(side.config.blocks[address])
+                                     if address in side.config.blocks else None) for side in sides)
+        if was != becomes:
+            yield address.removeprefix("output.")
 
 
 def dormant_changes(forecast: Forecast, plan: RealPlan) -> list[Planned]:
@@ -22435,7 +22613,9 @@ def open_in_stack(loader: SideLoader, plain: Sides,
         yield NotCompared(OpenKind.STATE, "", f"It was compared with {old.name(former)}, but the"
                           " files do not tell whether it has the same state.")
     if plain.old.sources and plain.new.sources and former == loader.revisions.in_old(stack):
-        if not {*backends_in(old, former).values()} <= {*backends_in(new, stack).values()}:
+        then, now = backends_in(old, former), backends_in(new, stack)
+        if any(now[file] != state if file in now else state not in now.values()
+               for file, state in then.items()):
             yield OTHER_BACKEND
     # 3. A file that the command line names is new.
     for name in sorted(plain.old.inputs.chosen - {"-var", NO_FILE}):
@@ -22463,7 +22643,7 @@ def only_news(outcome: Outcome, shown: AbstractSet[tuple[str, Action]]) -> Outco
                             not_compared=parts)
 
 
-def beside_possible_files(plain: Outcome, others: list[Outcome], new: Snapshot) -> Outcome:
+def beside_possible_files(plain: Outcome, others: list[Outcome], part: NotCompared) -> Outcome:
     """Return a run without files, unsure of each destruction that all its possible files avert.
 
     If the stack is always run with one of those, its defaults are never used.
@@ -22480,16 +22660,21 @@ def beside_possible_files(plain: Outcome, others: list[Outcome], new: Snapshot) 
         return plain
     return plain._replace(
         change=plain.change._replace(plan=plain.change.plan._replace(changes=changes)),
-        not_compared=[possible_run_part(plain.run, new), *plain.not_compared])
+        not_compared=[part, *plain.not_compared])
 
 
-def merged_outcomes(outcomes: Iterable[Outcome], new: Snapshot) -> Iterator[Outcome]:
+def merged_outcomes(outcomes: Iterable[Outcome], new: Snapshot,
+                    listed: Sequence[EnvironmentPair]) -> Iterator[Outcome]:
     """Yield the outcomes of a stack. A run that is not named or only possible adds only news."""
     shown: set[tuple[str, Action]] = set()
     sure: set[tuple[str, Action]] = set()
     ordered = sorted(outcomes, key=lambda each: each.run.is_possible)
-    if ordered and ordered[0].run.environment == AS_IT_IS:
-        ordered[0] = beside_possible_files(ordered[0], ordered[1:], new)
+    in_workspace = [each.run.environment for each in ordered
+                    if each.run.environment.latest.workspace]
+    every = in_workspace or listed
+    if len(ordered) > 1 and ordered[0].run.environment == AS_IT_IS:
+        part = possible_run_part(ordered[0].run, new, every)
+        ordered[0] = beside_possible_files(ordered[0], ordered[1:], part)
     for number, outcome in enumerate(ordered):
         if outcome.run.is_possible:
             outcome = only_news(outcome, shown)
@@ -22497,7 +22682,7 @@ def merged_outcomes(outcomes: Iterable[Outcome], new: Snapshot) -> Iterator[Outc
             outcome = only_news(outcome, sure)
         changes = outcome.change.plan.changes if outcome.change else []
         if outcome.run.is_possible and changes:
-            part = possible_run_part(outcome.run, new)
+            part = possible_run_part(outcome.run, new, every)
             outcome = outcome._replace(not_compared=[part, *outcome.not_compared])
         for each in changes:
             keys = {(each.block, each.action), (each.name, each.action)}
@@ -22506,13 +22691,13 @@ def merged_outcomes(outcomes: Iterable[Outcome], new: Snapshot) -> Iterator[Outc
         yield outcome
 
 
-def possible_run_part(run: Run, new: Snapshot) -> NotCompared:
+def possible_run_part(run: Run, new: Snapshot, every: Sequence[EnvironmentPair]) -> NotCompared:
     """Return why a run that would destroy something is only possible, and what ends the doubt."""
     settings = new.own_settings
     stack = run.pair.stack
     latest = run.environment.latest
     files = [path_in(stack, name) for name in latest.var_files if name != NO_FILE]
-    fix = block_to_paste(settings, [stack], files)
+    fix = how_to_declare(settings, stack, every)
     if run.pair.is_possible:
         return NotCompared(OpenKind.POSSIBLE_RUN, "", "It may be applied on its own, and then this"
                            " change destroys something there.",
@@ -22520,14 +22705,21 @@ def possible_run_part(run: Run, new: Snapshot) -> NotCompared:
     how = f"with {some([*map(new.name, files)])}" if files else "without a file of variables"
     if latest.ruled_out:
         how = "in a workspace that its tables lack"
-    if latest.ruled_out or not files:
-        fix = f"Declare each of its environments in {OWN_SETTINGS}."
     return NotCompared(OpenKind.POSSIBLE_RUN, "", f"It may be run {how}, and then this change"
                        " destroys something.", fix)
 
 
+def how_to_declare(settings: RepositorySettings, stack: str,
+                   every: Sequence[EnvironmentPair]) -> str:
+    """Return the advice to declare the ways in which a stack may be run."""
+    found = [each.new._replace(name="", var_files=tuple(
+        path_in(stack, name) for name in each.new.var_files if name != NO_FILE))
+        for each in every if each.new and not each.new.ruled_out]
+    return blocks_to_paste(settings, [stack], [*dict.fromkeys(found)])
+
+
 def compared_stack(loader: SideLoader, runs: Mapping[Run, list[Touch]],
-                   inferred: Collection[str]) -> ComparedStack:
+                   listed: StackEnvironments) -> ComparedStack:
     """Compare those runs of a stack that a change touches."""
     plain = Sides(loader.nothing, loader.nothing)
     outcomes: list[Outcome] = []
@@ -22540,8 +22732,9 @@ def compared_stack(loader: SideLoader, runs: Mapping[Run, list[Touch]],
             parts += open_in_stack(loader, plain, itertools.chain(*runs.values()))
             known = len(loader.fetched)
             every = (each for run, touches in runs.items()
-                     for each in compared_runs(loader, run, touches, plain, inferred))
-            outcomes += merged_outcomes(islice(every, MAX_ENVIRONMENTS), loader.revisions.new)
+                     for each in compared_runs(loader, run, touches, plain, listed.presence))
+            outcomes += merged_outcomes(islice(every, MAX_ENVIRONMENTS), loader.revisions.new,
+                                        listed.every)
             if next(every, None):
                 raise LimitReached("Too many environments", f"The limit is {MAX_ENVIRONMENTS}.")
             if len(loader.fetched) > known:  # the findings may be in the files of those modules
@@ -22554,15 +22747,16 @@ def compared_stack(loader: SideLoader, runs: Mapping[Run, list[Touch]],
     if obstacle:
         outcomes += [Outcome(run, touches, [obstacle], errors=errors)
                      for run, touches in runs.items()]
-    return ComparedStack(loader, plain, outcomes, parts)
+    return ComparedStack(loader, plain, outcomes, parts, listed)
 
 
 class ComparedStack:
     """What the runs of one stack come to: its changes, its findings and what is open."""
 
     def __init__(self, loader: SideLoader, plain: Sides, outcomes: list[Outcome],
-                 parts: list[NotCompared]) -> None:
+                 parts: list[NotCompared], listed: StackEnvironments) -> None:
         self.loader = loader
+        self.listed = listed
         self.pair = loader.pair
         self.snapshot = loader.revisions.new
         self.name = self.snapshot.name(self.pair.stack)
@@ -22658,10 +22852,26 @@ class ComparedStack:
             f" This is with {some([*dict.fromkeys(names)], 3)}." if names else "")))
             for spot, each, names in found.values()]
 
+    def rival_environments(self) -> Iterator[str]:
+        """Yield each environment whose inputs choose the state that the change gives another."""
+        for name, change in self.forecasts.items():
+            state = computed_state(change.config)
+            own = self.environments[name]
+            is_new = state and not (change.old and computed_state(change.old) == state)
+            if not (state and is_new and is_told(state)) or own.is_possible or own.is_guess:
+                continue
+            for other in self.listed.pairs:
+                if other.new and other.new[1:] != own.latest[1:] and not (
+                        other.new.workspace or own.latest.workspace):
+                    with suppress(ConfigError):  # that environment cannot be run
+                        config = self.snapshot.load(self.pair.stack, other.new, None, None, False)
+                        if computed_state(config) == state:
+                            yield f"its own environment {other.name}"
+
     def shared_states(self) -> list[Located]:
         """Return a finding if the change gives the stack a state that another run has."""
         others = [] if self.pair.is_removed else sorted(
-            set(newly_shared_states(self.loader.revisions, self.pair)))
+            {*newly_shared_states(self.loader.revisions, self.pair), *self.rival_environments()})
         if not others:
             return []
         blocks = [each for each in self.new.of_kind("terraform")
@@ -22782,9 +22992,22 @@ def readers_of(new: Snapshot, stacks: Mapping[str, str],
     return found
 
 
-def owed_outputs(new: Snapshot, stacks: Collection[ComparedStack],
+def mentioned_before(revisions: Revisions, reader: str, names: set[str]) -> set[str]:
+    """Return those of some words that the old revision of a stack has."""
+    old = revisions.old
+    former = revisions.in_old(reader)
+    if not (names and old.has_files(former)):
+        return set()
+    unit = old.unit_in(former)
+    texts = [each.own_text for each in old.modules_in(old.config_of(former))]
+    texts += [file.settings.text for file in unit.files] if unit else []
+    return names.intersection(re.findall(r"[\w-]+", " ".join(texts)))
+
+
+def owed_outputs(revisions: Revisions, stacks: Collection[ComparedStack],
                  readers: Iterable[str]) -> Iterator[NotCompared]:
     """Yield each stack whose outputs change while another may read them."""
+    new = revisions.new
     changed = [(stack, outcomes) for stack in stacks
                if (outcomes := [each for each in stack.outcomes if each.outputs])]
     if not changed:
@@ -22792,8 +23015,12 @@ def owed_outputs(new: Snapshot, stacks: Collection[ComparedStack],
     blocks = readers_of(new, {stack.name: stack.pair.stack for stack, _ in changed}, readers)
     for stack, outcomes in changed:
         outputs = {name for each in outcomes for name in each.outputs}
-        seen = {new.name(reader): outputs & outputs_read(new, reader, names, outputs)
-                for reader, names in blocks.get(stack.name, {}).items()}
+        added = {name for name in outputs if f"output.{name}" not in stack.old.blocks}
+        seen = {}
+        for reader, names in blocks.get(stack.name, {}).items():
+            # A new output matters only to a reader that has done without it, as try() allows.
+            owed = outputs - added | mentioned_before(revisions, reader, added)
+            seen[new.name(reader)] = owed & outputs_read(new, reader, names, owed)
         if users := sorted(name for name, names in seen.items() if names):
             files = files_behind([touch for each in outcomes for touch in each.touches])
             yield NotCompared(
@@ -22960,6 +23187,8 @@ class Bookkeeper:
         # 2. A run reads the whole file.
         if sure - {Access.VARIABLES}:
             return None
+        if not sure and self.may_move_a_state(path):
+            return NotCompared(OpenKind.STATE, name, "It may set up a backend.", BY_HAND)
         # 3. A file of variables is accounted for key by key.
         if sure or CHOSEN_FILES.search(path) or self.looks_like_variables(path):
             return self.doubt_about_keys(path)
@@ -22967,16 +23196,21 @@ class Bookkeeper:
         is_module = MODULE_FILE.search(path) or self.is_link_to_module(path)
         if is_module or not (is_data_file(path) or path.endswith(".lock.hcl")):
             place = path if self.is_link_to_module(path) else os.path.dirname(path)
-            return NotCompared(OpenKind.UNUSED_FILE, self.new.name(place), NO_KNOWN_USER,
-                               "Ask there, or above the stacks that use it. If nothing applies it,"
-                               f" add it to skip in {OWN_SETTINGS}.")
-        if BACKEND_FILES.search(path):
-            return NotCompared(OpenKind.STATE, name, "It may set up a backend.", BY_HAND)
+            return None if place != path and self.is_new_module(place) else NotCompared(
+                OpenKind.UNUSED_FILE, self.new.name(place), NO_KNOWN_USER,
+                "Ask there, or above the stacks that use it. If nothing applies it, add it to skip"
+                f" in {OWN_SETTINGS}, which holds from the next change on.")
         # 5. So is a file of a tool that drives Terraform.
         if driver := self.driver_of(path):
             return NotCompared(OpenKind.OTHER_TOOL, name, f"It is for {driver.name}, and minigraph"
                                " does not read such files.")
         return None
+
+    def is_new_module(self, place: str) -> bool:
+        """Return whether a directory is new and has no backend, so that it can have no objects."""
+        is_new = not self.revisions.old.has_files(self.revisions.in_old(place))
+        is_module = configuration_files(place, self.new.disk) and not self.new.unit_in(place)
+        return bool(is_new and is_module) and not backend_block(self.new.config_in(place))
 
     def is_link_to_module(self, path: str) -> bool:
         """Return whether a path is a link to a directory with configuration, on either side."""
@@ -22991,18 +23225,34 @@ class Bookkeeper:
                 self.revisions.old.disk, self.revisions.in_old(path)):
             return False
         keys = self.binder.keys_in(path) - {""}
-        for stack in self.declaring(path, self.binder.changed_keys(path) - {""}):
-            required = self.binder.required(stack, self.revisions.in_old(stack))
-            is_needed = keys & required and not path.endswith(".json")
-            if is_needed or len(self.binder.declared_in(keys, stack)) * 2 > len(keys):
-                return True
-        return False
+        if not (stacks := self.declaring(path, self.binder.changed_keys(path) - {""})):
+            return False
+        is_needed = not path.endswith(".json") and any(
+            keys & self.binder.required(stack, self.revisions.in_old(stack)) for stack in stacks)
+        return is_needed or len([key for key in keys if self.declaring(path, {key})]) * 2 > len(keys)
+
+    def may_move_a_state(self, path: str) -> bool:
+        """Return whether a changed file of settings names a state that a run had, or another."""
+        names = {name for each in STATE_NAMES.values() for name in each}
+        if not (STATE_SETTINGS.search(path) and self.binder.changed_keys(path) & names):
+            return False
+        old, new = ({key: value for key, value in side.body.items() if key in names}
+                    for side in self.binder.versions(path))
+        if old or not new:
+            return bool(new)
+        # A new file names a new state, unless one near it says the same.
+        place = os.path.dirname(path)
+        name = os.path.basename(path)
+        others = [os.path.join(place, each) for each in self.new.disk.listing(place)] + [
+            path_in(place, "..", each, name) for each in self.new.disk.listing(path_in(place, ".."))]
+        return any(new.items() <= read_settings(self.new.disk, other).body.items()
+                   for other in others if other != path and STATE_SETTINGS.search(other))
 
     @cached_property
     def declarers(self) -> dict[str, list[str]]:
-        """Maps each variable to the stacks here that declare it."""
+        """Maps each variable to the directories here that declare it."""
         found: dict[str, list[str]] = {}
-        for stack in sorted(self.new.stacks):
+        for stack in sorted({*self.new.stacks, *self.new.layout.directories}):
             for name in self.binder.declared(stack, self.revisions.in_old(stack)):
                 found.setdefault(name, []).append(stack)
         return found
@@ -23015,7 +23265,7 @@ class Bookkeeper:
                     if each in self.new.stacks and self.binder.declared_in(keys, each)]
         scope = self.binder.scope_of(path)
         return sorted({stack for key in keys for stack in self.declarers.get(key, ())
-                       if is_inside(stack, scope)})
+                       if is_inside(stack, scope) and stack in self.new.stacks})
 
     @cached_property
     def other_stacks(self) -> list[str]:
@@ -23037,6 +23287,15 @@ class Bookkeeper:
                 found |= self.binder.declared_in(self.binder.keys_in(path), stack)
         return found
 
+    def rivals_of(self, path: str) -> list[str]:
+        """Return a file of variables with those that seem to be for other environments."""
+        place, name = os.path.split(path)
+        keys = self.binder.keys_in(path)
+        near = [each for each in self.binder.paths if os.path.dirname(each) == place
+                or is_inside(each, os.path.dirname(place)) and os.path.basename(each) == name]
+        return sorted({path, *(each for each in near if self.binder.keys_in(each) & keys
+                               and each not in self.binder.claimed)})
+
     def doubt_about_keys(self, path: str) -> NotCompared | None:
         """Return the changed keys of a file of variables that no compared run declares, or None."""
         new = self.new
@@ -23047,20 +23306,27 @@ class Bookkeeper:
             keys = {key for key in keys if key not in self.binder.declared(pair.stack, pair.former)}
         if keys:
             keys -= self.keys_used_elsewhere(path)
+        name = new.name(path)
+        if keys and "backend" in name and self.may_move_a_state(path):
+            return NotCompared(OpenKind.STATE, name, "It may set up a backend.", BY_HAND)
+        # To take out what nothing declares is tidying up, and so is the rest of a backend's file.
+        kept = self.binder.versions(path)[1].body
+        is_for_backend = "backend" in name and not users
+        keys = {key for key in keys if not key or key in self.declarers
+                or key in kept and not is_for_backend}
         if not keys:
             return None
-        name = new.name(path)
-        if BACKEND_FILES.search(path) or "backend" in os.path.basename(path):
-            return NotCompared(OpenKind.STATE, name, "It may set up a backend.", BY_HAND)
         stacks = self.declaring(path, keys - {""}) or sorted(
-            {stack for key in keys - {""} for stack in self.declarers.get(key, ())})
+            {stack for key in keys - {""} for stack in self.declarers.get(key, ())
+             if stack in new.stacks})
         reason = NO_KNOWN_USER
         if users or not stacks and "" not in keys:
             reason = (f"It changes {some(sorted(keys), 3)}, which no stack that is known to use it"
                       " declares.")
         fix = "If that is a slip of the pen, mend it. Otherwise check by hand what reads it."
         if stacks and new.disk.exists(path):
-            fix = block_to_paste(new.own_settings, stacks, [path])
+            fix = blocks_to_paste(new.own_settings, stacks,
+                                  [Environment(var_files=(each,)) for each in self.rivals_of(path)])
         return NotCompared(OpenKind.UNUSED_FILE, name, reason, fix)
 
     def is_marked(self, driver: Driver, path: str) -> bool:
@@ -23231,7 +23497,7 @@ class Comparison:
         """Compare some runs of a stack."""
         touches = {run: self.observer.touched.get(run, []) for run in runs}
         return compared_stack(SideLoader(self.observer, pair, self.downloads), touches,
-                              self.environments(pair).presence)
+                              self.environments(pair))
 
     @cached_property
     def all_stacks(self) -> dict[str, ComparedStack]:
@@ -23270,7 +23536,8 @@ class Comparison:
         stacks = {**self.all_stacks, **own}.values()
         readers = (each.stack for each in self.pairing.pairs if not each.is_removed)
         parts = [*(part for each in stacks for part in each.not_compared),
-                 *lacking_variables(stacks, self.binder), *owed_outputs(self.new, stacks, readers)]
+                 *lacking_variables(stacks, self.binder),
+                 *owed_outputs(self.revisions, stacks, readers)]
         return Bookkeeper(self.revisions, self.binder, stacks).ledger(parts, left_to_others)
 
 

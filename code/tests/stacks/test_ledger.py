@@ -26,7 +26,6 @@ class EachFileHasAnAccount(Checked):
             README.md  ->  README.md unread
             modules/unused/main.tf  ->  modules/unused/main.tf open
             ci/prod.tfbackend  ->  ci/prod.tfbackend compared
-            ci/backend.hcl  ->  ci/backend.hcl open
             stack.tm.hcl  ->  stack.tm.hcl open""", lambda name: self.accounts({name: "# «a¦b»"}))
 
     def test_the_settings_skip_what_no_run_reads(self):
@@ -36,6 +35,18 @@ class EachFileHasAnAccount(Checked):
     def test_what_a_run_leaves_open_opens_only_the_files_behind_it(self):
         self.says(self.accounts({"app/more.tf": block("data.local_file.a", 'filename = "a.txt"') + "# «a¦b»",
                                  "app/a.txt": "«a¦b»"}), "app/a.txt open; app/more.tf compared")
+
+    def test_settings_that_no_run_reads_are_open_if_they_may_move_a_state(self):
+        self.agree("""
+            ci/dev.hcl; key = "«a¦b»"  ->  state ci/dev.hcl
+            ci/dev.hcl; use_lockfile = «false¦true»  ->  nothing
+            ci/new.tfbackend; «¦key = "new"»  ->  nothing
+            ci/new.tfbackend; «¦key = "prod"»  ->  state ci/new.tfbackend
+            web/backend.conf; server «a¦b»;  ->  nothing""", lambda row: self.outcome({
+            **APP, "ci/prod.tfbackend": 'key = "prod"', **dict([row.split("; ")])}))
+
+    def test_a_new_module_that_nobody_calls_has_no_objects(self):
+        self.says(self.accounts({"modules/new/main.tf": f"«¦{STACK}»"}), "modules/new/main.tf unread")
 
     def test_a_broken_lock_file_is_open(self):
         self.says(self.outcome({**APP, "app/.terraform.lock.hcl": "# locked\n«¦<<<<<<< HEAD»"}), "unreadable .terraform.lock.hcl")
@@ -73,14 +84,17 @@ class AFileOfVariablesCountsKeyByKey(Checked):
             app/prod.tfvars: It changes cdir, which no stack that is known to use it declares.""")
         self.says(self.outcome({**APP, "app/prod.tfvars": "cidr = «1¦2»\nstale = 1"}), "replace app prod.tfvars")
 
+    def test_to_take_out_a_key_that_nothing_declares_is_no_doubt(self):
+        self.says(self.outcome({**APP, "app/prod.tfvars": "cidr = 1\n«stale = 1¦»"}), "nothing")
+
     def test_a_possible_run_closes_none(self):
         self.says(self.outcome({"s/app/main.tf": block('variable "a"', "default = 0") + block("aws_vpc.a", "other = var.a"),
                                 "v/live.tfvars": "a = «1¦2»"}), "unused-file v/live.tfvars")
 
     def test_whatever_its_ending_is_if_it_sets_the_variables_of_a_stack(self):
         self.agree("""
-            app/live.vars; cidr = «1¦2»  ->  unused-file app/live.vars
-            app/LIVE.TFVARS; cidr = «1¦2»  ->  unused-file app/LIVE.TFVARS
+            app/live.txt; cidr = «1¦2»  ->  unused-file app/live.txt
+            app/LIVE.TFVARS; cidr = «1¦2»  ->  replace? app LIVE.TFVARS; possible-run app; unused-file app/LIVE.TFVARS
             vars/live.json; {"cidr": «1¦2»}  ->  unused-file vars/live.json
             app/package.json; {"cidr": «1¦2», "name": "a", "main": "b"}  ->  nothing
             app/setup.cfg; name = «1¦2»  ->  nothing""", lambda row: self.outcome({**APP, **dict([row.split("; ")])}))
@@ -112,9 +126,36 @@ class AChangedOutputIsOwed(Checked):
     def test_to_one_that_reads_it_only_with_other_values(self):
         self.says(self.readers(self.s3("prod/net"), "s3", 'bucket = "b", key = "${var.env}/net"'), "output net")
 
+    def test_a_new_one_to_a_reader_that_has_done_without_it(self):
+        state = block("data.terraform_remote_state.s", 'backend = "s3"', 'config = { bucket = "b", key = "net" }')
+        for value, result in (("try(OUTPUTS.a, 0)", "output net"), ("«0¦OUTPUTS.a»", "update? app")):
+            reader = block("aws_vpc.v", f"other = {value}".replace("OUTPUTS", "data.terraform_remote_state.s.outputs"))
+            self.says(self.outcome({"net/main.tf": self.s3("net") + "«¦" + block('output "a"', "value = 1") + "»",
+                                    "app/main.tf": state + reader}), result)
+
     def test_but_not_to_one_that_surely_reads_another_state_or_another_output(self):
         self.says(self.readers(self.s3("net"), "s3", 'bucket = "b", key = "elsewhere"'), "nothing")
         self.says(self.readers("", "local", 'path = "../state/net"', taken="b"), "nothing")
+
+
+class APlanThatWouldFailIsNoPass(Checked):
+
+    def test_a_condition_that_fails_now(self):
+        variable = block('variable "a"', block("validation", 'condition = contains(["x", "y"], var.a)'))
+        for value, result in (("«x¦z»", "invalid var.a"), ("«x¦y»", "nothing"), ("«z¦w»", "nothing")):
+            self.says(self.outcome({"main.tf": variable + block("x_y.a"), "terraform.tfvars": f'a = "{value}"'}), result)
+        guarded = block("x_y.a", block("lifecycle", block("precondition", 'condition = fileexists("ok")')))
+        self.says(self.outcome({"main.tf": guarded, "ok": "«yes¦»"}), "invalid x_y.a")
+
+    def test_a_file_that_a_provisioner_lacks(self):
+        self.says(self.outcome({"main.tf": block("x_y.a", block('provisioner "local-exec"', 'command = file("a.sh")')),
+                                "a.sh": "«true¦»"}), "invalid .")
+
+    def test_a_constraint_that_rules_the_locked_release_out(self):
+        self.says(self.outcome({
+            "main.tf": block("terraform", block("required_providers", 'null = { version = "~> 3.«1¦9»" }')) + block("x_y.a"),
+            ".terraform.lock.hcl": block('provider "registry.opentofu.org/hashicorp/null"', 'version = "3.3.0"')}), """
+            provider provider.null""")
 
 
 class InGit(Committed):

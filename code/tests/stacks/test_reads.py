@@ -36,6 +36,8 @@ class ARunReads(Checked):
         texts = {"s/app/main.tf": self.CHOOSER, **self.CONFIG}
         self.says(self.outcome(texts), "inputs s/app")
         self.says(self.outcome({**texts, "s/live/main.tf": self.CHOOSER.replace("dev", "prod")}), "replace s/live")
+        self.says(self.outcome({**texts, "s/dns/main.tf": network('file("../../config/prod.txt")')}), """
+            replace s/dns; inputs s/app""")
         self.says(self.outcome({**texts, "config/prod.txt": "b", "config/notes.json": "«a¦b»"}), "nothing")
 
     def test_perhaps_one_beside_the_file_that_get_env_chooses(self):
@@ -45,6 +47,10 @@ class ARunReads(Checked):
         self.says(self.outcome(texts), "inputs app")
         os.environ["NO_SUCH_STAGE"] = "prod"
         self.says(self.outcome(texts), "replace app")
+
+    def test_the_file_of_each_workspace_that_has_one(self):
+        self.says(self.outcome({"main.tf": network('file("config/${terraform.workspace}.txt")'), **self.CONFIG}), """
+            replace . workspace prod""")
 
     def test_the_files_of_another_stack(self):
         self.says(self.outcome({"app/main.tf": network('jsondecode(file("../net/terraform.tfvars.json")).a'),
@@ -103,9 +109,14 @@ class WhatCannotBeFollowedIsAPattern(Checked):
             app/b.sh  ->  unseen-read app
             app/README.md  ->  nothing""", lambda name: self.with_edit_of(name, command))
 
+    def test_and_a_file_whose_name_stands_in_its_script(self):
+        self.says(self.outcome({**OTHER, "app/main.tf": block("data.external.e", 'program = ["sh", "a.sh"]'),
+                                "app/a.sh": 'cat "$TOP/data/n.txt"', "data/n.txt": "«a¦b»"}), "unseen-read app")
+
     def test_a_path_of_which_nothing_is_known_leads_to_no_workflow_and_no_document(self):
         self.agree("""
             ci/a.yaml  ->  unseen-read app
+            .config/a.yaml  ->  unseen-read app
             .github/workflows/a.yaml  ->  nothing
             README.md  ->  nothing""", lambda name: self.with_edit_of(name, network("file(var.x)")))
 

@@ -42,6 +42,14 @@ class AStackFollowsItsState(Checked):
         self.says(self.outcome({"main.tf": backend("${var.key}") + block('variable "key"') + network(1),
                                 "a.tfvars": 'key = "«a¦c»"', "b.tfvars": 'key = "b"'}), "state .")
 
+    def test_files_of_backend_settings_may_exchange_theirs(self):
+        self.says(self.outcome({"main.tf": block("terraform", block('backend "s3"', 'bucket = "b"')) + network(1),
+                                "a.tfbackend": 'key = "«a¦b»"', "b.tfbackend": 'key = "«b¦a»"'}), "state .")
+
+    def test_a_name_that_is_made_from_the_directory_changes_when_it_moves(self):
+        text = backend("k") + network("basename(abspath(path.root))")
+        self.says(self.outcome({"a/main.tf": f"«{text}¦»", "b/main.tf": f"«¦{text}»"}), "replace b")
+
 
 class TwoRunsOnOneState(Checked):
     STAGING = {"staging/main.tf": backend("staging") + network(1)}
@@ -61,6 +69,11 @@ class TwoRunsOnOneState(Checked):
         self.says(self.rules({**self.STAGING, "prod/main.tf": backend("«prod¦staging»") + network(2)}), "shared-state")
         self.says(self.rules({"main.tf": block("terraform", block('backend "s3"', 'bucket = "b"')) + network(1),
                               "a/backend.hcl": 'key = "a"', "b/backend.hcl": '«¦key = "a"»'}), "shared-state")
+
+    def test_and_for_a_copied_file_of_variables_that_chooses_the_state(self):
+        texts = {"main.tf": backend("${var.key}") + block('variable "key"') + network(1), "prod.tfvars": 'key = "prod"'}
+        self.assertEqual(["shared-state", ""],
+                         [self.rules({**texts, "qa.tfvars": f'«¦key = "{key}"»'}) for key in ("prod", "qa")])
 
     def test_it_is_no_finding_if_workspaces_or_the_pipeline_may_tell_them_apart(self):
         texts = {**self.STAGING, "prod/main.tf": f"«¦{backend('staging')}{network('terraform.workspace')}»"}
@@ -85,6 +98,15 @@ class WhatInferenceRejectsStaysPossible(Checked):
             replace? . e/prod/terraform.tfvars; possible-run .""")
         self.says(self.outcome({"main.tf": BY_ENV, ".e/prod.tfvars": 'env = "prod"'}), """
             replace? . .e/prod.tfvars; possible-run .""")
+
+    def test_a_file_under_another_name_or_below_a_folder_of_modules(self):
+        for name, text in (("s/app/envs/prod.json", '{"env": "prod"}'), ("s/modules/prod.tfvars", 'env = "prod"')):
+            self.assertIn("possible-run s/app", self.outcome({"s/app/main.tf": BY_ENV, name: text}))
+
+    def test_a_shared_file_that_changes_what_the_own_files_leave_alone(self):
+        self.assertIn("replace? s/app prod.tfvars + ../../all/main.tfvars", self.outcome({
+            "s/app/main.tf": ENV + block('variable "size"') + network("var.env"), "s/app/prod.tfvars": "size = 1",
+            "s/net/main.tf": block('variable "env"') + network(1), "all/main.tfvars": 'env = "«a¦b»"'}))
 
     def test_two_files_that_make_one_environment(self):
         text = ENV + block('variable "at"', 'default = "eu"') + network('"${var.env}${var.at}" == "produs" ? "«a¦b»" : "c"')
@@ -117,9 +139,12 @@ class WhatInferenceRejectsStaysPossible(Checked):
     def test_the_advice_ends_the_doubt_in_the_change_that_follows_it(self):
         for texts, result in (
                 ({"s/app/main.tf": BY_ENV, "e/prod.tfvars": 'env = "prod"'}, "replace s/app e-prod"),
+                ({"s/app/main.tf": BY_ENV, "e/dev.tfvars": 'env = "dev"', "e/prod.tfvars": 'env = "prod"'},
+                 "replace s/app e-prod"),
                 ({"app/main.tf": block('module "m"', 'source = "../base"', 'env = "dev"'), "base/main.tf": BY_ENV,
                   "base/terraform.tfvars": 'env = "prod"'}, "replace base default")):
             advice = self.answer(texts)["not_compared"][0]["fix"].partition("\n")[2]
+            self.assertEqual([], [name for name in texts if name.startswith("e/") and name not in advice])
             self.says(self.outcome({**texts, ".minigraph.hcl": f"«¦{advice}»"}), result)
 
 
@@ -132,6 +157,12 @@ class WhoseFileItIs(Checked):
         for name in ("live-store", "other"):
             self.says(self.outcome({**self.TEXTS, f"shop/env/{name}.tfvars": 'stage = "live"\ncidr = «1¦2»'}), f"""
                 replace shop/store ../env/{name}.tfvars""")
+
+    def test_a_new_file_that_cannot_be_run_alone_is_a_part_of_the_one_that_gave_it_a_key(self):
+        texts = {"main.tf": block('variable "size"') + ENV + network("var.env"),
+                 "prod.tfvars": 'size = 1\n«env = "p"¦»', "more.tfvars": '«¦env = "p"»'}
+        self.says(self.outcome(texts), "nothing")
+        self.assertIn("replace? . prod.tfvars", self.outcome({**texts, "more.tfvars": '«¦env = "p"\nsize = 2»'}))
 
     def test_an_empty_file_is_an_environment_that_takes_the_defaults(self):
         self.says(self.outcome({"main.tf": ENV + network('"${var.env}«a¦b»"'), "dev.tfvars": "# All defaults are right.",
