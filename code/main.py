@@ -47,7 +47,7 @@ Contents (search for the name of a section; each uses only what stands above it,
            where a changed value comes from · which edits explain a plan · causes in words · changes
            as answers list them
   FORECAST how two values differ · values on both sides of a forecast · the forecast · what a
-           forecast leaves open · what a run reads
+           forecast leaves open · the root of a doubt · what a run reads
   RACES    hidden dependencies · what exists together · findings on the order · reviewing
            directories
   STACKS   Terragrunt units · files in git · fetching modules · where a state is kept · the settings
@@ -312,12 +312,26 @@ def type_and_name(address: str) -> tuple[str, str]:
     return kind, name
 
 
+class HiddenKey(str):
+    """The key of an instance that is made from a secret. It compares as it is, and is not shown."""
+
+
+@cached_for_one_command
+def stand_ins() -> tuple[dict[str, str], dict[str, HiddenKey]]:
+    """Return what is shown in place of each hidden key, and the way back."""
+    return {}, {}
+
+
 def key_text(key: Any) -> str:
     """Format an instance key as a plan does: [0] or ["a"]. If the key is None, return ""."""
     if key is SOME_KEY:
         return "[*]"
     if not isinstance(key, str):
         return "" if key is None else f"[{key}]"
+    if isinstance(key, HiddenKey):
+        shown, meant = stand_ins()
+        meant[shown.setdefault(key, f"(sensitive key {len(shown) + 1})")] = key
+        key = shown[key]
     text = key.translate(KEY_ESCAPES).replace("${", "$${").replace("%{", "%%{")
     for sign in () if text.isprintable() else set(text):
         if not sign.isprintable():
@@ -381,14 +395,28 @@ class Origin(NamedTuple):
 
 NO_ORIGIN = Origin("a value")
 HAS_ERROR = "has an error that a real plan will explain"
+UNREPEATABLE = ("unrepeatable",)
+
+
+class OutsideKind(Enum):
+    """Where a value comes from that is not in the repository. Only such a one goes by its name."""
+
+    VARIABLE = auto()
+    WORKSPACE = auto()
+    ENVIRONMENT = auto()  # that of the process, as get_env() reads it
+    MODULE = auto()  # an output of one that is not here
+    OBJECT = auto()  # an attribute or a key in the state, in a plan or in the cloud
+    MACHINE = auto()
 
 
 class Unknown:
     """A value that is not known yet. If its type is known, ``sample`` is a value of that type."""
 
-    # How the value is made of others, such as ("template", "a-", another unknown). A part that
-    # is costly and seldom needed is a ``partial``, which ``value_symbol`` calls.
-    recipe: tuple[Any, ...] = ()
+    # The recipe says how the value is made of others, as in ("template", "a-", another unknown).
+    # Two values are equal only if their recipes are. A part that is costly and seldom needed is a
+    # ``partial``. Whoever gives no recipe gets UNREPEATABLE, and so a value that equals no other.
+    recipe: tuple[Any, ...]
+    shapes: tuple[Value, ...] = ()  # the types with sets or objects to which it was converted
     depth = 0  # how many recipes are nested in this one
     not_null = False
     exists = False  # whether it is an attribute in the state, so that reading it cannot fail
@@ -396,9 +424,11 @@ class Unknown:
     is_not: AbstractSet[str] = frozenset()  # texts that it is known not to be
     refined = False  # whether the real tools may know bounds of the value, which we do not track
 
-    def __init__(self, sample: Value = None, origin: Origin = NO_ORIGIN) -> None:
+    def __init__(self, sample: Value = None, origin: Origin = NO_ORIGIN,
+                 recipe: tuple[Any, ...] = ()) -> None:
         self.sample = sample  # lets type errors be caught before the value is known
         self.origin = origin
+        self.recipe = recipe or UNREPEATABLE
 
     def __repr__(self) -> str:
         return "UNKNOWN"
@@ -411,12 +441,18 @@ class Unknown:
 
 
 def unknown_because(*origin: Value, **more: Value) -> Unknown:
-    """Return an unknown value of any type. The arguments are those of its Origin."""
+    """Return an unknown value that equals no other. The arguments are those of its Origin."""
     return Unknown(origin=Origin(*origin, **more))
 
 
+def outside_value(source: OutsideKind, origin: Origin, sample: Value = None) -> Unknown:
+    """Return a value from outside the repository, which equals each other one of its name."""
+    return Unknown(sample, origin, ("outside", source, origin.name))
+
+
 UNKNOWN = Unknown()
-SOME_KEY = Unknown()  # stands for any instance of a block
+SOME_KEY = outside_value(OutsideKind.OBJECT, NO_ORIGIN)  # stands for any instance of a block
+SOME_ITEM = Unknown()  # stands for any element, where we look for causes and compare nothing
 
 
 class Unreadable(ValueError):
@@ -1061,7 +1097,7 @@ def tree_of(written: Value) -> Expression:
         try:
             return template_tree(written)
         except SyntaxProblem:
-            return Expression("invalid")
+            return Expression("invalid", written)
     return Expression("written" if isinstance(written, COLLECTIONS) else "literal", written)
 
 
@@ -1221,7 +1257,8 @@ def read_address(written: str) -> Address:
             if word == "[":
                 position = code_end(text, position, "")[1] + 1
                 key = address_tree(text[step.end():position - 1])
-                keys[-1] = key.value if key.kind == "literal" else SOME_KEY
+                is_written = key.kind == "literal"
+                keys[-1] = stand_ins()[1].get(key.value, key.value) if is_written else SOME_KEY
             elif word.isdecimal():
                 keys[-1] = int(word[:18])
             elif levels[-1][:-1] == ["module"]:
@@ -2587,8 +2624,9 @@ class LazyObject(Unknown):
     not_null = True
 
     def __init__(self, address: str, attribute: Callable[[str], Value],
-                 is_resource: bool = False) -> None:
-        super().__init__(None, Origin(address, "minigraph knows only one attribute at a time"))
+                 recipe: tuple[Any, ...], is_resource: bool = False) -> None:
+        super().__init__(None, Origin(address, "minigraph knows only one attribute at a time"),
+                         recipe)
         self.attribute = attribute
         self.is_resource = is_resource
 
@@ -2766,11 +2804,11 @@ def unknown_from(operation: str, inputs: Sequence[Value], sample: Value = None,
     """
     causes = unknowns_in(list(inputs) if blamed is None else blamed) or [UNKNOWN]
     choose = max if operation in ALWAYS_LATE else min
-    result = Unknown(sample, choose(causes, key=lambda each: bool(each.origin.resource)).origin)
+    origin = choose(causes, key=lambda each: bool(each.origin.resource)).origin
+    result = Unknown(sample, origin, (operation, *inputs))
     result.refined = any(each.refined for each in causes)
     result.not_null = sample is not None
     result.depth = 1 + max(getattr(each, "depth", 0) for each in [*causes, *inputs])
-    result.recipe = (operation, *inputs)
     if result.depth > RECIPE_DEPTH:  # start anew, so that nobody has to recurse without end
         result.recipe = ("opaque", unknown_symbol(result))
         result.depth = 0
@@ -2779,7 +2817,12 @@ def unknown_from(operation: str, inputs: Sequence[Value], sample: Value = None,
 
 def operation_of(value: Value) -> str:
     """Return what made an unknown value, such as "template" or "==", and "" for other values."""
-    return str(value.recipe[0]) if isinstance(value, Unknown) and value.recipe else ""
+    return str(value.recipe[0]) if isinstance(value, Unknown) else ""
+
+
+def is_bare(value: Value) -> bool:
+    """Return whether a value is unknown, and is not the result of an operation."""
+    return operation_of(value) in ("outside", *UNREPEATABLE)
 
 
 def in_doubt(value: Unknown) -> Unknown:
@@ -2794,9 +2837,9 @@ def value_symbol(value: Value) -> str:
     """Return a text that is equal for values that are sure to be equal, even unknown ones."""
     if type(value) in (str, int, bool):  # most values are, and this is asked very often
         return repr(value)
-    value = unmarked(value() if isinstance(value, partial) else value)
+    value = unmarked(computed_part(value) if isinstance(value, partial) else value)
     if isinstance(value, Unknown):
-        return unknown_symbol(value)
+        return unknown_symbol(value.but() if value is UNKNOWN else value)  # all share that one
     if isinstance(value, dict):
         entries = [f"[{key!r},{value_symbol(value[key])}]" for key in sorted(value)]
         return f"map[{','.join(entries)}]"
@@ -2804,10 +2847,205 @@ def value_symbol(value: Value) -> str:
 
 
 @cached_for_one_command
-def unknown_symbol(value: Unknown) -> str:
-    """Return a short name for an unknown value, which depends only on how the value is made."""
-    recipe = value_symbol(list(value.recipe)) if value.recipe else value.origin.name
-    return "${" + digest(recipe.encode("utf-8", "replace"))[:16] + "}"
+def computed_part(part: partial[Value]) -> Value:
+    """Return a part of a recipe whose computation was put off."""
+    return part()
+
+
+@cached_for_one_command
+def failure_numbers() -> Iterator[int]:
+    """Return the counter that gives each failed or unrepeatable value a symbol of its own."""
+    return itertools.count()
+
+
+class Within(Enum):
+    """A step into a value that names no single element. It stands in a path, beside keys."""
+
+    EACH = auto()  # each element, with its key
+    LISTED = auto()  # each element of a list, or else the value itself, as a splat takes them
+    FLATTENED = auto()  # the same through any depth of lists
+    KEYS = auto()  # what for_each would take for keys, which for a list are its elements
+    SIZE = auto()  # the keys of a map, or the length of a list
+
+
+def part_symbol(value: Value, path: Path) -> str:
+    """Return a text that is equal for two values only if they are sure to agree at a path."""
+    if not path:
+        return value_symbol(value)
+    value = unmarked(computed_part(value) if isinstance(value, partial) else value)
+    step, rest = path[0], path[1:]
+    if isinstance(value, Unknown):
+        return unknown_symbol(value.but() if value is UNKNOWN else value, path)
+    if step in (Within.LISTED, Within.FLATTENED) and not isinstance(value, list):
+        return f"only {part_symbol(value, rest)}"
+    if not isinstance(value, COLLECTIONS):
+        return f"{value!r} with {len(path)} steps to go"
+    if isinstance(value, SetValue) or step is Within.KEYS and isinstance(value, list):
+        return f"{value_symbol(value)} at {path}"
+    if step in (Within.KEYS, Within.SIZE):
+        return repr(sorted(value) if isinstance(value, dict) else len(value))
+    if isinstance(step, Within):
+        inner = path if step is Within.FLATTENED else rest
+        keys = sorted(value) if isinstance(value, dict) else range(len(value))
+        return short_symbol([f"{key!r}:{part_symbol(value[key], inner)}" for key in keys])
+    if isinstance(value, dict) and isinstance(step, str):
+        return part_symbol(value[step], rest) if step in value else (
+            f"nothing with {len(path)} steps to go")
+    if isinstance(value, list) and type(step) is int and 0 <= step < len(value):
+        return part_symbol(value[step], rest)
+    return f"{value_symbol(value)} at {path}"
+
+
+def short_symbol(parts: Sequence[str]) -> str:
+    """Return a SYMBOL for some texts."""
+    return "${" + digest(ascii(parts).encode())[:16] + "}"
+
+
+@cached_for_one_command
+def unknown_symbol(value: Unknown, path: Path = ()) -> str:
+    """Return a short name for an unknown value or a part of it, from what decides that alone."""
+    if isinstance(value, LazyObject) and path and isinstance(path[0], str):
+        try:
+            return part_symbol(value.attribute(path[0]), path[1:])
+        except InvalidValue:
+            return f"nothing with {len(path)} steps to go"
+    # The elements of a set merge and change their order, so no path leads into one.
+    depth = min([len(path), *(depth_of_set(kind, path) for kind in (value.sample, *value.shapes))])
+    shapes = dict.fromkeys(shape_at(kind, path[:depth]) for kind in value.shapes)
+    more = [*filter(None, shapes), *map(repr, path[depth:])]
+    symbol = recipe_symbol(value, path[:depth])
+    return symbol if re.fullmatch(SYMBOL, symbol) and not more else short_symbol([symbol, *more])
+
+
+@cached_for_one_command
+def recipe_symbol(value: Unknown, path: Path) -> str:
+    """Return a text for the part of an unknown value at a path, apart from its conversions."""
+    if value.recipe is UNREPEATABLE and not path:
+        return f"unrepeatable {next(failure_numbers())}"
+    # What is unknown until apply is so as a whole, and a plan takes all of it for changed.
+    parts = None if value.origin.resource else deciding_parts(value.recipe, path)
+    if parts is not None:
+        return parts[0] if len(parts) == 1 else short_symbol(parts)
+    if path:
+        return short_symbol([recipe_symbol(value, ()), *map(repr, path)])
+    return short_symbol([*map(value_symbol, value.recipe)])
+
+
+def deciding_parts(recipe: tuple[Any, ...], path: Path) -> list[str] | None:
+    """Return symbols of all that decides one part of a result, or None if all its inputs do."""
+    operation, *inputs = recipe
+    each = (Within.EACH, *path)
+    # 1. A part of a part is a part of the whole. With an unknown key, it is that of any row.
+    if operation in ("index", "lookup"):
+        whole, key, *default = inputs
+        is_open = type(key) not in (str, int)
+        found = [part_symbol(whole, each), value_symbol(key)] if is_open else (
+            [part_symbol(whole, (key, *path))])
+        return found + [part_symbol(value, path) for value in default]
+    # 2. An element that a loop or a function picks has the part of some element.
+    if operation in ("each.value", "loop.value", "element", "one"):
+        return [operation, part_symbol(inputs[0], each), *map(value_symbol, inputs[1:])]
+    if operation == "splat.value":
+        return [operation, part_symbol(inputs[0], (Within.LISTED, *path))]
+    # 3. One of several values has the part of one of them.
+    if operation == "?":
+        results = [part_symbol(value, path) for value in inputs[1:]]
+        is_idle = results[0] == results[1] and bool(path)
+        return results[:1] if is_idle else [operation, value_symbol(inputs[0]), *results]
+    if operation == "try" and path:
+        return [operation, part_symbol(inputs[0], path), part_symbol(inputs[1], each),
+                *map(value_symbol, inputs[2:])]
+    if operation in ("default", "coalesce", "coalescelist") and path:
+        return [operation, *(part_symbol(value, steps)
+                             for value in inputs for steps in (path, (Within.SIZE,)))]
+    if operation == "convert":
+        return [part_symbol(inputs[0], path)]
+    # 4. These look at no element.
+    if operation in ("keys", "each.key", "loop.key") and not path:
+        return [operation, part_symbol(inputs[0], (Within.KEYS,)), *map(value_symbol, inputs[1:])]
+    if not path and (operation == "length" or operation == "==" and inputs[1] is None):
+        return [operation, part_symbol(inputs[0], (Within.SIZE,))]
+    if operation == "objects" and not path:
+        return [operation, part_symbol(inputs[0], (Within.KEYS,)), value_symbol(inputs[1])]
+    return parts_of_collection(operation, inputs, path) if path else None
+
+
+def parts_of_collection(operation: str, inputs: list[Value], path: Path) -> list[str] | None:
+    """Return ``deciding_parts`` for an operation that makes a collection."""
+    step, rest = path[0], path[1:]
+    is_map = operation in ("merge", "object", "zipmap") or operation == "for" and (
+        inputs[2] != "tuple")
+    is_outline = step is Within.SIZE or step is Within.KEYS and (is_map or operation == "objects")
+    if step is Within.KEYS and not is_outline or is_map and step in (Within.LISTED,
+                                                                     Within.FLATTENED):
+        return None
+    each = path if step is Within.FLATTENED else (Within.EACH, *rest)
+    # 1. Some inputs decide the keys, and others hold the elements.
+    if operation in ("for", "splat") and inputs[2] != "template":
+        if inputs[2] == "groups" and not is_outline:
+            return None
+        keys, elements = value_symbol(inputs[:3]), inputs[3]
+    elif operation in ("object", "zipmap"):
+        keys, elements = value_symbol(inputs[0]), inputs[1]
+    elif operation == "objects":
+        keys, elements = part_symbol(inputs[0], (Within.KEYS,)), inputs[1]
+    # 2. Of several maps, the last one that has a key gives its value.
+    elif operation == "merge" and isinstance(step, str):
+        maps = [*map(unmarked, inputs)]
+        last = max((at for at, table in enumerate(maps) if step in as_map(table)), default=0)
+        return [part_symbol(table, path) for table in maps[last:]
+                if isinstance(table, Unknown) or step in as_map(table)]
+    # 3. The others keep the elements of their inputs.
+    elif operation in ("merge", "concat", "values"):
+        steps = (step,) if is_outline else each
+        return None if operation == "values" and step is Within.FLATTENED else [
+            operation, repr(step), *(part_symbol(value, steps) for value in inputs)]
+    elif operation == "flatten":
+        steps = (Within.FLATTENED, *((Within.SIZE,) if is_outline else rest))
+        return [operation, repr(step), part_symbol(inputs[0], steps)]
+    else:
+        return None
+    return [operation, keys] if is_outline else (
+        [operation, keys, repr(step), part_symbol(elements, each)])
+
+
+def inner_type(kind: Value, step: Value) -> Value:
+    """Return the type of what a step leads to, or None if that is not known."""
+    if isinstance(kind, TYPED_COLLECTIONS):
+        return kind.element
+    return kind.get(step) if isinstance(kind, dict) else None
+
+
+def depth_of_set(kind: Value, path: Path) -> int:
+    """Return after how many steps a path meets a set in a type, or else its length."""
+    for depth, step in enumerate(path):
+        if isinstance(kind, SetValue):
+            return depth
+        kind = inner_type(kind, step)
+    return len(path)
+
+
+def has_shape(kind: Value) -> bool:
+    """Return whether a type has a set or an object, so that a conversion can change a value."""
+    while type(kind) in TYPED_COLLECTIONS:
+        kind = kind.element
+    return isinstance(kind, COLLECTIONS)
+
+
+def shape_at(kind: Value, path: Path) -> str:
+    """Return what a conversion does to the part at a path, apart from changing a plain type."""
+    defaults = getattr(kind, "defaults", {})
+    if path and path[0] in (Within.KEYS, Within.SIZE):
+        return repr(sorted(kind)) if type(kind) not in TYPED_COLLECTIONS and as_map(kind) else ""
+    if path and (isinstance(kind, TYPED_COLLECTIONS) or path[0] in as_map(kind)):
+        default = defaults.get(path[0])
+        own = "" if default is None else f"or {part_symbol(default, path[1:])} "
+        return own + shape_at(inner_type(kind, path[0]), path[1:])
+    if isinstance(kind, TYPED_COLLECTIONS):
+        return ("set " if isinstance(kind, SetValue) else "") + shape_at(kind.element, ())
+    if isinstance(kind, dict):
+        return f"object {[(name, shape_at(kind, (name,))) for name in sorted(kind)]}"
+    return "".join(shape_at(item, ()) for item in kind) if isinstance(kind, list) else ""
 
 
 def comparable_text(value: Value) -> str:
@@ -3050,7 +3288,8 @@ def convert(value: Value, kind: Value) -> Value:
     if isinstance(value, Unknown):
         if isinstance(kind, TYPED_COLLECTIONS) and kind.element is ANY:
             kind = collection_type(type(kind), getattr(value.sample, "element", ANY))
-        return value.but(sample=kind)
+        reshapes = isinstance(kind, COLLECTIONS) and has_shape(kind)
+        return value.but(sample=kind, shapes=(*value.shapes, kind) if reshapes else value.shapes)
     if isinstance(kind, COLLECTIONS):
         return convert_collection(value, kind)
     if kind is BOOL:
@@ -3922,7 +4161,7 @@ def flattened(items: Value) -> Value:
             is_secret = is_secret or item is not inner
         elif type(inner) is Unknown and isinstance(inner.sample, (list, type(None))):
             result = unknown_from("flatten", [items], blamed=inner)
-            return in_doubt(result) if inner.sample is None and not inner.recipe else result
+            return in_doubt(result) if inner.sample is None and is_bare(inner) else result
         else:
             found.append(item)
     return Sensitive(found) if is_secret else found
@@ -4113,7 +4352,8 @@ def named_uuid(space: str, name: str) -> str:
 
 def expanded_path(path: str) -> Value:
     """Return the result of pathexpand(). We do not know on which machine the real tool runs."""
-    home = Unknown(STRING, Origin("the home directory", "depends on the machine"))
+    origin = Origin("the home directory", "depends on the machine")
+    home = outside_value(OutsideKind.MACHINE, origin, STRING)
     return joined_text([home, path[1:]]) if path.startswith("~") else path
 
 
@@ -4489,6 +4729,8 @@ class Files:
 Bound = Mapping[str, Value]  # the values of loop variables, and of "each" and "count"
 UNBOUND: Bound = {}
 ANY_ELEMENT = unknown_because("an element", resource="none")  # it is in no result
+LOOP_DEPTH = "#"  # under this name, a Bound counts the loops over unknown collections around it
+FAILING = unknown_from("failing", [])  # in a recipe, this stands for a part that has an error
 # These say that an expression is in a corner of the language that we lack. Its value is not known.
 CORNERS = (NotComputed, SyntaxProblem, Unreadable, DecimalException)
 # Python raises these when a library refuses a user's value. In our own logic they are bugs.
@@ -4596,12 +4838,6 @@ class Work:
             self.depth, self.saw_secret, self.doubts = before
 
 
-@cached_for_one_command
-def failure_numbers() -> Iterator[int]:
-    """Return the counter that gives each failed value a symbol of its own."""
-    return itertools.count()
-
-
 def value_or_unknown(name: str, compute: Computation) -> Value:
     """Return what ``compute`` gives. If it fails, return an unknown value that says why.
 
@@ -4619,7 +4855,7 @@ def value_or_unknown(name: str, compute: Computation) -> Value:
         origin = Origin(name)
     except REFUSALS as error:
         raise Bug from error
-    return Unknown(origin=origin).but(recipe=(operation, next(failure_numbers())))
+    return Unknown(None, origin, (operation, next(failure_numbers())))
 
 
 class LoopResults:
@@ -4748,11 +4984,11 @@ class Evaluator:
         try:
             value = getattr(self, f"compute_{node.kind}")(node, bound)
         except CORNERS:
-            value = Unknown(STRING if node.kind == "template" else ANY)
+            recipe = "opaque", partial(self.ingredients, node, bound)
+            value = Unknown(STRING if node.kind == "template" else ANY, NO_ORIGIN, recipe)
             if node.kind == "call":
                 value = Unknown(getattr(FUNCTIONS.get(node.value), "gives", ANY),
-                                Origin(f"{node.value}()"))
-            value.recipe = ("opaque", partial(self.ingredients, node, bound))
+                                Origin(f"{node.value}()"), recipe)
         except InvalidValue:
             work.saw_secret |= outside  # that a secret causes an error tells something about it
             raise
@@ -4769,20 +5005,32 @@ class Evaluator:
 
     def ingredients(self, tree: Expression, bound: Bound) -> list[Value]:
         """Return all that decides a value which we cannot compute: its form, inputs and files."""
+        def referred_to(node: Expression) -> Value:
+            name, *steps = node.value.whole
+            try:
+                return self.compute_reference(node, bound)
+            except InvalidValue:
+                return FAILING
+            except NotComputed:  # then all of the value counts in which it begins
+                whole = node.value._replace(steps=())
+                return [bound[name] if name in bound else self.resolve(whole), steps]
+
         def what_it_reads(call: Expression) -> Value:
             used = call.parts[:2 if call.value == "fileset" else 1]
             return self.file_ingredients(call.value, [self.operand(each, bound) for each in used])
         found = []
         variables = []  # those of a "for" count by their position, not by their name
         for node in nodes_in(tree):
-            value = node.value if node.kind in ("literal", "call", "operator") else None
-            if node.kind == "for":
+            value = node.value if node.kind in ("literal", "call", "operator", "invalid") else None
+            if node.kind == "written":
+                value = [isinstance(node.value, dict), len(node.value)]
+            elif node.kind == "for":
                 *names, value = node.value
                 variables += names
             elif node.kind == "reference":
                 name, *steps = node.value.whole
                 value = [variables.index(name), *steps] if name in variables else (
-                    value_or_unknown(node.text, partial(self.compute_reference, node, bound)))
+                    value_or_unknown(node.text, partial(referred_to, node)))
             elif node.kind == "call" and node.value in FILE_FUNCTIONS and node.parts:
                 found.append(value_or_unknown("a file", partial(what_it_reads, node)))
             found += [node.kind, len(node.parts), value]
@@ -4797,8 +5045,9 @@ class Evaluator:
             if not (isinstance(text, str) and FILE_CALL.search(text)):
                 return self.apply("filesha1", values[:1])
             tree = template_tree(text)  # it reads more files
-            return self.ingredients(tree, {each.whole[0]: UNKNOWN for each in references_in(tree)
-                                           if each.whole})
+            return self.ingredients(tree, {
+                name: unknown_from("variable", [name])
+                for each in references_in(tree) for name in each.whole[:1]})
         return None
 
     def miss(self, pattern: str, access: Access = Access.UNSEEN) -> None:
@@ -4871,7 +5120,10 @@ class Evaluator:
         collection, each = node.parts
         items = self.opened(self.compute(collection, bound))
         if type(items) is Unknown:
-            result = unknown_from("splat", [items, partial(self.ingredients, each, bound)])
+            inner = {**bound, "*": unknown_from("splat.value", [items])}
+            size = unknown_from("length", [items])
+            result = unknown_from("splat", [size, [], "tuple",
+                                            partial(self.possible_results, [each], [inner])])
             return in_doubt(result) if items.not_null and items.sample != [] else result
         if unmarked(items) is None:
             require(not isinstance(sample_of(items), list), "a list that is not null")
@@ -4943,9 +5195,13 @@ class Evaluator:
         try:
             return self.compute(node, bound)
         except InvalidValue:
-            return Unknown(STRING if node.kind == "template" else ANY)
+            return FAILING.but(sample=STRING if node.kind == "template" else ANY)
         finally:
             self.work.doubts, self.work.saw_secret = before
+
+    def possible_results(self, nodes: Sequence[Expression], rounds: Sequence[Bound]) -> list[Value]:
+        """Return what some expressions give in each of some rounds, for the recipe of a value."""
+        return [self.possible_result(node, bound) for bound in rounds for node in nodes]
 
     def compute_conditional(self, node: Expression, bound: Bound) -> Value:
         """Return the value of a ? b : c. The result that is not chosen still affects the type."""
@@ -5005,15 +5261,27 @@ class Evaluator:
             if not collection and test is not ALWAYS:  # an error in the condition still counts
                 self.condition(test, {**bound, loop.key: ANY_ELEMENT, loop.value: ANY_ELEMENT})
             return self.looped(node, collection, bound)
-        result = unknown_from("for", [collection, partial(self.ingredients, node, bound)])
+        # One round stands for all. Its depth tells it from that of a loop around it.
+        depth = bound.get(LOOP_DEPTH, 0) + 1
+        inner = {**bound, LOOP_DEPTH: depth,
+                 loop.key: unknown_from("loop.key", [collection, depth]),
+                 loop.value: unknown_from("loop.value", [collection, depth])}
+        result = self.open_loop(node, unknown_from("length", [collection]), [inner], collection)
         if not collection.origin.resource:  # a condition that is always false leaves nothing
-            inner = {**bound, loop.key: UNKNOWN, loop.value: UNKNOWN}
             if self.opened(self.possible_result(test, inner)) is False:
                 return self.looped(node, [], bound)
         elif operation_of(collection) == "toset":  # the real tools go through such a set
             if not isinstance(self.looped(node, SetValue(collection.recipe[1]), bound), Unknown):
                 return in_doubt(result)
         return result
+
+    def open_loop(self, node: Expression, known: Value, rounds: list[Bound],
+                  blamed: Value) -> Unknown:
+        """Return the unknown result of a "for". Its recipe has the keys apart from the values."""
+        _, test, key, value = node.parts
+        return unknown_from("for", [known, partial(self.possible_results, [test, key], rounds),
+                                    node.value.makes,
+                                    partial(self.possible_results, [value], rounds)], blamed=blamed)
 
     def rounds(self, node: Expression, collection: Value,
                bound: Bound) -> Iterator[tuple[Value, Bound, Value]]:
@@ -5029,7 +5297,9 @@ class Evaluator:
         makes = node.value.makes
         keys = []
         items = []
+        rounds = []
         for _, inner, is_kept in self.rounds(node, collection, bound):
+            rounds += [] if is_kept is False else [inner]
             if is_kept is True:
                 keys.append(stringify(self.operand(key, inner), "The key"))
                 items.append(self.compute(value, inner) if is_known(keys[-1]) else UNKNOWN)
@@ -5037,8 +5307,7 @@ class Evaluator:
                 keys.append(is_kept)
         if not is_known(keys):
             blamed = max(unknowns_in(keys), key=lambda each: bool(each.origin.resource))
-            return unknown_from("for", [keys, partial(self.ingredients, node, bound)],
-                                blamed=blamed)
+            return self.open_loop(node, keys, rounds, blamed)
         if makes == "template":
             return joined_text([self.opened(item) for item in items])
         if makes == "object":
@@ -5086,9 +5355,11 @@ class Evaluator:
                    if isinstance(each, LazyObject) and each.is_resource]
             late = [each for each in unknowns + unknowns_in(ids) if each.origin.resource]
             if self.work.doubts > doubts or late:
-                rest = node._replace(parts=node.parts[node.parts.index(part) + 1:])
-                result = unknown_from(node.value, [self.opened(value, True),
-                                                   partial(self.ingredients, rest, bound)],
+                rest = partial(self.possible_results, node.parts[node.parts.index(part) + 1:],
+                               [bound])
+                # The value may have dropped a part that can fail, so those parts count too.
+                hidden = partial(self.fallible_parts if unknowns else self.ingredients, part, bound)
+                result = unknown_from(node.value, [self.opened(value, True), rest, hidden],
                                       BOOL if node.value == "can" else ANY, late or unknowns)
                 return in_doubt(result) if self.work.doubts > doubts else result
             if node.value == "try":
@@ -5097,6 +5368,21 @@ class Evaluator:
             return True
         require(node.value == "can", "an argument that succeeds")
         return False
+
+    def fallible_parts(self, tree: Expression, bound: Bound) -> list[Value]:
+        """Return the unknown values that an expression picks out on the way to its own value."""
+        found: list[Value] = []
+        pending = [(tree, True)]  # each with whether a longer chain such as a[0].b goes through it
+        for node, is_in_chain in pending:  # the list grows in the loop
+            is_step = node.kind in ("reference", "index", "splat")
+            if node.kind == "for":
+                found.append(self.ingredients(node, bound))
+                continue
+            if is_step and not is_in_chain:
+                found += unknowns_in(self.possible_result(node, bound))
+            parts = node.parts[:1] if node.kind == "splat" else node.parts
+            pending += [(part, is_step and not at) for at, part in enumerate(parts)]
+        return found
 
     def apply(self, name: str, values: list[Value]) -> Value:
         """Call a function. The result is unknown if too little is known of its arguments."""
@@ -5109,7 +5395,9 @@ class Evaluator:
                 self.miss_command(values)
             for pattern in path_patterns(values[0]) if name in FILE_FUNCTIONS and values else ():
                 self.miss(pattern)
-            return unknown_from(name, values, blamed=unknown_because(f"{name}()"))
+            is_on_file = name in FILE_FUNCTIONS and values and isinstance(values[0], str)
+            inputs = [self.file_ingredients(name, values)] if is_on_file else values
+            return unknown_from(name, inputs, blamed=unknown_because(f"{name}()"))
         values = list(checked_arguments(function, values))
         if name not in ("length", "lookup", "element", "contains"):
             for value in values:
@@ -5120,8 +5408,8 @@ class Evaluator:
             read = self.read_in_part(name, values) if name in FILE_FUNCTIONS else []
             result = unknown_from(name, values + read, function.gives, blamed)
             result.refined |= function.gives is ANY or name == "jsonencode"
-            is_bare = all(isinstance(each, Unknown) and not each.recipe for each in values)
-            if name in SEEING_MORE and not is_bare or name == "index" and is_known(values[1]):
+            may_see_more = name in SEEING_MORE and not all(map(is_bare, values))
+            if may_see_more or name == "index" and is_known(values[1]):
                 return in_doubt(result)
             return result
         try:
@@ -5306,6 +5594,8 @@ class Inputs:
         self.files = Files(directory, top, disk)
         self.variables: dict[str, Given] = {}
         self.others: Origin | None = None  # set if any other variable may have a value too
+        self.hidden: list[Value] = []  # what those other values are made of
+        self.overridden: dict[str, list[Value]] = {}  # the values that they may have replaced
         self.workspace = selected_workspace(directory)
         self.ruled_out: AbstractSet[str] = frozenset()  # what an unknown workspace is not called
         self.sources: dict[str, str] = {}  # the text of each file of variables
@@ -5318,14 +5608,22 @@ class Inputs:
         self.objects: Mapping[str, Document] = {}  # the attributes of objects, if a plan has them
         self.generated: dict[str, str] = {}  # the files that Terragrunt adds to the root module
 
-    def give_up(self, reason: str) -> None:
-        """Note that something which we cannot read may set any variable."""
+    def give_up(self, reason: str, made_of: Value) -> None:
+        """Note that something which we cannot read or compute may set any variable."""
+        self.hidden.append(made_of)
+        for name, given in self.variables.items():
+            self.overridden.setdefault(name, []).append(given.value)
         self.variables = {}
         self.others = Origin("", reason)
 
-    def add_usual(self, options: VariableOptions = ()) -> "Inputs":
-        """Add the environment, the files that are always read, and then -var and -var-file."""
-        for name, text in os.environ.items():
+    def add_usual(self, options: VariableOptions = (),
+                  declared: Mapping[str, str] | None = None) -> "Inputs":
+        """Add the environment, the files that are always read, and then -var and -var-file.
+
+        ``declared`` has the variables of the environment that the settings give.
+        """
+        self.workspace = (declared or {}).get("TF_WORKSPACE") or self.workspace
+        for name, text in {**os.environ, **(declared or {})}.items():
             if name.startswith("TF_VAR_"):
                 self.variables[name[len("TF_VAR_"):]] = Given(text, name, True)
         names = self.disk.recalled(variable_files, self.directory)
@@ -5362,9 +5660,11 @@ class Inputs:
         settings = read_settings(self.disk, os.path.join(self.directory, name))
         reason = NOT_CHOSEN + self.unchosen[0]
         if settings.problem:
-            self.give_up(reason)
-        for key in settings.body:
-            self.variables[key] = Given(unknown_because(f"var.{key}", reason), "")
+            self.give_up(reason, settings.text)
+        for key, written in settings.body.items():
+            earlier = self.variables[key].value if key in self.variables else None
+            self.variables[key] = Given(Unknown(None, Origin(f"var.{key}", reason),
+                                                ("chosen", key, earlier, repr(written))), "")
 
     def add_file(self, name: str) -> None:
         """Add a file of variables. An error never quotes it, because it may hold secrets."""
@@ -5388,7 +5688,7 @@ class Inputs:
             if self.disk.exists(path) or name in self.chosen:  # a link may wait for a private file
                 self.problems.append(Diagnostic(
                     "Invalid file of variables", f"{name}{line}: {problem.summary}."))
-            self.give_up(f"may be set in {name}, and that file cannot be read")
+            self.give_up(f"may be set in {name}, and that file cannot be read", text)
             if name in self.chosen:
                 raise ConfigError(self.problems)
 
@@ -5765,7 +6065,8 @@ class ModuleInstance(Evaluator):
         self.prefix = f"{parent.address_of(call, key)}." if parent and call else ""
         self.functions = parent.functions if parent else inputs.files.functions()
         self.children: dict[tuple[str, Value], ModuleInstance] = {}
-        unselected = Unknown(STRING, NO_WORKSPACE).but(is_not=inputs.ruled_out)
+        unselected = outside_value(OutsideKind.WORKSPACE, NO_WORKSPACE, STRING)
+        unselected.is_not = inputs.ruled_out
         self.known_before.update(module=config.directory or ".", cwd=inputs.files.absolute("."),
                                  workspace=inputs.workspace or unselected)
 
@@ -5800,7 +6101,8 @@ class ModuleInstance(Evaluator):
         if not block and part.root == "var":  # a generated file may declare it
             block = Block(part.target, "variable", {}, Spot(""))
         if not block:
-            return unknown_because(self.prefix + part.text, "is not declared")
+            return Unknown(None, Origin(self.prefix + part.text, "is not declared"),
+                           ("undeclared", part.text))
         return follow(self.value_of(block), part.steps, part.text)
 
     def at_hand(self, reference: Reference, bound: Bound) -> Value:
@@ -5825,12 +6127,19 @@ class ModuleInstance(Evaluator):
         keys = self.instances(block)
         if isinstance(keys, Unknown):
             return in_doubt(unknown_from("instances", [keys, self.address_of(block)]))
-        read = self.output if block.kind == "module" else self.attribute
-        objects = {key: LazyObject(self.address_of(block, key), partial(read, block, key),
-                                   block.kind == "resource") for key in keys}
+        objects = {key: self.lazy_object(block, key) for key in keys}
         if "count" in block.body:
             return list(objects.values())
+        if any(isinstance(key, HiddenKey) for key in keys):
+            return Sensitive(objects)
         return objects if "for_each" in block.body else objects.get(None)
+
+    def lazy_object(self, block: Block, key: Value) -> LazyObject:
+        """Return one instance of a resource or a module call."""
+        address = self.address_of(block, key)
+        read = self.output if block.kind == "module" else self.attribute
+        return LazyObject(address, partial(read, block, key),
+                          ("outside", OutsideKind.OBJECT, address), block.kind == "resource")
 
     def argument(self, block: Block, path: Path, key: Value = None) -> Value:
         """Return the value of an argument in one instance of a block."""
@@ -5845,7 +6154,8 @@ class ModuleInstance(Evaluator):
     def variable(self, block: Block) -> Value:
         """Return the value of a variable, converted to its type."""
         name = block.name
-        value = default = unknown_because(self.address_of(block), NOT_GIVEN)
+        value = default = outside_value(OutsideKind.VARIABLE,
+                                        Origin(self.address_of(block), NOT_GIVEN))
         if "default" in block.body:
             is_json = block.spot.file.endswith(".json")  # there, a default is not a template
             value = default = block.body["default"] if is_json else (
@@ -5856,7 +6166,8 @@ class ModuleInstance(Evaluator):
         elif name in self.inputs.variables:
             value = given_value(self.inputs.variables[name], block)
         elif self.inputs.others:
-            value = Unknown(origin=self.inputs.others._replace(name=block.address))
+            value = Unknown(None, self.inputs.others._replace(name=block.address), (
+                "input", name, self.inputs.hidden, self.inputs.overridden.get(name), default))
         if not is_set(block, "nullable", True) and value is not default:
             value = or_default(value, default)
         if "type" in block.body:
@@ -5896,15 +6207,18 @@ class ModuleInstance(Evaluator):
         self.work.spend(count)
         if is_count:
             return dict.fromkeys(range(count))
-        if marked is not value:
-            return unknown_because(f"a key of {self.address_of(block)}", "may be a secret")
-        if isinstance(value, dict):
-            return dict(pairs_of(value))
-        require(isinstance(value, (SetValue, LooseList)) or value == [], "a map or a set")
-        if not is_known(value):
+        require(isinstance(value, (dict, SetValue, LooseList)) or value == [], "a map or a set")
+        if isinstance(value, list) and not is_known(value):
             return unknown_from("toset", [value])
-        require(all(isinstance(item, str) for item in value), "a set of strings")
-        return dict(zip(value, value))
+        require(isinstance(value, dict) or all(isinstance(item, str) for item in value),
+                "a set of strings")
+        found = dict(pairs_of(value) if isinstance(value, dict) else zip(value, value))
+        return found if marked is value else self.with_secret_keys(block, found)
+
+    def with_secret_keys(self, block: Block, instances: Document) -> Value:
+        """Return instances whose keys must not be shown. Here they count as unknown."""
+        origin = Origin(f"a key of {self.address_of(block)}", "may be a secret")
+        return Unknown(None, origin, ("secret", instances))
 
     def bound_in(self, block: Block, key: Value) -> Bound:
         """Return the values of ``each`` and ``count`` in one instance of a block."""
@@ -5920,6 +6234,7 @@ class ModuleInstance(Evaluator):
             key = unknown_from("each.key", [source], blamed=blamed)
             value = key if isinstance(sample_of(source), SetValue) else (
                 unknown_from("each.value", [source], blamed=blamed))
+        key = Sensitive(str(key)) if isinstance(key, HiddenKey) else key
         return {"each": {"key": key, "value": value}, "count": {"index": key}}
 
     def keys_of(self, block: Block) -> list[Value]:
@@ -5979,8 +6294,9 @@ class ModuleInstance(Evaluator):
         """Return an output of a called module."""
         child = self.child(call, key)
         if not child or child.config.incomplete:
-            return unknown_because(f"{self.address_of(call, key)}.{name}",
-                                   'comes from a module that "terraform init" has to fetch')
+            return outside_value(OutsideKind.MODULE, Origin(
+                f"{self.address_of(call, key)}.{name}",
+                'comes from a module that "terraform init" has to fetch'))
         if f"output.{name}" not in child.config.blocks:
             raise MissingElement({}, name, call.address)
         return child.value_of(child.config.blocks[f"output.{name}"])
@@ -6002,21 +6318,24 @@ class ModuleInstance(Evaluator):
             return LooseList(value) if isinstance(value, list) else value
         if name in block.body:
             if isinstance(block.body[name], NestedBlocks) or name in ignored_arguments(block.body):
-                return Unknown(origin=origin)
+                return outside_value(OutsideKind.OBJECT, origin)
             value = self.argument(block, (name,), key)
             if kind == "terraform_data":
                 return value
-            return Unknown(origin=origin) if unmarked(value) is None else loosely_typed(value)
+            if unmarked(value) is None:
+                return outside_value(OutsideKind.OBJECT, origin)
+            return loosely_typed(value)
         if block.kind == "data":
             delay = self.remembered(f"{block.address}{key_text(key)} (delay)", self.delay, block,
                                     key)
-            return Unknown(origin=delay.origin._replace(name=origin.name))
+            return outside_value(OutsideKind.OBJECT, delay.origin._replace(name=origin.name))
         is_copy = f"{kind}.{name}" == "terraform_data.output" and (
             type(sample_of(self.attribute(block, key, "input"))) in TYPES)
         if not (self.is_created(block) and (is_copy or is_surely_computed(kind, name))):
-            return Unknown(origin=origin)
-        value = Unknown(ANY if name in ("result", "output", "name_servers") else STRING,
-                        origin._replace(reason="is unknown until apply", resource=address))
+            return outside_value(OutsideKind.OBJECT, origin)
+        value = outside_value(OutsideKind.OBJECT,
+                              origin._replace(reason="is unknown until apply", resource=address),
+                              ANY if name in ("result", "output", "name_servers") else STRING)
         value.not_null = f"{kind}.{name}" == "terraform_data.id"
         return value
 
@@ -6440,7 +6759,7 @@ def loop_members(term: Term) -> tuple[list[Member], list[Term]]:
     loop = term.node.value
     collection = unmarked(term.part(source).value)
     rounds: list[tuple[Value, Bound, Value]] = [
-        (SOME_KEY, {**term.bound, loop.key: UNKNOWN, loop.value: UNKNOWN}, UNKNOWN)]
+        (SOME_KEY, {**term.bound, loop.key: SOME_ITEM, loop.value: SOME_ITEM}, UNKNOWN)]
     with suppress(ConfigError, *CORNERS):
         rounds = list(term.module.rounds(term.node, collection, term.bound))
     members: list[Member] = []
@@ -11287,7 +11606,8 @@ class Apply:
 # PlanSource says what the source has, so that no later step has to ask which source it was.
 
 
-LATER = unknown_because("a planned value", "is unknown until apply", "its object")
+LATER = outside_value(OutsideKind.OBJECT,
+                      Origin("a planned value", "is unknown until apply", "its object"))
 
 
 class Action(Enum):
@@ -13106,7 +13426,7 @@ SETTLED = 0  # the two revisions differ there
 RECORDED = 1  # the plan itself says so
 TRACED = 2  # the new value leads there
 SUSPECTED = 3  # it is one of several places that would do
-UNSEEN = Unknown()  # an old value that the plan does not show
+UNSEEN = outside_value(OutsideKind.OBJECT, NO_ORIGIN)  # an old value that the plan does not show
 
 
 class Lead(NamedTuple):
@@ -14404,7 +14724,7 @@ def made_blocks(body: Term) -> tuple[list[Term], list[Term]]:
         iterator = named.text if named else name
         items = unmarked(source.value)
         choosers.append(source)
-        for key, item in pairs_of(items) if isinstance(items, COLLECTIONS) else [(UNKNOWN,) * 2]:
+        for key, item in pairs_of(items) if isinstance(items, COLLECTIONS) else [(SOME_ITEM,) * 2]:
             element = source._replace(steps=() if isinstance(items, SetValue) else (key,))
             blocks += [inner(*path, *content.path)._replace(
                 bound={**body.bound, iterator: {"key": key, "value": item}},
@@ -15461,7 +15781,7 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term, edits: list[E
 #   what it reads: reads_of, note_mentions
 #   what is open:  blind_spots, other_majors, gets_values_from_outside, behind_switches,
 #                  missing_releases, unknown_losses, NotCompared, OpenKind, PLAN_SETTLES,
-#                  GET_SETTLES
+#                  GET_SETTLES, possible_losses, feeding_calls, WantedInput
 
 
 # --- how two values differ ------------------------------------------------------------
@@ -15839,13 +16159,6 @@ def highest_count(count: Value) -> int:
     return count if type(count) is int and count <= MAX_INSTANCES else 0
 
 
-def reshaping_parts(variable: Block) -> list[str]:
-    """Return the parts of a variable's type that change a given value: defaults and sets."""
-    return [node.parts[-1].text for node in nodes_in(type_tree(variable))
-            if node.value == "optional" and len(node.parts) > 1
-            or node.value == "set" and node.parts]
-
-
 class Undecided(ConfigError):
     """The arguments of an object cannot be computed, so nothing is known of its change."""
 
@@ -15895,11 +16208,12 @@ class ForecastInstance(ModuleInstance):
         # Under a count of which nothing is known, index 0 stands for every index.
         count = self.instances(block) if key == 0 else None
         if isinstance(count, Unknown) and not highest_count(count):
-            return {"count": {"index": Unknown(NUMERIC, Origin("count.index"))}}
+            return {"count": {"index": outside_value(OutsideKind.OBJECT, Origin("count.index"),
+                                                     NUMERIC)}}
         bound = super().bound_in(block, key)
         if key is not SOME_KEY:
             return bound
-        own_key = Unknown(STRING, Origin("each.key"))
+        own_key = outside_value(OutsideKind.OBJECT, Origin("each.key"), STRING)
         is_over_set = bound["each"]["value"] is bound["each"]["key"]
         return {"each": {"key": own_key,
                          "value": own_key if is_over_set else bound["each"]["value"]}}
@@ -15933,19 +16247,21 @@ class ForecastInstance(ModuleInstance):
     def expanded(self, block: Block, path: Path) -> Value:
         """Return the instances of a block. A count or for_each that fails can still be compared."""
         try:
-            found = super().expanded(block, path)
-            is_secret = isinstance(found, Unknown) and path == ("for_each",) and (
-                isinstance(self.argument(block, path), Sensitive))
-            if is_secret:
-                name = f"the for_each of {block.address}"
-                self.errors[name] = Origin(name, "is sensitive, and the real tools refuse that")
-            return found
+            return super().expanded(block, path)
         except (InvalidValue, NotComputed) as error:
             if isinstance(error, InvalidValue):
                 self.note_error(error, written_part(block.body, path)[0])
             name = f"{self.address_of(block)}'s {path[-1]}"
             return unknown_from("opaque", [self.argument(block, path)],
                                 blamed=unknown_because(name, HAS_ERROR))
+
+    def with_secret_keys(self, block: Block, instances: Document) -> Value:
+        """Return instances whose keys must not be shown. They are compared like any others."""
+        # What get_env() gives is a secret only to us. The real tools refuse any other.
+        if not any(holds_secret(each.value) for each in self.inputs.variables.values()):
+            name = f"the for_each of {block.address}"
+            self.errors[name] = Origin(name, "is sensitive, and the real tools refuse that")
+        return {HiddenKey(key): as_sensitive(item) for key, item in instances.items()}
 
     def argument(self, block: Block, path: Path, key: Value = None) -> Value:
         """Return the value of an argument, or a symbol for it."""
@@ -15955,37 +16271,38 @@ class ForecastInstance(ModuleInstance):
     def variable(self, block: Block) -> Value:
         """Return the value of a variable, or a symbol if we cannot convert it to its type."""
         try:
-            value = super().variable(block)
+            return super().variable(block)
         except (InvalidValue, NotComputed):
-            untyped = block._replace(body={**block.body, "type": "any"})
-            return in_doubt(unknown_from("convert", [super().variable(untyped)]))
-        # An edit of the type can change what the root module is given, so its symbol shows that.
-        if isinstance(value, Unknown) and not self.parent and (parts := reshaping_parts(block)):
-            return value.but(recipe=("defaults", value, parts))
-        return value
+            value = super().variable(block._replace(body={**block.body, "type": "any"}))
+            kind = value_or_unknown("a type", partial(type_in, type_tree(block)))
+            if isinstance(kind, Unknown):
+                return in_doubt(unknown_from("opaque", [value, block.body["type"]]))
+            return in_doubt(unknown_from("convert", [value])).but(shapes=(kind,))
 
     def block_value(self, block: Block) -> Value:
-        """Return a block's value. The symbol of a whole object changes with what it holds."""
+        """Return a block's value. If its keys are not known, it is made of some that stand in."""
         value = super().block_value(block)
-        if block.kind not in ("module", *RESOURCES):
+        if block.kind not in ("module", *RESOURCES) or operation_of(value) != "instances":
             return value
-        keys = self.keys_of(block)
-        if operation_of(value) == "instances":  # one unknown value stands for all of them
-            value.recipe = ("object", value.recipe[1], partial(self.signs, block, keys, False))
-            return value
-        for key, each in zip(keys, unknowns_in(value)):
-            each.recipe = ("object", partial(self.signs, block, [key], True))
-        return value
+        switch = value.recipe[1]
+        objects = [self.lazy_object(block, key) for key in self.keys_of(block)]
+        is_single = repetition_of(block)[-1] == "enabled"
+        return value.but(recipe=("?", switch, objects[0], None) if is_single
+                         else ("objects", switch, objects))
 
-    def signs(self, block: Block, keys: list[Value], has_known_keys: bool) -> list[Value]:
-        """Return what shows a change of whole objects: outputs, or else ids and arguments."""
+    def lazy_object(self, block: Block, key: Value) -> LazyObject:
+        """Return one instance of a block. As a whole, it changes with all that it holds."""
+        found = super().lazy_object(block, key)
+        found.recipe = ("whole object", partial(self.signs, block, key))
+        return found
+
+    def signs(self, block: Block, key: Value) -> list[Value]:
+        """Return what shows a change of a whole object: outputs, or else its id and arguments."""
         if block.kind != "module":
-            return [[self.attribute(block, key, "id"),
-                     has_known_keys and self.arguments(block, key)]
-                    for key in keys]
+            return [self.attribute(block, key, "id"), self.arguments(block, key)]
         inner = self.config.modules.get(block.address)
         names = [each.name for each in inner.of_kind("output")] if inner else ["id"]
-        return [self.output(block, key, name) for key in keys for name in sorted(names)]
+        return [self.output(block, key, name) for name in sorted(names)]
 
     def body_values(self, body: Body, bound: Bound) -> Document:
         """Return the arguments in the body of a block, with a list for each type of inner block."""
@@ -16015,8 +16332,9 @@ class ForecastInstance(ModuleInstance):
             return self.body_values(settings_of(settings, "content"), {**bound, iterator: each})
         if isinstance(items, COLLECTIONS):
             return [content(key, item) for key, item in pairs_of(items)]
-        typical = content(UNKNOWN, unknown_from("each", [items]))
-        return [in_doubt(unknown_from("dynamic", [items, [typical]]))]
+        typical = content(unknown_from("loop.key", [items, iterator]),
+                          unknown_from("loop.value", [items, iterator]))
+        return [in_doubt(unknown_from("dynamic", [unknown_from("length", [items]), [typical]]))]
 
     def arguments(self, block: Block, key: Value) -> Document:
         """Return the arguments of an object and what its provider adds, or raise Undecided."""
@@ -16066,7 +16384,7 @@ class ForecastInstance(ModuleInstance):
     def stored(self, block: Block, key: Value, name: str) -> Value:
         """Return the symbol of an attribute that only the state or the cloud has."""
         address = self.address(block, key)
-        value = unknown_because(f"{address}.{name}", "only the state has")
+        value = outside_value(OutsideKind.OBJECT, Origin(f"{address}.{name}", "only the state has"))
         value.exists = True
         if block.kind != "resource":  # a data source is a function of its arguments
             arguments = self.arguments(block, key)
@@ -16124,7 +16442,8 @@ class ForecastInstance(ModuleInstance):
             symbol = new_attribute(address, name, False)
         # 8. An imported object may be one that had another address, so its id proves nothing.
         elif is_imported:
-            symbol = unknown_because(f"{address}.{source}", "only the cloud has").but(exists=True)
+            origin = Origin(f"{address}.{source}", "only the cloud has")
+            symbol = outside_value(OutsideKind.OBJECT, origin).but(exists=True)
         # 9. The rest is what the state has.
         else:
             symbol = self.stored(block, key, source)
@@ -16161,8 +16480,8 @@ def is_surely_unknown(change: Planned, name: str) -> bool:
 def new_attribute(address: Address, name: str, is_sure: bool) -> Unknown:
     """Return the symbol of an attribute that is unknown until apply, or only may be."""
     full = f"{address}.{name}"
-    symbol = unknown_because(full, "is unknown until apply", str(address) if is_sure else "")
-    symbol.recipe = ("new", full)
+    origin = Origin(full, "is unknown until apply", str(address) if is_sure else "")
+    symbol = Unknown(None, origin, ("new", str(address), name))
     symbol.not_null = (address.kind, name) == ("terraform_data", "id")
     return symbol
 
@@ -16172,10 +16491,9 @@ def with_written_block(symbol: Unknown, blocks: Value) -> Value:
     if not (isinstance(blocks, list) and len(blocks) == 1):
         return symbol
     written = as_map(blocks[0])
-    found = LazyObject(symbol.origin.name,
-                       lambda name: written.get(name) or follow(symbol, (0, name)))
-    found.recipe = ("block", symbol, blocks)
-    return [found]
+    return [LazyObject(symbol.origin.name,
+                       lambda name: written.get(name) or follow(symbol, (0, name)),
+                       ("block", symbol, blocks))]
 
 
 def arguments_of(body: Term) -> Document:
@@ -16354,9 +16672,6 @@ class Forecast:
         self.old_keys = {(end.block, SOME_KEY in end.keys) for end in self.moved.values()}
         self.affected = edited.union(*(reachable(invert(shared_graph(config)[0]), *edited)
                                        for config in (old, new)))
-        running = {start.block for start in self.objects}
-        self.switched_off = {block for block in edited.intersection(old_blocks) - running
-                             if not is_data(block)}
 
     def releases_of(self, kind: str) -> str:
         """Return the constraints for the provider of a type."""
@@ -16556,7 +16871,8 @@ class Forecast:
         then = open_switches(self.objects[start])
         now = open_switches(body)
         is_open = bool(now) or SOME_KEY in start.keys
-        return is_open and value_symbol(then) != value_symbol(now)
+        keys = Within.EACH, Within.KEYS  # an edit of the values under them destroys nothing
+        return is_open and part_symbol(then, keys) != part_symbol(now, keys)
 
     def try_edited_values(self) -> None:
         """Compute the edited values that no argument needs, as their errors stop a plan too."""
@@ -16644,7 +16960,7 @@ PLAN_SETTLES = 'Make a real plan, and pass it to "minigraph review -plan".'
 GET_SETTLES = "Add the option -get, which fetches modules with tofu or terraform."
 ROW_SETTLES = ('Describe the type under "types" in .minigraph.hcl. Or make a real plan, and pass it'
                ' to "minigraph review -plan".')
-LOCK_SETTLES = "That depends on the release of the provider. Commit .terraform.lock.hcl."
+LOCK_SETTLES = "Its releases differ in that. Commit .terraform.lock.hcl."
 OTHER_RELEASE = "Its source or version has changed, and the files of both are not here."
 
 
@@ -16671,6 +16987,13 @@ class OpenKind(Enum):
     PARTIAL_PLAN = "partial-plan"
 
 
+class WantedInput(NamedTuple):
+    """A value that a run gets from outside, and that an environment of the settings can give."""
+
+    name: str  # that of a variable of the environment, or "" for the workspace
+    values: tuple[str, ...] = ()  # those that the files know of, such as the keys of a table
+
+
 class NotCompared(NamedTuple):
     """A part of a change of which we cannot tell what it does, and what would settle that."""
 
@@ -16680,6 +17003,7 @@ class NotCompared(NamedTuple):
     fix: str = PLAN_SETTLES
     stack: str = "."
     files: tuple[str, ...] = ()  # the changed files that it leaves open, if not all of its run
+    wanted: tuple[WantedInput, ...] = ()  # what would settle it, if the settings declared it
 
 
 def blind_spots(forecast: Forecast, plan: RealPlan) -> Iterator[NotCompared]:
@@ -16852,18 +17176,6 @@ def open_change(forecast: Forecast, change: Planned) -> NotCompared | None:
     if change.kind == "module" and names:
         return lack_of_module(forecast, block, f"It gets another value for {some(names)}, but its"
                               " files are not here.")
-    if change.action is Action.DELETE and change.doubt == MAY_HAPPEN:
-        body = term_of(forecast.new, change.address)
-        switches = open_switches(body) if body else []
-        needs = f" That needs {switches[0].origin.told}." if switches else ""
-        return NotCompared(OpenKind.POSSIBLE_LOSS, block, "It may be destroyed, because the files"
-                           f" do not tell which of its objects stay.{needs}")
-    if change.action.replaces and change.doubt and holds_data(change.kind):
-        by_release = type_row(change.kind, forecast.releases_of(change.kind)).get("by release", ())
-        is_by_release = any(is_part(dotted_names(path), by_release) for path in change.forced)
-        return NotCompared(OpenKind.POSSIBLE_LOSS, block, "It holds data and may be replaced,"
-                           f" because of {some(change.forcing_arguments or names)}.",
-                           LOCK_SETTLES if is_by_release else PLAN_SETTLES)
     if change.action is Action.UPDATE and not has_rules(change.kind):
         return NotCompared(OpenKind.UNKNOWN_TYPE, block,
                            f"minigraph does not know whether a change of {some(names)} replaces"
@@ -16926,7 +17238,8 @@ def behind_switches(forecast: Forecast, plan: RealPlan) -> Iterator[NotCompared]
         return
     inputs = [copy(old.inputs), copy(new.inputs)]
     for side in inputs:
-        opened = {name.removeprefix("var."): Given(unknown_because(name, NOT_GIVEN), "")
+        opened = {name.removeprefix("var."):
+                  Given(outside_value(OutsideKind.VARIABLE, Origin(name, NOT_GIVEN)), "")
                   for name in switches}
         side.variables = {**opened, **side.variables}
     told = {each.block for each in plan.changes if each.action.destroys}
@@ -16939,9 +17252,179 @@ def behind_switches(forecast: Forecast, plan: RealPlan) -> Iterator[NotCompared]
             names = [name for name in switches if change.block in behind[name]] or switches
             fate = "change" if is_open else "be destroyed"
             which = names[0] if len(names) == 1 else f"one of {some(names, 2)}"
+            wanted = tuple(WantedInput(name.replace("var.", "TF_VAR_")) for name in names)
             yield NotCompared(OpenKind.INPUTS, change.block,
                               f"It may {fate} where {which} is set, since the stack gets"
-                              " values from outside.", "Pass them with -var or -var-file.")
+                              " values from outside.", wanted=wanted)
+
+
+# --- the root of a doubt --------------------------------------------------------------
+# name = local.names[var.env] may replace a bucket
+#   ->  "That depends on var.env", and WantedInput("TF_VAR_env", ("dev", "prod"))
+#
+# A "may" comes from values that we do not know, or from a rule that does not decide. The recipes
+# of those values lead back to where they come from, and so does a change that sets off another.
+
+MOST_TRACED_VALUES = 2000  # how many unknown values are looked at for the doubt about one block
+# The recipe of such a value has inputs, but to know them would not make the value known.
+SEALED = ("id", "whole object", "block", "input", "chosen", "dependency", "undeclared", "secret")
+LOOKS_SECRET = lazy_pattern(r"(?i)secret|token|passw|credential|(api|access|private)_?key")
+
+
+def outside_kind(value: Value) -> OutsideKind | None:
+    """Return from where outside a value comes, or None if it is made of others."""
+    return cast(OutsideKind, value.recipe[1]) if operation_of(value) == "outside" else None
+
+
+def values_tried(value: Unknown) -> tuple[Value, list[Value]]:
+    """Return the input by which an operation chooses, and the values that it knows for that."""
+    operation, *inputs = map(unmarked, value.recipe)
+    if operation in ("index", "lookup"):
+        return inputs[1], sorted(as_map(inputs[0]))
+    if operation == "contains" and isinstance(inputs[0], list):
+        return inputs[1], inputs[0]
+    if operation in ("==", "!="):
+        chooser, other = inputs if isinstance(inputs[0], Unknown) else inputs[::-1]
+        return chooser, [other]
+    if operation == "get_env":
+        return inputs[0], inputs[1:]
+    return (inputs[0], [True, False]) if operation == "?" else (None, [])
+
+
+class DoubtRoots:
+    """What the unsure changes of one block go back to, the nearest first."""
+
+    def __init__(self, forecast: Forecast, changes: Mapping[str, list[Planned]],
+                 block: str) -> None:
+        self.forecast = forecast
+        self.unknowns: dict[str, Unknown] = {}  # by the name of their origin
+        self.tried: dict[str, dict[str, None]] = {}  # the values that the files know for those
+        self.undecided: list[Planned] = []  # the changes for which a rule says "maybe"
+        self.pending: list[str | Unknown] = [block]  # the blocks and the values to look at
+        seen: set[str | Unknown] = set()
+        for item in self.pending:  # the list grows in the loop
+            if item not in seen and len(seen) < MOST_TRACED_VALUES:
+                seen.add(item)
+                if isinstance(item, Unknown):
+                    self.trace_value(item, changes)
+                for change in changes.get(item, ()) if isinstance(item, str) else ():
+                    self.trace_change(change)
+
+    def trace_change(self, change: Planned) -> None:
+        """Go on with the values that leave a change in doubt."""
+        body = term_of(self.forecast.new, change.address)
+        former = self.forecast.objects.get(change.previous or change.address)
+        if change.doubt == MAY_EXIST or not change.differences:
+            self.pending += [each for side in (body, former) if side
+                             for each in open_switches(side)]
+            return
+        for each in change.differences:
+            if each.weight < change.differences[0].weight:
+                break
+            if each.path == TRIGGERED and body:
+                self.pending += [without_keys(body.module.prefix) + reference.target
+                                 for reference in references_in(address_tree(each.becomes))]
+            elif is_known([each.was, each.becomes]) or (
+                    how_different(each.was, each.becomes) == DIFFERS):
+                self.undecided.append(change)
+            else:
+                self.pending += unknowns_in([each.becomes, each.was])
+
+    def trace_value(self, value: Unknown, changes: Collection[str]) -> None:
+        """Go on with what a value is made of, or note it as a root."""
+        operation = operation_of(value)
+        if operation == "new" and (block := read_address(value.recipe[1]).block) in changes:
+            self.pending.append(block)
+            return
+        parts = unknowns_in([] if operation in SEALED or operation.startswith("data.") else [
+            computed_part(part) if isinstance(part, partial) else part for part in value.recipe])
+        parts = [each for each in parts if operation_of(each) != "failing"]
+        # It is a root too if it blames none of its parts, as a function that we lack does.
+        if not any(each.origin == value.origin for each in parts) and value.origin != NO_ORIGIN:
+            self.unknowns.setdefault(value.origin.name, value)
+        chooser, tried = values_tried(value)
+        if outside_kind(chooser) or operation_of(chooser) == "get_env":
+            self.tried.setdefault(chooser.origin.name, {}).update(
+                (convert(each, STRING), None) for each in tried if type(each) in TYPES)
+        self.pending += parts
+
+    def of_kind(self, *kinds: OutsideKind | None) -> list[Unknown]:
+        """Return the roots of some kinds."""
+        return [each for each in self.unknowns.values() if outside_kind(each) in kinds]
+
+    @property
+    def calls(self) -> list[str]:
+        """The calls of the modules that -get would bring, whose outputs are among the roots."""
+        sides = self.forecast.old.config, self.forecast.new.config
+        found = (without_keys(each.origin.name).rpartition(".")[0]
+                 for each in self.of_kind(OutsideKind.MODULE))
+        return [call for call in found if any(call in missing_releases(side) for side in sides)]
+
+    def as_input(self, root: Unknown) -> WantedInput:
+        """Return what the settings have to give for a variable, a workspace or get_env()."""
+        name = root.origin.name
+        values = tuple(self.tried.get(name, ()))
+        if outside_kind(root) is OutsideKind.WORKSPACE:
+            return WantedInput("", values)
+        return WantedInput(name[1:] if name[0] == "$" else name.replace("var.", "TF_VAR_"), values)
+
+    def is_secret(self, root: Unknown) -> bool:
+        """Return whether an input does not belong in a file that is committed."""
+        block = self.forecast.new.config.blocks.get(root.origin.name)
+        return bool(block and is_set(block, "sensitive") or LOOKS_SECRET.search(root.origin.name))
+
+    def open_part(self, block: str) -> NotCompared:
+        """Return why the block may be destroyed, with the cheapest thing that settles that."""
+        def part(root: str, fix: str = PLAN_SETTLES) -> NotCompared:
+            return NotCompared(OpenKind.POSSIBLE_LOSS, block,
+                               f"It may be destroyed. That depends on {root}.", fix)
+        inputs = self.of_kind(OutsideKind.VARIABLE, OutsideKind.WORKSPACE, OutsideKind.ENVIRONMENT)
+        modules = self.of_kind(OutsideKind.MODULE)
+        # The id of an object is not known either, but we can tell it from that of another.
+        others = [each for each in self.unknowns.values()
+                  if each not in inputs + modules and operation_of(each) != "id"]
+        # 1. A module is the cheapest to bring.
+        if self.calls:
+            return part(f"the outputs of {self.calls[0]}, whose files are not here", GET_SETTLES)
+        # 2. Inputs settle it if nothing else is unknown, or if one of them chooses among the rest.
+        if inputs and (self.tried or not (others or modules)):
+            first = max(inputs, key=lambda each: each.origin.name in self.tried)
+            plain = tuple(self.as_input(each) for each in inputs if not self.is_secret(each))
+            fix = (f"Set {self.as_input(first).name} in the environment of the check. "
+                   + PLAN_SETTLES.replace("Make", "Or make"))
+            return part(first.origin.told, fix)._replace(wanted=plain)
+        # 3. Only a real plan knows the state, the cloud and what a provider decides.
+        if roots := modules + others:
+            return part(roots[0].origin.told)
+        for change in self.undecided:
+            row = type_row(change.kind, self.forecast.releases_of(change.kind))
+            names = some(change.forcing_arguments or [change.differences[0].path[0]])
+            by_release = row.get("by release", ())
+            is_by_release = any(is_part(dotted_names(path), by_release) for path in change.forced)
+            return part(f"whether the provider of {change.kind} can change {names} in place",
+                        LOCK_SETTLES if is_by_release else PLAN_SETTLES)
+        return part(next((each.origin.told for each in self.unknowns.values()),
+                         "objects that only the state has"))
+
+
+def unsure_changes(plan: RealPlan) -> dict[str, list[Planned]]:
+    """Return the changes of a forecast that are in doubt, by their block."""
+    return grouped((each for each in plan.changes if each.doubt and not each.obstacle),
+                   lambda each: each.block)
+
+
+def possible_losses(forecast: Forecast, plan: RealPlan) -> Iterator[NotCompared]:
+    """Yield each block with an object that may be destroyed. A removed stack destroys none."""
+    unsure = unsure_changes(plan) if forecast.new.config.sources else {}
+    for block, changes in unsure.items():
+        if losses := [each for each in changes if each.action.destroys and not each.is_data]:
+            yield DoubtRoots(forecast, {**unsure, block: losses}, block).open_part(block)
+
+
+def feeding_calls(forecast: Forecast, plan: RealPlan) -> set[str]:
+    """Return the calls of the missing modules whose outputs leave some change in doubt."""
+    unsure = unsure_changes(plan) if missing_releases(forecast.new.config) else {}
+    return {call for block in unsure for call in DoubtRoots(forecast, unsure, block).calls}
 
 
 # --- what a run reads -----------------------------------------------------------------
@@ -17434,7 +17917,7 @@ def reviewed_root(config: Config, is_open: bool) -> ModuleInstance:
     inputs = copy(config.inputs)
     given = {name: each for name, each in inputs.variables.items() if each.source}
     if is_open:
-        inputs.give_up(NOT_GIVEN)
+        inputs.give_up(NOT_GIVEN, None)
         inputs.workspace = ""
         inputs.ruled_out = frozenset()
     inputs.variables = {name: each for name, each in given.items()
@@ -17885,7 +18368,7 @@ def conditions_for(value: Value, holds: bool) -> frozenset[Condition]:
 @cached_for_one_command
 def conditions_behind(value: Unknown, holds: bool) -> frozenset[Condition]:
     """Return the ``conditions_for`` an unknown value, by looking at how it is made."""
-    operation, *inputs = value.recipe or ("",)
+    operation, *inputs = value.recipe
     if operation == "?":
         test, if_true, if_false = inputs
         for result, other, chosen in ((if_true, if_false, False), (if_false, if_true, True)):
@@ -18516,6 +18999,9 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
 
 UNIT, UNITS = "terragrunt.hcl", "terragrunt.stack.hcl"
 GENERATED = ".terragrunt-stack"  # where Terragrunt puts the units of a terragrunt.stack.hcl
+# What read_terragrunt_config() gives of a file, apart from its plain arguments.
+SECTIONS = ("locals", "inputs", "dependency", "dependencies", "feature", "generate", "remote_state",
+            "terraform")
 TAKING_VARIABLES = ["apply", "console", "destroy", "import", "plan", "push", "refresh"]
 
 
@@ -18550,10 +19036,11 @@ class UnitFile(Evaluator):
             return follow(included[""].exposed(), part.whole[1:])
         if root == "include" and name in included:
             return follow(included[name].exposed(), steps)
-        unknown = unknown_because(part.text, "only Terragrunt knows")
-        blocks = self.unit.labelled(root).get(str(name), ())  # another path gives other outputs
-        return unknown.but(recipe=("output", [each.body.get("config_path") for _, each in blocks],
-                                   steps)) if blocks else unknown
+        origin = Origin(part.text, "only Terragrunt knows")
+        if root in ("dependency", "feature") and name in (None, *self.unit.labelled(root)):
+            value = follow(self.unit.section(root), part.whole[1:])
+            return value.but(origin=origin) if isinstance(value, Unknown) else value
+        return Unknown(None, origin, ("undeclared", part.text, self.unit.unread_paths))
 
     def local(self, name: str) -> Value:
         """Return a local value."""
@@ -18570,14 +19057,17 @@ class UnitFile(Evaluator):
     def exposed(self) -> Value:
         """Return the file as read_terragrunt_config() and include.NAME show it."""
         def section(name: str) -> Value:
-            if self.settings.problem or name not in ("locals", "inputs") or (
-                    name == "inputs" and "include" in self.body):
-                return UNKNOWN
+            if self.settings.problem:
+                return unknown_from("unreadable", [self.settings.text, name])
             if name == "locals":
                 return {local: self.local(local) for local in self.locals}
-            return self.value(self.body.get(name))
-        return LazyObject(self.path, lambda name: self.work.remembered(
-            self, name, partial(section, name)))
+            return self.unit.section(name, [self] if self is not self.unit.own else None)
+
+        def remembered(name: str) -> Value:
+            return self.work.remembered(self, name, partial(section, name))
+        names = [name for name in SECTIONS if name in self.body or "include" in self.body]
+        return LazyObject(self.path, remembered,
+                          ("file", [partial(remembered, name) for name in names]))
 
     def apply(self, name: str, values: list[Value]) -> Value:
         """Call a function. Few files need all of Terragrunt's, so the rows are made on demand."""
@@ -18625,26 +19115,35 @@ class UnitFile(Evaluator):
         path = os.path.join(path, UNIT) if unit.disk.is_directory(path) else path
         if not unit.disk.exists(unit.readable.path(path)):
             return default[0]
-        if path not in unit.read:
-            unit.read[path] = UnitFile(path, unit, os.path.dirname(path))
-        return unit.read[path].exposed()
+        if path not in unit.read_as_unit:
+            other = Unit(unit.disk, os.path.dirname(path), unit.top, path,
+                         unit.names.get("values"), unit.environment, unit)
+            unit.read.update((file.path, file) for file in other.included.values()
+                             if file.path not in unit.read)
+            unit.read_as_unit[path] = other
+            unit.read[path] = other.own
+        return unit.read_as_unit[path].own.exposed()
 
     def environment(self, name: str, *default: str) -> Value:
         """Return the result of get_env(). A variable of the environment may hold a secret."""
-        self.unit.asked_for.add(name)
-        if self.unit.has_any_environment:
-            return Unknown(STRING, Origin(f"${name}", "the pipeline sets"))
-        if name in os.environ:
-            return Sensitive(os.environ[name])
-        self.unit.unset.add(f"${name}")
-        return default[0] if default else Unknown(STRING, Origin(f"${name}", "is not set"))
+        environment = self.unit.environment
+        if name in environment.declared:
+            return environment.declared[name]
+        if name in os.environ or default:
+            environment.assumed[name] = "" if name in os.environ else default[0]
+        if environment.is_any or not (name in os.environ or default):
+            reason = "the pipeline may set" if environment.is_any else "is not set"
+            value = outside_value(OutsideKind.ENVIRONMENT, Origin(f"${name}", reason), STRING)
+            # Where it is not set, the default counts, so that is a part of the value.
+            return unknown_from("get_env", [value, *default], STRING) if default else value
+        return Sensitive(os.environ[name]) if name in os.environ else default[0]
 
 
 # Each of these gets the UnitFile first. run_cmd() and its like are never run.
 UNIT_FUNCTIONS = functions_from({
     "find_in_parent_folders(string? string?) -> string": UnitFile.in_parent_folders,
     "get_env(string string?) -> string": UnitFile.environment,
-    "get_original_terragrunt_dir() -> string": lambda file: file.unit.directory,
+    "get_original_terragrunt_dir() -> string": lambda file: file.unit.original,
     "get_parent_terragrunt_dir(string?) -> string": UnitFile.parent_directory,
     "get_path_from_repo_root() -> string":
         lambda file: os.path.relpath(file.directory, file.unit.top),
@@ -18671,29 +19170,61 @@ class Need(NamedTuple):
     is_sure: bool = True  # False if a condition that is not known can switch it off
 
 
-class Unit:
-    """A unit of Terragrunt. ``files`` has its own file first, then those that it inherits from."""
+class UnitEnvironment(NamedTuple):
+    """What get_env() goes by, besides the environment of this process."""
 
-    def __init__(self, disk: Disk, directory: str, top: str, path: str,
-                 values: Value = None, has_any_environment: bool = False) -> None:
+    declared: Mapping[str, str]  # what the settings give
+    assumed: dict[str, str]  # each other name that got a value, with the default if that was used
+    is_any: bool = False  # whether those others may be anything
+
+
+def deeply_merged(parent: Value, child: Value) -> Value:
+    """Return an input that both a unit and an include with merge_strategy = "deep" set."""
+    under, over = unmarked(parent), unmarked(child)
+    if isinstance(over, dict) and isinstance(under, dict):
+        found: Value = {**under, **{key: deeply_merged(under.get(key), item)
+                                    for key, item in over.items()}}
+    elif isinstance(over, list) and isinstance(under, list):
+        found = [*under, *over]
+    elif all(isinstance(each, (*COLLECTIONS, Unknown)) and type(sample_of(each)) not in TYPES
+             for each in (under, over)):
+        found = child if Unknown not in (type(under), type(over)) else (
+            unknown_from("deep merge", [under, over]))
+    else:
+        return child
+    return as_sensitive(found) if Sensitive in (type(parent), type(child)) else found
+
+
+class Unit:
+    """A unit of Terragrunt. ``files`` has its own file first, then those that it inherits from.
+
+    A file that read_terragrunt_config() reads is evaluated as a unit too, for its ``reader``.
+    """
+
+    def __init__(self, disk: Disk, directory: str, top: str, path: str, values: Value = None,
+                 environment: UnitEnvironment | None = None, reader: Unit | None = None) -> None:
         self.disk = disk
-        self.has_any_environment = has_any_environment  # then get_env() gives an unknown value
         self.directory = directory
-        self.work = Work(MAX_STEPS)
-        self.readable = Files(directory, top or outermost_settings(directory), disk)
+        self.original: str = reader.original if reader else directory
+        self.environment = environment or UnitEnvironment({}, {})
+        self.work: Work = reader.work if reader else Work(MAX_STEPS)
+        self.readable: Files = Files(directory, top or outermost_settings(directory), disk)
         self.top = self.readable.top
-        self.readable.note(".", Access.ROOT)
         beside = os.path.join(directory, "terragrunt.values.hcl")
-        if values is None:
+        if reader:
+            self.readable.reads = reader.readable.reads
+        else:
+            self.readable.note(".", Access.ROOT)
+        if values is None and not reader:
             self.readable.note(beside, Access.INCLUDE)
             if self.disk.is_file(beside):
                 values = constant_value(read_settings(self.disk, beside).body)
         self.names = {} if values is None else {"values": values}
         self.included = {}  # by label
         self.deep = set()  # the includes with merge_strategy = "deep"
-        self.read: dict[str, UnitFile] = {}  # by path
-        self.asked_for: set[str] = set()  # the variables of the environment that it has asked for
-        self.unset: set[str] = set()  # those that it has asked for in vain, each with a "$"
+        self.read: dict[str, UnitFile] = reader.read if reader else {}  # by path
+        self.read_as_unit: dict[str, Unit] = reader.read_as_unit if reader else {}
+        self.unread_paths: list[Value] = []  # what is known of the includes that we cannot read
         self.unread = []  # the places that name a file which we cannot read
         self.own = UnitFile(path, self, directory)
         self.files = [self.own]
@@ -18708,6 +19239,7 @@ class Unit:
             if not isinstance(name, str) or not self.disk.is_file(
                     name := path_in(directory, name)):
                 self.unread.append(self.cause(self.own, "include.path", (*place, "path")))
+                self.unread_paths.append(os.path.basename(name) if isinstance(name, str) else name)
                 continue
             file = self.included["".join(labels)] = UnitFile(name, self, directory)
             if settings.get("merge_strategy") == "deep":
@@ -18726,7 +19258,68 @@ class Unit:
             settings = settings_of(file.body, block) if block else file.body
             if name in settings:
                 return file.value(settings[name])
+            if isinstance(file.body.get(block), str):  # as in remote_state = local.common.state
+                return value_or_unknown(block, partial(
+                    looked_up, unmarked(file.value(file.body[block])), name, None))
         return None
+
+    def in_environment(self, environment: UnitEnvironment) -> Unit:
+        """Return the same unit with other variables of the environment."""
+        unit = Unit(self.disk, self.directory, self.top, self.own.path, self.names.get("values"),
+                    environment)
+        if os.path.dirname(self.own.path) != self.directory or GENERATED in self.directory:
+            # A stack file has made it, and may have added to it.
+            added = [file for file in self.files if file.unit is not self]
+            unit.files = added + unit.files if self.files else []
+            unit.unread = self.unread
+            unit.readable.reads.update(each for each in self.readable.reads
+                                       if each.path.endswith(UNITS))
+        return unit
+
+    def section(self, name: str, files: list[UnitFile] | None = None) -> Value:
+        """Return the blocks of one type as a value, merged from all files or from some."""
+        files = self.files if files is None else files
+        if name == "inputs":
+            return self.merged_inputs(files)
+        if name == "generate":
+            return self.generate_settings(files)
+        if name in ("dependency", "feature"):
+            value_of = self.dependency if name == "dependency" else self.feature
+            return {label: self.work.remembered(self, f"{name}.{label}", partial(value_of, label))
+                    for label in self.labelled(name)}
+        # Of any other block or argument, the first file that has it gives it.
+        for file in files:
+            if name in file.body:
+                is_block = isinstance(file.body[name], NestedBlocks)
+                return file.value(settings_of(file.body, name) if is_block else file.body[name])
+        # Terragrunt fills in a default here, which we do not know.
+        return None if name in SECTIONS else unknown_from("default setting", [name])
+
+    def merged_block(self, kind: str, label: str, name: str) -> Value:
+        """Return an argument of a block with a label, from the first file that sets it."""
+        return next((file.value(block.body[name]) for file, block in self.labelled(kind)[label]
+                     if name in block.body), None)
+
+    def feature(self, label: str) -> Value:
+        """Return a feature flag. We assume that no command line overrides its default."""
+        default = self.merged_block("feature", label, "default")
+        return {"name": label, "default": default, "value": default}
+
+    def dependency(self, label: str) -> Value:
+        """Return a dependency. Its outputs are those of the unit that its path leads to."""
+        found = {name: self.merged_block("dependency", label, name)
+                 for name in ("config_path", "enabled", "skip_outputs", "mock_outputs")}
+        path = unmarked(found["config_path"])
+        if isinstance(path, str):
+            path = os.path.relpath(path_in(self.directory, path), self.original)
+        switches = [unmarked(found["enabled"]), unmarked(found["skip_outputs"])]
+        origin = Origin(f"dependency.{label}.outputs", "only Terragrunt knows")
+        # Mocks count for an apply only where the real outputs are not asked for.
+        mocks = [] if is_known(switches) else [switches, found["mock_outputs"]]
+        outputs: Value = Unknown(None, origin, ("dependency", path, *mocks))
+        if switches[0] is False or switches[1] is True:
+            outputs = found["mock_outputs"] or unknown_from("no outputs", [], blamed=outputs)
+        return {**found, "name": label, "outputs": outputs, "inputs": Unknown(None, origin)}
 
     def labelled(self, kind: str) -> dict[str, list[tuple[UnitFile, Nested]]]:
         """Return the blocks of a type by their label, with more than one only in a deep merge."""
@@ -18813,12 +19406,30 @@ class Unit:
             return unmarked(self.setting("exclude", "if"))
         return unmarked(self.own.value(self.own.body.get("skip")))
 
+    def generate_settings(self, files: list[UnitFile]) -> Document:
+        """Return the settings of each generated file, from blocks or from the attribute."""
+        found: Document = {}
+        for file in files:
+            written = file.body.get("generate", {})
+            if isinstance(written, NestedBlocks):
+                written = {each.labels[0]: each.body
+                           for each in nested_blocks(file.body, "generate", 1)}
+            value = unmarked(file.value(written))
+            own = {"generate": value} if isinstance(value, Unknown) else as_map(value)
+            found = {**own, **found}
+        return found
+
+    @cached_property
+    def to_generate(self) -> Document:
+        """The settings of each file that the unit generates."""
+        return self.generate_settings(self.files)
+
     @cached_property
     def generated(self) -> dict[str, str | None]:
         """The files that ``generate`` blocks write, with None for those that we cannot compute."""
         found = {}
-        for label, ((file, block), *_) in self.labelled("generate").items():
-            settings = as_map(file.value(block.body))
+        for label, written in self.to_generate.items():
+            settings = as_map(unmarked(written))
             name = settings["path"] if isinstance(settings.get("path"), str) else f"{label}.tf"
             is_kept = settings.get("if_exists") == "skip" and (
                 self.disk.exists(os.path.join(self.module, name)))
@@ -18833,6 +19444,12 @@ class Unit:
         return [name for name, text in self.generated.items()
                 if text is None and ".tfvars" not in name]
 
+    def hidden_blocks(self) -> list[Value]:
+        """Return the settings of the generated files that we cannot compute."""
+        computed = {name for name, text in self.generated.items() if text is not None}
+        return [written for written in self.to_generate.values() if None in self.generated.values()
+                and str(as_map(unmarked(written)).get("path")).removeprefix("./") not in computed]
+
     def inputs(self, options: VariableOptions = ()) -> Inputs:
         """Return what the unit gives its module. Terragrunt passes ``inputs`` as TF_VAR_NAME."""
         inputs = Inputs(self.directory, self.top, self.disk)
@@ -18844,49 +19461,79 @@ class Unit:
         if self.module not in ("", self.directory) and self.disk.is_directory(self.directory):
             inputs.generated.update(read_directory(self.disk, self.directory, Config({})))
             files.overlay = self.directory
-        files.made = [str(file.value(block.body.get("path")))
-                      for (file, block), *_ in self.labelled("generate").values()]
+        files.made = [str(as_map(unmarked(each)).get("path")) for each in self.to_generate.values()]
         if self.unread:
-            inputs.give_up("may be set in an included file that minigraph cannot read")
+            inputs.give_up("may be set in an included file that minigraph cannot read",
+                           self.unread_paths)
         for file in reversed(self.files):
             self.add_inputs(inputs, file)
         extra = self.variable_options()
-        inputs.add_usual([*(extra or ()), *options])
+        inputs.add_usual([*(extra or ()), *options], self.environment.declared)
         if extra is None or any(".tfvars" in name for name in self.generated):
             kept = {name: given for name, given in inputs.variables.items()
                     if given.source in inputs.chosen}
-            inputs.give_up("Terragrunt may set in a way that minigraph cannot follow")
+            inputs.give_up("Terragrunt may set in a way that minigraph cannot follow",
+                           [self.extra_arguments() if extra is None else [], self.hidden_blocks()])
             inputs.variables = kept
         return inputs
+
+    def inputs_in(self, file: UnitFile) -> Value:
+        """Return the ``inputs`` of one file."""
+        if file.settings.problem:
+            return unknown_from("unreadable", [file.settings.text])
+        value = self.work.remembered(file, "its inputs",
+                                     partial(file.value, file.body.get("inputs", {})))
+        if isinstance(value, Sensitive) and isinstance(value.value, dict):
+            return {key: as_sensitive(item) for key, item in value.value.items()}
+        return unmarked(value)
+
+    def with_deep_parents(self, file: UnitFile, key: str, value: Value) -> Value:
+        """Return an input of a file, merged with those of the deep includes beneath that file."""
+        for parent in self.files[self.files.index(file) + 1:] if self.deep else ():
+            if parent in self.deep:
+                table = self.inputs_in(parent)
+                under = follow(table, [key]) if type(table) is Unknown else as_map(table).get(key)
+                value = deeply_merged(under, value)
+        return value
+
+    def merged_inputs(self, files: list[UnitFile]) -> Value:
+        """Return the ``inputs`` of some files as one value."""
+        tables = {file: self.inputs_in(file) for file in reversed(files)}
+        if len(files) == 1:
+            return tables[files[0]] if "inputs" in files[0].body else None
+        if not all(isinstance(table, dict) for table in tables.values()):
+            return unknown_from("deep merge" if self.deep else "merge", list(tables.values()))
+        return {key: self.with_deep_parents(file, key, item)
+                for file, table in tables.items() for key, item in table.items()}
 
     def add_inputs(self, inputs: Inputs, file: UnitFile) -> None:
         """Add the ``inputs`` of one file."""
         name = os.path.relpath(file.path, self.directory)
-        written = file.body.get("inputs", {})
         inputs.sources[name] = file.settings.text
         spot = spot_inside(Block("", "", file.body, Spot(name)), ("inputs",))
-        value = UNKNOWN if file.settings.problem else file.value(written)
-        if isinstance(value, Sensitive) and isinstance(value.value, dict):
-            value = {key: as_sensitive(item) for key, item in value.value.items()}
+        block = Block(name, "file", as_map(file.body.get("inputs")), spot)
+        value = self.inputs_in(file)
         for table in value.recipe[1:] if operation_of(value) == "merge" else [value]:
-            if not isinstance(table, dict):
-                inputs.give_up(f"may be among the inputs in {name} that only Terragrunt knows")
+            if not isinstance(table, dict) and table is not None:
+                inputs.give_up(f"may be among the inputs in {name} that only Terragrunt knows",
+                               table)
             for key, item in as_map(table).items():
-                if self.deep and key in inputs.variables and isinstance(item, COLLECTIONS):
-                    item = unknown_because(f"var.{key}", "Terragrunt merges from two files")
-                block = Block(name, "file", as_map(written), spot)
-                inputs.variables[key] = Given(item, name, True, block)
+                inputs.variables[key] = Given(self.with_deep_parents(file, key, item), name, True,
+                                              block)
+
+    def extra_arguments(self) -> list[Document]:
+        """Return the settings of the ``extra_arguments`` blocks that hold for a plan."""
+        blocks = {block.labels: as_map(file.value(block.body)) for file in reversed(self.files)
+                  for block in nested_blocks(settings_of(file.body, "terraform"),
+                                             "extra_arguments", 1)}
+        return [settings for settings in blocks.values()
+                if not isinstance(settings.get("commands"), list)
+                or any(name in settings["commands"] for name in ("plan", "apply"))]
 
     def variable_options(self) -> list[tuple[str, str]] | None:
         """Return the files of variables in ``extra_arguments``, or None if it sets more."""
         found = []
-        blocks = {block.labels: as_map(file.value(block.body)) for file in reversed(self.files)
-                  for block in nested_blocks(settings_of(file.body, "terraform"),
-                                             "extra_arguments", 1)}
-        for settings in blocks.values():
-            if isinstance(settings.get("commands"), list) and not any(
-                    name in settings["commands"] for name in ("plan", "apply")):
-                continue
+        for settings in self.extra_arguments():
             words = leaves_of(settings.get("arguments", []))
             names = leaves_of([settings.get(f"{how}_var_files", [])
                                for how in ("required", "optional")])
@@ -18926,7 +19573,18 @@ def written_text(written: Value) -> str:
 
 def generated_text(name: str, contents: Value) -> str | None:
     """Return a generated file, or None. An unknown piece in a string stays an unknown value."""
-    text = re.sub(SYMBOL, "${uuid()}", comparable_text(contents))
+    def with_symbols(value: Value) -> Value:
+        if isinstance(value, dict):
+            return {key: with_symbols(item) for key, item in value.items()}
+        if isinstance(value, list):
+            return [*map(with_symbols, value)]
+        return comparable_text(value) if isinstance(value, Unknown) else value
+    if operation_of(contents) == "jsonencode" and isinstance(contents.recipe[1], dict):
+        with suppress(NotComputed):
+            contents = encode_json(with_symbols(wholly_unmarked(contents.recipe[1])))
+    # We never compute uuid(), so its result is made of its argument, which is the symbol.
+    text = re.sub(SYMBOL, lambda symbol: f"${{uuid({int(symbol[0][2:-1], 16)})}}",
+                  comparable_text(contents))
     is_plain = not (contents is None or isinstance(contents, Sensitive) or ".tfvars" in name)
     return text if is_plain and has_valid_syntax(text, name) else None
 
@@ -19552,6 +20210,9 @@ TEAM_FIELDS = {  # the form of each word in a field, and an example
     **dict.fromkeys(("when", "unless"), (ROW_PATH + r"=\w+(:\S+)?", " size=locked"))}
 
 
+TO_FILL_IN = "..."  # in our advice, this stands for a value that only the team knows
+
+
 class Environment(NamedTuple):
     """One way in which a stack is run. Each has a state of its own."""
 
@@ -19559,6 +20220,7 @@ class Environment(NamedTuple):
     var_files: tuple[str, ...] = ()  # seen from the stack; a later one wins
     workspace: str = ""
     ruled_out: frozenset[str] = frozenset()  # without a workspace, those that it is not
+    env: tuple[tuple[str, str], ...] = ()  # variables of the environment, sorted by their names
     is_any: bool = False  # whether it stands for all of them, so that no input is known
 
     @property
@@ -19620,7 +20282,7 @@ class RepositorySettings:
             self.report(("environment",), "Invalid environment", "Write it as a block with one"
                         ' name, as in: environment "live" { ... }')
         for each in self.environments:
-            self.check_names(each.body, each.path, ("stacks", "var_files", "workspace"))
+            self.check_names(each.body, each.path, ("stacks", "var_files", "workspace", "env"))
             if not each.body.get("stacks"):
                 self.report(each.path, "The environment has no stacks",
                             'Name their directories, as in: stacks = ["stacks/*"]')
@@ -19701,9 +20363,19 @@ class RepositorySettings:
             self.report((*block.path, "workspace"), "Invalid value for workspace",
                         'It must be one name, such as "live".')
             workspace = ""
+        env = self.value(block.body.get("env", {}), name)
+        if not (isinstance(env, dict) and all(type(each) in TYPES for each in env.values())):
+            self.report((*block.path, "env"), "Invalid value for env",
+                        'It must give texts to names, as in: env = { STAGE = "prod" }')
+            env = {}
+        if TO_FILL_IN in (workspace, *env.values()):
+            self.report(block.path, "A value is not filled in", f'"{TO_FILL_IN}" only marks its'
+                        " place. Write the value with which the stack is run.")
         files = self.paths(block.body, (*block.path, "var_files"), name)
-        return Environment(block.labels[0], tuple(
-            os.path.relpath(os.path.join(self.root, each), stack) for each in files), workspace)
+        return Environment(
+            block.labels[0],
+            tuple(os.path.relpath(os.path.join(self.root, each), stack) for each in files),
+            workspace, env=tuple((key, convert(env[key], STRING)) for key in sorted(env)))
 
     def check_against(self, disk: Disk, stacks: Collection[str], paths: Collection[str]) -> None:
         """Report each pattern that matches none of the stacks, or none of the paths."""
@@ -19863,13 +20535,17 @@ class Snapshot:
                 self.units[place] = Unit(self.disk, place, self.repository, path)
         return self.units.get(place)
 
-    @cached_for_one_command
     def unit_for(self, place: str, environment: Environment) -> Unit | None:
         """Return the unit in a directory, as it is in an environment."""
         unit = self.unit_in(place)
-        if not (unit and environment.is_any):
+        if not (unit and (environment.is_any or environment.env)):
             return unit
-        return Unit(self.disk, place, unit.top, unit.own.path, unit.names.get("values"), True)
+        return self.unit_with(unit, environment.env, environment.is_any)
+
+    @cached_for_one_command
+    def unit_with(self, unit: Unit, env: tuple[tuple[str, str], ...], is_any: bool) -> Unit:
+        """Return a unit with other variables of the environment, which is evaluated only once."""
+        return unit.in_environment(UnitEnvironment(dict(env), {}, is_any))
 
     @cached_for_one_command
     def has_files(self, place: str) -> bool:
@@ -19983,10 +20659,11 @@ class Snapshot:
         unit = self.unit_for(stack, environment)
         if unit and fetched:
             unit = unit.with_fetched(fetched)
-        inputs = unit.inputs(options) if unit else Inputs(stack, self.root, disk).add_usual(options)
+        inputs = unit.inputs(options) if unit else (
+            Inputs(stack, self.root, disk).add_usual(options, dict(environment.env)))
         inputs.workspace = environment.workspace or inputs.workspace
         if environment.is_any and not unit:
-            inputs.give_up("depends on how the stack is run")
+            inputs.give_up("depends on how the stack is run", None)
             inputs.workspace = ""
         inputs.ruled_out = environment.ruled_out
         inputs.fetched = fetched or {}
@@ -20114,7 +20791,8 @@ class Wiring:
                 if not (block and "default" in block.body) and values[1:] == values[:-1]:
                     inputs.variables[name] = Given(constant_value(values[0]), "a file nearby")
                 elif block and any(value != block.body.get("default") for value in values):
-                    inputs.variables[name] = Given(unknown_because(block.address, NOT_GIVEN), "")
+                    inputs.variables[name] = Given(outside_value(
+                        OutsideKind.VARIABLE, Origin(block.address, NOT_GIVEN)), "")
                 taken.add(name)
             directory = os.path.dirname(directory)
         return inputs
@@ -20177,7 +20855,14 @@ class Wiring:
                     self.tree.files.report(spot, problem.summary, problem.detail)
                     yield Need(UNKNOWN, Cause("", "a file has errors", spot))
         if unit:
-            for need in unit.needs():
+            needs = list(unit.needs())
+            if with_any_inputs:  # Terragrunt does not order by these, but it reads their outputs
+                other = self.tree.unit_for(stack, ANY_ENVIRONMENT) or unit
+                for each in (unit, other):
+                    each.merged_inputs(each.files)
+                    needs += [need for reader in [each, *each.read_as_unit.values()]
+                              for need in reader.needs()]
+            for need in needs:
                 assert need.cause.spot
                 spot = need.cause.spot._replace(file=self.tree.name(need.cause.spot.file))
                 yield need._replace(cause=need.cause._replace(spot=spot))
@@ -20189,7 +20874,7 @@ class Wiring:
             root = self.root_of(stack, config)
             if with_any_inputs and not unit:
                 root = ModuleInstance(config, Inputs(stack, self.tree.root, self.tree.disk))
-                root.inputs.give_up("depends on how the stack is run")
+                root.inputs.give_up("depends on how the stack is run", None)
             for module in root.inwards():
                 for block in module.config.of_kind("data"):
                     if block.address.startswith(READERS):
@@ -20447,6 +21132,12 @@ def validation_errors(config: Config) -> list[Diagnostic]:
     """Return the errors in a stack and its inputs, except for loops and empty submodules."""
     found = check_config(config, shared_graph(config)[1]) + input_problems(root_instance(config))
     return [item for item in errors_among(found) if item.spot not in config.unfetched]
+
+
+def syntax_errors(config: Config) -> list[Diagnostic]:
+    """Return the expressions of a stack that cannot be parsed."""
+    return [each for scope in scopes_in(config) for each in scope.config.problems
+            if each.summary == "Invalid expression"]
 
 
 def is_unreadable(config: Config) -> bool:
@@ -21286,25 +21977,35 @@ def blocks_to_paste(settings: RepositorySettings, stacks: Sequence[str],
     """
     def written(value: Value) -> str:
         return re.sub(r"([$%])\{", r"\1\1{", json.dumps(value))
+
+    def env_line(env: Iterable[tuple[str, str]]) -> str:
+        entries = (f"{key if key.isidentifier() else written(key)} = {written(value)}"
+                   for key, value in env)
+        return f"  env       = {{ {', '.join(entries)} }}"
     lines = []
     names: Counter[str] = Counter()
     for each in environments[:MOST_BLOCKS]:
         files = [settings.name_of(path) for path in each.var_files if path != NO_FILE]
         told = [re.sub(r"\.tfvars.*", "", file) for file in files] + [each.workspace]
+        told += [value for _, value in each.env if value != TO_FILL_IN]
         own = {word for stack in stacks for word in settings.name_of(stack).split("/")}
         words = re.findall(r"[^\W_]+", " ".join(told))
         name = "-".join(dict.fromkeys(word for word in words if word not in PLAIN_WORDS | own))
-        name = name or "default"
+        name = each.name or name or "default"
         names[name] += 1
         number = f"-{names[name]}" if names[name] > 1 else ""
         lines += [f'environment "{name}{number}" {{',
                   f"  stacks    = {written([*map(settings.name_of, stacks)])}",
                   *([f"  var_files = {written(files)}"] if files else []),
-                  *([f"  workspace = {written(each.workspace)}"] if each.workspace else []), "}"]
+                  *([f"  workspace = {written(each.workspace)}"] if each.workspace else []),
+                  *([env_line(each.env)] if each.env else []), "}"]
     if len(environments) > MOST_BLOCKS:
         lines.append(f"# Declare the other {len(environments) - MOST_BLOCKS} in the same way.")
-    return "\n".join([f"Say in {OWN_SETTINGS} how it is run. Keep each block that is real, and add"
-                      " any that is missing:", *lines])
+    blanks = f'. Fill in each "{TO_FILL_IN}"' if TO_FILL_IN in "".join(lines) else ""
+    task = "Keep each block that is real, and add any that is missing"
+    if any(each.name for each in environments):
+        task = "Add these settings to its blocks"
+    return "\n".join([f"Say in {OWN_SETTINGS} how it is run. {task}{blanks}:", *lines])
 
 
 class StackEnvironments:
@@ -21460,6 +22161,8 @@ class StackEnvironments:
             name = f"{old.name} as it was" if is_taken else old.name
             if successors:
                 came.remove(successors[0])
+                # A value that is declared for the first time is what it has been run with.
+                old = old._replace(env=tuple(sorted(dict(successors[0].env + old.env).items())))
                 pairs.append(EnvironmentPair(successors[0].name, old, successors[0]))
             # 2. One that goes is compared once more, unless one of its files goes with it.
             elif kept == old:
@@ -21585,7 +22288,7 @@ def workspaces_with_files(module: ModuleInstance, path: Expression) -> set[str]:
     value = value_or_unknown("a path", partial(module.compute, path))
     pieces = value.recipe[1:] if operation_of(value) == "template" else ()
     unknowns = unknowns_in(list(pieces))
-    if len(unknowns) != 1 or unknowns[0].origin != NO_WORKSPACE or unknowns[0].recipe:
+    if len(unknowns) != 1 or unknowns[0].origin != NO_WORKSPACE or not is_bare(unknowns[0]):
         return set()
     files = module.inputs.files
     start, _, end = name_pattern(value).partition(WILDCARD)
@@ -21628,7 +22331,7 @@ def workspace_tables(config: Config) -> WorkspaceTables:
                 if not isinstance(name, Unknown) or name.origin != NO_WORKSPACE:
                     continue
                 entries = as_map(value_or_unknown("a table", partial(module.compute, table)))
-                if not name.recipe:
+                if is_bare(name):
                     keys = found.required if is_strict and is_sure_to_run else found.optional
                     keys.update(entries)
                 elif not module.parent:  # such as lower(terraform.workspace)
@@ -22113,7 +22816,8 @@ class Observer:
         side, stack, _ = self.side_of(runs[0])
         unit = side.unit_in(stack)
         if runs[0].pair.is_removed or side.is_declared(stack) or (
-                not unit.asked_for if unit else not any(side.config_in(stack).of_kind("variable"))):
+                not unit.environment.assumed if unit
+                else not any(side.config_in(stack).of_kind("variable"))):
             return
         reads = set().union(*(self.observed(*self.side_of(run)) for run in runs))
         own = {each.file for each in self.revisions.touches(side, stack, reads)
@@ -22179,7 +22883,6 @@ def chosen_reads(stack: str, environment: Environment) -> set[PathRead]:
 
 MEND_FIRST = "Mend that, and ask again."
 CHECK_SOURCE = 'Check its source and your login. It has to work with "tofu get" or "terraform get".'
-AS_THE_PIPELINE = "Set the environment as your pipeline does."
 
 
 class Sides(NamedTuple):
@@ -22213,11 +22916,11 @@ class SideLoader:
         """The side that lacks the stack or the environment."""
         return load_config(self.pair.stack, {"": {}})
 
-    @property
-    def units(self) -> list[Unit | None]:
-        """The old and the new unit of Terragrunt, if the stack is one."""
-        return [self.revisions.old.unit_in(self.pair.former) if self.pair.former else None,
-                self.revisions.new.unit_in(self.pair.stack)]
+    def units_in(self, environment: EnvironmentPair) -> list[Unit | None]:
+        """Return the old and the new unit of Terragrunt, if the stack is one."""
+        old, new = (side or environment.latest for side in (environment.old, environment.new))
+        return [self.revisions.old.unit_for(self.pair.former, old) if self.pair.former else None,
+                self.revisions.new.unit_for(self.pair.stack, new)]
 
     def as_fetched(self, environment: EnvironmentPair) -> Sides:
         """Return both sides with the modules that have been fetched so far."""
@@ -22258,10 +22961,18 @@ class SideLoader:
             sides = self.as_fetched(environment)
         return sides
 
+    def fetch_feeders(self, calls: Collection[str], sides: Sides) -> bool:
+        """Fetch the modules of some calls, and return whether any is new. A failure is no fault."""
+        wanted = {release for side in sides for call, release in missing_releases(side).items()
+                  if call in calls and release not in self.fetched}
+        fetched = self.downloads.fetch(wanted) if self.downloads and wanted else {}
+        self.fetched.update(fetched)
+        return bool(fetched)
+
     def wanted_releases(self, environment: EnvironmentPair,
                         sides: Sides) -> list[tuple[str, Release]]:
         """Return the missing modules that the change can affect, each with its call."""
-        own = [("", unit.release) for unit in self.units
+        own = [("", unit.release) for unit in self.units_in(environment)
                if unit and unit.release and unit.release not in self.fetched]
         missing = [each for side in sides for each in missing_releases(side).items()]
         if own or not missing or any(map(is_unreadable, sides)):
@@ -22349,6 +23060,7 @@ class Outcome(NamedTuple):
     change: AskedChange | None = None  # None if no forecast could be made
     outputs: frozenset[str] = frozenset()  # the names of the outputs that get another value
     errors: Sequence[Diagnostic] = ()  # those that the change brings in its inputs
+    feeders: frozenset[str] = frozenset()  # the missing modules whose outputs would end a doubt
 
 
 def compared_runs(loader: SideLoader, run: Run, touches: list[Touch],
@@ -22363,7 +23075,11 @@ def compared_runs(loader: SideLoader, run: Run, touches: list[Touch],
             own = sides if each is environment else loader.sides(each)
             found = surest_first(loader.touches(each, own) + beside)
             if found or each is environment or loader.observer.has_other_sides(Run(run.pair, each)):
-                yield compare_run(loader, Run(run.pair, each), own, found)
+                outcome = compare_run(loader, Run(run.pair, each), own, found)
+                while loader.fetch_feeders(outcome.feeders, own):
+                    own = loader.sides(each)
+                    outcome = compare_run(loader, outcome.run, own, found)
+                yield outcome
     except RefusedInputs as error:
         part = NotCompared(OpenKind.INVALID, environment.name, f"{error}")
         yield Outcome(run, touches, [part], errors=() if run.is_possible else error.errors)
@@ -22377,6 +23093,8 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
     old, new = sides
     forecast = loader.forecast(sides, touches)
     plan = forecast.plan()
+    losses = list(possible_losses(forecast, plan))
+    feeders = feeding_calls(forecast, plan) if loader.downloads else set()
     other_tool = list(files_of_opentofu(loader, sides, touches))
     lacks_files = any(each.is_on_the_way and loader.revisions.lacks_submodule(each.file)
                       for each in touches)
@@ -22396,15 +23114,17 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
                                    for block in scope.config.blocks.values()):
         plan = plan if run.is_possible else plan._replace(dormant=dormant_changes(forecast, plan))
     parts = [*filter(None, [run.environment.doubt]), *unreadable_inputs(sides, touches),
-             *other_tool, *blind_spots(forecast, plan)]
+             *other_tool, *blind_spots(forecast, plan), *losses]
+    if run.is_possible and forecast.old_errors:  # it was never run like this, so it may fail
+        parts = [each for each in parts if each.kind is not OpenKind.INVALID]
     if old.sources and new.sources:  # else all its objects come or stay behind, whatever it reads
-        parts += [*hidden_reads(loader, run, sides, touches), *unset_variables(loader, forecast),
+        parts += [*hidden_reads(loader, run, sides, touches), *unknown_settings(loader, run),
                   *other_state(sides), *other_majors(old, new)]
         if gets_values_from_outside(old):
             parts += behind_switches(forecast, plan)
     change = AskedChange(plan, planned_configuration(new, plan.tool), old)
     outputs = frozenset(changed_outputs(forecast) if old.sources and new.sources else ())
-    return Outcome(run, touches, parts, change, outputs)
+    return Outcome(run, touches, parts, change, outputs, feeders=frozenset(feeders))
 
 
 def is_for_callers(config: Config) -> bool:
@@ -22433,7 +23153,8 @@ def files_of_opentofu(loader: SideLoader, sides: Sides,
     """Yield that we have read x.tofu in place of x.tf, although Terraform may run the stack."""
     lock = lock_file_of(sides.new)
     changed = [each.file for each in touches if each.access.is_seen]
-    own = sorted(name for side in sides for name in side.sources if ".tofu" in name)
+    own = sorted(name for side in sides for name, text in side.sources.items() if ".tofu" in name
+                 and re.search(r"\b(resource|data|module|locals|variable|output)\b", text))
     hidden = [path for path in changed if own and MODULE_FILE.search(path) and ".tofu" not in path
               and loader.revisions.new.disk.exists(re.sub(r"\.tf(\.json)?\Z", r".tofu\1", path))]
     is_tofu = tool_of(lock.text).name == "OpenTofu"
@@ -22448,9 +23169,10 @@ def hidden_reads(loader: SideLoader, run: Run, sides: Sides,
                  touches: Sequence[Touch]) -> Iterator[NotCompared]:
     """Yield the changed files on which a plan may depend, without the forecast having seen them."""
     new = loader.revisions.new
-    # For a workspace that no table has, the runs of the others have said all that is open.
+    # For a run that stands for all those that we cannot name, the others have said what is open.
+    latest = run.environment.latest
     hidden = [each for each in touches
-              if each.access.is_hidden and not run.environment.latest.ruled_out]
+              if each.access.is_hidden and not (latest.ruled_out or latest.is_any)]
     downloaded = sorted(differing_downloads(sides.old.inputs, sides.new.inputs))
     reads = reads_of(sides.new, True) if downloaded else set()
     hidden += [Touch(path, read.access) for read in reads if read.access.is_hidden
@@ -22466,29 +23188,52 @@ def hidden_reads(loader: SideLoader, run: Run, sides: Sides,
                           " cannot follow.", GET_SETTLES if is_for_module else PLAN_SETTLES,
                           files=tuple(unseen))
     if alternatives:
-        yield other_values_part(new, run.pair.stack, alternatives)
+        yield other_values_part(loader.observer, run, alternatives)
 
 
-def other_values_part(new: Snapshot, stack: str, files: list[str]) -> NotCompared:
-    """Return that a stack would read some changed files if it got other values from outside."""
-    names = some([*map(new.name, files)], 2)
-    if new.unit_in(stack):
-        return NotCompared(OpenKind.INPUTS, "", f"It may read {names}, depending on what get_env()"
-                           " gives.", AS_THE_PIPELINE, files=tuple(files))
-    return NotCompared(OpenKind.INPUTS, "", f"It may read {names}, if a variable is given another"
-                       " value.", "Pass the values with -var or -var-file.", files=tuple(files))
+def other_values_part(observer: Observer, run: Run, files: list[str]) -> NotCompared:
+    """Return that a run would read some changed files if it got other values from outside."""
+    side, stack, environment = observer.side_of(run)
+    unit = side.unit_in(stack)
+    defaults = unit.environment.assumed if unit else {
+        f"TF_VAR_{block.name}": constant_value(block.body.get("default"))
+        for block in side.config_in(stack).of_kind("variable")}
+    # Where a default stands in the path of a file that is read, the others have another value.
+    paths = sorted(side.name(each.path) for each in observer.observed(side, stack, environment))
+    wanted = []
+    for name, default in defaults.items():
+        patterns = ["([^/]+)".join(map(re.escape, path.split(default)))
+                    for path in paths if isinstance(default, str) and default and default in path]
+        matches = (re.fullmatch(each, side.name(file)) for each in patterns for file in files)
+        if values := [match[1] for match in matches if match]:
+            wanted.append(WantedInput(name, (default, *values)))
+    wanted = wanted or [WantedInput(name) for name in defaults if unit]
+    which = some([each.name.replace("TF_VAR_", "var.") for each in wanted], 2) or "a variable"
+    return NotCompared(OpenKind.INPUTS, "", f"It may read {some([*map(side.name, files)], 2)}, if"
+                       f" it is run with another value of {which}.",
+                       "Pass the values with -var or -var-file.", files=tuple(files),
+                       wanted=tuple(wanted))
 
 
-def unset_variables(loader: SideLoader, forecast: Forecast) -> Iterator[NotCompared]:
-    """Yield what a unit leaves open because a variable of the environment is not set here."""
-    unit, newer = loader.units
-    if unit and newer and (unset := sorted(newer.unset - unit.unset)):
-        yield NotCompared(OpenKind.INPUTS, "",
-                          f"It now reads {some(unset)}, which is not set here.", AS_THE_PIPELINE)
-    if unit and unit.unset and forecast.switched_off:
-        yield NotCompared(OpenKind.INPUTS, some(sorted(forecast.switched_off)),
-                          f"It has no instances while {some(sorted(unit.unset))} is not set.",
-                          AS_THE_PIPELINE)
+def unknown_settings(loader: SideLoader, run: Run) -> Iterator[NotCompared]:
+    """Yield what we cannot compute of a unit, if the change may make a difference there."""
+    old, new = loader.units_in(run.environment)
+    if run.environment.latest.is_any or not (old or new):
+        return
+    # 1. A file that we cannot compute is generated in another way.
+    then, now = (unit.hidden_blocks() if unit else [] for unit in (old, new))
+    is_open = value_symbol(then) != value_symbol(now)
+    # 2. It may have blocks with objects, which can use whatever else has changed.
+    for settings in map(unmarked, now):
+        path = str(as_map(settings).get("path"))
+        text = comparable_text(unmarked(as_map(settings).get("contents", settings)))
+        is_opaque = bool(re.fullmatch(SYMBOL, text.strip())) and not re.search(
+            r"provider|backend|version|\.tfvars", path)
+        is_open |= is_opaque or bool(re.search(r"\b(resource|module)\b", text))
+    # 3. An include that we cannot read may do either.
+    if is_open or any(unit and unit.unread for unit in (old, new)):
+        yield NotCompared(OpenKind.INPUTS, "", "Some of its included or generated files are not"
+                          " known.")
 
 
 OTHER_BACKEND = NotCompared(OpenKind.STATE, "", "Its backend has changed, so it may get another"
@@ -22573,9 +23318,9 @@ class UsedEnvironment(NamedTuple):
     sure: bool  # False if it is in doubt that these are its files, or that it has this state
 
 
-def obstacle_of(loader: SideLoader, plain: Sides) -> NotCompared | None:
+def obstacle_of(loader: SideLoader, plain: Sides, base: EnvironmentPair) -> NotCompared | None:
     """Return what keeps every run of a stack from being compared, or None."""
-    for side, config, unit in zip(("new", "old"), plain[::-1], loader.units[::-1]):
+    for side, config, unit in zip(("new", "old"), plain[::-1], loader.units_in(base)[::-1]):
         # 1. A unit whose module is remote has nothing to compare.
         if unit and not unit.module and unit.release not in loader.fetched:
             what = "It is removed, and its" if loader.pair.is_removed else "Its"
@@ -22588,27 +23333,23 @@ def obstacle_of(loader: SideLoader, plain: Sides) -> NotCompared | None:
         if is_unreadable(config) or unit and any(file.settings.problem for file in unit.files):
             return NotCompared(OpenKind.UNREADABLE, "", f"The {side} revision has a file that"
                                " cannot be read.", MEND_FIRST if side == "new" else PLAN_SETTLES)
-    # 3. The change brings an error or a loop, for which no plan would be made.
+    # 3. The change mends an expression that the real tools refuse, so that was never applied.
+    if new_errors(syntax_errors(plain.old), syntax_errors(plain.new)):
+        return NotCompared(OpenKind.UNREADABLE, "", "The old revision has an expression that"
+                           " cannot be read.")
+    # 4. The change brings an error or a loop, for which no plan would be made.
     if loader.own_errors(plain) or has_loop(plain.new) and not has_loop(loader.predecessor(plain)):
         return NotCompared(OpenKind.INVALID, "", "The new revision has an error, so no plan can be"
                            " made.", MEND_FIRST)
     return None
 
 
-def open_in_stack(loader: SideLoader, plain: Sides,
-                  touches: Iterable[Touch]) -> Iterator[NotCompared]:
+def open_in_stack(loader: SideLoader, plain: Sides) -> Iterator[NotCompared]:
     """Yield what is open for all runs of a stack, although they can be compared."""
     old = loader.revisions.old
     new = loader.revisions.new
     stack, former, *_ = loader.pair
-    # 1. What is not known of a unit matters only if the change is in what Terragrunt reads.
-    is_partly_known = any(unit and (config.inputs.others or config.incomplete)
-                          for unit, config in zip(loader.units, plain))
-    if is_partly_known and any(each.file.endswith(".hcl") or each.access is Access.FUNCTION
-                               for each in touches):
-        yield NotCompared(OpenKind.INPUTS, "", "Some of its inputs or generated files are not"
-                          " known.")
-    # 2. The two sides may have different states.
+    # 1. The two sides may have different states.
     if loader.pair.is_guess:
         yield NotCompared(OpenKind.STATE, "", f"It was compared with {old.name(former)}, but the"
                           " files do not tell whether it has the same state.")
@@ -22617,7 +23358,7 @@ def open_in_stack(loader: SideLoader, plain: Sides,
         if any(now[file] != state if file in now else state not in now.values()
                for file, state in then.items()):
             yield OTHER_BACKEND
-    # 3. A file that the command line names is new.
+    # 2. A file that the command line names is new.
     for name in sorted(plain.old.inputs.chosen - {"-var", NO_FILE}):
         if not old.disk.exists(os.path.join(former, name)):
             yield NotCompared(OpenKind.INPUTS, os.path.basename(name), "The old revision lacks this"
@@ -22663,32 +23404,62 @@ def beside_possible_files(plain: Outcome, others: list[Outcome], part: NotCompar
         not_compared=[part, *plain.not_compared])
 
 
+def without_settled_doubts(outcome: Outcome) -> Outcome:
+    """Return an outcome without the doubts that declared inputs settle."""
+    settled = {each.address for each in outcome.not_compared if each.wanted}
+    if not (outcome.change and settled):
+        return outcome
+    plan = outcome.change.plan
+    changes = [each for each in plan.changes if not (each.doubt and each.block in settled)]
+    return outcome._replace(change=outcome.change._replace(plan=plan._replace(changes=changes)),
+                            not_compared=[each for each in outcome.not_compared if not each.wanted])
+
+
 def merged_outcomes(outcomes: Iterable[Outcome], new: Snapshot,
-                    listed: Sequence[EnvironmentPair]) -> Iterator[Outcome]:
-    """Yield the outcomes of a stack. A run that is not named or only possible adds only news."""
+                    listed: StackEnvironments) -> list[Outcome]:
+    """Return the outcomes of a stack. A run that is not named or only possible adds only news."""
     shown: set[tuple[str, Action]] = set()
     sure: set[tuple[str, Action]] = set()
     ordered = sorted(outcomes, key=lambda each: each.run.is_possible)
     in_workspace = [each.run.environment for each in ordered
                     if each.run.environment.latest.workspace]
-    every = in_workspace or listed
+    every = listed.every if listed.now else in_workspace or listed.every
     if len(ordered) > 1 and ordered[0].run.environment == AS_IT_IS:
         part = possible_run_part(ordered[0].run, new, every)
         ordered[0] = beside_possible_files(ordered[0], ordered[1:], part)
     for number, outcome in enumerate(ordered):
-        if outcome.run.is_possible:
+        run = outcome.run
+        # New settings end such doubts at once, or else their author would never see a green check.
+        if listed.now and not run.environment.is_declared:
+            outcome = without_settled_doubts(outcome)
+        if run.is_possible:
             outcome = only_news(outcome, shown)
-        elif number and not outcome.run.environment.name:
+        elif number and not run.environment.name:
             outcome = only_news(outcome, sure)
         changes = outcome.change.plan.changes if outcome.change else []
-        if outcome.run.is_possible and changes:
-            part = possible_run_part(outcome.run, new, every)
+        is_unproven = run.is_possible or run.environment.is_guess and not run.environment.doubt
+        if is_unproven and not run.environment.latest.is_any and run.environment.new and any(
+                each.action.destroys and each.doubt for each in changes):
+            part = possible_run_part(run, new, every)
             outcome = outcome._replace(not_compared=[part, *outcome.not_compared])
         for each in changes:
             keys = {(each.block, each.action), (each.name, each.action)}
             shown |= keys
             sure |= set() if each.doubt else keys
-        yield outcome
+        ordered[number] = outcome
+    # All doubts of the stack that lack inputs share one piece of advice.
+    wanted = [each for outcome in ordered for part in outcome.not_compared for each in part.wanted]
+    if not wanted:
+        return ordered
+    declared = [each for each in every if each.is_declared]
+    fix = how_to_declare(new.own_settings, listed.stack, declared or every, wanted)
+    if listed.is_chosen:  # then no environment of the settings counts
+        names = dict.fromkeys(each.name or "TF_WORKSPACE" for each in wanted)
+        fix = f"Set {some([*names], 5)} in the environment of the check."
+
+    def advised(part: NotCompared) -> NotCompared:
+        return part._replace(fix=fix, wanted=()) if part.wanted else part
+    return [each._replace(not_compared=[*map(advised, each.not_compared)]) for each in ordered]
 
 
 def possible_run_part(run: Run, new: Snapshot, every: Sequence[EnvironmentPair]) -> NotCompared:
@@ -22702,6 +23473,9 @@ def possible_run_part(run: Run, new: Snapshot, every: Sequence[EnvironmentPair])
         return NotCompared(OpenKind.POSSIBLE_RUN, "", "It may be applied on its own, and then this"
                            " change destroys something there.",
                            f'If it is not, add "{settings.name_of(stack)}" to skip. {fix}')
+    if run.environment.is_guess and (run.environment.is_declared or run.environment.old != latest):
+        return NotCompared(OpenKind.STATE, "", "It gets other files of variables. If it keeps its"
+                           " state, this change destroys something.")
     how = f"with {some([*map(new.name, files)])}" if files else "without a file of variables"
     if latest.ruled_out:
         how = "in a workspace that its tables lack"
@@ -22709,13 +23483,40 @@ def possible_run_part(run: Run, new: Snapshot, every: Sequence[EnvironmentPair])
                        " destroys something.", fix)
 
 
-def how_to_declare(settings: RepositorySettings, stack: str,
-                   every: Sequence[EnvironmentPair]) -> str:
-    """Return the advice to declare the ways in which a stack may be run."""
-    found = [each.new._replace(name="", var_files=tuple(
-        path_in(stack, name) for name in each.new.var_files if name != NO_FILE))
-        for each in every if each.new and not each.new.ruled_out]
+def how_to_declare(settings: RepositorySettings, stack: str, every: Sequence[EnvironmentPair],
+                   wanted: Sequence[WantedInput] = ()) -> str:
+    """Return the advice to declare the ways in which a stack may be run, with some more inputs."""
+    known = [each.new._replace(
+        name=each.new.name if each.is_declared else "",
+        var_files=tuple(path_in(stack, name) for name in each.new.var_files if name != NO_FILE))
+        for each in every if each.new and not (each.new.ruled_out or each.new.is_any)]
+    values: dict[str, dict[str, None]] = {}
+    for name, tried in wanted:
+        values.setdefault(name, {}).update(dict.fromkeys(tried))
+    # If nothing else tells the environments apart, each value of the main input makes one.
+    main = max(values, key=lambda name: len(values[name]), default="")
+    is_split = len(known) < 2 and values.get(main) and not any(each.name for each in known)
+    found = []
+    for environment in known or [NO_ENVIRONMENT]:
+        for choice in values[main] if is_split else [TO_FILL_IN]:
+            given = {name: choice if name == main else TO_FILL_IN for name in values}
+            workspace = given.pop("", "")
+            found.append(environment._replace(
+                workspace=environment.workspace or workspace,
+                env=tuple(sorted({**given, **dict(environment.env)}.items()))))
     return blocks_to_paste(settings, [stack], [*dict.fromkeys(found)])
+
+
+def with_any_environment(loader: SideLoader, runs: Mapping[Run, list[Touch]],
+                         listed: StackEnvironments) -> Mapping[Run, list[Touch]]:
+    """Return the runs of a stack, and a possible one if get_env() has fallen back on a default."""
+    names = {f"${name}" for unit in loader.units_in(AS_IT_IS) if unit
+             for name in unit.environment.assumed if name not in os.environ}
+    if not (names and loader.pair.former) or loader.pair.is_removed or listed.then or listed.now:
+        return runs
+    other = EnvironmentPair(f"another value of {some(sorted(names), 2)}", ANY_ENVIRONMENT,
+                            ANY_ENVIRONMENT, is_possible=True)
+    return {**runs, Run(loader.pair, other): []}
 
 
 def compared_stack(loader: SideLoader, runs: Mapping[Run, list[Touch]],
@@ -22725,20 +23526,23 @@ def compared_stack(loader: SideLoader, runs: Mapping[Run, list[Touch]],
     outcomes: list[Outcome] = []
     errors: list[Diagnostic] = []
     parts: list[NotCompared] = []
+    # A unit may not even find its module without its variables of the environment.
+    env = Environment(env=next((run.environment.latest.env for run in runs), ()))
+    base = EnvironmentPair("", env, env)
     try:
-        plain = loader.sides(AS_IT_IS)
-        obstacle = obstacle_of(loader, plain)
+        plain = loader.sides(base)
+        obstacle = obstacle_of(loader, plain, base)
         if not obstacle:
-            parts += open_in_stack(loader, plain, itertools.chain(*runs.values()))
+            parts += open_in_stack(loader, plain)
             known = len(loader.fetched)
-            every = (each for run, touches in runs.items()
+            every = (each for run, touches in with_any_environment(loader, runs, listed).items()
                      for each in compared_runs(loader, run, touches, plain, listed.presence))
             outcomes += merged_outcomes(islice(every, MAX_ENVIRONMENTS), loader.revisions.new,
-                                        listed.every)
+                                        listed)
             if next(every, None):
                 raise LimitReached("Too many environments", f"The limit is {MAX_ENVIRONMENTS}.")
             if len(loader.fetched) > known:  # the findings may be in the files of those modules
-                plain = loader.as_fetched(AS_IT_IS)
+                plain = loader.as_fetched(base)
     except RefusedInputs as error:
         obstacle = NotCompared(OpenKind.INVALID, "", f"{error}")
         errors = error.errors
@@ -22801,6 +23605,8 @@ class ComparedStack:
                 if part.address in loader.failures:
                     continue
                 part = part._replace(kind=OpenKind.MODULE_MISSING, fix=PLAN_SETTLES)
+            elif part.fix == GET_SETTLES and loader.downloads:
+                part = part._replace(fix=PLAN_SETTLES)
             files.setdefault(part._replace(stack=self.name, files=()), set()).update(
                 part.files or files_behind(touches))
         return [part._replace(files=tuple(sorted(found))) for part, found in files.items()]
@@ -25052,7 +25858,9 @@ def verdict_on(changes: Iterable[ToldChange], not_compared: Sequence[NotCompared
     protected = {(each.file, without_keys(each.address))
                  for each in findings if each.rule == "prevent-destroy"}
     lost = {(each.file, without_keys(each.address)) for each in findings if is_loss(each)}
-    return Verdict(len(not_compared), len(unsure), bool(lost - protected))
+    # Such a part only says why an object is among the unsure ones.
+    parts = [each for each in not_compared if not unsure or each.kind is not OpenKind.POSSIBLE_LOSS]
+    return Verdict(len(parts), len(unsure), bool(lost - protected))
 
 
 def is_loss(finding: Finding) -> bool:

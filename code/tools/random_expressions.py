@@ -67,3 +67,41 @@ def expression(chance: random.Random, kind: str = "", depth: int = 3) -> str:
     form = chance.choice(re.split(r" ¦ |\n +", (LEAVES if is_leaf else FORMS)[kind]))
     text = re.sub(r"@(\w)", lambda hole: expression(chance, hole[1], depth - 1), form)
     return f"({text})" if kind == "N" else text
+
+
+# Each of these variables has no value. With it stand the values that are drawn for it.
+DRAWN = {"s": ['"a"', '"b"', '"c"'], "n": ["0", "1", "2"], "b": ["true", "false"],
+         "l": ["[]", '["a"]', '["b", "a"]', '["c", "c", "a"]'],
+         "m": ["{}", "{ a = { a = 1 } }", '{ a = { a = "a", b = "b" }, b = { a = "c", b = ["c"] } }']}
+# Forms in which only a part of a value counts: a (K)ey, a (R)ow, a (T)able, a list of rows (Q), or a (V)alue.
+PARTS = {
+    "K": '"a" ¦ "b" ¦ "c" ¦ var.s ¦ var.s',
+    "C": 'var.b ¦ var.s == @K ¦ length(@T) > 1 ¦ @R == null ¦ can(@V) ¦ contains(keys(@T), @K)',
+    "R": """{ a = @K, b = @K } ¦ { a = @V, b = @V } ¦ { a = @K } ¦ (@T)[@K] ¦ lookup(@T, @K, @R) ¦ (@Q)[var.n] ¦ (@Q)[0]
+        element(@Q, var.n) ¦ one(@Q) ¦ (@C ? @R : @R) ¦ try(@R, @R) ¦ merge(@R, @R) ¦ coalesce(@R, @R) ¦ { (@K) = @K, b = @K }""",
+    "T": """{ a = @R, b = @R } ¦ var.m ¦ { for x in distinct(var.l) : x => @R } ¦ { for k, v in @T : k => merge(v, @R) if @C }
+        merge(@T, @T) ¦ (@C ? @T : @T) ¦ zipmap([@K, @K], [@R, @R]) ¦ { (@K) = @R } ¦ try(@T, @T) ¦ tomap(@T)
+        { for v in @Q : v.a => v } ¦ { for k, v in @T : "${k}${@K}" => { a = v.b, b = k } }""",
+    "Q": """[@R, @R] ¦ [@R] ¦ values(@T) ¦ concat(@Q, @Q) ¦ flatten([@Q, @R]) ¦ [for x in var.l : { a = x, b = @K }] ¦ (@R)[*]
+        [for v in @Q : v if v.a != @K] ¦ (@C ? @Q : @Q) ¦ coalescelist(@Q, @Q) ¦ tolist(toset(@Q)) ¦ distinct(@Q)""",
+    "V": """@K ¦ (@R).a ¦ (@R).b ¦ (@R).a ¦ (@Q)[*].a ¦ keys(@T) ¦ keys(@R) ¦ length(@Q) ¦ try((@R).b, @K) ¦ lookup(@R, "b", @K)
+        [for v in @T : v.a] ¦ [for k, v in @T : k] ¦ (@C ? @V : @V) ¦ (@T)[@K].a"""}
+
+
+def partly_used(chance: random.Random, kind: str = "V", depth: int = 4) -> str:
+    """Return an expression that uses only parts of collections, some of which are not known."""
+    forms = re.split(r" ¦ |\n +", PARTS[kind])
+    form = chance.choice(forms if depth > 0 or kind == "K" else forms[:1])
+    return re.sub(r"@(\w)", lambda hole: partly_used(chance, hole[1], depth - 1), form)
+
+
+def edited_pair(chance: random.Random) -> tuple[str, str]:
+    """Return an expression over the DRAWN variables, and the same with another literal in one place."""
+    text = partly_used(chance) if chance.random() < 0.7 else (
+        expression(chance).replace("local.u", "var.s").replace("terraform_data.n[*].id", "var.l"))
+    literals = list(re.finditer(r'"[abc]"|(?<=[ (\[])[0-3](?=[ ,)\]])', text))
+    if not literals:
+        return edited_pair(chance)
+    spot = chance.choice(literals)
+    other = chance.choice([each for each in DRAWN["s" if '"' in spot[0] else "n"] if each != spot[0]])
+    return text, text[:spot.start()] + other + text[spot.end():]

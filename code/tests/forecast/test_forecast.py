@@ -197,7 +197,8 @@ class OnlyWhatIsSureFailsTheCheck(Edited):
 
     def test_a_data_holder_that_may_be_replaced_gets_a_line_with_the_argument(self):
         text = block("aws_db_instance.d", '«¦availability_zone = "a"»')
-        self.assertEqual(("", "aws_db_instance.d: It holds data and may be replaced, because of availability_zone."),
+        self.assertEqual(("", "aws_db_instance.d: It may be destroyed. That depends on whether the provider of"
+                          " aws_db_instance can change availability_zone in place."),
                          (self.rules(text), self.left_out(text)))
 
     def test_another_major_version_of_the_provider_is_named(self):

@@ -90,7 +90,8 @@ class ADefaultOfTheEnvironmentIsOnlyOneCase(Edited):
 
     def test_an_edited_block_that_it_switches_off_is_named_as_not_compared(self):
         database = block("aws_db_instance.db", 'count = var.stage == "test" ? 0 : 1')
-        self.assertEqual("aws_db_instance.db: It has no instances while $NO_SUCH_STAGE is not set.", self.left_out({
+        self.assertEqual("aws_db_instance.db: It may be destroyed. That depends on $NO_SUCH_STAGE, which the pipeline"
+                         " may set.", self.left_out({
             "terragrunt.hcl": block("terraform", 'source = "./module"') + 'inputs = { stage = get_env("NO_SUCH_STAGE", "test") }',
             "module/main.tf": block('variable "stage"') + block("terraform_data.other") + f"«{database}¦»"}))
 

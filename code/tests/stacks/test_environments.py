@@ -114,7 +114,7 @@ class WithoutSettings(Bound):
         texts = {"s/db/main.tf": stack("a"), "s/web/main.tf": stack("a="), "v/live.tfvars": 'a = "«1¦2»"'}
         self.says(self.outcome(texts), """
             replace s/db ../../v/live.tfvars; replace? s/web ../../v/live.tfvars;
-            possible-run s/web; possible-loss aws_s3_bucket.b""")
+            possible-run s/web""")
         advice = self.answer(texts)["not_compared"][0]["fix"].partition("\n")[2]
         self.says(self.outcome({**texts, ".minigraph.hcl": f"«¦{advice}»"}), """
             replace s/db ../../v/live.tfvars; replace s/web v-live""")
@@ -130,7 +130,7 @@ class WithoutSettings(Bound):
 
     def test_a_stack_that_stays_may_take_over_from_its_last_file(self):
         text = block('variable "a"', 'default = "b"') + block("aws_vpc.a", "cidr_block = var.a")
-        self.says(self.outcome({"main.tf": text, "live.tfvars": '«a = "a"¦»'}), "replace? . live.tfvars")
+        self.says(self.outcome({"main.tf": text, "live.tfvars": '«a = "a"¦»'}), "replace? . live.tfvars; state .")
 
     def test_or_from_one_whose_variable_it_now_always_reads(self):
         texts = {"main.tf": block('variable "a"') + block("aws_vpc.a", "cidr_block = var.a"),
@@ -316,7 +316,7 @@ class WorkspaceTables(Bound):
     def test_a_workspace_without_a_file_may_go_with_any(self):
         self.says(self.by_workspace('live = "a", spare = "«b¦c»"', '"${local.t[local.space]}${var.a}"',
                                     rest=block('variable "a"'), **{"live.tfvars": 'a = "1"'}), """
-            replace? . live.tfvars in workspace spare; possible-loss aws_s3_bucket.b""")
+            replace? . live.tfvars in workspace spare; possible-run .""")
 
     def test_a_selected_workspace_is_the_only_one(self):
         os.environ["TF_WORKSPACE"] = "test"

@@ -99,6 +99,12 @@ class FromGit(WithLibrary):
                  "inner/main.tf": block('variable "v"') + call(f"{self.url}//store?ref=${{var.v}}")}
         self.assertEqual(([f"replace module.b.module.in.{BUCKET}"], []), self.got(texts)[:2])
 
+    def test_a_module_whose_output_feeds_the_change_is_fetched_too(self):
+        self.release("o1", {"names/main.tf": block('output "name"', 'value = "a"')})
+        text = call(f"{self.url}//names?ref=o1") + block("aws_s3_bucket.own", 'bucket = «"a"¦module.m.name»')
+        self.assertEqual(([], []), self.got(text)[:2])
+        self.assertIn("-get", self.answer(text)["not_compared"][0]["fix"])
+
     def test_a_call_that_is_told_the_name_of_a_changed_file_is_fetched(self):
         self.release("f1", {"files/main.tf": block('variable "name"') + block("aws_s3_bucket.b", "bucket = file(var.name)")})
         for written in ('"data/a.txt"', '"./data/a.txt"', "local.p"):

@@ -69,12 +69,12 @@ class ARunReads(Checked):
 
     def test_a_template_although_its_variables_are_not_known(self):
         texts = {"main.tf": block('variable "x"') + network('templatefile("t", var.x)'), "t": "«a¦b»"}
-        self.says(self.outcome(texts), "replace? .")
-        self.says(self.outcome({**texts, "t": '${file("inner")}', "inner": "«a¦b»"}), "replace? .")
+        self.says(self.outcome(texts), "replace? .; possible-loss aws_vpc.a")
+        self.says(self.outcome({**texts, "t": '${file("inner")}', "inner": "«a¦b»"}), "replace? .; possible-loss aws_vpc.a")
 
     def test_a_file_in_a_loop_that_cannot_be_computed(self):
         self.says(self.outcome({**OTHER, "data/a.txt": "«a¦b»", "app/main.tf": block('variable "x"') + network(
-            'join("", [for each in var.x : "${each}${file("../data/a.txt")}"])')}), "replace? app")
+            'join("", [for each in var.x : "${each}${file("../data/a.txt")}"])')}), "replace? app; possible-loss aws_vpc.a")
 
     def test_a_file_behind_a_switch_if_values_come_from_outside(self):
         text = block('variable "on"', "default = false") + block('variable "token"') + block(

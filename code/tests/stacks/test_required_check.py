@@ -176,7 +176,7 @@ class ItNamesWhatItCannotCompare(Edited):
             "is too large": block("x_y.z", "count = «200000¦300000»"),
             "Its backend has changed": BUCKET + backend("«a¦b»"),
             "Its module is not here": {"terragrunt.hcl": block("terraform", 'source = "git::x?ref=«1¦2»"')},
-            "Some of its inputs": {"main.tf": DATABASES, "terragrunt.hcl": 'inputs = run_cmd("«a¦b»")'},
+            "may be among the inputs": {"main.tf": DATABASES, "terragrunt.hcl": 'inputs = run_cmd("«a¦b»")'},
             "It may be destroyed": DATABASES.replace("var.names", "var.names«¦.some»"),
             "It may read a.txt": {
                 "main.tf": block('variable "v"') + block("x_y.z", "text = file(var.v)"), "a.txt": "«1¦2»"},

@@ -77,7 +77,7 @@ class TwoRunsOnOneState(Checked):
 
     def test_it_is_no_finding_if_workspaces_or_the_pipeline_may_tell_them_apart(self):
         texts = {**self.STAGING, "prod/main.tf": f"«¦{backend('staging')}{network('terraform.workspace')}»"}
-        self.assertEqual(("", "replace? prod; state prod"), (self.rules(texts), self.outcome(texts)))
+        self.assertEqual(("", "replace? prod; state prod; possible-loss aws_vpc.a"), (self.rules(texts), self.outcome(texts)))
         texts = {**self.STAGING, "test/main.tf": backend("staging") + network(3),
                  "prod/main.tf": f"«¦{backend('staging')}{network(2)}»"}
         self.assertEqual(("", "create prod"), (self.rules(texts), self.outcome(texts)))

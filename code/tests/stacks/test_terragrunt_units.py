@@ -75,7 +75,7 @@ class Functions(InUnit):
             "${file("../a.txt")}${file("../a.txt")}"  ->  "AA"
             """, self.value)
 
-    def test_only_what_one_file_settles_is_read_from_it(self):
+    def test_a_file_that_is_read_has_all_its_sections_and_what_it_includes(self):
         self.files({"a.hcl": block("locals", "n = 1") + block("include", 'path = "root.hcl"')
                     + block("terraform") + "inputs = {\n  n = 2\n}\n",
                     "b.hcl": block("terraform", "n = 3") + 'inputs = {\n  (lower("N")) = 4\n}\n'})
@@ -86,9 +86,10 @@ class Functions(InUnit):
             return found if found.startswith('"') else "not known"
         self.agree("""
             a locals  ->  "1"
-            a inputs  ->  not known
+            a inputs  ->  "2"
             b inputs  ->  "4"
-            b terraform  ->  not known""", value)
+            b terraform  ->  "3"
+            """, value)
 
     def test_a_local_is_read_as_a_whole_or_in_part(self):
         around = block("locals", 'name = "n"', 'all = { a = "a" }')
@@ -135,13 +136,23 @@ class Inputs(InUnit):
         both = "".join(block(f'include "{name}"', f'path = "../../{name}.hcl"') for name in "ab")
         self.assertEqual(['"b"', '"own"'], [self.given(both), self.value('"own"', both)])
 
-    def test_a_deep_merge_of_collections_is_not_followed(self):
-        self.files({"root.hcl": "inputs = {\n  v = [1]\n}\n"})
-        deep = block('include "root"', 'path = "../../root.hcl"', 'merge_strategy = "deep"')
+    def test_a_deep_merge_joins_lists_and_merges_maps_and_otherwise_the_unit_wins(self):
+        def merged(row):
+            parent, child = row.split(" under ")
+            self.files({"root.hcl": f"inputs = {{\n  v = {parent}\n}}\n"})
+            deep = block('include "root"', 'path = "../../root.hcl"', 'merge_strategy = "deep"')
+            return self.value(child, deep).replace('\\"', "'")
         self.agree("""
-            [2]  ->  var.v, which Terragrunt merges from two files
-            "text"  ->  "text"
-            """, lambda code: self.value(code, deep))
+            [1] under [2]  ->  "[1,2]"
+            [1] under "text"  ->  "text"
+            { a = [1], b = 1 } under { a = [1], c = 2 }  ->  "{'a':[1,1],'b':1,'c':2}"
+            { a = { b = 1 } } under { a = null }  ->  "{'a':null}"
+            """, merged)
+
+    def test_a_feature_has_the_default_of_the_nearest_file(self):
+        self.files({"root.hcl": block('feature "big"', 'default = "root"')})
+        own = INCLUDE + block('feature "big"', 'default = "own"')
+        self.assertEqual(['"root"', '"own"'], [self.value("feature.big.value", around) for around in (INCLUDE, own)])
 
     def test_what_is_not_known_may_override_only_what_stands_before_it(self):
         self.agree("""

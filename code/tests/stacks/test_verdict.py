@@ -36,7 +36,7 @@ class OneVerdict(Committed):
     def test_a_destruction_that_is_only_a_may_leaves_it_open(self):
         self.commit({"main.tf": block('variable "v"') + block("aws_vpc.a", 'cidr_block = "10.0.0.0/8"')})
         _, answer = self.reviewed({"main.tf": block('variable "v"') + block("aws_vpc.a", "cidr_block = var.v")})
-        self.assertEqual(([], False), (answer["not_compared"], answer["complete"]))
+        self.assertEqual((["possible-loss"], False), ([each["kind"] for each in answer["not_compared"]], answer["complete"]))
 
     def test_a_review_of_the_files_is_open_if_it_lacks_a_module(self):
         self.root(remote("1.0.0"))

@@ -93,7 +93,7 @@ class FilesOfVariables(Specs):
             replace? with none; possible-run""")
 
     def test_one_that_comes_or_goes(self):
-        self.says(self.by_file({"a.tfvars": '«¦cidr = "b"»'}), "replace? with a.tfvars")
+        self.says(self.by_file({"a.tfvars": '«¦cidr = "b"»'}), "replace? with a.tfvars; state")
         self.says(self.by_file({"a.tfvars": 'cidr = "a"', "b.tfvars": '«¦cidr = "b"»'}), """
             create with b.tfvars""")
         self.assertIn("state a.tfvars",
@@ -102,7 +102,7 @@ class FilesOfVariables(Specs):
     def test_with_the_first_one_only_a_deleted_block_is_sure(self):
         self.says(self.by_file({"main.tf": VPC + f"«{block('aws_vpc.gone')}¦»",
                                 "a.tfvars": '«¦cidr = "b"»'}), """
-            delete with a.tfvars; replace? with a.tfvars""")
+            delete with a.tfvars; replace? with a.tfvars; state""")
 
     def test_those_without_a_common_variable_may_be_layers(self):
         text = VPC.replace("var.cidr", 'var.size == 1 ? var.cidr : "a"') + block('variable "size"', "default = 2")
@@ -115,9 +115,11 @@ class FilesOfVariables(Specs):
         self.says(self.left_out({"main.tf": VPC, "a.tfvars": 'cidr = «"a"¦[»'}), """
             a.tfvars: Invalid file of variables: a.tfvars:1: Missing value.""")
         broken_before = {"main.tf": VPC, "terraform.tfvars": 'cidr = «[¦"a"»'}
-        self.says(self.by_file(broken_before), "replace? with none; unreadable")
+        self.says(self.by_file(broken_before), "replace? with none; unreadable; possible-loss aws_vpc.v")
         self.says(self.left_out(broken_before), """
-            : The old revision has variables that cannot be read: terraform.tfvars:1: Missing value.""")
+            : The old revision has variables that cannot be read: terraform.tfvars:1: Missing value.
+            aws_vpc.v: It may be destroyed. That depends on var.cidr, which may be set in terraform.tfvars, and
+            that file cannot be read.""")
 
 
 class WhatIsLeftOut(Specs):
@@ -145,16 +147,15 @@ class WhatIsLeftOut(Specs):
             x_y.a; size = «1¦2»
                 ->  x_y.a: minigraph does not know whether a change of size replaces this type.
             aws_vpc.a; count = «1¦var.x»
-                ->  aws_vpc.a: It may be destroyed, because the files do not tell which of its
-                objects stay. That needs var.x, which has no value: pass it with -var or -var-file.
+                ->  aws_vpc.a: It may be destroyed. That depends on var.x, which has no value:
+                pass it with -var or -var-file.
             aws_s3_bucket.a; bucket = «"a"¦var.x»
-                ->  aws_s3_bucket.a: It holds data and may be replaced, because of bucket.
-            aws_vpc.a; cidr_block = «"a"¦var.x»  ->  nothing
+                ->  aws_s3_bucket.a: It may be destroyed. That depends on var.x, which has no
+                value: pass it with -var or -var-file.
             aws_vpc.a; count = «1¦100001»
                 ->  : It needs aws_vpc.a's count, which is too large. The limit is 100,000
-                instances. aws_vpc.a: It may be destroyed, because the files do not tell which of
-                its objects stay. That needs aws_vpc.a's count, which is too large. The limit is
-                100,000 instances.""", lambda row: " ".join(self.left_out(
+                instances. aws_vpc.a: It may be destroyed. That depends on aws_vpc.a's count, which
+                is too large. The limit is 100,000 instances.""", lambda row: " ".join(self.left_out(
             block('variable "x"') + block(*row.split("; "))).split()) or "nothing")
 
     def test_a_value_that_does_not_fit_its_type_is_still_compared(self):
@@ -331,7 +332,7 @@ class Units(Specs):
             terraform { source = "../m" }; inputs = { cidr = "«a¦b»" }  ->  replace
             terraform { source = "«../m¦git::x»" }  ->  module-to-fetch
             terraform { source = "../m" }; inputs = «{¦{}»  ->  unreadable
-            terraform { source = "../m" }; inputs = run_cmd("«a¦b»")  ->  inputs
+            terraform { source = "../m" }; inputs = run_cmd("«a¦b»")  ->  replace; possible-loss
             terraform { source = "../m" }; inputs = run_cmd("a")  ->  nothing""", answer)
 
 

@@ -1,0 +1,159 @@
+"""When two values that are not known count as equal, and what a doubt about them advises."""
+from __future__ import annotations
+
+import json
+import os
+import random
+import re
+
+import random_expressions
+from native import block
+from tables import Checked, Specs
+
+import main
+
+OPEN = "".join(block(f'variable "{name}"') for name in "smx")
+MODULE = block('variable "v"') + block("terraform_data.a", "triggers_replace = var.v")
+
+
+def unit(text, module=MODULE):
+    """Return the files of a unit of Terragrunt."""
+    return {"main.tf": module, "terragrunt.hcl": text + "\n"}
+
+
+class EqualMeansMadeOfEqualParts(Specs):
+
+    def test_an_unknown_without_a_recipe_equals_no_other(self):
+        self.assertNotEqual(*(main.value_symbol(main.unknown_because("same name")) for _ in range(2)))
+
+    def faults(self, seeds):
+        """Return how many edits were called idle, and those that are not for some drawn values."""
+        pairs = [random_expressions.edited_pair(random.Random(seed)) for seed in seeds]
+        self.root(random_expressions.SCOPE + "".join(block(f'variable "{name}"') for name in random_expressions.DRAWN))
+        config = main.load_config(self.directory)
+
+        def symbols(pair, given):
+            inputs = main.Inputs(self.directory)
+            inputs.variables = {name: main.Given(main.constant_value("${%s}" % code), "") for name, code in given.items()}
+            root = main.ModuleInstance(config, inputs)
+            try:
+                values = [root.compute(main.template_tree("${%s}" % code)) for code in pair]
+            except main.InvalidValue:  # no plan is made then
+                return set()
+            return {main.value_symbol(value) for value in values if main.is_known(value) or not given}
+        idle = [pair for pair in pairs if len(symbols(pair, {})) == 1]
+        chance = random.Random(0)
+        draws = [{name: chance.choice(codes) for name, codes in random_expressions.DRAWN.items()} for _ in range(12)]
+        return len(idle), [(pair, given) for pair in idle for given in draws if len(symbols(pair, given)) > 1]
+
+    def test_what_is_called_the_same_after_an_edit_is_so_for_drawn_values(self):
+        idle, faults = self.faults(range(600))
+        self.assertEqual([], faults[:1])
+        self.assertGreater(idle, 100)
+
+    def test_a_part_that_may_fail_counts_for_try_although_its_value_is_dropped(self):
+        code = 'try(merge(var.m["«a¦b»"], { name = var.s }), { name = "other" }).name'
+        self.assertEqual("replace? a", self.forecast(OPEN + block("terraform_data.a", f"triggers_replace = {code}")))
+
+    def test_a_cause_is_found_through_a_loop_over_what_is_not_known(self):
+        table = block("locals", 't = { for each in [for name in var.x : { name = "«a¦b»${name}" }] : each.name => each }')
+        self.assertIn("delete?", self.forecast(OPEN + table + block("terraform_data.a", "for_each = local.t")))
+
+    def test_what_terragrunt_does_not_let_us_compute_is_made_of_its_arguments(self):
+        needs = block('dependency "d"', 'config_path = "../«a¦b»"')
+        self.assertEqual(["replace? a"] * 3, [self.forecast(unit(text)) for text in (
+            needs + "inputs = { v = dependency.d.outputs.id }",
+            'inputs = { v = run_cmd("«a¦b»") }',
+            'inputs = merge({ v = "«a¦b»" }, run_cmd("a"))')])
+
+    def test_a_secret_is_compared_like_any_other_value_and_never_shown(self):
+        os.environ["MINIGRAPH_STAGE"] = "live"
+        texts = unit('inputs = { v = { live = ["kept"«, "canary"¦»] }[get_env("MINIGRAPH_STAGE")] }',
+                     block('variable "v"', "type = set(string)") + block("terraform_data.a", "for_each = var.v"))
+        found = self.answer(texts)
+        self.assertEqual([("delete", True)], [(each["action"], each["sure"]) for each in found["changes"]])
+        self.assertNotIn("canary", json.dumps(found) + self.compared(texts).out)
+
+
+class WhatIsPlainlyUnchanged(Specs):
+
+    def test_keys_are_compared_apart_from_values(self):
+        self.agree("""
+            { for name in var.x : name => «1¦2» }  ->  update? a[*]
+            merge(var.m, { a = «1¦2» })  ->  update? a[*]
+            { for name in var.x : "${name}«a¦b»" => 1 }  ->  delete? a[*]
+            """, lambda code: self.forecast(OPEN + block("terraform_data.a", f"for_each = {code}", "input = each.value")))
+
+    def test_a_column_in_which_no_row_has_changed(self):
+        def forecast(code):
+            table = block("locals", 't = { a = { name = "a", size = «1¦2» }, b = { name = "b", size = 1 } }')
+            return self.forecast(OPEN + table + block("terraform_data.a", f"triggers_replace = {code}")) or "nothing"
+        self.agree("""
+            local.t[var.s].name  ->  nothing
+            lookup(local.t, var.s, local.t.a).name  ->  nothing
+            (var.x ? local.t.a : local.t.b).name  ->  nothing
+            local.t[var.s].size  ->  replace? a
+            """, forecast)
+
+    def test_an_attribute_that_an_update_keeps(self):
+        roles = "".join(block(f"aws_iam_role.{name}", "count = var.x", f'name = "{name}"', 'description = "«a¦b»"')
+                        for name in "ab")
+        for code in ("try(aws_iam_role.a[0].name, aws_iam_role.b[0].name)", "aws_iam_role.a[*].name",
+                     "var.s ? aws_iam_role.a[0].name : null"):
+            with self.subTest(code):
+                self.assertNotIn("replace", self.forecast({
+                    "m/main.tf": OPEN + roles + block('output "name"', f"value = {code}"),
+                    "main.tf": OPEN + block('module "m"', 'source = "./m"', "s = var.s", "m = var.m", "x = var.x")
+                    + block("terraform_data.user", "triggers_replace = module.m.name")}))
+
+
+class EveryDoubtHasAWayOut(Checked):
+    TABLE = '{ test = "a", live = "«b¦c»" }'
+
+    def advised(self, texts, value=""):
+        """Return the outcome of an edit in a repository that has followed the first advice."""
+        advice = self.answer(texts)["not_compared"][0]["fix"].partition("\n")[2].replace("...", value)
+        found = [self.outcome({**texts, ".minigraph.hcl": each}) for each in (advice, f"«¦{advice}»")]
+        self.assertEqual(*found)  # it works in the change that brings it, too
+        return found[0]
+
+    def test_the_keys_of_a_table_become_environments(self):
+        texts = {"main.tf": block('variable "s"') + block("terraform_data.a", f"triggers_replace = {self.TABLE}[var.s]")}
+        self.assertEqual("replace . live", self.advised(texts))
+
+    def test_so_do_those_that_get_env_chooses_from_although_it_has_a_default(self):
+        texts = unit(f'inputs = {{ v = {self.TABLE}[get_env("MINIGRAPH_STAGE", "test")] }}')
+        self.assertEqual("replace . live", self.advised(texts))
+
+    def test_a_file_that_another_value_would_choose(self):
+        texts = {**unit('inputs = { v = file("${get_env("MINIGRAPH_STAGE", "test")}.txt") }'),
+                 "test.txt": "a", "live.txt": "«b¦c»"}
+        self.assertEqual("replace . live", self.advised(texts))
+
+    def test_a_value_that_the_files_do_not_know_has_to_be_filled_in(self):
+        texts = {"main.tf": block("terraform_data.a", 'triggers_replace = «"a"¦terraform.workspace»')}
+        self.assertEqual("nothing", self.advised(texts, "a"))
+        advice = self.answer(texts)["not_compared"][0]["fix"].partition("\n")[2]
+        self.assertIn("A value is not filled in", self.compared({**texts, ".minigraph.hcl": advice}).err)
+
+    def test_a_secret_is_never_advised_into_the_settings(self):
+        found = self.answer({"main.tf": block('variable "s"', "sensitive = true")
+                             + block("terraform_data.a", 'triggers_replace = «"a"¦var.s»')})
+        self.assertRegex(found["not_compared"][0]["fix"], "^Set TF_VAR_s in the environment of the check")
+
+    def test_what_only_the_cloud_knows_needs_a_real_plan(self):
+        found = self.answer({"main.tf": block("data.x_y.z")
+                             + block("terraform_data.a", 'triggers_replace = «"a"¦data.x_y.z.name»')})
+        part, = found["not_compared"]
+        self.assertRegex(part["reason"] + part["fix"], "depends on data.x_y.z.name.*Make a real plan")
+
+    def test_many_doubts_with_one_root_are_one_line(self):
+        text = block('variable "s"') + block("terraform_data.a0", 'triggers_replace = «"a"¦var.s»') + "".join(
+            block(f"terraform_data.a{at + 1}", f"triggers_replace = terraform_data.a{at}.id") for at in range(9))
+        lines = re.findall(r".*That depends on.*", self.compared(text).out)
+        self.assertEqual(1, len(lines))
+        self.assertRegex(lines[0], r"\(10 in all\).*var\.s")
+
+    def test_an_expression_that_could_never_be_applied_destroys_nothing(self):
+        text = block('variable "v"', 'default = ["a"«¦,» "b"]') + block("terraform_data.a", "for_each = toset(var.v)")
+        self.assertEqual("unreadable .", self.outcome({"main.tf": text}))
