@@ -17422,9 +17422,11 @@ def possible_losses(forecast: Forecast, plan: RealPlan) -> Iterator[NotCompared]
 
 
 def feeding_calls(forecast: Forecast, plan: RealPlan) -> set[str]:
-    """Return the calls of the missing modules whose outputs leave some change in doubt."""
+    """Return the calls of the missing modules that leave in doubt whether objects come or go."""
     unsure = unsure_changes(plan) if missing_releases(forecast.new.config) else {}
-    return {call for block in unsure for call in DoubtRoots(forecast, unsure, block).calls}
+    return {call for block, changes in unsure.items()
+            if any(each.action.destroys or each.action is Action.CREATE for each in changes)
+            for call in DoubtRoots(forecast, unsure, block).calls}
 
 
 # --- what a run reads -----------------------------------------------------------------
@@ -22943,46 +22945,68 @@ class SideLoader:
         return Sides(old, new)
 
     def sides(self, environment: EnvironmentPair) -> Sides:
-        """Return both sides. With -get, they have the modules that the change can affect."""
+        """Return both sides. With -get, they have the modules that the edit itself names."""
         sides = self.as_fetched(environment)
         for _ in range(MAX_FETCHED_DEPTH):  # a fetched module may call more
-            if not self.downloads:
+            if not (self.downloads and self.fetch(self.wanted_releases(environment, sides))):
                 break
-            wanted = self.wanted_releases(environment, sides)
-            fetched = self.downloads.fetch(release for _, release in wanted)
-            for call, release in wanted:
-                if release not in fetched:
-                    self.failures.setdefault(call, NotCompared(
-                        OpenKind.MODULE_MISSING, call, f"{release_text(release)} could not be"
-                        f" fetched. {self.downloads.failures[release]}", CHECK_SOURCE))
-            if fetched.keys() <= self.fetched.keys():
-                break
-            self.fetched.update(fetched)
             sides = self.as_fetched(environment)
         return sides
 
-    def fetch_feeders(self, calls: Collection[str], sides: Sides) -> bool:
-        """Fetch the modules of some calls, and return whether any is new. A failure is no fault."""
-        wanted = {release for side in sides for call, release in missing_releases(side).items()
-                  if call in calls and release not in self.fetched}
-        fetched = self.downloads.fetch(wanted) if self.downloads and wanted else {}
+    def fetch(self, wanted: Sequence[tuple[str, Release]], is_needed: bool = True) -> bool:
+        """Fetch the releases of some calls, and return whether any of them is new."""
+        if not (self.downloads and wanted):
+            return False
+        fetched = self.downloads.fetch(release for _, release in wanted)
+        for call, release in wanted:
+            if release not in fetched and is_needed:
+                self.failures.setdefault(call, NotCompared(
+                    OpenKind.MODULE_MISSING, call, f"{release_text(release)} could not be"
+                    f" fetched. {self.downloads.failures[release]}", CHECK_SOURCE))
+        is_new = not fetched.keys() <= self.fetched.keys()
         self.fetched.update(fetched)
-        return bool(fetched)
+        return is_new
 
     def wanted_releases(self, environment: EnvironmentPair,
                         sides: Sides) -> list[tuple[str, Release]]:
-        """Return the missing modules that the change can affect, each with its call."""
+        """Return the missing modules that are needed before any forecast, each with its call."""
         own = [("", unit.release) for unit in self.units_in(environment)
                if unit and unit.release and unit.release not in self.fetched]
         missing = [each for side in sides for each in missing_releases(side).items()]
         if own or not missing or any(map(is_unreadable, sides)):
             return own
-        touches = self.touches(environment, sides)
-        # A file that nothing here is known to read may be for any module, by a name of its own.
-        if any(is_data_file(each.file) and not each.is_sure for each in touches):
+        # 1. A file that nothing here is known to read may be for any module, by a name of its own.
+        if self.revisions.has_new_data and any(
+                is_data_file(each.file) and not each.is_sure
+                for each in self.touches(environment, sides)):
             return missing
-        affected = self.forecast(sides, touches).affected
-        return [(call, release) for call, release in missing if call in affected]
+        # 2. A call comes, goes or is edited.
+        (old, then), (new, now) = map(shared_graph, sides)
+        calls = {call for call, _ in missing
+                 if len({str(block and block.body) for block in (then.block_of(call),
+                                                                 now.block_of(call))}) > 1}
+        # 3. Something begins or ceases to use its outputs.
+        for node in old.keys() & new.keys():
+            calls |= {*old[node]} ^ {*new[node]}
+        return [(call, release) for call, release in missing if call in calls]
+
+    def fetch_for(self, outcome: Outcome, sides: Sides) -> bool:
+        """Fetch the modules that a forecast lacks, and return whether there are new ones."""
+        def releases(calls: Collection[str]) -> list[tuple[str, Release]]:
+            return [(call, release) for side in sides
+                    for call, release in missing_releases(side).items() if call in calls]
+        changes = outcome.change.plan.changes if outcome.change and self.downloads else []
+        if not changes:
+            return False
+        calls = {each.block for each in changes
+                 if each.kind == "module" and each.action is not Action.NO_OP}
+        calls |= {each.address for each in outcome.not_compared
+                  if each.kind is OpenKind.MODULE_TO_FETCH}
+        # What a module gets from another may stay as it is, which shows once that one is here.
+        needed_by = invert(shared_graph(sides.new)[0])
+        later = {node for call in calls for node in reachable(needed_by, call) if node != call}
+        return (self.fetch(releases(calls - later)) or self.fetch(releases(calls))
+                or self.fetch(releases(outcome.feeders), is_needed=False))
 
     def touches(self, environment: EnvironmentPair, sides: Sides) -> list[Touch]:
         """Return the changed files that either side of a run reads."""
@@ -23076,8 +23100,9 @@ def compared_runs(loader: SideLoader, run: Run, touches: list[Touch],
             found = surest_first(loader.touches(each, own) + beside)
             if found or each is environment or loader.observer.has_other_sides(Run(run.pair, each)):
                 outcome = compare_run(loader, Run(run.pair, each), own, found)
-                while loader.fetch_feeders(outcome.feeders, own):
+                while loader.fetch_for(outcome, own):
                     own = loader.sides(each)
+                    found = surest_first(loader.touches(each, own) + beside)
                     outcome = compare_run(loader, outcome.run, own, found)
                 yield outcome
     except RefusedInputs as error:
@@ -23543,6 +23568,8 @@ def compared_stack(loader: SideLoader, runs: Mapping[Run, list[Touch]],
                 raise LimitReached("Too many environments", f"The limit is {MAX_ENVIRONMENTS}.")
             if len(loader.fetched) > known:  # the findings may be in the files of those modules
                 plain = loader.as_fetched(base)
+                obstacle = obstacle_of(loader, plain, base)
+                outcomes = [] if obstacle else outcomes
     except RefusedInputs as error:
         obstacle = NotCompared(OpenKind.INVALID, "", f"{error}")
         errors = error.errors
