@@ -1760,11 +1760,30 @@ class Config:
         self.unfetched: set[Spot | None] = set()  # the sources that lie in an empty submodule
         self.releases: dict[str, Release] = {}  # what each call of a remote module asks for
         self.directory = ""  # where the files are, seen from the root module
+        self.body_texts: dict[str, str] = {}  # what ``body_text`` has returned
         self.inputs: "Inputs"  # what a root module gets from outside; ``load_config`` sets it
 
     def of_kind(self, *kinds: str) -> Iterator[Block]:
         """Yield the blocks of the given kinds."""
         return (block for block in [*self.blocks.values(), *self.others] if block.kind in kinds)
+
+    def take_blocks_of(self, parsed: Config) -> None:
+        """Take all that the files of a module say. Only the problems may be added to later."""
+        self.sources.update(parsed.sources)
+        self.blocks = parsed.blocks
+        self.uses = parsed.uses
+        self.triggered = parsed.triggered
+        self.others = parsed.others
+        self.expressions = parsed.expressions
+        self.problems = list(parsed.problems)
+        self.incomplete |= parsed.incomplete
+        self.body_texts = parsed.body_texts
+
+    def body_text(self, block: Block) -> str:
+        """Return all that is written in a block, as one text."""
+        if block.address not in self.body_texts:
+            self.body_texts[block.address] = str(block.body)
+        return self.body_texts[block.address]
 
     def report(self, spot: Spot, summary: str, detail: str = "") -> None:
         """Add an error."""
@@ -5747,6 +5766,12 @@ def type_tree(variable: Block) -> Expression:
     return tree_of(written if written.startswith("${") else f"${{{written}\n}}")
 
 
+@cached_for_one_command  # a large type stands in many instances of a module
+def declared_type(written: str) -> Value:
+    """Return the type that the argument "type" of a variable names."""
+    return type_in(type_tree(Block("", "variable", {"type": written}, Spot(""))))
+
+
 PLAIN_TYPES = {"string": STRING, "number": NUMERIC, "bool": BOOL, "any": ANY, "list": ANY_LIST,
                "map": ANY_MAP}
 TYPE_FORMS = {"list": ListValue, "set": SetValue, "map": Map}
@@ -6172,7 +6197,7 @@ class ModuleInstance(Evaluator):
             value = or_default(value, default)
         if "type" in block.body:
             self.work.go_through(value)
-        return convert(value, type_in(type_tree(block)))
+        return convert(value, declared_type(str(block.body.get("type", "any"))))
 
     def has_default(self, block: Block) -> bool:
         """Return whether the value of a variable equals its default."""
@@ -6925,9 +6950,9 @@ class Loader:
             path = self.location(place) if place or self.is_outline else self.directory or "."
             files = read_directory(self.disk, path, config, shown) if path else {}
         config.own_text = "".join(files.values())
-        declare_files(config, {**files, **(generated or {})}, shown)
-        if self.finds_references:
-            add_references(config)
+        texts = {**files, **(generated or {})}
+        config.take_blocks_of(declared_module(tuple(texts.items()), shown, tuple(config.problems),
+                                              self.finds_references))
         if files and key:  # else any source would open its directory to file()
             self.inputs.files.roots.add(self.location(place))
         self.problems += config.problems
@@ -7010,6 +7035,18 @@ class Loader:
         if self.disk.is_file(os.path.join(self.inputs.files.top, ".gitmodules")):
             *_, root = module.outwards()
             root.config.unfetched.add(spot)
+
+
+@cached_for_one_command  # a stack is loaded for each of its environments, in both revisions
+def declared_module(texts: tuple[tuple[str, str], ...], shown: str,
+                    problems: tuple[Diagnostic, ...], with_references: bool) -> Config:
+    """Return the blocks in some files. ``problems`` are those that reading the files has shown."""
+    config = Config({})
+    config.problems += problems
+    declare_files(config, dict(texts), shown)
+    if with_references:
+        add_references(config)
+    return config
 
 
 def load_config(directory: str, texts: ModuleTexts | None = None,
@@ -16038,6 +16075,8 @@ class ArgumentRules(NamedTuple):
         if level == SAME or not kinds or is_late(becomes):
             return level
         if kinds == ["document"] and self.exact("loose", path):
+            if isinstance(was, COLLECTIONS):  # it is opened already, and is no list of blocks
+                return MAY_DIFFER
             return self.level_of_documents(path, document_in(was), document_in(becomes))
         return min(level, loose_level(kinds[0], was, becomes))
 
@@ -16558,10 +16597,19 @@ def computed_releases(root: ModuleInstance) -> dict[str, list[str]]:
     return {call: sorted(symbols) for call, symbols in found.items()}
 
 
-def written_forms(root: ModuleInstance) -> dict[str, str]:
-    """Map each node to a text that changes with all that is written for it."""
+FULL_PATH = lazy_pattern(r"abspath|path\.cwd")
+
+
+@cached_for_one_command  # many stacks call the same module
+def has_match(pattern: re.Pattern[str], text: str) -> bool:
+    """Return whether a pattern is found in a text."""
+    return bool(pattern.search(text))
+
+
+def written_forms(root: ModuleInstance) -> dict[str, tuple[str, ...]]:
+    """Map each node to some texts that change with all that is written for it."""
     _, causes = shared_graph(root.config)
-    found: dict[str, str] = {}
+    found: dict[str, tuple[str, ...]] = {}
     providers = [each.body for each in root.config.of_kind("provider")]
     releases = computed_releases(root)
     for prefix, scope in causes.scopes.items():
@@ -16572,7 +16620,7 @@ def written_forms(root: ModuleInstance) -> dict[str, str]:
                   releases.get(prefix.removesuffix("."))]
         reads_files = FILE_CALL.search(ascii(around))  # that has to stay visible in the short form
         shared = digest(ascii(around).encode()) + (" file()" if reads_files else "")
-        found[f"{prefix}(call)"] = shared
+        found[f"{prefix}(call)"] = (shared,)
         for address, block in scope.config.blocks.items():
             # 2. A variable depends on what it is given.
             given = call.get(address.removeprefix("var."), ())
@@ -16585,11 +16633,11 @@ def written_forms(root: ModuleInstance) -> dict[str, str]:
             # 4. A module that is not here may use any provider.
             elif prefix + address in causes.missing:
                 given = providers, releases.get(prefix + address)
-            found[prefix + address] = f"{shared} {block.body} {given!r}"
+            found[prefix + address] = shared, scope.config.body_text(block), repr(given)
     # 5. Whatever asks for a full path depends on where the stack is.
     place = os.path.relpath(root.inputs.files.directory, root.inputs.files.top)
-    return {node: f"{text} {place}" if "abspath" in text or "path.cwd" in text else text
-            for node, text in found.items()}
+    return {node: (*texts, place) if any(has_match(FULL_PATH, text) for text in texts) else texts
+            for node, texts in found.items()}
 
 
 def edited_nodes(old: ModuleInstance, new: ModuleInstance, has_new_data: bool) -> set[str]:
@@ -16598,7 +16646,8 @@ def edited_nodes(old: ModuleInstance, new: ModuleInstance, has_new_data: bool) -
     now = written_forms(new)
     edited = {node for node in {**then, **now} if then.get(node) != now.get(node)}
     if has_new_data:
-        edited.update(node for node, text in now.items() if FILE_CALL.search(text))
+        edited.update(node for node, texts in now.items()
+                      if any(has_match(FILE_CALL, text) for text in texts))
     return edited
 
 
@@ -17276,6 +17325,15 @@ def outside_kind(value: Value) -> OutsideKind | None:
     return cast(OutsideKind, value.recipe[1]) if operation_of(value) == "outside" else None
 
 
+def unknown_parts(value: Unknown) -> list[Unknown]:
+    """Return the unknown values with which another one would be known."""
+    operation = operation_of(value)
+    if operation in SEALED or operation.startswith("data."):
+        return []
+    parts = [computed_part(part) if isinstance(part, partial) else part for part in value.recipe]
+    return [each for each in unknowns_in(parts) if operation_of(each) != "failing"]
+
+
 def values_tried(value: Unknown) -> tuple[Value, list[Value]]:
     """Return the input by which an operation chooses, and the values that it knows for that."""
     operation, *inputs = map(unmarked, value.recipe)
@@ -17300,53 +17358,60 @@ class DoubtRoots:
         self.unknowns: dict[str, Unknown] = {}  # by the name of their origin
         self.tried: dict[str, dict[str, None]] = {}  # the values that the files know for those
         self.undecided: list[Planned] = []  # the changes for which a rule says "maybe"
-        self.pending: list[str | Unknown] = [block]  # the blocks and the values to look at
-        seen: set[str | Unknown] = set()
-        for item in self.pending:  # the list grows in the loop
-            if item not in seen and len(seen) < MOST_TRACED_VALUES:
-                seen.add(item)
-                if isinstance(item, Unknown):
-                    self.trace_value(item, changes)
-                for change in changes.get(item, ()) if isinstance(item, str) else ():
-                    self.trace_change(change)
+        self.changes = changes
+        self.seen: set[Unknown] = set()
+        pending = [block]
+        reached = {block}
+        for each in islice(pending, MOST_TRACED_VALUES):  # the list grows in the loop
+            earlier = [found for change in changes.get(each, ()) for found in self.trace(change)]
+            pending += [found for found in dict.fromkeys(earlier) if found not in reached]
+            reached.update(earlier)
 
-    def trace_change(self, change: Planned) -> None:
-        """Go on with the values that leave a change in doubt."""
+    def trace(self, change: Planned) -> list[str]:
+        """Note the roots of one change, or return the blocks whose unsure changes set it off."""
         body = term_of(self.forecast.new, change.address)
         former = self.forecast.objects.get(change.previous or change.address)
+        if change.obstacle:
+            return self.trace_values([Unknown(None, change.obstacle)])
         if change.doubt == MAY_EXIST or not change.differences:
-            self.pending += [each for side in (body, former) if side
-                             for each in open_switches(side)]
-            return
+            return self.trace_values([open_switches(side) for side in (body, former) if side])
+        earlier = []
         for each in change.differences:
             if each.weight < change.differences[0].weight:
                 break
             if each.path == TRIGGERED and body:
-                self.pending += [without_keys(body.module.prefix) + reference.target
-                                 for reference in references_in(address_tree(each.becomes))]
+                earlier += [without_keys(body.module.prefix) + reference.target
+                            for reference in references_in(address_tree(each.becomes))]
             elif is_known([each.was, each.becomes]) or (
                     how_different(each.was, each.becomes) == DIFFERS):
                 self.undecided.append(change)
             else:
-                self.pending += unknowns_in([each.becomes, each.was])
+                earlier += self.trace_values([each.becomes, each.was])
+        return earlier
 
-    def trace_value(self, value: Unknown, changes: Collection[str]) -> None:
-        """Go on with what a value is made of, or note it as a root."""
-        operation = operation_of(value)
-        if operation == "new" and (block := read_address(value.recipe[1]).block) in changes:
-            self.pending.append(block)
-            return
-        parts = unknowns_in([] if operation in SEALED or operation.startswith("data.") else [
-            computed_part(part) if isinstance(part, partial) else part for part in value.recipe])
-        parts = [each for each in parts if operation_of(each) != "failing"]
-        # It is a root too if it blames none of its parts, as a function that we lack does.
-        if not any(each.origin == value.origin for each in parts) and value.origin != NO_ORIGIN:
-            self.unknowns.setdefault(value.origin.name, value)
-        chooser, tried = values_tried(value)
-        if outside_kind(chooser) or operation_of(chooser) == "get_env":
-            self.tried.setdefault(chooser.origin.name, {}).update(
-                (convert(each, STRING), None) for each in tried if type(each) in TYPES)
-        self.pending += parts
+    def trace_values(self, values: Value) -> list[str]:
+        """Note the roots of some values, or return the blocks whose new attributes are in them."""
+        earlier = []
+        roots = []
+        pending = unknowns_in(values)
+        for value in pending:  # the list grows in the loop
+            operation = operation_of(value)
+            if operation == "new" and read_address(value.recipe[1]).block in self.changes:
+                earlier.append(read_address(value.recipe[1]).block)
+            elif value not in self.seen and len(self.seen) < MOST_TRACED_VALUES:
+                self.seen.add(value)
+                parts = unknown_parts(value)
+                pending += parts
+                # It is a root if it blames none of its parts, as a function that we lack does.
+                if value.origin not in (NO_ORIGIN, *(each.origin for each in parts)):
+                    roots.append(value)
+                chooser, tried = values_tried(value)
+                if outside_kind(chooser) or operation_of(chooser) == "get_env":
+                    self.tried.setdefault(chooser.origin.name, {}).update(
+                        (convert(each, STRING), None) for each in tried if type(each) in TYPES)
+        for root in () if earlier else roots:
+            self.unknowns.setdefault(root.origin.name, root)
+        return earlier
 
     def of_kind(self, *kinds: OutsideKind | None) -> list[Unknown]:
         """Return the roots of some kinds."""
@@ -17387,7 +17452,8 @@ class DoubtRoots:
         if self.calls:
             return part(f"the outputs of {self.calls[0]}, whose files are not here", GET_SETTLES)
         # 2. Inputs settle it if nothing else is unknown, or if one of them chooses among the rest.
-        if inputs and (self.tried or not (others or modules)):
+        has_chooser = any(each.origin.name in self.tried for each in inputs)
+        if has_chooser or inputs and not (others or modules):
             first = max(inputs, key=lambda each: each.origin.name in self.tried)
             plain = tuple(self.as_input(each) for each in inputs if not self.is_secret(each))
             fix = (f"Set {self.as_input(first).name} in the environment of the check. "
@@ -17409,8 +17475,7 @@ class DoubtRoots:
 
 def unsure_changes(plan: RealPlan) -> dict[str, list[Planned]]:
     """Return the changes of a forecast that are in doubt, by their block."""
-    return grouped((each for each in plan.changes if each.doubt and not each.obstacle),
-                   lambda each: each.block)
+    return grouped((each for each in plan.changes if each.doubt), lambda each: each.block)
 
 
 def possible_losses(forecast: Forecast, plan: RealPlan) -> Iterator[NotCompared]:
@@ -17496,12 +17561,6 @@ def arguments_that_match(config: Config, pattern: re.Pattern[str]) -> list[tuple
     return [(block, name) for block in [*config.blocks.values(), *config.others]
             if pattern.search(str(block.body)) for name, written in block.body.items()
             if (block.kind, name) != ("module", "source") and pattern.search(str(written))]
-
-
-@cached_for_one_command  # many stacks call the same module
-def has_match(pattern: re.Pattern[str], text: str) -> bool:
-    """Return whether a pattern is found in a text."""
-    return bool(pattern.search(text))
 
 
 NAMING_PATH = lazy_pattern(r"path\.(module|root|cwd)|\.\./|\"\.\.\\?\"")
