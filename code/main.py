@@ -21454,7 +21454,7 @@ class Revisions:
         fixed = os.path.dirname(pattern.partition(WILDCARD)[0]) if WILDCARD in pattern else pattern
         rest = pattern[len(fixed):]
         found: list[Touch] = []
-        if fixed and ".." not in rest:
+        if fixed and not re.search(rf"[/{WILDCARD}]\.\.([/{WILDCARD}]|\Z)", rest):
             found += self.on_the_way(side, PathRead(fixed, access))
             fixed = self.in_new(side, side.disk.real(fixed)).rstrip(os.sep)
             rest = re.sub(r"/(\.?/)+", "/", rest)
@@ -21482,8 +21482,9 @@ class Revisions:
                 found += self.on_the_way(side, read)
             elif is_anything_nearby(read):
                 vague += self.fitting(side, read)
-            # A text such as "/" or ".." is only the start of a path.
-            elif not (is_guess and is_inside(os.path.dirname(stack), os.path.normpath(read.path))):
+            # A text such as "/", "/*" or ".." is only the start of a path, if it is one at all.
+            elif not (is_guess and (re.fullmatch(f"/[/{WILDCARD}]*", read.path) or is_inside(
+                    os.path.dirname(stack), os.path.normpath(read.path)))):
                 found += self.fitting(side, read)
         # A file that the run is seen to read has its use. The vaguest guess adds nothing to that.
         explained = {each.file for each in found if each.access.is_seen}

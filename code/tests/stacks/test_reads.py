@@ -72,6 +72,10 @@ class ARunReads(Checked):
         self.says(self.outcome(texts), "replace? .; possible-loss aws_vpc.a")
         self.says(self.outcome({**texts, "t": '${file("inner")}', "inner": "«a¦b»"}), "replace? .; possible-loss aws_vpc.a")
 
+    def test_a_sentence_or_a_bare_slash_names_no_file_elsewhere(self):
+        text = block('module "m"', 'source = "a/b/c"', 'description = "It ends here."') + block("data.x_y.z", 'path = "/*"')
+        self.says(self.outcome({**OTHER, "app/main.tf": text, "scripts/run.sh": "«a¦b»"}), "nothing")
+
     def test_a_file_in_a_loop_that_cannot_be_computed(self):
         self.says(self.outcome({**OTHER, "data/a.txt": "«a¦b»", "app/main.tf": block('variable "x"') + network(
             'join("", [for each in var.x : "${each}${file("../data/a.txt")}"])')}), "replace? app; possible-loss aws_vpc.a")
