@@ -418,6 +418,7 @@ class Unknown:
     recipe: tuple[Any, ...]
     shapes: tuple[Value, ...] = ()  # the types with sets or objects to which it was converted
     depth = 0  # how many recipes are nested in this one
+    has_secret_parts = False  # in a recipe, the values have lost their sensitive marks
     not_null = False
     exists = False  # whether it is an attribute in the state, so that reading it cannot fail
     prefix = ""  # how an unknown string is known to begin
@@ -4638,6 +4639,7 @@ class Files:
         self.made: list[str] = []  # the files that Terragrunt generates here
         self.matched: dict[tuple[str, str], Value] = {}  # what fileset() has found
         self.reads: set[PathRead] = set()  # all that was asked for
+        self.unknown_paths: list[Unknown] = []  # ``reads_of`` sets what is behind its patterns
 
     def note(self, name: str, access: Access) -> None:
         """Record that a path was asked for. One that begins with a WILDCARD may be anywhere."""
@@ -4789,6 +4791,7 @@ class Work:
         self.short_circuits = True  # before Terraform 1.12, false && unknown was unknown
         self.has_short_circuited = False
         self.files: dict[str, str] = {}  # the name of each file that was read, by its text
+        self.unknown_paths: list[Unknown] = []  # those that the functions on files have got
 
     def spend(self, steps: int) -> None:
         """Take steps from the budget, or raise LimitReached."""
@@ -4923,6 +4926,7 @@ class Evaluator:
     """
 
     has_more_functions = False  # whether a function may exist that is not in FUNCTION_NAMES
+    place_of_commands = "."  # where run_cmd() would run, seen from the stack
 
     def __init__(self, cwd: str = "", work: Work | None = None) -> None:
         self.values: Document = {}  # values by address; a missing address counts as unknown
@@ -5020,6 +5024,8 @@ class Evaluator:
             work.doubts += 1
         is_secret = work.saw_secret
         work.saw_secret = outside
+        if is_secret and type(inner) is Unknown:
+            inner = inner.but(has_secret_parts=True)
         return Sensitive(inner) if is_secret else value
 
     def ingredients(self, tree: Expression, bound: Bound) -> list[Value]:
@@ -5071,6 +5077,12 @@ class Evaluator:
 
     def miss(self, pattern: str, access: Access = Access.UNSEEN) -> None:
         """Record a path that cannot be followed. Only an evaluator with files has a use for it."""
+
+    def miss_path(self, path: Value) -> None:
+        """Record a path that a function reads, and that is partly unknown or out of our reach."""
+        for pattern in path_patterns(path):
+            self.miss(pattern)
+        self.work.unknown_paths += unknowns_in(path)
 
     def miss_command(self, words: Value) -> None:
         """Record what a command may read: the files that it names, and those where it runs."""
@@ -5389,7 +5401,7 @@ class Evaluator:
         return False
 
     def fallible_parts(self, tree: Expression, bound: Bound) -> list[Value]:
-        """Return the unknown values that an expression picks out on the way to its own value."""
+        """Return the unknown values that an expression makes on the way to its own value."""
         found: list[Value] = []
         pending = [(tree, True)]  # each with whether a longer chain such as a[0].b goes through it
         for node, is_in_chain in pending:  # the list grows in the loop
@@ -5397,7 +5409,7 @@ class Evaluator:
             if node.kind == "for":
                 found.append(self.ingredients(node, bound))
                 continue
-            if is_step and not is_in_chain:
+            if is_step and not is_in_chain or node.kind in ("call", "operator", "template"):
                 found += unknowns_in(self.possible_result(node, bound))
             parts = node.parts[:1] if node.kind == "splat" else node.parts
             pending += [(part, is_step and not at) for at, part in enumerate(parts)]
@@ -5412,10 +5424,11 @@ class Evaluator:
         if not function:
             if name == "run_cmd":
                 self.miss_command(values)
-            for pattern in path_patterns(values[0]) if name in FILE_FUNCTIONS and values else ():
-                self.miss(pattern)
+            if name in FILE_FUNCTIONS and values:
+                self.miss_path(values[0])
             is_on_file = name in FILE_FUNCTIONS and values and isinstance(values[0], str)
             inputs = [self.file_ingredients(name, values)] if is_on_file else values
+            inputs = [*inputs, self.place_of_commands] if name == "run_cmd" else inputs
             return unknown_from(name, inputs, blamed=unknown_because(f"{name}()"))
         values = list(checked_arguments(function, values))
         if name not in ("length", "lookup", "element", "contains"):
@@ -5462,8 +5475,7 @@ class Evaluator:
         elif is_known(values[0]):
             return [self.file_ingredients(name, values)]
         else:
-            for pattern in path_patterns(values[0]):
-                self.miss(pattern)
+            self.miss_path(values[0])
         return []
 
     def rendered(self, name: str, template: str, variables: Document) -> Value:
@@ -15818,7 +15830,7 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term, edits: list[E
 #   what it reads: reads_of, note_mentions
 #   what is open:  blind_spots, other_majors, gets_values_from_outside, behind_switches,
 #                  missing_releases, unknown_losses, NotCompared, OpenKind, PLAN_SETTLES,
-#                  GET_SETTLES, possible_losses, feeding_calls, WantedInput
+#                  GET_SETTLES, possible_losses, feeding_calls, WantedInput, inputs_behind
 
 
 # --- how two values differ ------------------------------------------------------------
@@ -17317,6 +17329,7 @@ def behind_switches(forecast: Forecast, plan: RealPlan) -> Iterator[NotCompared]
 MOST_TRACED_VALUES = 2000  # how many unknown values are looked at for the doubt about one block
 # The recipe of such a value has inputs, but to know them would not make the value known.
 SEALED = ("id", "whole object", "block", "input", "chosen", "dependency", "undeclared", "secret")
+INPUT_KINDS = (OutsideKind.VARIABLE, OutsideKind.WORKSPACE, OutsideKind.ENVIRONMENT)
 LOOKS_SECRET = lazy_pattern(r"(?i)secret|token|passw|credential|(api|access|private)_?key")
 
 
@@ -17337,6 +17350,8 @@ def unknown_parts(value: Unknown) -> list[Unknown]:
 def values_tried(value: Unknown) -> tuple[Value, list[Value]]:
     """Return the input by which an operation chooses, and the values that it knows for that."""
     operation, *inputs = map(unmarked, value.recipe)
+    if value.has_secret_parts:
+        return None, []
     if operation in ("index", "lookup"):
         return inputs[1], sorted(as_map(inputs[0]))
     if operation == "contains" and isinstance(inputs[0], list):
@@ -17349,17 +17364,87 @@ def values_tried(value: Unknown) -> tuple[Value, list[Value]]:
     return (inputs[0], [True, False]) if operation == "?" else (None, [])
 
 
-class DoubtRoots:
-    """What the unsure changes of one block go back to, the nearest first."""
+class ValueRoots:
+    """What some unknown values go back to, the nearest first. ``changing`` has blocks."""
+
+    def __init__(self, changing: Collection[str] = (), config: Config | None = None) -> None:
+        self.changing = changing
+        self.config = config
+        self.unknowns: dict[str, Unknown] = {}  # by the name of their origin
+        self.tried: dict[str, dict[str, None]] = {}  # the values that the files know for those
+        self.seen: set[Unknown] = set()
+
+    def trace_values(self, values: Value) -> list[str]:
+        """Note the roots of some values, or return the blocks whose new attributes are in them."""
+        earlier = []
+        roots = []
+        pending = unknowns_in(values)
+        for value in pending:  # the list grows in the loop
+            operation = operation_of(value)
+            if operation == "new" and read_address(value.recipe[1]).block in self.changing:
+                earlier.append(read_address(value.recipe[1]).block)
+            elif value not in self.seen and len(self.seen) < MOST_TRACED_VALUES:
+                self.seen.add(value)
+                parts = unknown_parts(value)
+                pending += parts
+                # It is a root if it blames none of its parts, as a function that we lack does.
+                is_unnamed = value.origin.name == NO_ORIGIN.name and bool(parts)
+                if not is_unnamed and value.origin not in (each.origin for each in parts):
+                    roots.append(value)
+                chooser, tried = values_tried(value)
+                if outside_kind(chooser) or operation_of(chooser) == "get_env":
+                    self.tried.setdefault(chooser.origin.name, {}).update(
+                        (convert(each, STRING), None) for each in tried if type(each) in TYPES)
+        for root in () if earlier else roots:
+            self.unknowns.setdefault(root.origin.name, root)
+        return earlier
+
+    @property
+    def inputs(self) -> list[Unknown]:
+        """The roots that an environment can give, if that would settle the values."""
+        found = [each for each in self.unknowns.values() if outside_kind(each) in INPUT_KINDS]
+        # They do if one of them chooses among the rest, or if nothing else is unknown.
+        choosers = [each for each in found if each.origin.name in self.tried]
+        is_enough = choosers or all(each in found for each in self.telling)
+        return [*dict.fromkeys(choosers + found)] if is_enough else []
+
+    @property
+    def telling(self) -> list[Unknown]:
+        """The roots without the ids of objects, which we can tell apart although unknown."""
+        return [each for each in self.unknowns.values() if operation_of(each) != "id"]
+
+    @property
+    def wanted(self) -> tuple[WantedInput, ...]:
+        """What the settings have to give. A secret does not belong in a file that is committed."""
+        def is_secret(name: str) -> bool:
+            block = self.config and self.config.blocks.get(name)
+            return bool(block and is_set(block, "sensitive") or LOOKS_SECRET.search(name))
+        return tuple(WantedInput(name_in_environment(each),
+                                 tuple(self.tried.get(each.origin.name, ())))
+                     for each in self.inputs if not is_secret(each.origin.name))
+
+
+def name_in_environment(root: Unknown) -> str:
+    """Return the variable of the environment that gives an input, or "" for the workspace."""
+    name = "" if outside_kind(root) is OutsideKind.WORKSPACE else root.origin.name
+    return name[1:] if name.startswith("$") else name.replace("var.", "TF_VAR_")
+
+
+def inputs_behind(values: Value, config: Config | None = None) -> tuple[WantedInput, ...]:
+    """Return what the settings have to give so that some values are known, if they can."""
+    roots = ValueRoots((), config)
+    roots.trace_values(values)
+    return roots.wanted
+
+
+class DoubtRoots(ValueRoots):
+    """What the unsure changes of one block go back to."""
 
     def __init__(self, forecast: Forecast, changes: Mapping[str, list[Planned]],
                  block: str) -> None:
+        super().__init__(changes, forecast.new.config)
         self.forecast = forecast
-        self.unknowns: dict[str, Unknown] = {}  # by the name of their origin
-        self.tried: dict[str, dict[str, None]] = {}  # the values that the files know for those
         self.undecided: list[Planned] = []  # the changes for which a rule says "maybe"
-        self.changes = changes
-        self.seen: set[Unknown] = set()
         pending = [block]
         reached = {block}
         for each in islice(pending, MOST_TRACED_VALUES):  # the list grows in the loop
@@ -17389,79 +17474,30 @@ class DoubtRoots:
                 earlier += self.trace_values([each.becomes, each.was])
         return earlier
 
-    def trace_values(self, values: Value) -> list[str]:
-        """Note the roots of some values, or return the blocks whose new attributes are in them."""
-        earlier = []
-        roots = []
-        pending = unknowns_in(values)
-        for value in pending:  # the list grows in the loop
-            operation = operation_of(value)
-            if operation == "new" and read_address(value.recipe[1]).block in self.changes:
-                earlier.append(read_address(value.recipe[1]).block)
-            elif value not in self.seen and len(self.seen) < MOST_TRACED_VALUES:
-                self.seen.add(value)
-                parts = unknown_parts(value)
-                pending += parts
-                # It is a root if it blames none of its parts, as a function that we lack does.
-                if value.origin not in (NO_ORIGIN, *(each.origin for each in parts)):
-                    roots.append(value)
-                chooser, tried = values_tried(value)
-                if outside_kind(chooser) or operation_of(chooser) == "get_env":
-                    self.tried.setdefault(chooser.origin.name, {}).update(
-                        (convert(each, STRING), None) for each in tried if type(each) in TYPES)
-        for root in () if earlier else roots:
-            self.unknowns.setdefault(root.origin.name, root)
-        return earlier
-
-    def of_kind(self, *kinds: OutsideKind | None) -> list[Unknown]:
-        """Return the roots of some kinds."""
-        return [each for each in self.unknowns.values() if outside_kind(each) in kinds]
-
     @property
     def calls(self) -> list[str]:
         """The calls of the modules that -get would bring, whose outputs are among the roots."""
         sides = self.forecast.old.config, self.forecast.new.config
         found = (without_keys(each.origin.name).rpartition(".")[0]
-                 for each in self.of_kind(OutsideKind.MODULE))
+                 for each in self.telling if outside_kind(each) is OutsideKind.MODULE)
         return [call for call in found if any(call in missing_releases(side) for side in sides)]
-
-    def as_input(self, root: Unknown) -> WantedInput:
-        """Return what the settings have to give for a variable, a workspace or get_env()."""
-        name = root.origin.name
-        values = tuple(self.tried.get(name, ()))
-        if outside_kind(root) is OutsideKind.WORKSPACE:
-            return WantedInput("", values)
-        return WantedInput(name[1:] if name[0] == "$" else name.replace("var.", "TF_VAR_"), values)
-
-    def is_secret(self, root: Unknown) -> bool:
-        """Return whether an input does not belong in a file that is committed."""
-        block = self.forecast.new.config.blocks.get(root.origin.name)
-        return bool(block and is_set(block, "sensitive") or LOOKS_SECRET.search(root.origin.name))
 
     def open_part(self, block: str) -> NotCompared:
         """Return why the block may be destroyed, with the cheapest thing that settles that."""
         def part(root: str, fix: str = PLAN_SETTLES) -> NotCompared:
             return NotCompared(OpenKind.POSSIBLE_LOSS, block,
                                f"It may be destroyed. That depends on {root}.", fix)
-        inputs = self.of_kind(OutsideKind.VARIABLE, OutsideKind.WORKSPACE, OutsideKind.ENVIRONMENT)
-        modules = self.of_kind(OutsideKind.MODULE)
-        # The id of an object is not known either, but we can tell it from that of another.
-        others = [each for each in self.unknowns.values()
-                  if each not in inputs + modules and operation_of(each) != "id"]
         # 1. A module is the cheapest to bring.
         if self.calls:
             return part(f"the outputs of {self.calls[0]}, whose files are not here", GET_SETTLES)
-        # 2. Inputs settle it if nothing else is unknown, or if one of them chooses among the rest.
-        has_chooser = any(each.origin.name in self.tried for each in inputs)
-        if has_chooser or inputs and not (others or modules):
-            first = max(inputs, key=lambda each: each.origin.name in self.tried)
-            plain = tuple(self.as_input(each) for each in inputs if not self.is_secret(each))
-            fix = (f"Set {self.as_input(first).name} in the environment of the check. "
+        # 2. The settings come next. If all inputs are secrets, the environment has to give them.
+        for first in self.inputs:
+            fix = (f"Set {name_in_environment(first)} in the environment of the check. "
                    + PLAN_SETTLES.replace("Make", "Or make"))
-            return part(first.origin.told, fix)._replace(wanted=plain)
+            return part(first.origin.told, fix)._replace(wanted=self.wanted)
         # 3. Only a real plan knows the state, the cloud and what a provider decides.
-        if roots := modules + others:
-            return part(roots[0].origin.told)
+        for root in sorted(self.telling, key=lambda each: outside_kind(each) in INPUT_KINDS):
+            return part(root.origin.told)
         for change in self.undecided:
             row = type_row(change.kind, self.forecast.releases_of(change.kind))
             names = some(change.forcing_arguments or [change.differences[0].path[0]])
@@ -17661,6 +17697,7 @@ def reads_of(config: Config, with_guesses: bool) -> set[PathRead]:
         is_cut_short = True
     if is_cut_short:
         files.note(WILDCARD, Access.UNSEEN)
+    files.unknown_paths = root.work.unknown_paths
     if with_guesses:
         note_mentions(files, [each.value for each in config.inputs.variables.values()])
     return set(files.reads)
@@ -19082,6 +19119,7 @@ class UnitFile(Evaluator):
         self.locals = {name: value for found in nested_blocks(self.settings.body, "locals")
                        for name, value in found.body.items()}
         self.names = unit.names
+        self.place_of_commands = os.path.relpath(directory, unit.original)
         unit.readable.note(path, Access.INCLUDE)
 
     def resolve(self, part: Part) -> Value:
@@ -19098,8 +19136,9 @@ class UnitFile(Evaluator):
         if root == "include" and name in included:
             return follow(included[name].exposed(), steps)
         origin = Origin(part.text, "only Terragrunt knows")
-        if root in ("dependency", "feature") and name in (None, *self.unit.labelled(root)):
-            value = follow(self.unit.section(root), part.whole[1:])
+        files = None if self in self.unit.files else [self, *self.unit.files]  # it is not merged
+        if root in ("dependency", "feature") and name in (None, *self.unit.labelled(root, files)):
+            value = follow(self.unit.section(root, files), part.whole[1:])
             return value.but(origin=origin) if isinstance(value, Unknown) else value
         return Unknown(None, origin, ("undeclared", part.text, self.unit.unread_paths))
 
@@ -19126,8 +19165,8 @@ class UnitFile(Evaluator):
 
         def remembered(name: str) -> Value:
             return self.work.remembered(self, name, partial(section, name))
-        names = [name for name in SECTIONS if name in self.body or "include" in self.body]
-        return LazyObject(self.path, remembered,
+        names = sorted({*self.body, *(SECTIONS if "include" in self.body else ())} - {"include"})
+        return LazyObject(os.path.relpath(self.path, self.unit.original), remembered,
                           ("file", [partial(remembered, name) for name in names]))
 
     def apply(self, name: str, values: list[Value]) -> Value:
@@ -19256,6 +19295,15 @@ def deeply_merged(parent: Value, child: Value) -> Value:
     return as_sensitive(found) if Sensitive in (type(parent), type(child)) else found
 
 
+def merged_argument(blocks: list[tuple[UnitFile, Nested]], name: str) -> Value:
+    """Return an argument of a block that a deep merge has put together, the unit's own first."""
+    found = None
+    for file, block in reversed(blocks):
+        if name in block.body:
+            found = deeply_merged(found, file.value(block.body[name]))
+    return found
+
+
 class Unit:
     """A unit of Terragrunt. ``files`` has its own file first, then those that it inherits from.
 
@@ -19293,6 +19341,7 @@ class Unit:
         for labels, settings, place in nested_blocks(body, "include", 1) or (
                 nested_blocks(body, "include")):
             name = unmarked(self.own.value(settings.get("path")))
+            self.work.unknown_paths += unknowns_in(name)
             for pattern in path_patterns(name):
                 ending = ".hcl" if pattern.endswith(WILDCARD) else ""
                 access = Access.INCLUDE if isinstance(name, str) else Access.UNSEEN
@@ -19346,8 +19395,9 @@ class Unit:
             return self.generate_settings(files)
         if name in ("dependency", "feature"):
             value_of = self.dependency if name == "dependency" else self.feature
-            return {label: self.work.remembered(self, f"{name}.{label}", partial(value_of, label))
-                    for label in self.labelled(name)}
+            return {label: self.work.remembered(tuple(files), f"{name}.{label}",
+                                                partial(value_of, label, blocks))
+                    for label, blocks in self.labelled(name, files).items()}
         # Of any other block or argument, the first file that has it gives it.
         for file in files:
             if name in file.body:
@@ -19356,36 +19406,44 @@ class Unit:
         # Terragrunt fills in a default here, which we do not know.
         return None if name in SECTIONS else unknown_from("default setting", [name])
 
-    def merged_block(self, kind: str, label: str, name: str) -> Value:
-        """Return an argument of a block with a label, from the first file that sets it."""
-        return next((file.value(block.body[name]) for file, block in self.labelled(kind)[label]
-                     if name in block.body), None)
-
-    def feature(self, label: str) -> Value:
+    def feature(self, label: str, blocks: list[tuple[UnitFile, Nested]]) -> Value:
         """Return a feature flag. We assume that no command line overrides its default."""
-        default = self.merged_block("feature", label, "default")
-        return {"name": label, "default": default, "value": default}
+        value = default = merged_argument(blocks, "default")
+        variables = {**os.environ, **self.environment.declared}
+        for setting in variables.get("TG_FEATURE", "").split(","):
+            if setting.startswith(f"{label}="):
+                text = setting.partition("=")[2]
+                value = text == "true" if isinstance(default, bool) else (
+                    text if isinstance(default, str) else constant_value(f"${{{text}}}"))
+        return {"name": label, "default": default, "value": value}
 
-    def dependency(self, label: str) -> Value:
+    def dependency(self, label: str, blocks: list[tuple[UnitFile, Nested]]) -> Value:
         """Return a dependency. Its outputs are those of the unit that its path leads to."""
-        found = {name: self.merged_block("dependency", label, name)
+        setting = partial(merged_argument, blocks)
+        found = {name: setting(name)
                  for name in ("config_path", "enabled", "skip_outputs", "mock_outputs")}
         path = unmarked(found["config_path"])
         if isinstance(path, str):
             path = os.path.relpath(path_in(self.directory, path), self.original)
         switches = [unmarked(found["enabled"]), unmarked(found["skip_outputs"])]
         origin = Origin(f"dependency.{label}.outputs", "only Terragrunt knows")
-        # Mocks count for an apply only where the real outputs are not asked for.
-        mocks = [] if is_known(switches) else [switches, found["mock_outputs"]]
-        outputs: Value = Unknown(None, origin, ("dependency", path, *mocks))
+        unknown = [] if is_known(switches) else [switches, found["mock_outputs"]]
+        outputs: Value = Unknown(None, origin, ("dependency", path, *unknown))
+        # Mocks count for an apply if the real outputs are not asked for, or if they fill them up.
+        fills_up = setting("mock_outputs_merge_with_state") or (
+            setting("mock_outputs_merge_strategy_with_state") not in (None, "no_merge"))
+        commands = setting("mock_outputs_allowed_terraform_commands")
         if switches[0] is False or switches[1] is True:
             outputs = found["mock_outputs"] or unknown_from("no outputs", [], blamed=outputs)
+        elif fills_up and not (commands and isinstance(commands, list) and "apply" not in commands):
+            outputs = unknown_from("merge", [found["mock_outputs"], outputs], blamed=outputs)
         return {**found, "name": label, "outputs": outputs, "inputs": Unknown(None, origin)}
 
-    def labelled(self, kind: str) -> dict[str, list[tuple[UnitFile, Nested]]]:
+    def labelled(self, kind: str,
+                 files: list[UnitFile] | None = None) -> dict[str, list[tuple[UnitFile, Nested]]]:
         """Return the blocks of a type by their label, with more than one only in a deep merge."""
         found: dict[str, list[tuple[UnitFile, Nested]]] = {}
-        for file in self.files:
+        for file in files or self.files:
             for block in nested_blocks(file.body, kind, 1):
                 if block.labels[0] not in found or file in self.deep:
                     found.setdefault(block.labels[0], []).append((file, block))
@@ -20425,10 +20483,12 @@ class RepositorySettings:
                         'It must be one name, such as "live".')
             workspace = ""
         env = self.value(block.body.get("env", {}), name)
-        if not (isinstance(env, dict) and all(type(each) in TYPES for each in env.values())):
+        if not (isinstance(env, dict) and is_known(env)):
             self.report((*block.path, "env"), "Invalid value for env",
                         'It must give texts to names, as in: env = { STAGE = "prod" }')
             env = {}
+        env = {key: item if isinstance(item, str) else encode_json(item)
+               for key, item in env.items()}
         if TO_FILL_IN in (workspace, *env.values()):
             self.report(block.path, "A value is not filled in", f'"{TO_FILL_IN}" only marks its'
                         " place. Write the value with which the stack is run.")
@@ -20436,7 +20496,7 @@ class RepositorySettings:
         return Environment(
             block.labels[0],
             tuple(os.path.relpath(os.path.join(self.root, each), stack) for each in files),
-            workspace, env=tuple((key, convert(env[key], STRING)) for key in sorted(env)))
+            workspace, env=tuple(sorted(env.items())))
 
     def check_against(self, disk: Disk, stacks: Collection[str], paths: Collection[str]) -> None:
         """Report each pattern that matches none of the stacks, or none of the paths."""
@@ -21241,6 +21301,7 @@ class Touch(NamedTuple):
     access: Access
     is_on_the_way: bool = False  # whether it is a link or a submodule that leads to what is read
     is_linked: bool = False  # whether it is read through a link
+    is_vague: bool = False  # whether it only lies where a command or a missing module may look
 
     @property
     def is_sure(self) -> bool:
@@ -21264,6 +21325,9 @@ class Touch(NamedTuple):
 def surest_first(touches: Iterable[Touch]) -> list[Touch]:
     """Return some touches in order. That a file is nearby counts only if nothing else is known."""
     found = sorted(set(touches), key=lambda each: (each.access.value, each.file, each[2:]))
+    # A file that is seen to be read has its use. The vaguest guess adds nothing to that.
+    explained = {each.file for each in found if each.access.is_seen}
+    found = [each for each in found if not (each.is_vague and each.file in explained)]
     known = {each.file for each in found if each.access is not Access.NEARBY}
     return [each for each in found if each.access is not Access.NEARBY or each.file not in known]
 
@@ -21473,7 +21537,6 @@ class Revisions:
     def touches(self, side: Snapshot, stack: str, reads: Iterable[PathRead]) -> list[Touch]:
         """Return the changed files among what a stack has read on one side."""
         found: list[Touch] = []
-        vague: list[Touch] = []
         for read in reads:
             is_guess = read.access in (Access.HANDED, Access.HANDED_TO_MODULE, Access.MENTION)
             if read.access in (Access.ROOT, Access.MODULE):
@@ -21481,14 +21544,12 @@ class Revisions:
             elif read.access.is_seen and WILDCARD not in read.path:
                 found += self.on_the_way(side, read)
             elif is_anything_nearby(read):
-                vague += self.fitting(side, read)
+                found += [each._replace(is_vague=True) for each in self.fitting(side, read)]
             # A text such as "/", "/*" or ".." is only the start of a path, if it is one at all.
             elif not (is_guess and (re.fullmatch(f"/[/{WILDCARD}]*", read.path) or is_inside(
                     os.path.dirname(stack), os.path.normpath(read.path)))):
                 found += self.fitting(side, read)
-        # A file that the run is seen to read has its use. The vaguest guess adds nothing to that.
-        explained = {each.file for each in found if each.access.is_seen}
-        return surest_first(found + [each for each in vague if each.file not in explained])
+        return surest_first(found)
 
 
 def rerooted(path: str, root: str, other: str) -> str:
@@ -23268,10 +23329,14 @@ def hidden_reads(loader: SideLoader, run: Run, sides: Sides,
     if unseen:
         is_for_module = missing_releases(sides.new) and not loader.downloads and any(
             each.access is Access.HANDED_TO_MODULE for each in hidden)
+        paths = [sides.new.inputs.files.unknown_paths,
+                 *(unit.work.unknown_paths for unit in loader.units_in(run.environment) if unit)]
+        is_by_function = {*unseen} <= {each.file for each in hidden if each.access is Access.UNSEEN}
         yield NotCompared(OpenKind.MODULE_TO_FETCH if is_for_module else OpenKind.UNSEEN_READ, "",
                           f"It may read {some([*map(new.name, unseen)], 2)} in a way that minigraph"
                           " cannot follow.", GET_SETTLES if is_for_module else PLAN_SETTLES,
-                          files=tuple(unseen))
+                          files=tuple(unseen),
+                          wanted=inputs_behind(paths, sides.new) if is_by_function else ())
     if alternatives:
         yield other_values_part(loader.observer, run, alternatives)
 
@@ -23310,15 +23375,14 @@ def unknown_settings(loader: SideLoader, run: Run) -> Iterator[NotCompared]:
     is_open = value_symbol(then) != value_symbol(now)
     # 2. It may have blocks with objects, which can use whatever else has changed.
     for settings in map(unmarked, now):
-        path = str(as_map(settings).get("path"))
-        text = comparable_text(unmarked(as_map(settings).get("contents", settings)))
-        is_opaque = bool(re.fullmatch(SYMBOL, text.strip())) and not re.search(
-            r"provider|backend|version|\.tfvars", path)
-        is_open |= is_opaque or bool(re.search(r"\b(resource|module)\b", text))
+        texts = path_patterns(as_map(settings).get("contents", settings))
+        if ".tfvars" not in str(as_map(settings).get("path")):
+            is_open |= any(re.search(rf"(?m)^{WILDCARD}|\b(resource|module)\b", each)
+                           for each in texts)
     # 3. An include that we cannot read may do either.
     if is_open or any(unit and unit.unread for unit in (old, new)):
         yield NotCompared(OpenKind.INPUTS, "", "Some of its included or generated files are not"
-                          " known.")
+                          " known.", wanted=inputs_behind([now, new and new.unread_paths]))
 
 
 OTHER_BACKEND = NotCompared(OpenKind.STATE, "", "Its backend has changed, so it may get another"
@@ -23413,7 +23477,9 @@ def obstacle_of(loader: SideLoader, plain: Sides, base: EnvironmentPair) -> NotC
                 return NotCompared(OpenKind.MODULE_TO_FETCH, "", f"{what} module is not here.",
                                    GET_SETTLES)
             return NotCompared(OpenKind.MODULE_MISSING, "", f"{what} module is not here.",
-                               'Run "terragrunt plan", and pass that to "minigraph review -plan".')
+                               'Run "terragrunt plan", and pass that to "minigraph review -plan".',
+                               wanted=inputs_behind([unit.setting("terraform", "source"),
+                                                     unit.unread_paths]))
         # 2. A file that cannot be read may hold any block.
         if is_unreadable(config) or unit and any(file.settings.problem for file in unit.files):
             return NotCompared(OpenKind.UNREADABLE, "", f"The {side} revision has a file that"
@@ -23500,15 +23566,20 @@ def without_settled_doubts(outcome: Outcome) -> Outcome:
                             not_compared=[each for each in outcome.not_compared if not each.wanted])
 
 
+def ways_to_run(outcomes: Iterable[Outcome], listed: StackEnvironments) -> list[EnvironmentPair]:
+    """Return the environments that the advice for a stack has to name."""
+    in_workspace = [each.run.environment for each in outcomes
+                    if each.run.environment.latest.workspace]
+    return [each for each in listed.every if each.is_declared] or in_workspace or listed.every
+
+
 def merged_outcomes(outcomes: Iterable[Outcome], new: Snapshot,
                     listed: StackEnvironments) -> list[Outcome]:
     """Return the outcomes of a stack. A run that is not named or only possible adds only news."""
     shown: set[tuple[str, Action]] = set()
     sure: set[tuple[str, Action]] = set()
     ordered = sorted(outcomes, key=lambda each: each.run.is_possible)
-    in_workspace = [each.run.environment for each in ordered
-                    if each.run.environment.latest.workspace]
-    every = listed.every if listed.now else in_workspace or listed.every
+    every = ways_to_run(ordered, listed)
     if len(ordered) > 1 and ordered[0].run.environment == AS_IT_IS:
         part = possible_run_part(ordered[0].run, new, every)
         ordered[0] = beside_possible_files(ordered[0], ordered[1:], part)
@@ -23532,19 +23603,7 @@ def merged_outcomes(outcomes: Iterable[Outcome], new: Snapshot,
             shown |= keys
             sure |= set() if each.doubt else keys
         ordered[number] = outcome
-    # All doubts of the stack that lack inputs share one piece of advice.
-    wanted = [each for outcome in ordered for part in outcome.not_compared for each in part.wanted]
-    if not wanted:
-        return ordered
-    declared = [each for each in every if each.is_declared]
-    fix = how_to_declare(new.own_settings, listed.stack, declared or every, wanted)
-    if listed.is_chosen:  # then no environment of the settings counts
-        names = dict.fromkeys(each.name or "TF_WORKSPACE" for each in wanted)
-        fix = f"Set {some([*names], 5)} in the environment of the check."
-
-    def advised(part: NotCompared) -> NotCompared:
-        return part._replace(fix=fix, wanted=()) if part.wanted else part
-    return [each._replace(not_compared=[*map(advised, each.not_compared)]) for each in ordered]
+    return ordered
 
 
 def possible_run_part(run: Run, new: Snapshot, every: Sequence[EnvironmentPair]) -> NotCompared:
@@ -23553,7 +23612,7 @@ def possible_run_part(run: Run, new: Snapshot, every: Sequence[EnvironmentPair])
     stack = run.pair.stack
     latest = run.environment.latest
     files = [path_in(stack, name) for name in latest.var_files if name != NO_FILE]
-    fix = how_to_declare(settings, stack, every)
+    fix = blocks_to_paste(settings, [stack], to_declare(stack, every))
     if run.pair.is_possible:
         return NotCompared(OpenKind.POSSIBLE_RUN, "", "It may be applied on its own, and then this"
                            " change destroys something there.",
@@ -23568,9 +23627,9 @@ def possible_run_part(run: Run, new: Snapshot, every: Sequence[EnvironmentPair])
                        " destroys something.", fix)
 
 
-def how_to_declare(settings: RepositorySettings, stack: str, every: Sequence[EnvironmentPair],
-                   wanted: Sequence[WantedInput] = ()) -> str:
-    """Return the advice to declare the ways in which a stack may be run, with some more inputs."""
+def to_declare(stack: str, every: Sequence[EnvironmentPair],
+               wanted: Sequence[WantedInput] = ()) -> tuple[Environment, ...]:
+    """Return the ways in which a stack may be run, with full paths and with some more inputs."""
     known = [each.new._replace(
         name=each.new.name if each.is_declared else "",
         var_files=tuple(path_in(stack, name) for name in each.new.var_files if name != NO_FILE))
@@ -23589,7 +23648,7 @@ def how_to_declare(settings: RepositorySettings, stack: str, every: Sequence[Env
             found.append(environment._replace(
                 workspace=environment.workspace or workspace,
                 env=tuple(sorted({**given, **dict(environment.env)}.items()))))
-    return blocks_to_paste(settings, [stack], [*dict.fromkeys(found)])
+    return tuple(dict.fromkeys(found))
 
 
 def with_any_environment(loader: SideLoader, runs: Mapping[Run, list[Touch]],
@@ -23798,6 +23857,27 @@ def import_blocks(tree: Snapshot) -> list[tuple[str, Block]]:
     """Return the import blocks of a snapshot, each with its directory."""
     return [(place, block) for place in sorted(tree.layout.directories)
             for block in tree.config_in(place).others if block.kind == "import"]
+
+
+def advised_parts(stacks: Collection[ComparedStack]) -> Iterator[NotCompared]:
+    """Yield what is open in some stacks. Those that lack the same inputs share their advice."""
+    def wanted_by(stack: ComparedStack) -> list[WantedInput]:
+        return [each for part in stack.not_compared for each in part.wanted]
+
+    def blocks_for(stack: ComparedStack) -> tuple[Environment, ...]:
+        return to_declare(stack.pair.stack, ways_to_run(stack.outcomes, stack.listed),
+                          wanted_by(stack))
+    fixes = {}
+    for blocks, alike in grouped(filter(wanted_by, stacks), blocks_for).items():
+        fix = blocks_to_paste(alike[0].snapshot.own_settings,
+                              [each.pair.stack for each in alike], blocks)
+        if alike[0].listed.is_chosen:  # beside -var-file, no environment of the settings counts
+            names = dict.fromkeys(each.name or "TF_WORKSPACE" for each in wanted_by(alike[0]))
+            fix = f"Set {some([*names], 5)} in the environment of the check."
+        fixes.update(dict.fromkeys(alike, fix))
+    for stack in stacks:
+        for part in stack.not_compared:
+            yield part._replace(fix=fixes[stack], wanted=()) if part.wanted else part
 
 
 def files_behind(touches: Sequence[Touch]) -> set[str]:
@@ -24428,7 +24508,7 @@ class Comparison:
         own = {self.new.top: self.own_stack} if with_own else {}
         stacks = {**self.all_stacks, **own}.values()
         readers = (each.stack for each in self.pairing.pairs if not each.is_removed)
-        parts = [*(part for each in stacks for part in each.not_compared),
+        parts = [*advised_parts(stacks),
                  *lacking_variables(stacks, self.binder),
                  *owed_outputs(self.revisions, stacks, readers)]
         return Bookkeeper(self.revisions, self.binder, stacks).ledger(parts, left_to_others)

@@ -52,8 +52,29 @@ class EqualMeansMadeOfEqualParts(Specs):
         self.assertGreater(idle, 100)
 
     def test_a_part_that_may_fail_counts_for_try_although_its_value_is_dropped(self):
-        code = 'try(merge(var.m["«a¦b»"], { name = var.s }), { name = "other" }).name'
-        self.assertEqual("replace? a", self.forecast(OPEN + block("terraform_data.a", f"triggers_replace = {code}")))
+        for code in ('try(merge(var.m["«a¦b»"], { name = var.s }), { name = "other" }).name',
+                     'keys(try({ a = regex("^«a¦b»", var.s) }, {}))'):
+            self.assertEqual("replace? a", self.forecast(OPEN + block("terraform_data.a", f"triggers_replace = {code}")))
+
+    def test_a_mock_counts_if_it_fills_up_the_outputs_of_an_apply(self):
+        def forecast(lines):
+            needs = block('dependency "d"', 'config_path = "../d"', 'mock_outputs = { a = "«a¦b»" }', *lines.split("; "))
+            return self.forecast(unit(needs + "inputs = { v = dependency.d.outputs.a }")) or "nothing"
+        self.agree("""
+            enabled = true  ->  nothing
+            skip_outputs = true  ->  replace a
+            mock_outputs_merge_with_state = true  ->  replace? a
+            mock_outputs_merge_with_state = true; mock_outputs_allowed_terraform_commands = ["plan"]  ->  nothing
+            """, forecast)
+
+    def test_a_command_depends_on_where_it_runs(self):
+        files = {f"{name}/c.hcl": block("locals", 'v = run_cmd("pwd")') for name in "ab"}
+        texts = unit('inputs = { v = read_terragrunt_config("«a¦b»/c.hcl").locals.v }')
+        self.assertEqual("replace? a", self.forecast({**files, **texts}))
+
+    def test_a_generated_file_that_may_hold_any_block_leaves_its_unit_open(self):
+        made = block('generate "g"', 'path = "provider.tf"', 'contents = "# made\\n${run_cmd("a")}"')
+        self.assertIn("generated files are not known", self.left_out(unit(made + 'inputs = { other = "«a¦b»" }')))
 
     def test_a_cause_is_found_through_a_loop_over_what_is_not_known(self):
         table = block("locals", 't = { for each in [for name in var.x : { name = "«a¦b»${name}" }] : each.name => each }')
@@ -140,6 +161,21 @@ class EveryDoubtHasAWayOut(Checked):
         found = self.answer({"main.tf": block('variable "s"', "sensitive = true")
                              + block("terraform_data.a", 'triggers_replace = «"a"¦var.s»')})
         self.assertRegex(found["not_compared"][0]["fix"], "^Set TF_VAR_s in the environment of the check")
+
+    def test_nor_is_one_offered_as_a_value_to_try(self):
+        os.environ["TF_VAR_key"] = "canary"
+        text = OPEN + block('variable "key"', "sensitive = true") + block(
+            "terraform_data.a", 'triggers_replace = var.s == var.key ? "«a¦b»" : "c"')
+        self.assertNotIn("canary", json.dumps(self.answer({"main.tf": text})))
+
+    def test_an_input_in_a_path_is_asked_for(self):
+        texts = {"main.tf": block('variable "s"') + block("terraform_data.a", 'triggers_replace = file("${var.s}.txt")'),
+                 "live.txt": "«a¦b»"}
+        self.assertEqual("replace . default", self.advised(texts, "live"))
+
+    def test_stacks_that_lack_the_same_input_share_one_block(self):
+        text = block('variable "s"') + block("terraform_data.a", f"triggers_replace = {self.TABLE}[var.s]")
+        self.assertEqual("replace a live; replace b live", self.advised({f"{name}/main.tf": text for name in "ab"}))
 
     def test_what_only_the_cloud_knows_needs_a_real_plan(self):
         found = self.answer({"main.tf": block("data.x_y.z")

@@ -72,6 +72,11 @@ class ARunReads(Checked):
         self.says(self.outcome(texts), "replace? .; possible-loss aws_vpc.a")
         self.says(self.outcome({**texts, "t": '${file("inner")}', "inner": "«a¦b»"}), "replace? .; possible-loss aws_vpc.a")
 
+    def test_a_new_file_that_a_function_reads_is_not_suspected_of_feeding_a_command_too(self):
+        text = block("data.external.e", 'program = ["date"]') + f"«¦{network('file(local.name)')}»"
+        text += block("locals", 'name = "a.txt"')
+        self.says(self.outcome({"main.tf": text, "a.txt": "«¦a»"}), "create .")
+
     def test_a_sentence_or_a_bare_slash_names_no_file_elsewhere(self):
         text = block('module "m"', 'source = "a/b/c"', 'description = "It ends here."') + block("data.x_y.z", 'path = "/*"')
         self.says(self.outcome({**OTHER, "app/main.tf": text, "scripts/run.sh": "«a¦b»"}), "nothing")

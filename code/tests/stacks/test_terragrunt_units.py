@@ -154,6 +154,16 @@ class Inputs(InUnit):
         own = INCLUDE + block('feature "big"', 'default = "own"')
         self.assertEqual(['"root"', '"own"'], [self.value("feature.big.value", around) for around in (INCLUDE, own)])
 
+    def test_a_deep_include_merges_the_default_of_a_feature_and_the_environment_overrides_it(self):
+        self.files({"root.hcl": block('feature "f"', "default = { a = 1 }") + block('feature "on"', "default = false")})
+        deep = block('include "root"', 'path = "../../root.hcl"', 'merge_strategy = "deep"', "expose = true")
+        os.environ["TG_FEATURE"] = "on=true"
+        self.agree("""
+            join("", keys(feature.f.value))  ->  "ab"
+            join("", keys(include.root.feature.f.value))  ->  "a"
+            feature.on.value  ->  "true"
+            """, lambda code: self.value(code, deep + block('feature "f"', "default = { b = 2 }")))
+
     def test_what_is_not_known_may_override_only_what_stands_before_it(self):
         self.agree("""
             merge(run_cmd("a"), { v = "last" })  ->  "last"
