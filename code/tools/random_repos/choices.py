@@ -25,7 +25,6 @@ class Draw(NamedTuple):
 
     seed: str
     topic: Topic
-    has_unknowns: bool  # If not, the forms of topics.UNKNOWNS are left out everywhere.
     scratch: Path
 
 

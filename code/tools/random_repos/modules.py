@@ -116,8 +116,7 @@ class Modules(Choices):
     def value(self, at: Module, name: str, depth: int = 2) -> str:
         ways = ["literal", "variable", "variable", "variable", "file", "file", "twins"]
         if depth > 0:
-            ways += ["local", "local", "function", "function", "output", "chosen path"]
-            ways += ["either"] * self.draw.has_unknowns
+            ways += ["local", "local", "function", "function", "output", "chosen path", "either"]
         if self.style == "workspaces":
             ways += ["workspace"] * 3
         if at.is_root and self.names_environment():

@@ -37,11 +37,11 @@ from applying import Outcome, apply_both, call, create
 from choices import Draw, Run
 from drawing import Revision
 from judging import FAULTS, NEEDLESS, Verdict, judge_output
-from topics import round_of
+from topics import ROUND
 
 PROGRAM = Path(__file__).resolve().parents[2] / "main.py"
 TOOLS = "git", "tofu", "terraform", "terragrunt"
-TOPICS = {topic.name: topic for topic in round_of(True)}
+TOPICS = {topic.name: topic for topic in ROUND}
 OLD_FAILS = "old revision fails"
 MOST_OLD_FAILURES = 0.1  # Above this share, a tool or a provider is probably broken.
 
@@ -119,14 +119,13 @@ def verdicts_on(scratch: Path, record: Record) -> list[Verdict]:
 
 
 def try_seed(options: argparse.Namespace, seed: int) -> Result:
-    has_unknowns = not options.without_unknowns
-    topics = [TOPICS[name] for name in options.topic] or round_of(has_unknowns)
+    topics = [TOPICS[name] for name in options.topic] or ROUND
     keep = os.environ.get("KEEP")
     if keep:
         os.makedirs(keep, exist_ok=True)
     scratch = Path(tempfile.mkdtemp(prefix=f"{seed}-", dir=keep)).resolve()
     try:
-        draw = Draw(str(seed), topics[seed % len(topics)], has_unknowns, scratch)
+        draw = Draw(str(seed), topics[seed % len(topics)], scratch)
         record = make_record(seed, draw)
         (scratch / "record.json").write_text(json.dumps(record._asdict()))
         return record, verdicts_on(scratch, record)
@@ -183,8 +182,6 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--jobs", metavar="N", type=int, default=1, help="try N draws at a time")
     parser.add_argument("--again", metavar="DIRECTORY", type=Path,
                         help="judge kept draws again, without applying them")
-    parser.add_argument("--without-unknowns", action="store_true",
-                        help="leave out the values that are hard or impossible to compute")
     parser.add_argument("--topic", metavar="NAME", choices=TOPICS, action="append", default=[],
                         help="draw only this topic (may be repeated)")
     options = parser.parse_args()
@@ -201,7 +198,7 @@ def main() -> int:
         if missing := [tool for tool in TOOLS if not shutil.which(tool)]:
             sys.exit(f"These programs are not on the PATH: {', '.join(missing)}.")
         first = options.first or 0
-        count = options.count or len(round_of(not options.without_unknowns))
+        count = options.count or len(ROUND)
         results = pool.map(partial(try_seed, options), range(first, first + count))
         return report(results, shows_all=bool(os.environ.get("KEEP")))
 

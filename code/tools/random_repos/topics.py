@@ -73,6 +73,4 @@ UNKNOWNS = (
 )
 
 
-def round_of(has_unknowns: bool) -> tuple[Topic, ...]:
-    """Return the topics through which consecutive seeds go in turn."""
-    return (*RUNS, *UNKNOWNS * has_unknowns, *[FREE] * FREE_DRAWS)
+ROUND = (*RUNS, *UNKNOWNS, *[FREE] * FREE_DRAWS)  # consecutive seeds go through these in turn

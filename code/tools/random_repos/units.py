@@ -51,7 +51,7 @@ class Unit:
         self.files.setdefault(f"{self.parent}/env.hcl", block("locals"))
         found = repository.settings(self.stack, self.environment, ["root", "common", "own"])
         inputs = {name: self.input(name, value) for name, value in found["own"].items()}
-        strategies = ["shallow", "deep"] if repository.draw.has_unknowns else ["shallow"]
+        strategies = ["shallow", "deep"]
         if repository.topic.name == "deep-merge":
             strategies = ["deep"]
             found["common"][FOCUS] = self.half("common")
@@ -100,9 +100,8 @@ class Unit:
         repository = self.repository
         ways = ["own", "env.hcl", "env.hcl", "yaml", "tfvars"]
         ways += ["dependency"] * 2 * bool(repository.stacks)
-        if repository.draw.has_unknowns:
-            ways += ["feature", "read-inputs", "read-include"]
-            ways += ["read-dependency"] * bool(repository.stacks)
+        ways += ["feature", "read-inputs", "read-include"]
+        ways += ["read-dependency"] * bool(repository.stacks)
         if name == FOCUS:
             ways = [repository.topic.name]
         return {
