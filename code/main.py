@@ -22557,6 +22557,16 @@ def state_holders(side: Snapshot) -> dict[Backend, list[tuple[str, str]]]:
         for file, backend in backends_in(side.whole, stack).items():
             if is_told(backend):
                 found.setdefault(backend, []).append((stack, file))
+
+    def files_in(stack: str) -> set[str]:
+        return {os.path.join(stack, name) for name in configuration_files(stack, side.disk)}
+    # A directory that only lends its files to the others through links has no state of its own.
+    for holders in (each for each in found.values() if len(each) > 1):
+        lent = {side.disk.real(path) for stack, _ in holders for path in files_in(stack)
+                if side.disk.is_link(path)}
+        holders[:] = [(stack, file) for stack, file in holders if not lent
+                      or side.unit_in(stack) or has_own_inputs(side.whole, stack)
+                      or not files_in(stack) <= lent]
     return found
 
 
@@ -23695,7 +23705,10 @@ def compared_stack(loader: SideLoader, runs: Mapping[Run, list[Touch]],
     except ConfigError as error:  # a limit is reached, or an old -var-file is broken
         obstacle = NotCompared(OpenKind.UNREADABLE, "", f"{error}")
     if obstacle:
-        outcomes += [Outcome(run, touches, [obstacle], errors=errors)
+        # A directory that had errors on its own was never applied on its own.
+        is_idle = loader.pair.is_possible and obstacle.kind is OpenKind.INVALID and bool(
+            validation_errors(plain.old))
+        outcomes += [Outcome(run, touches, [] if is_idle else [obstacle], errors=errors)
                      for run, touches in runs.items()]
     return ComparedStack(loader, plain, outcomes, parts, listed)
 

@@ -75,6 +75,16 @@ class TwoRunsOnOneState(Checked):
         self.assertEqual(["shared-state", ""],
                          [self.rules({**texts, "qa.tfvars": f'«¦key = "{key}"»'}) for key in ("prod", "qa")])
 
+    def test_a_backend_that_comes_through_a_link_is_the_state_of_the_stack_that_links(self):
+        texts = {"common/backend.tf": backend("one"), "a/backend.tf": "-> ../common/backend.tf", "a/main.tf": network(1),
+                 "b/backend.tf": "-> «¦../common/backend.tf»", "b/main.tf": f"«¦{network(2)}»"}
+        self.assertEqual("shared-state", self.rules(texts))
+
+    def test_a_lent_file_need_not_be_valid_on_its_own(self):
+        self.says(self.outcome({"common/out.tf": block('output "o"', "value = aws_vpc.«a¦b».id"),
+                                "a/out.tf": "-> ../common/out.tf",
+                                "a/main.tf": block("aws_vpc.a") + block("aws_vpc.b")}), "nothing")
+
     def test_it_is_no_finding_if_workspaces_or_the_pipeline_may_tell_them_apart(self):
         texts = {**self.STAGING, "prod/main.tf": f"«¦{backend('staging')}{network('terraform.workspace')}»"}
         self.assertEqual(("", "replace? prod; state prod; possible-loss aws_vpc.a"), (self.rules(texts), self.outcome(texts)))

@@ -105,10 +105,14 @@ def outcome_of(run: Run, done: subprocess.CompletedProcess[str]) -> Outcome:
 
 def apply_unit(top: Path, run: Run) -> Outcome:
     place = top / run.directory
-    # The cache would remember the backend of another stage.
-    shutil.rmtree(place / ".terragrunt-cache", ignore_errors=True)
-    return outcome_of(run, call(
-        place, "terragrunt", *APPLY, TG_TF_PATH="tofu", TG_NO_COLOR="1", STAGE=run.environment))
+    for _ in range(3):
+        # The cache would remember the backend of another stage.
+        shutil.rmtree(place / ".terragrunt-cache", ignore_errors=True)
+        outcome = outcome_of(run, call(
+            place, "terragrunt", *APPLY, TG_TF_PATH="tofu", TG_NO_COLOR="1", STAGE=run.environment))
+        if "could not read package directory" not in outcome.error:  # two jobs met in the plugin cache
+            break
+    return outcome
 
 
 def apply_stacks(top: Path, tool: str, runs: list[Run]) -> list[Outcome]:

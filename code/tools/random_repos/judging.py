@@ -24,6 +24,7 @@ class Verdict(NamedTuple):
 
 def covers(named: str, address: str) -> bool:
     """Return whether an address in the answer, perhaps of a block or a module, includes another."""
+    named = re.sub(r'\["\(sensitive key \d+\)"\]', "", named)  # it stands for some key
     steps = (re.escape(step.removesuffix("[*]")) + r"(\[[^]]*\])?" for step in named.split("."))
     return bool(re.match(r"\.".join(steps) + r"(\.|\Z)", address))
 
