@@ -15894,7 +15894,11 @@ def how_different(was: Value, becomes: Value) -> int:
     # 6. A collection beside something else proves nothing, as a provider may convert it.
     if not all(type(side) in TYPES or isinstance(side, Unknown) for side in sides):
         return MAY_DIFFER
-    # 7. The rest is compared as text, so 1 and "1" are the same.
+    # 7. Some unknown values are known not to be a certain text, as an id is never empty.
+    if any(isinstance(text, str) and isinstance(other, Unknown) and text in other.is_not
+           for text, other in (sides, sides[::-1])):
+        return DIFFERS
+    # 8. The rest is compared as text, so 1 and "1" are the same.
     return how_texts_differ(*(comparable_text(side) if isinstance(side, Unknown)
                               else convert(side, STRING) for side in sides))
 
@@ -16445,6 +16449,7 @@ class ForecastInstance(ModuleInstance):
         elif name in ("id", "arn", "self_link"):
             value.recipe = ("id", f"{address.kind}.{name}", str(address))
             value.not_null = True
+            value.is_not = {""}
         return value
 
     def planned_attribute(self, block: Block, key: Value, name: str) -> Value:
@@ -22089,6 +22094,21 @@ def not_renamed(gone: str, came: str) -> NotCompared:
                        f"It is gone, and was not compared with the new {came}.")
 
 
+def with_moved_files(pairs: list[EnvironmentPair]) -> list[EnvironmentPair]:
+    """Return inferred environments, as one where env/dev.tfvars goes and vars/dev.tfvars comes."""
+    def words_of(pair: EnvironmentPair) -> frozenset[str]:
+        return frozenset(path_words(pair.name)) - PLAIN_WORDS
+    alike = grouped((each for each in pairs if not (each.old and each.new)), words_of)
+    found = {each.name: each for each in pairs}
+    for words, rivals in alike.items():
+        gone, came = ([each for each in rivals if bool(each.old) == is_old]
+                      for is_old in (True, False))
+        if words and len(gone) == len(came) == 1:
+            del found[gone[0].name]
+            found[came[0].name] = came[0]._replace(old=gone[0].old)
+    return list(found.values())
+
+
 MOST_BLOCKS = 8  # environments in one piece of advice
 
 
@@ -22165,7 +22185,8 @@ class StackEnvironments:
         """The declared and the inferred environments."""
         found = [each._replace(is_declared=True) for each in self.declared_pairs()]
         taken = {each.latest[1:] for each in found}
-        inferred = self.with_split_files([*map(self.inferred_pair, self.bindings)])
+        inferred = with_moved_files([*map(self.inferred_pair, self.bindings)])
+        inferred = self.with_split_files(inferred)
         return found + [each for each in inferred if each.latest[1:] not in taken]
 
     def has_given_keys(self, pair: EnvironmentPair, name: str) -> bool:
@@ -22691,11 +22712,16 @@ class StackPairing:
         return found or (StackPair(stack, former) if former else self.by_likeness(stack))
 
     @cached_property
-    def lenders(self) -> set[str]:
-        """The directories whose configuration files are the targets of links in others."""
+    def lent(self) -> set[str]:
+        """The configuration files that are the targets of links in other directories."""
         targets = {link: self.new.disk.real(link) for link in self.revisions.links}
-        return {os.path.dirname(target) for link, target in targets.items()
+        return {target for link, target in targets.items()
                 if MODULE_FILE.search(link) and os.path.dirname(target) != os.path.dirname(link)}
+
+    @cached_property
+    def lenders(self) -> set[str]:
+        """The directories of those files."""
+        return set(map(os.path.dirname, self.lent))
 
     def only_lends_files(self, stack: str) -> bool:
         """Return whether others link to a stack's files, and nothing shows that it is applied."""
@@ -22705,6 +22731,14 @@ class StackPairing:
             state_holders(self.new).get(each) == [(stack, file)]
             for file, each in backends_in(self.new, stack).items())
         return not (has_backend or has_own_inputs(self.new, stack) or stack == self.new.top)
+
+    def is_whole_stack(self, lender: str) -> bool:
+        """Return whether a directory that lends files has more than those, or a provider."""
+        names = configuration_files(lender, self.new.disk)
+        config = self.new.config_in(lender)
+        return (any(os.path.join(lender, name) not in self.lent for name in names)
+                or bool(backend_block(config)) or any(config.of_kind("provider"))
+                or self.new.disk.exists(os.path.join(lender, LOCK_FILE)))
 
     def shows_use(self, place: str) -> bool:
         """Return whether there is a sign that a directory is applied, though it is no stack."""
@@ -22750,7 +22784,9 @@ class StackPairing:
         # 2. What the settings skip is left out, but a move to there is checked once more.
         found = [each for each in found if not new.is_skipped(each.stack)
                  or each.former and not self.old.is_skipped(each.former)]
+        # 3. What only lends its files is no stack, but may be applied if there is a sign of that.
         found = [each._replace(is_possible=self.only_lends_files(each.stack)) for each in found]
+        found = [each for each in found if not each.is_possible or self.is_whole_stack(each.stack)]
         formers = {each.former for each in found}
         found += [StackPair(stack, in_old(stack), is_removed=True) for stack in self.removed
                   if in_old(stack) not in formers]
@@ -23998,6 +24034,7 @@ def owed_outputs(revisions: Revisions, stacks: Collection[ComparedStack],
                if (outcomes := [each for each in stack.outcomes if each.outputs])]
     if not changed:
         return
+    readers = tuple(readers)
     blocks = readers_of(new, {stack.name: stack.pair.stack for stack, _ in changed}, readers)
     for stack, outcomes in changed:
         outputs = {name for each in outcomes for name in each.outputs}
@@ -24009,10 +24046,20 @@ def owed_outputs(revisions: Revisions, stacks: Collection[ComparedStack],
             seen[new.name(reader)] = owed & outputs_read(new, reader, names, owed)
         if users := sorted(name for name, names in seen.items() if names):
             files = files_behind([touch for each in outcomes for touch in each.touches])
+            behind = reachable(readers_by_name(new, readers), *users) - {stack.name, *users}
+            later = some(sorted(behind)) if behind else ""
             yield NotCompared(
                 OpenKind.OUTPUT, "", f"Its output {some(sorted(set().union(*seen.values())))} gets"
-                f" another value, which may change {some(users)}.", "Plan there after this apply.",
-                stack.name, tuple(sorted(files)))
+                f" another value, which may change {some(users)}{later and f', and then {later}'}.",
+                "Plan there after this apply.", stack.name, tuple(sorted(files)))
+
+
+@cached_for_one_command
+def readers_by_name(side: Snapshot, stacks: tuple[str, ...]) -> Deps:
+    """Map the name of each stack to those that read its outputs."""
+    found = readers_of(side, {side.name(stack): stack for stack in stacks}, stacks)
+    return {side.name(stack): {*map(side.name, found.get(side.name(stack), ()))}
+            for stack in stacks}
 
 
 def names_taken_from(start: str, texts: dict[str, str]) -> set[str] | None:

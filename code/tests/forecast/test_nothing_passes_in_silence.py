@@ -125,7 +125,7 @@ class WhichFileOfVariablesIsUsed(Edited):
 
     def test_a_file_that_goes_while_another_comes_may_only_have_moved(self):
         self.assertEqual("create a, delete? a", self.forecast(
-            {**self.stack, "prod.tfvars": '«name = "prod"¦»', "env/prod.tfvars": '«¦name = "prod"»'}))
+            {**self.stack, "prod.tfvars": '«name = "prod"¦»', "env/live.tfvars": '«¦name = "prod"»'}))
 
 
 class AsTheRealPlanHasIt(Edited):

@@ -116,6 +116,10 @@ class WhatIsPlainlyUnchanged(Specs):
             local.t[var.s].size  ->  replace? a
             """, forecast)
 
+    def test_an_id_is_never_empty(self):
+        text = block("terraform_data.a") + block("terraform_data.b", 'triggers_replace = «terraform_data.a.id¦""»')
+        self.assertEqual("replace b", self.forecast(text))
+
     def test_an_attribute_that_an_update_keeps(self):
         roles = "".join(block(f"aws_iam_role.{name}", "count = var.x", f'name = "{name}"', 'description = "«a¦b»"')
                         for name in "ab")

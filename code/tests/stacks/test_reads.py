@@ -15,7 +15,7 @@ sys.path.append(str(CODE / "tools" / "random_repos"))
 from applying import create  # noqa: E402
 from choices import Draw  # noqa: E402
 from drawing import Revision  # noqa: E402
-from topics import round_of  # noqa: E402
+from topics import ROUND  # noqa: E402
 
 OTHER = {"other/main.tf": block("x_y.a")}
 
@@ -143,7 +143,7 @@ class WhatCannotBeFollowedIsAPattern(Checked):
 class TheFilterOnlySparesWork(Checked):
 
     def test_the_answer_is_the_same_without_it(self):
-        topics = [each for each in round_of(False) if "submodule" not in each.name]
+        topics = [each for each in ROUND if "submodule" not in each.name]
         spared = []
         may_concern = main.Observer.may_concern
 
@@ -153,7 +153,7 @@ class TheFilterOnlySparesWork(Checked):
         for seed in range(int(os.environ.get("ROUNDS", 40))):
             scratch = pathlib.Path(self.path(str(seed)))
             scratch.mkdir()
-            draw = Draw(str(seed), topics[seed % len(topics)], False, scratch)
+            draw = Draw(str(seed), topics[seed % len(topics)], scratch)
             old = Revision(draw).make()
             create(scratch / "top", old, Revision(draw, old.some_edits()).make())
             answers = []

@@ -80,6 +80,20 @@ class TwoRunsOnOneState(Checked):
                  "b/backend.tf": "-> «¦../common/backend.tf»", "b/main.tf": f"«¦{network(2)}»"}
         self.assertEqual("shared-state", self.rules(texts))
 
+    def test_a_directory_with_nothing_but_lent_files_is_no_stack(self):
+        self.says(self.outcome({"common/vpc.tf": network("«1¦2»"), "a/vpc.tf": "-> ../common/vpc.tf"}), "replace a")
+
+    def test_a_changed_output_names_the_readers_of_its_readers_too(self):
+        def stack(name, value):
+            return backend(name) + block('output "o"', f"value = {value}")
+
+        def reading(name):
+            return block("data.terraform_remote_state.s", 'backend = "s3"', f'config = {{ bucket = "b", key = "{name}" }}')
+        passed_on = "data.terraform_remote_state.s.outputs.o"
+        self.assertIn("may change b, and then c.", self.left_out({
+            "a/main.tf": stack("a", "«1¦2»"), "b/main.tf": reading("a") + stack("b", passed_on),
+            "c/main.tf": reading("b") + stack("c", passed_on)}))
+
     def test_a_lent_file_need_not_be_valid_on_its_own(self):
         self.says(self.outcome({"common/out.tf": block('output "o"', "value = aws_vpc.«a¦b».id"),
                                 "a/out.tf": "-> ../common/out.tf",

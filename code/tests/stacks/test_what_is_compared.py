@@ -99,6 +99,10 @@ class FilesOfVariables(Specs):
         self.assertIn("state a.tfvars",
                       self.by_file({"a.tfvars": '«cidr = "a"¦»', "b.tfvars": '«¦cidr = "a"»'}))
 
+    def test_one_that_only_moves_to_another_folder_is_the_same_environment(self):
+        self.says(self.by_file({"env/live.tfvars": '«cidr = "a"¦»', "vars/live.tfvars": '«¦cidr = "b"»'}), """
+            replace with vars/live.tfvars""")
+
     def test_with_the_first_one_only_a_deleted_block_is_sure(self):
         self.says(self.by_file({"main.tf": VPC + f"«{block('aws_vpc.gone')}¦»",
                                 "a.tfvars": '«¦cidr = "b"»'}), """
