@@ -16910,9 +16910,7 @@ class Forecast:
                 continue
             end = self.moved[start]
             if may_have(self.new, end):
-                if self.may_lose_key(start, end):
-                    change = Planned(end, Action.DELETE, doubt=MAY_HAPPEN)
-                    yield self.with_attributes(change, former, None)
+                yield from self.under_other_keys(former, start, end)
                 continue
             body = term_of(self.new, end)
             # 1. A removed block, or destroy = false in the lifecycle, keeps the object itself.
@@ -16929,16 +16927,16 @@ class Forecast:
                              reason="" if body else BLOCK_DELETED)
             yield self.with_attributes(change, former, None)
 
-    def may_lose_key(self, start: Address, kept: Address) -> bool:
-        """Return whether an unknown count or for_each has changed, so that an object may go."""
+    def under_other_keys(self, former: Term, start: Address, kept: Address) -> Iterator[Planned]:
+        """Yield that an object may go or come, if an unknown count or for_each has changed."""
         body = term_of(self.new, kept)
-        if not body:
-            return False
-        then = open_switches(self.objects[start])
-        now = open_switches(body)
-        is_open = bool(now) or SOME_KEY in start.keys
-        keys = Within.EACH, Within.KEYS  # an edit of the values under them destroys nothing
-        return is_open and part_symbol(then, keys) != part_symbol(now, keys)
+        if not (body and (open_switches(body) or SOME_KEY in start.keys)):
+            return
+        then, now = ([key_sources(each) for each in open_switches(side)] for side in (former, body))
+        if len(then) != len(now) or not all(map(operator.le, then, now)):
+            yield self.with_attributes(Planned(kept, Action.DELETE, doubt=MAY_HAPPEN), former, None)
+        elif then != now and self.change(kept).action is Action.NO_OP:
+            yield self.with_attributes(Planned(kept, Action.CREATE, doubt=MAY_HAPPEN), None, body)
 
     def try_edited_values(self) -> None:
         """Compute the edited values that no argument needs, as their errors stop a plan too."""
@@ -16977,6 +16975,25 @@ class Forecast:
         changes.update((each.address, each) for each in self.removals())
         plan = RealPlan(list(changes.values()), FORECAST_SOURCE, drift=drift, tool=self.tool)
         return with_state_from_files(plan, self.old.config, self.new.config)
+
+
+def key_sources(switch: Unknown) -> set[str]:
+    """Return symbols for the parts that an unknown for_each has its keys from, one or many each."""
+    found = set()
+    pending: list[Value] = [switch]
+    for value in map(unmarked, pending):  # the list grows in the loop
+        # A conversion to an object adds keys and drops others.
+        is_plain = all(isinstance(kind, TYPED_COLLECTIONS) for kind in getattr(value, "shapes", ()))
+        operation = operation_of(value) if is_plain else ""
+        if isinstance(value, COLLECTIONS):
+            found |= {f"the key {value_symbol(key)}" for key in value}
+        elif operation in ("toset", "merge", "concat", "setunion"):
+            pending += value.recipe[1:]
+        elif operation == "object":
+            pending.append(value.recipe[1])
+        else:  # an edit of the values under its keys destroys nothing
+            found.add(part_symbol(value, (Within.KEYS,)))
+    return found
 
 
 def comparable_arguments(former: Term, body: Term) -> tuple[Document, Document]:
@@ -17450,6 +17467,7 @@ class DoubtRoots(ValueRoots):
         super().__init__(changes, forecast.new.config)
         self.forecast = forecast
         self.undecided: list[Planned] = []  # the changes for which a rule says "maybe"
+        self.one_sided: set[str] = set()  # the roots that only the old or the new value has
         pending = [block]
         reached = {block}
         for each in islice(pending, MOST_TRACED_VALUES):  # the list grows in the loop
@@ -17477,6 +17495,10 @@ class DoubtRoots(ValueRoots):
                 self.undecided.append(change)
             else:
                 earlier += self.trace_values([each.becomes, each.was])
+                sides = ValueRoots(), ValueRoots()
+                for side, value in zip(sides, (each.was, each.becomes)):
+                    side.trace_values(value)
+                self.one_sided |= sides[0].unknowns.keys() ^ sides[1].unknowns.keys()
         return earlier
 
     @property
@@ -17501,7 +17523,8 @@ class DoubtRoots(ValueRoots):
                    + PLAN_SETTLES.replace("Make", "Or make"))
             return part(first.origin.told, fix)._replace(wanted=self.wanted)
         # 3. Only a real plan knows the state, the cloud and what a provider decides.
-        for root in sorted(self.telling, key=lambda each: outside_kind(each) in INPUT_KINDS):
+        for root in sorted(self.telling, key=lambda each: (each.origin.name not in self.one_sided,
+                                                           outside_kind(each) in INPUT_KINDS)):
             return part(root.origin.told)
         for change in self.undecided:
             row = type_row(change.kind, self.forecast.releases_of(change.kind))

@@ -103,7 +103,12 @@ class WhatIsPlainlyUnchanged(Specs):
             { for name in var.x : name => «1¦2» }  ->  update? a[*]
             merge(var.m, { a = «1¦2» })  ->  update? a[*]
             { for name in var.x : "${name}«a¦b»" => 1 }  ->  delete? a[*]
-            """, lambda code: self.forecast(OPEN + block("terraform_data.a", f"for_each = {code}", "input = each.value")))
+            toset(["a", var.s«¦, "b"»])  ->  create? a[*]
+            toset(["a", var.s«, "b"¦»])  ->  delete? a[*]
+            toset(concat(var.x, [«¦"b"»]))  ->  create? a[*]
+            merge(var.m, { «a¦b» = 1 })  ->  delete? a[*]
+            """, lambda code: self.forecast(OPEN + block("terraform_data.a", f"for_each = {code}", *(
+                [] if code.startswith("toset") else ["input = each.value"]))))
 
     def test_a_column_in_which_no_row_has_changed(self):
         def forecast(code):
@@ -186,6 +191,11 @@ class EveryDoubtHasAWayOut(Checked):
                              + block("terraform_data.a", 'triggers_replace = «"a"¦data.x_y.z.name»')})
         part, = found["not_compared"]
         self.assertRegex(part["reason"] + part["fix"], "depends on data.x_y.z.name.*Make a real plan")
+
+    def test_the_root_is_what_has_changed_and_not_its_neighbour(self):
+        text = "".join(block(f"data.x_y.{name}", f'name = "{name}"') for name in "abc") + block(
+            "terraform_data.a", 'triggers_replace = md5("${data.x_y.a.id}${data.x_y.«b¦c».id}")')
+        self.assertIn("depends on data.x_y.c.id", self.left_out({"main.tf": text}))
 
     def test_many_doubts_with_one_root_are_one_line(self):
         text = block('variable "s"') + block("terraform_data.a0", 'triggers_replace = «"a"¦var.s»') + "".join(
