@@ -1761,7 +1761,7 @@ class Config:
         self.unfetched: set[Spot | None] = set()  # the sources that lie in an empty submodule
         self.releases: dict[str, Release] = {}  # what each call of a remote module asks for
         self.directory = ""  # where the files are, seen from the root module
-        self.body_texts: dict[str, str] = {}  # what ``body_text`` has returned
+        self.body_texts: dict[int, tuple[Block, str]] = {}  # keeps each block, so no id is reused
         self.inputs: "Inputs"  # what a root module gets from outside; ``load_config`` sets it
 
     def of_kind(self, *kinds: str) -> Iterator[Block]:
@@ -1782,9 +1782,9 @@ class Config:
 
     def body_text(self, block: Block) -> str:
         """Return all that is written in a block, as one text."""
-        if block.address not in self.body_texts:
-            self.body_texts[block.address] = str(block.body)
-        return self.body_texts[block.address]
+        if id(block) not in self.body_texts:
+            self.body_texts[id(block)] = block, str(block.body)
+        return self.body_texts[id(block)][1]
 
     def report(self, spot: Spot, summary: str, detail: str = "") -> None:
         """Add an error."""
@@ -17623,7 +17623,7 @@ def arguments_that_match(config: Config, pattern: re.Pattern[str]) -> list[tuple
     if not (is_generated or has_match(pattern, config.own_text)):
         return []
     return [(block, name) for block in [*config.blocks.values(), *config.others]
-            if pattern.search(str(block.body)) for name, written in block.body.items()
+            if has_match(pattern, config.body_text(block)) for name, written in block.body.items()
             if (block.kind, name) != ("module", "source") and pattern.search(str(written))]
 
 
@@ -22883,10 +22883,10 @@ class Observer:
         return self.revisions.old, run.pair.former, run.environment.old or NO_ENVIRONMENT
 
     def reads_in(self, side: Snapshot, stack: str, environment: Environment,
-                 config: Config) -> set[PathRead]:
+                 config: Config, with_guesses: bool = True) -> set[PathRead]:
         """Return all that a loaded stack reads, with its unit and its backend."""
         unit = side.unit_for(stack, environment)
-        found = reads_of(config, self.revisions.has_new_data)
+        found = reads_of(config, with_guesses and self.revisions.has_new_data)
         if unit:
             found = found | unit_reads(unit, self.revisions.has_new_data)
         if self.revisions.nearby.get(self.revisions.in_new(side, stack)):
@@ -23202,10 +23202,16 @@ class SideLoader:
         """Return the changed files that either side of a run reads."""
         observer = self.observer
         run = Run(self.pair, environment)
-        places = zip((self.revisions.old, self.revisions.new), (self.pair.former, self.pair.stack),
-                     (environment.old, environment.new), sides)
-        reads = [(side, stack, observer.reads_in(side, stack, inputs, config))
-                 for side, stack, inputs, config in places if inputs and config is not self.nothing]
+        places = zip((self.revisions.new, self.revisions.old), (self.pair.stack, self.pair.former),
+                     (environment.new, environment.old), sides[::-1])
+        reads: list[tuple[Snapshot, str, set[PathRead]]] = []
+        for side, stack, inputs, config in places:
+            # If a guess fits on the old side alone, its argument has changed, and that we do see.
+            with_guesses = not reads or any(each.access.is_hidden
+                                            for each in self.revisions.touches(*reads[0]))
+            if inputs and config is not self.nothing:
+                reads.insert(0, (side, stack,
+                                 observer.reads_in(side, stack, inputs, config, with_guesses)))
         return observer.touches_among(run, without_one_sided(reads, sides))
 
     def forecast(self, sides: Sides, touches: Sequence[Touch]) -> Forecast:
@@ -23335,7 +23341,10 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
     if old.sources and new.sources:  # else all its objects come or stay behind, whatever it reads
         parts += [*hidden_reads(loader, run, sides, touches), *unknown_settings(loader, run),
                   *other_state(sides), *other_majors(old, new)]
-        if gets_values_from_outside(old):
+        # If a real plan is needed anyway, that shows what is behind the switches too.
+        needs_plan = not run.is_possible and any(
+            each.fix == PLAN_SETTLES and not each.wanted for each in losses)
+        if gets_values_from_outside(old) and not needs_plan:
             parts += behind_switches(forecast, plan)
     change = AskedChange(plan, planned_configuration(new, plan.tool), old)
     outputs = frozenset(changed_outputs(forecast) if old.sources and new.sources else ())
