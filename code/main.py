@@ -17352,7 +17352,6 @@ MOST_TRACED_VALUES = 2000  # how many unknown values are looked at for the doubt
 # The recipe of such a value has inputs, but to know them would not make the value known.
 SEALED = ("id", "whole object", "block", "input", "chosen", "dependency", "undeclared", "secret")
 INPUT_KINDS = (OutsideKind.VARIABLE, OutsideKind.WORKSPACE, OutsideKind.ENVIRONMENT)
-LOOKS_SECRET = lazy_pattern(r"(?i)secret|token|passw|credential|(api|access|private)_?key")
 
 
 def outside_kind(value: Value) -> OutsideKind | None:
@@ -17440,7 +17439,7 @@ class ValueRoots:
         """What the settings have to give. A secret does not belong in a file that is committed."""
         def is_secret(name: str) -> bool:
             block = self.config and self.config.blocks.get(name)
-            return bool(block and is_set(block, "sensitive") or LOOKS_SECRET.search(name))
+            return bool(block and is_set(block, "sensitive") or SECRET_NAME.search(name))
         return tuple(WantedInput(name_in_environment(each),
                                  tuple(self.tried.get(each.origin.name, ())))
                      for each in self.inputs if not is_secret(each.origin.name))
