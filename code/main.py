@@ -23346,7 +23346,7 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
         if gets_values_from_outside(old) and not needs_plan:
             parts += behind_switches(forecast, plan)
     change = AskedChange(plan, planned_configuration(new, plan.tool), old)
-    outputs = frozenset(changed_outputs(forecast) if old.sources and new.sources else ())
+    outputs = frozenset(changed_outputs(forecast, plan) if old.sources and new.sources else ())
     return Outcome(run, touches, parts, change, outputs, feeders=frozenset(feeders))
 
 
@@ -23508,14 +23508,18 @@ def has_loop(config: Config) -> bool:
     return find_cycle(certain(*shared_graph(config))) is not None
 
 
-def changed_outputs(forecast: Forecast) -> Iterator[str]:
+def changed_outputs(forecast: Forecast, plan: RealPlan) -> Iterator[str]:
     """Yield the names of the outputs that get another value, or that come or go."""
+    # Nothing tells which outputs of a missing module change with its inputs or its release.
+    calls = [each.block for each in plan.changes
+             if each.kind == "module" and each.action is Action.UPDATE]
+    behind = reachable(invert(shared_graph(forecast.new.config)[0]), *calls) if calls else set()
     sides = forecast.old, forecast.new
     outputs = {block.address for side in sides for block in side.config.of_kind("output")}
     for address in sorted(outputs & forecast.affected):
         was, becomes = (value_symbol(side.value_of(side.config.blocks[address])
                                      if address in side.config.blocks else None) for side in sides)
-        if was != becomes:
+        if was != becomes or address in behind:
             yield address.removeprefix("output.")
 
 
@@ -24079,9 +24083,12 @@ def owed_outputs(revisions: Revisions, stacks: Collection[ComparedStack],
             files = files_behind([touch for each in outcomes for touch in each.touches])
             behind = reachable(readers_by_name(new, readers), *users) - {stack.name, *users}
             later = some(sorted(behind)) if behind else ""
+            lacks_module = any(each.kind in (OpenKind.MODULE_TO_FETCH, OpenKind.MODULE_MISSING)
+                               for each in stack.not_compared)
             yield NotCompared(
-                OpenKind.OUTPUT, "", f"Its output {some(sorted(set().union(*seen.values())))} gets"
-                f" another value, which may change {some(users)}{later and f', and then {later}'}.",
+                OpenKind.OUTPUT, "", f"Its output {some(sorted(set().union(*seen.values())))}"
+                f" {'may get' if lacks_module else 'gets'} another value, which may change"
+                f" {some(users)}{later and f', and then {later}'}.",
                 "Plan there after this apply.", stack.name, tuple(sorted(files)))
 
 

@@ -93,6 +93,9 @@ class TwoRunsOnOneState(Checked):
         self.assertIn("may change b, and then c.", self.left_out({
             "a/main.tf": stack("a", "«1¦2»"), "b/main.tf": reading("a") + stack("b", passed_on),
             "c/main.tf": reading("b") + stack("c", passed_on)}))
+        self.assertIn("may get another value, which may change b.", self.left_out({
+            "a/main.tf": stack("a", "module.m.o") + block('module "m"', 'source = "a/b/c"', 'version = "«1¦2».0.0"'),
+            "b/main.tf": reading("a") + stack("b", passed_on)}))
 
     def test_a_lent_file_need_not_be_valid_on_its_own(self):
         self.says(self.outcome({"common/out.tf": block('output "o"', "value = aws_vpc.«a¦b».id"),
