@@ -23654,6 +23654,15 @@ def ways_to_run(outcomes: Iterable[Outcome], listed: StackEnvironments) -> list[
     return [each for each in listed.every if each.is_declared] or in_workspace or listed.every
 
 
+def shown_by_layers(run: Run, outcomes: list[Outcome]) -> set[tuple[str, Action]]:
+    """Return what the runs do whose files a possible run combines. Others do not speak for it."""
+    files = {*run.environment.latest.var_files}
+    return {(each.name, each.action) for other in outcomes
+            if other.change and not other.run.is_possible
+            and set() < {*other.run.environment.latest.var_files} < files
+            for each in other.change.plan.changes}
+
+
 def merged_outcomes(outcomes: Iterable[Outcome], new: Snapshot,
                     listed: StackEnvironments) -> list[Outcome]:
     """Return the outcomes of a stack. A run that is not named or only possible adds only news."""
@@ -23670,7 +23679,7 @@ def merged_outcomes(outcomes: Iterable[Outcome], new: Snapshot,
         if listed.now and not run.environment.is_declared:
             outcome = without_settled_doubts(outcome)
         if run.is_possible:
-            outcome = only_news(outcome, shown)
+            outcome = only_news(outcome, shown_by_layers(run, ordered) or shown)
         elif number and not run.environment.name:
             outcome = only_news(outcome, sure)
         changes = outcome.change.plan.changes if outcome.change else []

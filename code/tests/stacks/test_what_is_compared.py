@@ -113,6 +113,12 @@ class FilesOfVariables(Specs):
         self.says(self.by_file({"main.tf": text, "b.tfvars": "size = 1", "a.tfvars": 'cidr = "«a¦b»"'}), """
             replace? with b.tfvars; possible-run""")
 
+    def test_a_loss_under_two_layers_is_not_excused_by_the_same_loss_under_others(self):
+        text = block('variable "a"', 'default = "1"') + block('variable "b"', 'default = "1"') + block(
+            "aws_vpc.v", 'cidr_block = { "11" = "«a¦b»", "12" = "a", "21" = "a", "22" = "«a¦b»" }["${var.a}${var.b}"]')
+        files = {f"{name}/{value}.tfvars": f'{name} = "{value}"' for name in "ab" for value in "12"}
+        self.assertIn("possible-run", self.by_file({"main.tf": text, **files}))
+
     def test_a_broken_one_is_not_compared(self):
         self.says(self.by_file({"a.tfvars": 'cidr = «"a"¦[»'}), "invalid a.tfvars")
         self.says(self.by_file({"a.tfvars": 'cidr = «"a"¦[»'}, "-var-file=a.tfvars"), "invalid")
