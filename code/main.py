@@ -5438,7 +5438,8 @@ class Evaluator:
                   or function.needs == "all" and work.contents(value).unknown]
         if blamed and function.needs != "nothing":
             read = self.read_in_part(name, values) if name in FILE_FUNCTIONS else []
-            result = unknown_from(name, values + read, function.gives, blamed)
+            operation = "position" if name == "index" else name  # in a recipe, "index" is a[b]
+            result = unknown_from(operation, values + read, function.gives, blamed)
             result.refined |= function.gives is ANY or name == "jsonencode"
             may_see_more = name in SEEING_MORE and not all(map(is_bare, values))
             if may_see_more or name == "index" and is_known(values[1]):
@@ -5641,9 +5642,10 @@ class Inputs:
 
     def give_up(self, reason: str, made_of: Value) -> None:
         """Note that something which we cannot read or compute may set any variable."""
-        self.hidden.append(made_of)
-        for name, given in self.variables.items():
-            self.overridden.setdefault(name, []).append(given.value)
+        # A copy of these inputs shares both collections, so neither is changed in place.
+        self.hidden = [*self.hidden, made_of]
+        self.overridden = {**self.overridden, **{name: [*self.overridden.get(name, ()), given.value]
+                                                 for name, given in self.variables.items()}}
         self.variables = {}
         self.others = Origin("", reason)
 
@@ -16978,7 +16980,7 @@ class Forecast:
 
 
 def key_sources(switch: Unknown) -> set[str]:
-    """Return symbols for the parts that an unknown for_each has its keys from, one or many each."""
+    """Return symbols for the parts that give an unknown for_each its keys."""
     found = set()
     pending: list[Value] = [switch]
     for value in map(unmarked, pending):  # the list grows in the loop
@@ -17386,10 +17388,10 @@ def values_tried(value: Unknown) -> tuple[Value, list[Value]]:
 
 
 class ValueRoots:
-    """What some unknown values go back to, the nearest first. ``changing`` has blocks."""
+    """What some unknown values go back to, the nearest first."""
 
     def __init__(self, changing: Collection[str] = (), config: Config | None = None) -> None:
-        self.changing = changing
+        self.changing = changing  # the blocks whose changes are in doubt
         self.config = config
         self.unknowns: dict[str, Unknown] = {}  # by the name of their origin
         self.tried: dict[str, dict[str, None]] = {}  # the values that the files know for those
@@ -22117,7 +22119,7 @@ def not_renamed(gone: str, came: str) -> NotCompared:
 
 
 def with_moved_files(pairs: list[EnvironmentPair]) -> list[EnvironmentPair]:
-    """Return inferred environments, as one where env/dev.tfvars goes and vars/dev.tfvars comes."""
+    """Join two inferred environments if one file has moved, as from env/ to vars/."""
     def words_of(pair: EnvironmentPair) -> frozenset[str]:
         return frozenset(path_words(pair.name)) - PLAIN_WORDS
     alike = grouped((each for each in pairs if not (each.old and each.new)), words_of)

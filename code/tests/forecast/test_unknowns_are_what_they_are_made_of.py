@@ -56,6 +56,10 @@ class EqualMeansMadeOfEqualParts(Specs):
                      'keys(try({ a = regex("^«a¦b»", var.s) }, {}))'):
             self.assertEqual("replace? a", self.forecast(OPEN + block("terraform_data.a", f"triggers_replace = {code}")))
 
+    def test_the_function_index_depends_on_the_whole_list_unlike_an_index_in_brackets(self):
+        text = OPEN + block("terraform_data.a", "triggers_replace = index([var.x, 5, «1, 2¦2, 1»], 1)")
+        self.assertEqual("replace? a", self.forecast(text))
+
     def test_a_mock_counts_if_it_fills_up_the_outputs_of_an_apply(self):
         def forecast(lines):
             needs = block('dependency "d"', 'config_path = "../d"', 'mock_outputs = { a = "«a¦b»" }', *lines.split("; "))
