@@ -65,6 +65,8 @@ class Repository:
         self.command = ["git", "-C", str(path)]
         self.reader = subprocess.Popen([*self.command, "cat-file", "--batch"], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         self.known: dict[str, list[Declaration]] = {}
+        self.paths: dict[str, str] = {}  # where each file was last seen
+        self.lacking: set[str] = set()  # the paths of the files that were asked for, and are not in the clone
 
     def git(self, *words: str) -> str:
         return subprocess.check_output([*self.command, *words], text=True)
@@ -79,6 +81,8 @@ class Repository:
             self.reader.stdin.write(f"{checksum}\n".encode())
             self.reader.stdin.flush()
             size = self.reader.stdout.readline().split()[-1]
+            if not size.isdigit():
+                self.lacking.add(self.paths[checksum])
             text = self.reader.stdout.read(int(size) + 1).decode(errors="replace") if size.isdigit() else ""
             self.known[checksum] = declarations_in(text.replace("\r", ""))
         return self.known[checksum]
@@ -94,7 +98,9 @@ class Revision:
         for line in repository.git("ls-tree", "-r", revision).splitlines():
             head, _, path = line.partition("\t")
             if GO_FILE.search(path):
-                self.files.setdefault(posixpath.dirname(path), []).append(head.split()[2])
+                checksum = head.split()[2]
+                self.files.setdefault(posixpath.dirname(path), []).append(checksum)
+                repository.paths[checksum] = path
 
     def every(self, directory: str) -> Iterator[Declaration]:
         """Yield all that a package declares. It may have many functions named init."""

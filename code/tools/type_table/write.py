@@ -1,17 +1,22 @@
 #!/usr/bin/env python3
 """Write the table of types at the end of main.py, from the source of the providers and from corrections.txt.
 
-CLONES is a folder with a git directory OWNER+NAME or OWNER+NAME/repo for each provider below. Every minor
-release of the present and the previous major one is read, which takes about a quarter of an hour.
+CLONES is a folder with a clone of each provider that is to be read, with its tags. The rows of the other providers
+stay as they are. Every minor release of the present and the previous major one is read. That takes seconds for a small
+provider, and a quarter of an hour for all.
 """
 from __future__ import annotations
 
 import argparse
 import pickle
 import re
+import shlex
 import sys
+from collections.abc import Container
 from concurrent.futures import ProcessPoolExecutor
+from contextlib import closing
 from functools import partial
+from itertools import groupby
 from pathlib import Path
 from typing import Optional
 
@@ -37,28 +42,55 @@ Releases = list[tuple[str, dict[str, Rules]]]
 def chosen_tags(tags: list[str], majors: int = 2) -> list[str]:
     """Return the first tag of each minor release in the last major ones, and the newest tag."""
     versions = sorted(tuple(map(int, tag[1:].split("."))) for tag in tags if re.fullmatch(r"v\d+\.\d+\.\d+", tag))
+    if not versions:
+        return []
     oldest = max(versions[-1][0] + 1 - majors, min(versions[-1][0], 1))
     firsts = {each[:2]: each for each in reversed(versions) if each[0] >= oldest}
     return ["v" + ".".join(map(str, each)) for each in sorted({*firsts.values(), versions[-1]})]
 
 
-def releases_of(provider: str, clones: Path, used: set[str], cache: Optional[Path]) -> Releases:
+def repository_of(provider: str) -> tuple[str, str]:
+    """Return the owner and the name of a provider's repository on GitHub."""
+    return OWNERS[provider], f"terraform-provider-{provider}{SUFFIXES.get(provider, '')}"
+
+
+def clone_of(provider: str, clones: Path) -> Path:
+    """Return where a provider's clone is, or stop with the command that makes it."""
+    owner, name = repository_of(provider)
+    for place in (clones / f"{owner}+{name}" / "repo", clones / f"{owner}+{name}", clones / name):
+        if (place / ".git").exists() or (place / "HEAD").exists():
+            return place
+    sys.exit(f"There is no clone of {provider} in {clones}. This makes one:\n"
+             f"    git clone --bare https://github.com/{owner}/{name} {shlex.quote(str(clones / name))}")
+
+
+def releases_of(provider: str, clone: Path, used: set[str], cache: Optional[Path]) -> Releases:
     """Return the rules in each release of a provider."""
+    wanted = {name for name in used if provider_of(name) == provider}
     saved = cache and cache / f"{provider}.pickle"
-    if saved and saved.exists():
-        return pickle.loads(saved.read_bytes())
     sys.setrecursionlimit(5000)
-    clone = clones / f"{OWNERS[provider]}+terraform-provider-{provider}{SUFFIXES.get(provider, '')}"
-    repository = Repository(clone / "repo" if (clone / "repo").is_dir() else clone)
-    tags = chosen_tags(repository.git("tag").split(), MAJORS.get(provider, 2))
-    revisions = (Revision(repository, tag) for tag in tags)
-    found = list(zip((tag[1:] for tag in tags),
-                     rules_by_release(revisions, provider, lambda name: provider in WHOLE or name in used)))
-    repository.close()
+    with closing(Repository(clone)) as repository:
+        tags = chosen_tags(repository.git("tag").split(), MAJORS.get(provider, 2))
+        if not tags:
+            sys.exit(f"The clone {clone} has no tag such as v1.2.0. Run git fetch --tags there.")
+        if saved and saved.exists():
+            read_types, read_tags, found = pickle.loads(saved.read_bytes())
+            if read_tags == tags and (provider in WHOLE or wanted <= read_types):
+                return found
+        revisions = (Revision(repository, tag) for tag in tags)
+        found = list(zip((tag[1:] for tag in tags),
+                         rules_by_release(revisions, provider, lambda name: provider in WHOLE or name in wanted)))
     print(f"{provider}: {len(found[-1][1])} types in {tags[-1]}, {len(tags)} releases", file=sys.stderr)
+    for path in sorted(repository.lacking):
+        print(f"{provider}: the clone lacks {path} in some release, so what it declares was not read", file=sys.stderr)
     if saved:
-        saved.write_bytes(pickle.dumps(found))
+        saved.write_bytes(pickle.dumps((wanted, tags, found)))
     return found
+
+
+def provider_of(name: str) -> str:
+    """Return the provider that the row of this name belongs to."""
+    return name.removeprefix("data.").partition("_")[0]
 
 
 def rows_of(provider: str, releases: Releases, used: set[str]) -> dict[str, Row]:
@@ -69,19 +101,33 @@ def rows_of(provider: str, releases: Releases, used: set[str]) -> dict[str, Row]
     return {provider: {"version": [releases[0][0], releases[-1][0]]}, **rows}
 
 
-def with_table(source: str, rows: dict[str, Row]) -> str:
-    """Return main.py with another table. The fields stand in the order in which main.py explains them."""
+def with_table(source: str, rows: dict[str, Row], unread: Container[str] = ()) -> str:
+    """Return main.py with another table, in which the rows of the unread providers stay.
+
+    The fields stand in the order in which main.py explains them.
+    """
     order = re.findall(r"(?m)^#   (\w+)", source[source.index("# --- facts about types"):source.index("\nTypeRow = ")])
     start = source.index('\nTYPE_TABLE = r"""\n') + len('\nTYPE_TABLE = r"""\n')
-    lines = shortened([line_of(name, row, order) for name, row in sorted(rows.items())])
-    return source[:start] + "\n".join([*lines, ""]) + source[source.index('"""', start):]
+    end = source.index('"""', start)
+    lines = [line for line in source[start:end].splitlines() if provider_of(line.partition(" ")[0]) in unread]
+    new_rows = sorted(name for name in rows if provider_of(name) not in unread)
+    for _, names in groupby(new_rows, provider_of):  # no row may be "like" one of another provider
+        lines += shortened([line_of(name, rows[name], order) for name in names])
+    lines.sort(key=lambda line: line.partition(" ")[0])
+    return source[:start] + "\n".join([*lines, ""]) + source[end:]
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("clones", type=Path, metavar="CLONES")
+    parser.add_argument("providers", nargs="*", metavar="PROVIDER", help=f"any of {', '.join(OWNERS)} (default: all)")
     parser.add_argument("--cache", type=Path, metavar="FOLDER", help="keep what was read there, to try corrections quickly")
     options = parser.parse_args()
+    providers = options.providers or list(OWNERS)
+    if strangers := sorted(set(providers) - OWNERS.keys()):
+        parser.error(f"{strangers[0]} is not among the providers that are read; add it to OWNERS")
+    clones = [clone_of(provider, options.clones) for provider in providers]
+    unread = OWNERS.keys() - providers
     corrections = list(corrections_in((HERE / "corrections.txt").read_text()))
     listed = re.sub("#.*", "", (HERE / "used_types.txt").read_text()).split()
     used = {*listed, *(name for name, _ in corrections)}
@@ -89,15 +135,16 @@ def main() -> None:
         options.cache.mkdir(exist_ok=True)
     rows: dict[str, Row] = {}
     with ProcessPoolExecutor() as pool:
-        read = partial(releases_of, clones=options.clones, used=used, cache=options.cache)
-        for provider, releases in zip(OWNERS, pool.map(read, OWNERS)):
+        read = partial(releases_of, used=used, cache=options.cache)
+        for provider, releases in zip(providers, pool.map(read, providers, clones)):
             rows.update(rows_of(provider, releases, used))
     for name, fields in corrections:
         is_type = "_" in name and "*" not in name and not name.startswith("data.")
         correct(rows.setdefault(name, {"unrated": []} if is_type else {}), fields)
     for name in sorted(set(listed) - rows.keys()):
-        print(f"No release has {name}.", file=sys.stderr)
-    MAIN.write_text(with_table(MAIN.read_text(), rows))
+        if provider_of(name) not in unread:
+            print(f"No release has {name}.", file=sys.stderr)
+    MAIN.write_text(with_table(MAIN.read_text(), rows, unread))
 
 
 if __name__ == "__main__":
