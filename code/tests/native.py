@@ -121,3 +121,8 @@ def block(heading: str, *lines: str) -> str:
         *mode, kind, name = heading.split(".")
         heading = f'{"".join(mode) or "resource"} "{kind}" "{name}"'
     return "\n".join([f"{heading} {{", *(textwrap.indent(line.rstrip("\n"), "  ") for line in lines), "}\n"])
+
+
+def lock(provider: str, version: str) -> dict[str, str]:
+    """Return a lock file with one provider, by its name."""
+    return {".terraform.lock.hcl": block(f'provider "registry.terraform.io/hashicorp/{provider}"', f'version = "{version}"')}

@@ -6,12 +6,8 @@ from __future__ import annotations
 
 import json
 
-from native import block
+from native import block, lock
 from tables import Specs
-
-
-def lock(provider, version):
-    return {".terraform.lock.hcl": block(f'provider "registry.terraform.io/hashicorp/{provider}"', f'version = "{version}"')}
 
 
 def types(*rows):
@@ -93,6 +89,102 @@ class OnlyWhereTheProviderIsPlain(Rules):
     def test_a_default_that_a_policy_document_spells_out_changes_nothing(self):
         self.says(self.forecast(block("data.aws_iam_policy_document.d", block("statement", '«¦effect = "Allow"»', 'sid = "a"'))
                                 + block("terraform_data.a", "triggers_replace = data.aws_iam_policy_document.d.json")), "")
+
+
+class Blocks(Rules):
+    """Real plans confirm the replacements here. A "?" stands where only the provider's code could tell."""
+
+    def test_one_that_comes_goes_or_moves_above_a_forcing_path_may_replace_the_object(self):
+        def replicas(*places):
+            return "; ".join(f'replicas {{ location = "{place}" }}' for place in places)
+        self.agree(f"""
+            google_secret_manager_secret: replication {{; user_managed {{; «{replicas("a", "b")}¦{replicas("b", "a")}»; }}; }}
+                ->  replace? a
+            aws_instance: ebs_block_device {{ device_name = "b" }}; «ebs_block_device {{ device_name = "c" }}¦»  ->  replace? a
+            aws_ecs_task_definition: volume {{; name = "v"; «docker_volume_configuration {{ scope = "task" }}¦»; }}  ->  replace? a
+            google_monitoring_uptime_check_config: «¦http_check {{ path = "/x" }}»  ->  replace? a""", self.edited)
+
+    def test_it_is_sure_if_their_number_counts_whatever_they_hold(self):
+        self.agree("""
+            azurerm_kubernetes_cluster_node_pool: «windows_profile { outbound_nat_enabled = true }¦»  ->  replace a
+            google_spanner_database: «encryption_config { kms_key_names = ["k"] }¦»  ->  replace a""", self.edited)
+
+    def test_the_order_of_a_set_does_not_count_nor_does_a_block_without_a_forcing_part(self):
+        def disks(*names):
+            return "; ".join(f'ebs_block_device {{ device_name = "{name}" }}' for name in names)
+        self.agree(f"""
+            aws_instance: «{disks("b", "c")}¦{disks("c", "b")}»  ->  nothing
+            aws_lambda_function: «¦environment {{ variables = {{ a = "b" }} }}»  ->  update a""", self.edited)
+
+    def test_blocks_that_the_cloud_keeps_are_never_no_change_if_they_have_a_forcing_part(self):
+        self.agree("""
+            aws_instance: «root_block_device { encrypted = true }¦»  ->  update? a
+            aws_instance: «metadata_options { http_tokens = "required" }¦»  ->  nothing
+            aws_instance: «ephemeral_block_device { device_name = "b" }¦»  ->  replace? a""", self.edited)
+
+    def test_a_set_with_a_hash_of_its_own_is_sure_only_in_what_that_reads(self):
+        self.agree("""
+            device_name = "«b¦c»"  ->  replace a
+            device_name = "b"; volume_size = «10¦20»  ->  replace? a
+            device_name = "b"; «snapshot_id = "s"¦»  ->  replace? a""", lambda text: self.edited(
+            f"aws_instance: ebs_block_device {{; {text}; }}"))
+
+    def test_the_plugin_framework_asks_nothing_inside_a_block_that_goes(self):
+        self.agree("""
+            aws_dsql_cluster: «multi_region_properties { witness_region = "a" }¦»  ->  replace? a
+            aws_dsql_cluster: multi_region_properties { witness_region = "«a¦b»" }  ->  replace a""", self.edited)
+
+
+class WhatTheProviderBlockGives(Rules):
+
+    def test_default_labels_are_an_edit_of_the_objects(self):
+        provider = block('provider "google"', 'default_labels = { team = "«a¦b»" }')
+        self.agree("""
+            google_compute_instance_template  ->  replace a
+            google_storage_bucket  ->  update a""", lambda kind: self.forecast(provider + block(f"{kind}.a")))
+
+    def test_its_own_region_may_be_written_out_or_left_out(self):
+        self.agree("""
+            «¦region = "north"»  ->  nothing
+            «region = "north"¦»  ->  nothing
+            «¦region = "south"»  ->  replace? a
+            «region = "south"¦»  ->  replace? a""", lambda line: self.forecast(
+            block('provider "aws"', 'region = "north"') + block("aws_vpc.a", line)) or "nothing")
+
+
+class ReleasesThatWereNotRead(Rules):
+
+    def locked(self, row):
+        version, _, text = row.partition(" ")
+        kind, _, lines = text.partition(": ")
+        return self.forecast({"main.tf": block(f"{kind}.a", *lines.split("; ")), **lock(kind.split("_")[0], version)}) or "nothing"
+
+    def test_an_argument_that_the_row_has_never_seen_is_open(self):
+        self.agree("""
+            6.999.0 aws_secretsmanager_secret: newer = "«a¦b»"  ->  replace? a
+            6.999.0 aws_secretsmanager_secret: «¦newer = false»  ->  replace? a
+            6.999.0 aws_secretsmanager_secret: replica { newer = "«a¦b»" }  ->  replace? a
+            6.999.0 aws_secretsmanager_secret: description = "«a¦b»"; tags = { newer = "«a¦b»" }  ->  update a
+            6.999.0 aws_vpc: timeouts { create = "«1m¦2m»" }  ->  update a
+            5.100.0 aws_flow_log: log_group_name = "«a¦b»"  ->  replace? a""", self.locked)
+
+    def test_the_answer_names_it_and_a_row_of_the_team_settles_it(self):
+        texts = {"main.tf": block("aws_vpc.a", 'newer = "«a¦b»"')}
+        self.assertIn("depends on newer, which aws_vpc does not have in the releases that minigraph has read", self.left_out(texts))
+        self.says(self.forecast({**texts, **types("aws_vpc | arguments newer")}), "update a")
+        self.says(self.forecast({**texts, **types("aws_vpc | always newer")}), "replace a")
+
+    def test_a_default_or_a_computed_argument_holds_where_it_was_read(self):
+        pypi = 'remote_repository_config {; python_repository {; «¦public_repository = "PYPI"»; }; }'
+        self.agree(f"""
+            6.20.0 google_artifact_registry_repository: {pypi}  ->  nothing
+            7.33.0 google_artifact_registry_repository: {pypi}  ->  replace a
+            6.46.0 aws_instance: «availability_zone = "a"¦»  ->  nothing
+            5.100.0 aws_instance: «availability_zone = "a"¦»  ->  replace? a
+            6.46.0 aws_iam_role: «¦path = "/"»  ->  nothing
+            5.100.0 aws_iam_role: «¦path = "/"»  ->  replace? a
+            5.100.0 aws_iam_role: «¦max_session_duration = 3600»  ->  nothing
+            4.74.0 azurerm_kubernetes_cluster_node_pool: «¦spot_max_price = -1»  ->  nothing""", self.locked)
 
 
 class TheRelease(Rules):

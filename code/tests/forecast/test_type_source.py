@@ -1,8 +1,11 @@
 """How tools/type_table reads the rules of a type from Go. The provider here is made up."""
 from __future__ import annotations
 
+import shutil
+import subprocess
 import sys
 import textwrap
+from pathlib import Path
 
 import main
 from native import Committed
@@ -58,7 +61,7 @@ def sdk(fields, more="", custom="nil"):
 
 class Source(Committed):
 
-    def row(self, *releases):
+    def row(self, *releases, without="arguments"):
         """Return the fields of acme_box, after each text has been a release."""
         tags = []
         for text in releases:
@@ -69,6 +72,7 @@ class Source(Committed):
         self.addCleanup(repository.close)
         found = provider_rules.rules_by_release((go_source.Revision(repository, tag) for tag in tags), "acme", bool)
         row = rows.row_of([(tag, types["acme_box"]) for tag, types in zip(tags, found)])
+        row.pop(without, None)
         return rows.line_of("", row, sorted(row)).removeprefix(" | ")
 
 
@@ -120,6 +124,24 @@ class TheSDK(Source):
             + '"c": ' + forcing % "func(k, old, new string) bool { return strings.EqualFold(old, new) }"
             + '"d": ' + forcing % 'func(k, old, new string) bool { return new == "" }')))
 
+    def test_a_set_with_a_hash_of_its_own_has_the_keys_that_the_hash_reads(self):
+        def row(function):
+            return self.row(sdk('"disk": {Type: schema.TypeSet, Optional: true, Set: %s, Elem: &schema.Resource{'
+                                'Schema: map[string]*schema.Schema{"a": common.Name(false)}}},' % function))
+        self.assertEqual("hashed disk=a,zone", row('func(v any) int { m := v.(map[string]any); return h(m["a"], m[common.Zone]) }'))
+        self.assertEqual("hashed disk=a", row('library.SimpleHash("a")'))
+        self.assertEqual("hashed disk=", row('func(v any) int { delete(v, "a"); return h(v["a"]) }'))
+        self.assertEqual("hashed disk=", row("library.Hash"))
+        self.assertEqual("", row("schema.HashResource(disk())"))
+
+    def test_a_whole_number_is_written_as_in_a_configuration(self):
+        self.assertEqual("defaults a=-1 b=0.5", self.row(sdk(
+            '"a": {Optional: true, Default: -1.0}, "b": {Optional: true, Default: 0.5},')))
+
+    def test_the_default_labels_have_the_rule_of_the_effective_ones(self):
+        self.assertEqual("always terraform_labels | tagged", self.row(sdk(
+            '"terraform_labels": {Computed: true}, "effective_labels": {Computed: true, ForceNew: true},')))
+
 
 class TheFramework(Source):
 
@@ -141,9 +163,56 @@ class Releases(Source):
             sdk('"a": common.Name(false), "b": common.Name(true),'),
             sdk('"a": common.Name(false), "b": common.Name(false), "c": common.Name(true),')))
 
+    def test_so_has_a_default_and_a_computed_argument(self):
+        self.assertEqual("defaults a=x@-1.1 a=y@1.1-1.2 | kept a@1.2-", self.row(
+            *(sdk('"a": {Optional: true, %s},' % more) for more in ('Default: "x"', 'Default: "y"', "Computed: true"))))
+
+    def test_the_arguments_of_all_releases_are_listed_with_those_in_their_blocks(self):
+        disk = '"disk": {Optional: true, Elem: &schema.Resource{Schema: map[string]*schema.Schema{"size": common.Name(false)}}},'
+        self.assertEqual("arguments a,disk disk=size", self.row(
+            sdk('"a": common.Name(false), "arn": {Computed: true},'), sdk(disk), without=""))
+
     def test_each_minor_release_of_two_major_ones_is_read(self):
         self.assertEqual(["v2.0.0", "v2.1.1", "v3.0.0", "v3.0.2"], write.chosen_tags(
             "v1.9.0 v2.0.0 v2.0.1 v2.1.1 v3.0.0-beta v3.0.0 v3.0.1 v3.0.2".split()))
+
+
+class OneProvider(Source):
+
+    def written(self, *words):
+        """Run a copy of the tool on a main.py with two rows, and return its status, its errors and the new rows."""
+        shutil.copytree(write.HERE, self.path("code/tools/type_table"), dirs_exist_ok=True)
+        head = (CODE / "main.py").read_text().partition('\nTYPE_TABLE = r"""\n')[0]
+        self.files({"code/main.py": head + '\nTYPE_TABLE = r"""\ngithub_a | data\nhelm_old\n"""\n'})
+        done = subprocess.run([sys.executable, self.path("code/tools/type_table/write.py"), self.path("clones"), *words],
+                              capture_output=True, text=True, check=False)
+        table = Path(self.path("code/main.py")).read_text().partition('\nTYPE_TABLE = r"""\n')[2]
+        return done.returncode, done.stderr, [line for line in table.splitlines() if line.startswith(("github", "helm"))]
+
+    def clone(self):
+        """Make a clone of the provider helm, and return where it is."""
+        self.commit({"acme/box.go": HEAD + sdk('"a": common.Name(true),').replace("acme_box", "helm_box"), "shared/a.go": SHARED})
+        self.git("tag v1.0.0")
+        shutil.copytree(self.path(".git"), self.path("clones/terraform-provider-helm"))
+        return self.path("clones/terraform-provider-helm")
+
+    def test_its_rows_are_written_anew_and_the_others_stay(self):
+        self.clone()
+        status, _, lines = self.written("helm")
+        self.assertEqual(0, status)
+        self.assertLessEqual({"github_a | data", "helm | version 1.0.0 1.0.0", "helm_box | always a | arguments a"}, set(lines))
+        self.assertNotIn("helm_old", lines)
+
+    def test_a_clone_that_is_missing_is_named_and_nothing_is_written(self):
+        status, errors, lines = self.written("helm")
+        self.assertEqual((1, ["github_a | data", "helm_old"]), (status, lines))
+        self.assertIn("git clone --bare https://github.com/hashicorp/terraform-provider-helm", errors)
+
+    def test_a_file_that_the_clone_lacks_is_named(self):
+        place = self.clone()
+        checksum = subprocess.check_output(["git", "-C", place, "rev-parse", "HEAD:shared/a.go"], text=True).strip()
+        Path(place, "objects", checksum[:2], checksum[2:]).unlink()
+        self.assertIn("the clone lacks shared/a.go", self.written("helm")[1])
 
 
 class Corrections(Source):

@@ -1,7 +1,7 @@
 """What a forecast knows of values that only the state has. «OLD¦NEW» marks an edit."""
 from __future__ import annotations
 
-from native import block
+from native import block, lock
 from tables import Specs
 
 OPEN = block('variable "x"') + block('variable "y"')
@@ -12,6 +12,11 @@ def user(code):
 
 
 class Forecasts(Specs):
+
+    def forecast(self, texts, *words):
+        """Lock a release that the table was read from, as the arguments here are made up."""
+        texts = {"main.tf": texts} if isinstance(texts, str) else texts
+        return super().forecast({**lock("aws", "6.46.0"), **texts}, *words)
 
     def changes(self, row):
         """Answer a row of the form ADDRESS; LINE; LINE | THE ARGUMENT OF A USER."""

@@ -37,6 +37,7 @@ class Argument(NamedTuple):
     is_secret: bool = False
     default: Any = None  # "?" if it has one that the source does not tell
     ignores: str = ""  # the kind of difference that the provider may not count
+    hashed: Optional[tuple[str, ...]] = None  # what a set of blocks is known to read, if it has a hash of its own
 
 
 class Rules(NamedTuple):
@@ -178,6 +179,22 @@ class Reader:
             return ""
         return "presence" if texts and texts <= {"", "0", "1"} and called <= TIDYING | {"Id"} else "any"
 
+    def hashed_by(self, function: Any) -> Optional[tuple[str, ...]]:
+        """Return the keys that the hash of a set surely reads, or None if it is the usual one, which reads all."""
+        if function is None:
+            return None
+        if isinstance(function, Opaque):
+            if function.name == "HashResource":
+                return None
+            return tuple(each for each in function.arguments if isinstance(each, str))  # a library makes it from the keys
+        if not isinstance(function, Closure):
+            return ()
+        nodes = list(nodes_in(function.node))
+        if any(node[0] == "name" and node[1] == "delete" for node in nodes):  # it names keys to leave them out
+            return ()
+        keys = (self.machine.value(node[2], function.scope) for node in nodes if node[0] == "index")
+        return tuple(key for key in keys if isinstance(key, str))
+
     def calls_of(self, function: Closure) -> list[Opaque]:
         """Return the calls that leave the repository when a function runs, also in the functions that it passes on."""
         calls = self.machine.calls = []
@@ -216,7 +233,8 @@ class Reader:
                 "sometimes" if isinstance(element, Opaque) and is_settable and not rule else "" if is_block else rule,
                 is_block, is_block and bool(rule), is_settable, bool(schema.get("Computed")), True, is_set,
                 bool(schema.get("Sensitive")), (default or None) if is_plain(default) else "?",
-                "any" if len(kinds) > 1 else "".join(kinds))
+                "any" if len(kinds) > 1 else "".join(kinds),
+                self.hashed_by(schema.get("Set")) if is_set and is_block else None)
             found.update(inner)
         return found
 

@@ -10,13 +10,15 @@ from provider_rules import Argument, Rules
 
 Row = dict[str, list[str]]
 DEEPEST_DEFAULT = 4  # names in a path; below that, a row only says that it does not know the defaults
+DEEPEST_ARGUMENT = 2  # names in a path; below that, a row does not say which arguments there are
+BY_RELEASE = ("counted", "kept", "defaults", "sets", "hashed", "loose")  # the other facts are those of the newest release
 Spans = tuple[tuple[str, str], ...]  # each rule of an argument, with the releases in which it holds
 # The provider works these out from the tags or labels, and knows them in the plan.
 DERIVED = ("tags_all", "terraform_labels", "effective_labels", "effective_annotations")
 
 
 def spans_of(history: list[tuple[str, str]]) -> Spans:
-    """Return each rule that an argument has had, with "@FROM-TO" if that was not in all releases that have it."""
+    """Return each rule or fact of an argument, with "@FROM-TO" if that was not in all releases that have it."""
     runs = [(rule, next(group)[0]) for rule, group in groupby(history, lambda each: each[1])]
     starts = ["", *(release for _, release in runs[1:]), ""]
     return tuple((rule, f"@{start}-{end}" if start or end else "")
@@ -40,8 +42,10 @@ def paths_down_to(path: str) -> list[str]:
 
 def default_word(default: object) -> str:
     """Return a default as a row writes it. One that a row cannot hold counts as unknown."""
+    if isinstance(default, float) and default.is_integer():
+        default = int(default)
     text = "".join((default if isinstance(default, str) else json.dumps(default)).split())  # spaces never make a sure difference
-    return text if re.fullmatch(r"[\w./:*$@,+~-]{0,40}", text, re.ASCII) else "?"
+    return text if re.fullmatch(r"[\w./:*$,+~-]{0,40}", text, re.ASCII) else "?"
 
 
 def row_of(releases: list[tuple[str, Rules]]) -> Row:
@@ -61,9 +65,19 @@ def row_of(releases: list[tuple[str, Rules]]) -> Row:
     for path, spans in ruled.items():
         for rule, span in spans:
             row.setdefault(rule, []).append(path + span)
-    for path, each in arguments.items():
-        for field, word in facts_of(path, each, path in leading, ruled):
-            row.setdefault(field, []).append(word)
+    for path in arguments:
+        facts = [(release, dict(facts_of(path, rules.arguments[path], rules.is_framework, path in leading, ruled)))
+                 for release, rules in releases if path in rules.arguments]
+        for field in {field for _, found in facts for field in found}:
+            history_of_field = [(release, found.get(field, "")) for release, found in facts]
+            for word, span in spans_of(history_of_field if field in BY_RELEASE else history_of_field[-1:]):
+                row.setdefault(field, []).append(word + span)
+    # The provider's default labels go into effective_labels, so they have its rule.
+    for rule, span in spans_of([(release, rules.arguments["effective_labels"].rule)
+                                for release, rules in releases if "effective_labels" in rules.arguments]):
+        row.setdefault(rule, []).append(f"terraform_labels{span}")
+    if newest.is_whole:
+        row["arguments"] = argument_words(releases)
     for name, causes in newest.renewed.items():
         if name in arguments and name not in DERIVED and "." not in name:
             row.setdefault("refreshes", []).append(name if "*" in causes or len(causes) > 6 else f"{name}={','.join(causes)}")
@@ -72,7 +86,19 @@ def row_of(releases: list[tuple[str, Rules]]) -> Row:
     return {**row, **{field: [] for field, holds in flags.items() if holds}}
 
 
-def facts_of(path: str, argument: Argument, has_rule: bool, ruled: dict[str, Spans]) -> Iterator[tuple[str, str]]:
+def argument_words(releases: list[tuple[str, Rules]]) -> list[str]:
+    """Return all that can be set in any release: "a,b" for the top level, and "b=c,d" for what is in the block b."""
+    names: dict[str, set[str]] = {}
+    for _, rules in releases:
+        for path, each in rules.arguments.items():
+            block, _, name = path.rpartition(".")
+            if each.is_settable and path not in DERIVED and path.count(".") < DEEPEST_ARGUMENT:
+                names.setdefault(block, set()).add(name)
+    return [f"{block}={','.join(sorted(inner))}".lstrip("=") for block, inner in names.items()]
+
+
+def facts_of(path: str, argument: Argument, is_framework: bool, has_rule: bool,
+             ruled: dict[str, Spans]) -> Iterator[tuple[str, str]]:
     """Yield the other fields in which an argument stands. Inside a block, only what may replace the object has them."""
     around = [ruled[outer] for outer in paths_down_to(path) if outer in ruled]
     is_sure = any(rule == "always" for spans in around for rule, _ in spans)
@@ -81,7 +107,7 @@ def facts_of(path: str, argument: Argument, has_rule: bool, ruled: dict[str, Spa
         yield "refreshes", path
     if not argument.is_settable or path in DERIVED:
         return
-    if argument.is_counted and not around:
+    if argument.is_counted or is_framework and argument.is_block and argument.rule == "always":
         yield "counted", path
     if path.count(".") >= DEEPEST_DEFAULT and (argument.is_computed or argument.default is not None):
         if is_sure:
@@ -92,6 +118,8 @@ def facts_of(path: str, argument: Argument, has_rule: bool, ruled: dict[str, Spa
         yield "defaults", f"{path}={default_word(argument.default)}"
     if argument.is_set and has_rule:
         yield "sets", path
+    if argument.hashed is not None:
+        yield "hashed", f"{path}={','.join(sorted(set(argument.hashed)))}"
     if argument.ignores and (is_sure or argument.is_counted):
         yield "loose", path if argument.ignores == "any" else f"{path}={argument.ignores}"
     if argument.is_secret:
