@@ -5,51 +5,38 @@ Each argument gets two made-up values. One plan creates an object with each. The
 the state, and a second plan swaps their values. Two values can refute "always" but cannot prove
 it, so also read the provider's source for ForceNewIf, CustomizeDiff and DiffSuppressFunc.
 
+With --blocks, it adds, removes and reorders nested blocks instead, and judges the forecast of each
+edit by the provider's plan. A replacement is "missed" if the forecast does not name it. One that
+does not happen is "false" if the forecast is sure of it, and "needless" if it says "may".
+
+    check_rows.py --blocks 300 --seed 1 --save edits.jsonl aws
+    check_rows.py --judge edits.jsonl        # again, without tofu or a provider
+
 It needs tofu and openssl, and Linux for Azure. Only "tofu init" uses the network: the providers
-get made-up credentials and a stub on loopback. The status is 1 if a row is contradicted.
+get made-up credentials and a stub on loopback. The status is 1 if a row is contradicted, or if a
+replacement is missed or false.
 """
 from __future__ import annotations
 
 import argparse
-import base64
 import json
-import os
 import re
-import ssl
 import subprocess
 import sys
 import tempfile
-import threading
 from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass, field
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
-from typing import Any
+
+import block_plans
+import block_verdicts
+from block_edits import Drawing
+from made_up_values import NEEDED, covers, sample
+from scratch_stack import SETTINGS, UNKNOWN, Resource, Tofu
 
 Row = dict[str, list[str]]
 BATCH, ROUNDS, DEPTH = 250, 8, 3  # arguments in a plan, tries at valid values, longest path
-UNKNOWN = "terraform_data.unknown.output"  # passes every validation
-UUID = "11111111-1111-1111-1111-111111111111"
-SETTINGS = {
-    "aws": dict(region="eu-west-1", access_key="made-up", secret_key="made-up", max_retries=1,
-                skip_credentials_validation=True, skip_requesting_account_id=True),
-    "google": dict(project="made-up", zone="europe-west1-b", access_token="made-up"),
-    "azurerm": dict(features={}, subscription_id=UUID, tenant_id=UUID, client_id=UUID,
-                    client_secret="made-up", use_cli=False, resource_provider_registrations="none"),
-}
-# The first pattern that is found in an argument's path gives its text; # is 1 or 2.
-# An id is a date because the time provider insists on that.
-TEXTS = {"region$": "eu-west-#", "cidr|address_(prefix|space)": "10.#.0.0/16", "version$": "7.#",
-         "arns?$|kms_key(_id)?$": "arn:aws:kms:eu-west-1:123456789012:key/#",
-         "(policy|pattern)$": '{"Id":"#","rules":[{"rulePriority":#,"selection":{}}]}',
-         "definitions$": '[{"name":"app#"}]', "(_time|rfc3339|^id)$": "209#-01-01T00:00:00Z",
-         "_pem$": "-----BEGIN KEY-----\n#\n-----END KEY-----\n", "_permission$": "070#",
-         "": "madeup#"}
-# Arguments without which a type cannot be planned, and whose errors repair() cannot follow.
-NEEDED = {"aws_dynamodb_table": {"billing_mode": ["PAY_PER_REQUEST", "PROVISIONED"]},
-          "aws_ebs_volume": {"type": ["io1", "io2"], "iops": [100, 200]},
-          "aws_fsx_openzfs_file_system": {"throughput_capacity": [64, 128]},
-          "aws_kinesis_stream": {"shard_count": [1, 2]}}
 # Whether the object is replaced when the value grows, and when it shrinks.
 OUTCOMES = {(True, True): "always", (False, True): "shrinks", (True, False): "sometimes",
             (False, False): "update"}
@@ -68,102 +55,22 @@ class Trial:
     error: str = ""
 
 
-class Stub(BaseHTTPRequestHandler):
-    """Answers Azure's sign-in and DynamoDB's look-up; refuses the rest, also as a proxy."""
-
-    def answer(self) -> None:
-        self.rfile.read(int(self.headers.get("Content-Length", 0)))
-        here = f"https://{self.headers['Host']}"
-        claims = base64.urlsafe_b64encode(json.dumps({"oid": UUID}).encode()).decode().rstrip("=")
-        login = dict(loginEndpoint=here, audiences=[here], tenant="common", identityProvider="AAD")
-        body = dict(name="Stub", resourceManager=here, microsoftGraphResourceId=here,
-                    authentication=login, access_token=f"e30.{claims}.x", expires_in=9999,
-                    suffixes=dict.fromkeys(("storage", "keyVaultDns", "mhsmDns"), "localhost"),
-                    Table={"TableStatus": "ACTIVE"})
-        asked = self.path + self.headers.get("X-Amz-Target", "")
-        self.send_response_only(200 if re.search("/endpoints|/token$|Table$", asked) else 400)
-        self.end_headers()
-        self.wfile.write(json.dumps(body).encode())
-
-    do_GET = do_POST = do_CONNECT = answer
-
-
-class Tofu:
-    """A scratch stack with one provider, which sees none of the user's credentials."""
-
-    def __init__(self, folder: Path, provider: str, version: str) -> None:
-        self.folder, self.source = folder, "terraform.io/builtin/terraform"
-        if provider != "terraform":
-            self.source = f"registry.opentofu.org/hashicorp/{provider}"
-            (folder / "provider.tf.json").write_text(json.dumps({
-                "terraform": {"required_providers": {provider: {"version": version}}},
-                "provider": {provider: SETTINGS.get(provider, {})}}))
-        for command in ("tofu init -no-color",
-                        "openssl req -x509 -newkey rsa:2048 -nodes -keyout key -out certificate"
-                        " -subj /CN=stub -addext subjectAltName=IP:127.0.0.1"):
-            subprocess.run(command.split(), cwd=folder, check=True, capture_output=True, text=True)
-        plain, secure = (ThreadingHTTPServer(("127.0.0.1", 0), Stub) for _ in range(2))
-        context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-        context.load_cert_chain(folder / "certificate", folder / "key")
-        secure.socket = context.wrap_socket(secure.socket, server_side=True)
-        for server in (plain, secure):
-            threading.Thread(target=server.serve_forever, daemon=True).start()
-        stub = f"127.0.0.1:{plain.server_port}"
-        self.environment = dict(
-            dict.fromkeys(("HTTP_PROXY", "HTTPS_PROXY", "AWS_ENDPOINT_URL"), f"http://{stub}"),
-            PATH=os.environ["PATH"], HOME=str(folder), SSL_CERT_FILE=str(folder / "certificate"),
-            AWS_EC2_METADATA_DISABLED="true", GCE_METADATA_HOST=stub, TF_LOG_SDK="off",
-            ARM_METADATA_HOSTNAME=f"127.0.0.1:{secure.server_port}",
-            ARM_PROVIDER_ENHANCED_VALIDATION="false")
-        (folder / "unknown.tf").write_text('resource "terraform_data" "unknown" {\n'
-                                           "input = jsondecode(timestamp())\n}\n")
-        schemas = self.run("providers", "schema")[0]["provider_schemas"]
-        self.schemas = schemas[self.source]["resource_schemas"]
-
-    def run(self, *words: str) -> list[dict]:
-        """Return the JSON lines that a command prints."""
-        done = subprocess.run(["tofu", *words, "-json"], cwd=self.folder, env=self.environment,
-                              capture_output=True, text=True, check=False)
-        return [json.loads(line) for line in done.stdout.splitlines() if line.startswith("{")]
-
-    def plan(self, trials: list[Trial]) -> list[tuple[Trial, str, str]]:
-        """Plan two objects a trial, swapped if they exist; return each error with its path."""
-        lines, state, errors = [], [], []
-        for number, trial in enumerate(trials):
-            for side in (0, 1):
-                body = [("", f'resource "{trial.type}" "n{number}_{side}" {{'),
-                        *written(trial, trial.schema["block"], side), ("", "}")]
-                lines += [(trial, path, text) for path, text in body]
-                if trial.changes:
-                    old = stored(trial, trial.schema["block"], trial.changes[1 - side]["after"])
-                    state.append(dict(
-                        mode="managed", type=trial.type, name=f"n{number}_{side}",
-                        provider=f'provider["{self.source}"]',
-                        instances=[dict(schema_version=trial.schema["version"], attributes=old)]))
-        (self.folder / "main.tf").write_text("".join(f"{text}\n" for _, _, text in lines))
-        (self.folder / "terraform.tfstate").write_text(json.dumps(dict(version=4, resources=state)))
-        (self.folder / "plan").unlink(missing_ok=True)
-        for message in self.run("plan", "-refresh=false", "-out=plan"):
-            error = message.get("diagnostic", {})
-            place = error.get("range", {})
-            if error.get("severity") == "error" and place.get("filename") == "main.tf":
-                trial, path, _ = lines[place["start"]["line"] - 1]
-                trial.error = " ".join(f"{error['summary']} {error['detail']}".split())
-                errors.append((trial, path, trial.error))
-        if len(trials) > 1 and any("Plugin did not respond" in error for _, _, error in errors):
-            # A value that crashes the provider must not spoil the other trials.
-            return self.plan(trials[:len(trials) // 2]) + self.plan(trials[len(trials) // 2:])
-        changes = {each["name"]: each["change"] for plan in self.run("show", "-plan=plan")
-                   for each in plan.get("resource_changes", ())}
-        for number, trial in enumerate(trials):
-            pair = [changes.get(f"n{number}_{side}", {}) for side in (0, 1)]
-            trial.changes = pair if all(pair) else []
-        return errors
-
-
-def covers(outer: str, path: str) -> bool:
-    """Return whether a path is the outer one or lies below it."""
-    return f"{path}.".startswith(f"{outer}.")
+def plan_trials(tofu: Tofu, trials: list[Trial]) -> list[tuple[Trial, str, str]]:
+    """Plan two objects a trial, swapped if they exist; return each error with its path."""
+    resources, owners = [], {}
+    for number, trial in enumerate(trials):
+        block = trial.schema["block"]
+        for side in (0, 1):
+            old = stored(trial, block, trial.changes[1 - side]["after"]) if trial.changes else None
+            resources.append(Resource(trial.type, f"n{number}_{side}", list(written(trial, block, side)), old))
+            owners[f"n{number}_{side}"] = trial
+    changes, errors = tofu.plan(resources)
+    for error in errors:
+        owners[error.name].error = error.text
+    for number, trial in enumerate(trials):
+        pair = [changes.get(f"n{number}_{side}", {}) for side in (0, 1)]
+        trial.changes = pair if all(pair) else []
+    return [(owners[error.name], error.path, error.text) for error in errors]
 
 
 def arguments(block: dict, prefix: str = "") -> Iterator[str]:
@@ -175,18 +82,6 @@ def arguments(block: dict, prefix: str = "") -> Iterator[str]:
     for name, each in block.get("block_types", {}).items():
         if name != "timeouts" and prefix.count(".") + 1 < DEPTH:
             yield from arguments(each["block"], f"{prefix}{name}.")
-
-
-def sample(kind: Any, path: str, side: int, pair: list | None = None) -> Any:
-    """Return the smaller (side 0) or the larger made-up value of a type."""
-    if kind[0] == "object":
-        return {name: sample(each, name, side) for name, each in kind[1].items()}
-    if isinstance(kind, list):
-        element = sample(kind[1], path, side, pair)
-        return {"key": element} if kind[0] == "map" else [element]
-    text = next(text for pattern, text in TEXTS.items() if re.search(pattern, path))
-    pair = pair or {"bool": [False, True], "number": [10, 20]}.get(kind)
-    return pair[side] if pair else text.replace("#", str(side + 1))
 
 
 def written(trial: Trial, block: dict, side: int, prefix: str = "") -> Iterator[tuple[str, str]]:
@@ -246,13 +141,13 @@ def measure(tofu: Tofu, trials: list[Trial]) -> None:
     waiting = trials
     for _ in range(ROUNDS):
         before = {repr((each.type, each.path, each.values, each.companions)) for each in waiting}
-        errors = tofu.plan(waiting) if waiting else []
+        errors = plan_trials(tofu, waiting) if waiting else []
         for trial, path, error in errors:
             repair(trial, path, error)
         stuck = {id(each) for each, _, _ in errors
                  if repr((each.type, each.path, each.values, each.companions)) in before}
         waiting = [each for each in waiting if not each.changes and id(each) not in stuck]
-    tofu.plan([each for each in trials if each.changes])
+    plan_trials(tofu, [each for each in trials if each.changes])
 
 
 def outcome(trial: Trial) -> tuple[str, str]:
@@ -340,29 +235,74 @@ def report(tofu: Tofu, types: list[str], table: dict[str, Row], shared: Row) -> 
         yield proposal([each for each in trials if each.type == name], shared)
 
 
-def main() -> int:
-    """Check the chosen rows, one provider at a time."""
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--table", type=Path, default=Path(__file__).parents[1] / "main.py",
-                        metavar="FILE", help="a file of rows (default: TYPE_TABLE in main.py)")
-    parser.add_argument("--data", action="store_true", help="only the types that hold data")
-    parser.add_argument("names", nargs="*", metavar="TYPE or PROVIDER")
-    options = parser.parse_args()
-    table, contradicted = read_table(options.table), False
-    names = options.names or ["terraform", *SETTINGS, "local", "null", "random", "time", "tls"]
-    types = [name for name in sorted({*table, *names})
-             if "_" in name and (name in names or name.split("_")[0] in names)
-             and (not options.data or "data" in table.get(name, {}))]
-    if not types:
-        parser.error("no row matches; name a type (aws_vpc) or a provider of the table (aws)")
-    for provider in sorted({name.split("_")[0] for name in types}):
-        shared, own = table.get(provider, {}), [x for x in types if x.startswith(f"{provider}_")]
-        with tempfile.TemporaryDirectory() as folder:
-            tofu = Tofu(Path(folder), provider, f">= {shared.get('version', ['0'])[0]}")
+@contextmanager
+def scratch_stack(provider: str, shared: Row, release: str | None) -> Iterator[Tofu]:
+    """Yield a stack with this release of a provider, or else with the newest that tofu finds."""
+    with tempfile.TemporaryDirectory() as folder:
+        yield Tofu(Path(folder), provider, release or f">= {shared.get('version', ['0'])[0]}")
+
+
+def check_arguments(types: dict[str, list[str]], table: dict[str, Row], options: argparse.Namespace) -> int:
+    """Print a verdict for each argument of each provider's types, and return the exit status."""
+    contradicted = False
+    for provider, own in types.items():
+        shared = table.get(provider, {})
+        with scratch_stack(provider, shared, options.release) as tofu:
             for line in report(tofu, own, table, shared):
                 contradicted |= line.startswith("contradicted")
                 print(line, flush=True)
     return int(contradicted)
+
+
+def check_blocks(types: dict[str, list[str]], table: dict[str, Row], options: argparse.Namespace) -> int:
+    """Draw and plan edits of blocks for each provider, judge their forecasts, and return the exit status."""
+    cases: list[block_verdicts.Case] = []
+    for provider, own in types.items():
+        with scratch_stack(provider, table.get(provider, {}), options.release) as tofu:
+            rows = {name: table[name] for name in own if name in table and name in tofu.schemas}
+            cases += block_plans.cases(tofu, Drawing(rows, tofu.schemas, options.seed), options.blocks)
+    if options.save:
+        block_verdicts.save(cases, options.save)
+    return block_verdicts.judge(cases, options.table)
+
+
+def command_line() -> argparse.ArgumentParser:
+    """Return the parser of the options."""
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--table", type=Path, default=Path(__file__).parents[1] / "main.py", metavar="FILE",
+                        help="a file of rows (default: main.py); with --blocks or --judge, also the program that is judged")
+    parser.add_argument("--data", action="store_true", help="only the types that hold data")
+    parser.add_argument("--release", metavar="VERSION", help="the provider's version (default: the newest)")
+    mode = parser.add_mutually_exclusive_group()
+    mode.add_argument("--blocks", type=int, metavar="COUNT", help="try this many edits of blocks for each provider")
+    mode.add_argument("--judge", type=Path, metavar="FILE", help="judge the edits that --save has written")
+    parser.add_argument("--seed", type=int, default=1, help="which edits --blocks draws (default: 1)")
+    parser.add_argument("--save", type=Path, metavar="FILE", help="write the edits of --blocks and the provider's answers")
+    parser.add_argument("names", nargs="*", metavar="TYPE or PROVIDER")
+    return parser
+
+
+def main() -> int:
+    """Check the chosen rows, one provider at a time."""
+    parser = command_line()
+    options = parser.parse_args()
+    if options.save and options.blocks is None:
+        parser.error("--save needs --blocks")
+    if options.blocks is not None and (options.blocks < 1 or not options.names):
+        parser.error("--blocks needs a count above 0, and a type or a provider")
+    if options.judge:
+        return block_verdicts.judge(block_verdicts.load(options.judge), options.table)
+    table = read_table(options.table)
+    names = options.names or ["terraform", *SETTINGS, "local", "null", "random", "time", "tls"]
+    types: dict[str, list[str]] = {}
+    for name in sorted({*table, *names}):
+        provider = name.split("_")[0]
+        if "_" in name and (name in names or provider in names) and (not options.data or "data" in table.get(name, {})):
+            types.setdefault(provider, []).append(name)
+    if not types:
+        parser.error("no row matches; name a type (aws_vpc) or a provider of the table (aws)")
+    check = check_blocks if options.blocks else check_arguments
+    return check(types, table, options)
 
 
 if __name__ == "__main__":
