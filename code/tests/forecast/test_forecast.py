@@ -82,7 +82,7 @@ class AnEditedArgument(Tabled):
             aws_ecr_repository: «¦encryption_configuration { encryption_type = "KMS" }»  ->  replace
             aws_ecr_repository: «¦encryption_configuration { encryption_type = "AES256" }»  ->  replace?
             aws_instance: root_block_device { volume_size = «8¦9» }  ->  update
-            aws_dynamodb_table: attribute { name = "a" }; «¦attribute { name = "b" }»  ->  update
+            aws_security_group: ingress { to_port = 1 }; «¦ingress { to_port = 2 }»  ->  update
             aws_dynamodb_table: attribute { name = "«a¦b»" }; attribute { name = "«b¦a»" }  ->  update?
             aws_lb: «logs { a = 1 }¦dynamic "logs" {; for_each = [1]; iterator = i; content { a = i.value }; }»  ->  nothing
             aws_instance: dynamic "ebs_block_device" {; for_each = var.open«¦.a»; content {}; }  ->  replace?""")

@@ -42,8 +42,8 @@ class ADoubtIsExplained(Edited):
 class AMovedBlockIsOfferedOnlyWhereItHelps(Edited):
 
     def test_an_object_that_follows_a_replaced_one_would_be_replaced_in_spite_of_it(self):
-        grant = block('resource "azurerm_role_assignment" "«old¦new»"', "scope = azurerm_public_ip.ip.id", 'principal_id = "p"')
-        self.assertEqual(["renamed", ""], [self.rules(block("azurerm_public_ip.ip", f'name = "{name}"') + grant)
+        grant = block('resource "azurerm_role_assignment" "«old¦new»"', "scope = azurerm_route_table.t.id", 'principal_id = "p"')
+        self.assertEqual(["renamed", ""], [self.rules(block("azurerm_route_table.t", f'name = "{name}"') + grant)
                                            for name in ("one", "«one¦two»")])
 
     def test_an_object_follows_one_that_is_renamed_but_not_one_that_is_lost(self):

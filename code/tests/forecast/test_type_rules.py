@@ -101,7 +101,8 @@ class Blocks(Rules):
             google_secret_manager_secret: replication {{; user_managed {{; «{replicas("a", "b")}¦{replicas("b", "a")}»; }}; }}
                 ->  replace? a
             aws_instance: ebs_block_device {{ device_name = "b" }}; «ebs_block_device {{ device_name = "c" }}¦»  ->  replace? a
-            aws_ecs_task_definition: volume {{; name = "v"; «docker_volume_configuration {{ scope = "task" }}¦»; }}  ->  replace? a
+            aws_ecs_task_definition: volume {{; name = "v"; «docker_volume_configuration {{ scope = "task" }}¦»; }}
+                ->  replace? a
             google_monitoring_uptime_check_config: «¦http_check {{ path = "/x" }}»  ->  replace? a""", self.edited)
 
     def test_it_is_sure_if_their_number_counts_whatever_they_hold(self):
@@ -157,7 +158,8 @@ class ReleasesThatWereNotRead(Rules):
     def locked(self, row):
         version, _, text = row.partition(" ")
         kind, _, lines = text.partition(": ")
-        return self.forecast({"main.tf": block(f"{kind}.a", *lines.split("; ")), **lock(kind.split("_")[0], version)}) or "nothing"
+        texts = {"main.tf": block(f"{kind}.a", *lines.split("; ")), **lock(kind.split("_")[0], version)}
+        return self.forecast(texts) or "nothing"
 
     def test_an_argument_that_the_row_has_never_seen_is_open(self):
         self.agree("""
@@ -170,7 +172,7 @@ class ReleasesThatWereNotRead(Rules):
 
     def test_the_answer_names_it_and_a_row_of_the_team_settles_it(self):
         texts = {"main.tf": block("aws_vpc.a", 'newer = "«a¦b»"')}
-        self.assertIn("depends on newer, which aws_vpc does not have in the releases that minigraph has read", self.left_out(texts))
+        self.assertIn("newer, which aws_vpc does not have in the releases that minigraph has read", self.left_out(texts))
         self.says(self.forecast({**texts, **types("aws_vpc | arguments newer")}), "update a")
         self.says(self.forecast({**texts, **types("aws_vpc | always newer")}), "replace a")
 
@@ -229,7 +231,7 @@ class ATypeWithoutARow(Rules):
         self.says(self.left_out(block("acme_key.a", 'size = «1¦2»') + block("aws_ebs_volume.a", "kms_key_id = acme_key.a.id")
                                 + block("aws_s3_bucket.a", "tags = { key = acme_key.a.id }")), """
             acme_key.a: minigraph does not know whether a change of size replaces this type.
-            If it does, the data in aws_ebs_volume.a may be lost too.""")
+            If it does, aws_ebs_volume.a may be lost too.""")
 
     def test_other_providers_have_data_holders_too(self):
         for kind in ("github_repository", "hcloud_volume", "snowflake_table", "oci_objectstorage_bucket"):
@@ -277,7 +279,7 @@ class TheRowsOfATeam(Rules):
         self.says(self.forecast(files), "replace a")
 
     def test_a_mistake_is_an_error_with_its_line(self):
-        for row, words in (("acme_box | allways a", 'no field "allways"'), ("acme_box | data a", 'Write it as "data"'),
+        for row, words in (("acme_box | allways a", 'no field "allways"'), ("acme_box | data a", '"data" or "data address"'),
                            ("acme_box | shrinks", "is not valid"), ("acme box", "not the name of a type"),
                            ("acme_a | data", "has a row already"), ("acme_box | always a@.-", "is not valid")):
             self.assertRegex(" ".join(self.compared({**self.BOX, **types("acme_a", row)}).err.split()), f"line 3.*{words}")

@@ -127,10 +127,12 @@ class TheSDK(Source):
     def test_a_set_with_a_hash_of_its_own_has_the_keys_that_the_hash_reads(self):
         def row(function):
             return self.row(sdk('"disk": {Type: schema.TypeSet, Optional: true, Set: %s, Elem: &schema.Resource{'
-                                'Schema: map[string]*schema.Schema{"a": common.Name(false)}}},' % function))
-        self.assertEqual("hashed disk=a,zone", row('func(v any) int { m := v.(map[string]any); return h(m["a"], m[common.Zone]) }'))
+                                'Schema: map[string]*schema.Schema{"a": common.Name(false)}}},' % function)
+                            + "func by(keys ...string) Hash { return func(m Map) int { for _, k := range keys { h(m[k]) } } }")
+        self.assertEqual("hashed disk=a,zone", row('func(v any) int { m := v.(Map); return h(m["a"], m[common.Zone]) }'))
         self.assertEqual("hashed disk=a", row('library.SimpleHash("a")'))
         self.assertEqual("hashed disk=", row('func(v any) int { delete(v, "a"); return h(v["a"]) }'))
+        self.assertEqual("hashed disk=a,b", row('by("a", "b")'))
         self.assertEqual("hashed disk=", row("library.Hash"))
         self.assertEqual("", row("schema.HashResource(disk())"))
 

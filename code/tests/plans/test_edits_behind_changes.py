@@ -3,7 +3,7 @@ from __future__ import annotations
 
 import json
 
-from native import Committed, block
+from native import Committed, block, lock
 from tables import Specs
 
 LOCALS = """\
@@ -147,6 +147,7 @@ class InTheTextOfAPlan(Specs):
 class InAForecast(Specs):
 
     def causes(self, texts):
+        texts = {**lock("aws", "6.46.0"), **({"main.tf": texts} if isinstance(texts, str) else texts)}  # v is made up
         return "; ".join(f"{each['action']} {each['address']}: {each['cause'] or 'no cause'}"
                          for each in self.answer(texts)["changes"]).replace("main.tf:", "line ")
 

@@ -264,7 +264,7 @@ class DangersOfAReplacement(Specs):
     def test_a_provider_that_loses_its_settings(self):
         self.says(self.findings(
             block("aws_eks_cluster.c", 'name = "«a¦b»"') + block("helm_release.r")
-            + block('provider "helm"', "host = aws_eks_cluster.c.endpoint")), """
+            + block('provider "helm"', "host = aws_eks_cluster.c.endpoint")).splitlines()[-1], """
             lost-with-provider (error): provider.helm gets its settings from aws_eks_cluster.c. Once
                 that resource is destroyed, the provider can no longer manage helm_release.r. ->
                 Apply twice: first remove what provider.helm manages, then change aws_eks_cluster.c.

@@ -88,7 +88,7 @@ class AFileOfVariablesCountsKeyByKey(Checked):
         self.says(self.outcome({**APP, "app/prod.tfvars": "cidr = 1\n«stale = 1¦»"}), "nothing")
 
     def test_a_possible_run_closes_none(self):
-        self.says(self.outcome({"s/app/main.tf": block('variable "a"', "default = 0") + block("aws_vpc.a", "other = var.a"),
+        self.says(self.outcome({"s/app/main.tf": block('variable "a"', "default = 0") + block("aws_vpc.a", "tags = var.a"),
                                 "v/live.tfvars": "a = «1¦2»"}), "unused-file v/live.tfvars")
 
     def test_whatever_its_ending_is_if_it_sets_the_variables_of_a_stack(self):
@@ -129,7 +129,7 @@ class AChangedOutputIsOwed(Checked):
     def test_a_new_one_to_a_reader_that_has_done_without_it(self):
         state = block("data.terraform_remote_state.s", 'backend = "s3"', 'config = { bucket = "b", key = "net" }')
         for value, result in (("try(OUTPUTS.a, 0)", "output net"), ("«0¦OUTPUTS.a»", "update? app")):
-            reader = block("aws_vpc.v", f"other = {value}".replace("OUTPUTS", "data.terraform_remote_state.s.outputs"))
+            reader = block("aws_vpc.v", f"tags = {value}".replace("OUTPUTS", "data.terraform_remote_state.s.outputs"))
             self.says(self.outcome({"net/main.tf": self.s3("net") + "«¦" + block('output "a"', "value = 1") + "»",
                                     "app/main.tf": state + reader}), result)
 

@@ -161,7 +161,7 @@ class WhatInferenceRejectsStaysPossible(Checked):
     def test_it_adds_no_update_and_no_destruction_that_another_run_shows(self):
         files = {"e/prod.tfvars": 'env = "prod"'}
         self.says(self.outcome({"s/app/main.tf": ENV + network('"${var.env}«a¦b»"'), **files}), "replace s/app")
-        self.says(self.outcome({"s/app/main.tf": BY_ENV.replace("cidr_block", "other"), **files}), "nothing")
+        self.says(self.outcome({"s/app/main.tf": BY_ENV.replace("cidr_block", "enable_dns_support"), **files}), "nothing")
 
     def test_the_advice_ends_the_doubt_in_the_change_that_follows_it(self):
         for texts, result in (

@@ -192,7 +192,9 @@ class Reader:
         nodes = list(nodes_in(function.node))
         if any(node[0] == "name" and node[1] == "delete" for node in nodes):  # it names keys to leave them out
             return ()
-        keys = (self.machine.value(node[2], function.scope) for node in nodes if node[0] == "index")
+        keys = [self.machine.value(node[2], function.scope) for node in nodes if node[0] == "index"]
+        given = (function.scope.names.get(node[1]) for node in nodes if node[0] == "name")  # as to a maker of hashes
+        keys += [key for each in given if isinstance(each, list) for key in each]
         return tuple(key for key in keys if isinstance(key, str))
 
     def calls_of(self, function: Closure) -> list[Opaque]:

@@ -1,0 +1,91 @@
+"""Which objects are lost for good when they are destroyed, and what the answer calls that."""
+from __future__ import annotations
+
+from native import block
+from tables import Specs, planned
+
+IGNORED = "lifecycle { ignore_changes = [value] }"
+
+
+class Losses(Specs):
+
+    def deleted(self, row):
+        """Return what the verdict says is lost if the block "TYPE; LINE; LINE" is deleted."""
+        kind, *lines = row.split("; ")
+        text = block('variable "x"') + block("aws_db_instance.main") + f"«{block(f'{kind}.a', *lines)}¦»"
+        found = self.answer(text)
+        self.assertEqual(["delete"], [each["action"] for each in found["changes"]])
+        self.assertTrue(found["complete"], row)
+        first = self.compared(text).out.partition("\n")[0]
+        return first.removeprefix("This change loses ").rstrip(".") if found["findings"] else "nothing"
+
+
+class ByTheType(Losses):
+
+    def test_the_verdict_names_what_does_not_come_back(self):
+        self.agree("""
+            aws_s3_bucket  ->  data
+            aws_route53_zone  ->  a DNS zone
+            aws_eip  ->  a public address
+            google_container_cluster  ->  a cluster
+            azurerm_resource_group  ->  the contents of an account or a group
+            aws_acmpca_certificate_authority  ->  a key
+            google_pubsub_subscription  ->  unread messages""", self.deleted)
+
+    def test_what_teams_delete_every_week_is_listed_and_fails_nothing(self):
+        for kind in ("helm_release", "kubernetes_manifest", "aws_instance", "aws_ssm_parameter", "tls_private_key"):
+            self.assertEqual("nothing", self.deleted(kind))
+
+    def test_the_finding_and_its_advice_use_the_same_word(self):
+        found = self.findings(block("aws_eip.a", 'public_ipv4_pool = "«a¦b»"'))
+        self.assertIn("The public address of aws_eip.a would be lost", found)
+        self.assertIn("To keep the address, take back", found)
+        self.assertNotIn("data", found.removeprefix("data-loss"))
+
+    def test_several_kinds_share_one_sentence(self):
+        text = block("aws_vpc.v") + "«" + block("aws_eip.a") + block("aws_s3_bucket.a") + block("aws_route53_zone.a") + "¦»"
+        self.assertIn("This change loses data, a public address and a DNS zone.", self.compared(text).out)
+
+
+class ByTheArguments(Losses):
+
+    def test_a_data_disk_goes_with_its_machine_unless_it_is_told_to_stay(self):
+        kept = "ebs_block_device { delete_on_termination = false }"
+        self.agree(f"""
+            aws_instance; ebs_block_device {{ volume_size = 9 }}  ->  a data disk
+            aws_instance; {kept}  ->  nothing
+            aws_instance; {kept}; ebs_block_device {{ volume_size = 9 }}  ->  a data disk
+            aws_instance; ebs_block_device {{ delete_on_termination = var.x }}  ->  a data disk
+            aws_instance; root_block_device {{ volume_size = 9 }}  ->  nothing
+            azurerm_virtual_machine; storage_data_disk {{ name = "d" }}  ->  nothing
+            azurerm_virtual_machine; storage_data_disk {{ name = "d" }}; delete_data_disks_on_termination = true
+                ->  a data disk""", self.deleted)
+
+    def test_a_replica_a_view_and_an_inner_address_hold_nothing(self):
+        self.agree("""
+            aws_db_instance; replicate_source_db = aws_db_instance.main.arn  ->  nothing
+            aws_db_instance; replicate_source_db = var.x  ->  data
+            aws_db_instance; replicate_source_db = null  ->  data
+            google_bigquery_table; view { query = "q" }  ->  nothing
+            aws_elasticache_cluster; engine = "memcached"  ->  nothing
+            aws_elasticache_cluster; engine = var.x  ->  data
+            google_compute_address; address_type = "INTERNAL"  ->  nothing
+            google_compute_address  ->  a public address""", self.deleted)
+
+    def test_a_parameter_is_lost_only_if_its_value_is_left_to_someone_else(self):
+        self.agree(f"""
+            aws_ssm_parameter; value = "v"  ->  nothing
+            aws_ssm_parameter; value = "v"; {IGNORED}  ->  a value that is not in the files""", self.deleted)
+
+    def test_a_real_plan_is_judged_by_its_old_values(self):
+        def rules(goes):
+            self.root(block("aws_vpc.v"))
+            self.plan([planned("aws_instance.a", "delete", {"ebs_block_device": [{"delete_on_termination": goes}]}),
+                       planned("aws_vpc.v", "no-op", {}, {})])
+            return self.run_main("review", "-plan=p").status
+        self.assertEqual([2, 0], [rules(True), rules(False)])
+
+    def test_a_row_of_the_team_holds_for_every_object(self):
+        settings = {".minigraph.hcl": 'types = "aws_instance | data"'}
+        found = self.findings({**settings, "main.tf": block("aws_vpc.v") + f"«{block('aws_instance.a')}¦»"})
+        self.assertIn("The data in aws_instance.a would be lost.", found)
