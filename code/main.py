@@ -2538,23 +2538,68 @@ def version_numbers(text: str) -> tuple[int, ...]:
     return tuple([*numbers, 0, 0, 0][:3])
 
 
+def pre_release_of(text: str) -> str:
+    """Return "rc.1" for "2.0.0-rc.1" and for ">= 2.0.0-rc.1", and "" for a finished release."""
+    found = CONSTRAINT.match(text)
+    return (found[3] or "").removeprefix("-") if found else ""
+
+
+def release_order(text: str) -> tuple[Any, ...]:
+    """Return a key by which 2.0.0-rc.2 comes before 2.0.0-rc.10, and that before 2.0.0."""
+    name = pre_release_of(text)
+    parts = [(0, int(part), "") if part.isdecimal() else (1, 0, part) for part in name.split(".")]
+    return version_numbers(text), not name, parts
+
+
+def meets(constraint: re.Match[str], version: str, least_fixed: int) -> bool:
+    """Return whether a version is on the right side of one bound. "~>" keeps its first numbers."""
+    sign = constraint[1] or "="
+    fixed = max(least_fixed, constraint[2].count(".")) if sign == "~>" else 0
+    return (VERSION_TESTS[sign](release_order(version), release_order(constraint[0]))
+            and version_numbers(version)[:fixed] == version_numbers(constraint[0])[:fixed])
+
+
+def constraints_in(text: str) -> list[re.Match[str]] | None:
+    """Return each constraint in a text, or None if one is invalid."""
+    found = [CONSTRAINT.fullmatch(each) for each in text.split(",") if each.strip()]
+    return None if None in found else cast("list[re.Match[str]]", found)
+
+
 def allows(constraints: str, version: str) -> bool:
-    """Return whether a version meets all constraints in a text. One that is invalid allows none."""
-    numbers = version_numbers(version)
-    for text in filter(str.strip, constraints.split(",")):
-        found = CONSTRAINT.fullmatch(text)
-        if not found:
+    """Return whether a provider's version meets all constraints. One that is invalid allows none.
+
+    "~> 5" stays within 5, and a pre-release has to be asked for exactly.
+    """
+    found = constraints_in(constraints)
+    is_exact = any(each[1] in (None, "=") for each in found or ())
+    if found is None or pre_release_of(version) and not is_exact:
+        return False
+    return all(meets(each, version, 1) for each in found)
+
+
+def module_allows(constraints: str, version: str) -> bool:
+    """Return the same for a module, by the other rules in constraint.go of hashicorp/go-version."""
+    found = constraints_in(constraints)
+    for each in found or ():
+        # 1. A range takes a pre-release only if it names one of the very same release.
+        if pre_release_of(version) and each[1] not in (None, "=", "!="):
+            if not pre_release_of(each[0]) or version_numbers(each[0]) != version_numbers(version):
+                return False
+        # 2. "~>" with a pre-release takes nothing else.
+        if each[1] == "~>" and pre_release_of(each[0]) and not pre_release_of(version):
             return False
-        sign = found[1] or "="
-        bound = version_numbers(text)
-        if not VERSION_TESTS[sign](numbers, bound):
-            return False
-        fixed = max(1, found[2].count(".")) if sign == "~>" else 0  # only the last number may rise
-        if numbers[:fixed] != bound[:fixed]:
-            return False
-        if sign == "=" and (found[3] or "") != "".join(re.findall(r"-[\w.-]+", version)):
-            return False
-    return True
+    # 3. "~> 5" has no upper bound.
+    return found is not None and all(meets(each, version, 0) for each in found)
+
+
+def below_range(constraints: str) -> str:
+    """Return the constraint that holds for all below a range, or "" if that has no lower bound."""
+    bounds = [each for each in constraints_in(constraints) or ()
+              if each[1] in (None, "=", ">", ">=", "~>")]
+    if not bounds:
+        return ""
+    floor = max(bounds, key=lambda each: (release_order(each[0]), each[1] == ">"))
+    return f"{'<=' if floor[1] == '>' else '<'} {floor[2]}{floor[3] or ''}"
 
 
 @cached_for_one_command
@@ -2596,6 +2641,10 @@ class Fetched(NamedTuple):
     resolved: str = ""  # the version or the commit that a range or a branch has led to
 
 
+# What a call with a range has most likely been applied with, by its key and what it asks for.
+AppliedReleases = Mapping[tuple[str, Release], Fetched]
+
+
 class Download(NamedTuple):
     """A module that init has fetched, as modules.json records it."""
 
@@ -2608,7 +2657,7 @@ class Download(NamedTuple):
         is_other_source = (self.source and isinstance(source, str)
                            and source_words(source) != source_words(self.source))
         is_other_version = (self.version and isinstance(version, (str, int))
-                            and not allows(str(version), self.version))
+                            and not module_allows(str(version), self.version))
         return not (is_other_source or is_other_version)
 
 
@@ -3173,6 +3222,13 @@ def without_logins(text: str) -> str:
     return re.sub(r"://(?:[^/\s\"]*|[^/:\s\"]+:(?!\d+/)[^\s\"@<]{1,200})@", "://(hidden)@", text)
 
 
+def without_keys_of_access(text: str) -> str:
+    """Return a text without what a source can hold to log in: a user, a password, or a query."""
+    return re.sub(r"([?&](?!ref=|depth=|version=)[\w-]+=)[^&\s\"']+", r"\1(hidden)", without_logins(text))
+
+
+# Any address with a query may be the source of a module, even if a local value holds it.
+ADDRESS_WITH_QUERY = lazy_pattern(r"(?=[^?]*(?:://|::|\.git))[^?\s]+\?\S+")
 SECRET_WORD = r"(?:passw(?:or)?d|_pass|_pwd|secret|token|_key)"
 QUOTED_WORD = r"""(?:\\*"[^"]*"?|'[^']*'?)"""  # it may stand in JSON, or lack its end
 CREDENTIALS = lazy_pattern(  # the group of each choice stays, and the rest of it is hidden
@@ -3180,9 +3236,10 @@ CREDENTIALS = lazy_pattern(  # the group of each choice stays, and the rest of i
     rf"""((?:{SECRET_WORD}|key)=|{SECRET_WORD}[ \t]+=[ \t]*|(?:password|identified by)[ \t]+"""
     rf"""|password(?:\\+":|',)[ \t]*){QUOTED_WORD}"""
     # 2. token=abc in a script or a URL
-    rf"""|((?:{SECRET_WORD}|sig|key)=)[^&\s"]+"""
-    # 3. password: abc in YAML or JSON
-    rf"""|({SECRET_WORD}["']?:[ "']+)[^\n"]+"""
+    rf"""|((?:{SECRET_WORD}|sig|signature|credential|key)=)(?![>=\s])[^&\s"]+"""
+    # 3. password: abc in YAML or JSON, password = a b in an INI file, or 'password' => 'a b' in PHP
+    rf"""|({SECRET_WORD}(?:["']?[ \t]*:[ \t"']+|[\\"'\]]*[ \t]*(?:=>|:=|=(?!=))[ \t]*))"""
+    rf"""(?:(?<=[=>\s]){QUOTED_WORD}|[^\n"]+)"""
     # 4. key = "DB_PASSWORD", value = "abc" in any of these
     rf"""|({SECRET_WORD}[\w-]{{0,60}}[\\"',\s]{{1,80}}value[\\"']*[ \t]*[:=][ \t]*)"""
     rf"(?:{QUOTED_WORD}|\S+)", re.IGNORECASE)
@@ -3216,6 +3273,8 @@ def secret_entries(value: Value) -> list[Value]:
 @cached_for_one_command  # a large value has the same keys and words many times
 def shown_string(text: str) -> str:
     """Return a text in quotes, without its credentials."""
+    if ADDRESS_WITH_QUERY.fullmatch(text):
+        text = without_keys_of_access(text)
     return encode_basestring(re.sub(SYMBOL, "${...}", without_credentials(text)))
 
 
@@ -4627,6 +4686,14 @@ def without_globs(pattern: str) -> str:
     return re.sub(r"\*\*/?|[*?]|\{[^{}]*\}|\[[^\[\]]*\]", WILDCARD, pattern)
 
 
+# A pointer of Git LFS begins like this, by docs/spec.md of git-lfs.
+LFS_POINTER = b"version https://git-lfs.github.com/spec/v1"
+
+
+class NotInClone(NotComputed):
+    """A file holds only a pointer of Git LFS. The argument is a digest of that pointer."""
+
+
 class Files:
     """The files that expressions may read: regular ones, in the repository or in its modules."""
 
@@ -4678,7 +4745,10 @@ class Files:
         if not self.disk.is_file(path):
             raise UnreadableFile("is not there")
         check_size(os.path.getsize(path) if os.path.exists(path) else 0)
-        return self.disk.read(path)
+        data = self.disk.read(path)
+        if data.startswith(LFS_POINTER):
+            raise NotInClone(digest(data))
+        return data
 
     def text(self, name: str) -> str:
         """Return the result of file()."""
@@ -5447,6 +5517,10 @@ class Evaluator:
             return result
         try:
             found = function.run(*values)
+        except NotInClone as pointer:
+            path = "a file" if work.saw_secret else f"the file {os.path.normpath(values[0])}"
+            return unknown_from(name, pointer.args, function.gives, unknown_because(
+                path, "is in Git LFS, where minigraph does not look"))
         except REFUSALS:  # the function lacks a type or a form of value
             raise NotComputed from None
         except UnreadableFile as error:
@@ -5482,6 +5556,8 @@ class Evaluator:
     def rendered(self, name: str, template: str, variables: Document) -> Value:
         """Return the result of templatefile() or templatestring()."""
         text = self.apply("file", [template]) if name == "templatefile" else template
+        if isinstance(text, Unknown):  # the file is in Git LFS
+            return unknown_from(name, [text, variables], blamed=text)
         try:
             tree = template_tree(text)
         except SyntaxProblem:
@@ -5635,6 +5711,7 @@ class Inputs:
         self.releases: Document = {}  # the source and version of each remote module, by its key
         self.installed: Document = {}  # those that init has fetched, if it ran on another revision
         self.fetched: Mapping[Release, Fetched] = {}  # those that -get has brought
+        self.applied: AppliedReleases = {}
         self.chosen = {"-var"}  # the sources that the command line names
         self.problems: list[Diagnostic] = []
         self.objects: Mapping[str, Document] = {}  # the attributes of objects, if a plan has them
@@ -7129,8 +7206,13 @@ class Loader:
         if isinstance(source, str) and isinstance(version, (str, int, Decimal, type(None))):
             release = Release(source, "" if version is None else str(version))
             module.config.releases[call.address] = release
-            fetched = self.inputs.fetched.get(release)
+            fetched = self.inputs.applied.get((key, release)) or self.inputs.fetched.get(release)
             if fetched and isinstance(self.disk, MountedDisk):
+                # A module that calls itself keeps its place, so that it is seen to be the same.
+                wanted = os.path.realpath(os.path.join(fetched.files, fetched.folder))
+                for outer in (each.config.directory for each in module.outwards()):
+                    if self.disk.located(os.path.join(self.directory, outer)) == (DISK, wanted):
+                        return outer
                 place = os.path.join(".terraform", "modules", key)
                 self.disk.mount(os.path.join(self.directory, place), fetched.files)
                 return path_in(place, fetched.folder)
@@ -7557,24 +7639,44 @@ def edges_of(config: Config, address: str) -> list[tuple[str, Use]]:
 
 
 class CauseFields(NamedTuple):
-    """The four values that a Cause unpacks into."""
+    """The fields of a Cause."""
 
     argument: str  # such as "vpc_id"; empty if ``text`` is an explanation rather than a reference
     text: str
     spot: Spot | None
     explicit: bool = False  # whether the edge exists only because of depends_on
+    is_whole: bool = True  # whether ``text`` is all that the argument says
 
 
 class Cause(CauseFields):
-    """Why an edge exists, such as vpc_id = aws_vpc.main.id in line 3 of main.tf."""
+    """Why an edge exists, such as vpc_id = aws_vpc.main.id in line 3 of main.tf.
 
-    is_whole = True  # whether ``text`` is all that the argument says
+    Programs unpack it into its first four fields. The methods of a named tuple would lose the fifth
+    that way, so they are written out here.
+    """
 
-    def __new__(cls, argument: str, text: str, spot: Spot | None, explicit: bool = False,
-                is_whole: bool = True) -> Cause:
-        cause = super().__new__(cls, argument, text, spot, explicit)
-        cause.is_whole = is_whole
-        return cause
+    __slots__ = ()
+
+    def __iter__(self) -> Iterator[Any]:
+        return iter(self[:4])
+
+    def __getnewargs__(self) -> tuple[Any, ...]:
+        return self[:]
+
+    @classmethod
+    def _make(cls, iterable: Iterable[Any]) -> Cause:  # type: ignore[override]
+        """Return a cause from four or five values."""
+        return cls(*(iterable[:] if isinstance(iterable, Cause) else iterable))
+
+    def _asdict(self) -> dict[str, Any]:
+        """Return all five fields by their names."""
+        return dict(zip(self._fields, self[:]))
+
+    def _replace(self, **changes: Any) -> Cause:
+        """Return a copy with other values in some fields."""
+        return self._make(CauseFields(*self[:])._replace(**changes))
+
+    __replace__ = _replace  # for copy.replace() of Python 3.13
 
 
 def cause_from(use: Use) -> Cause:
@@ -15957,7 +16059,8 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term, edits: list[E
 #   what it reads: reads_of, note_mentions
 #   what is open:  blind_spots, other_majors, gets_values_from_outside, behind_switches,
 #                  missing_releases, unknown_losses, NotCompared, OpenKind, PLAN_SETTLES,
-#                  GET_SETTLES, possible_losses, feeding_calls, WantedInput, inputs_behind
+#                  GET_SETTLES, possible_losses, feeding_calls, WantedInput, inputs_behind,
+#                  remote_calls
 
 
 # --- how two values differ ------------------------------------------------------------
@@ -17447,11 +17550,19 @@ def holders_behind(forecast: Forecast, plan: RealPlan) -> dict[str, list[str]]:
 
 
 @cached_for_one_command
-def missing_releases(config: Config) -> dict[str, Release]:
-    """Return what each call of a remote module asks for, if its files are not here."""
+def remote_calls(config: Config) -> dict[str, Release]:
+    """Return what each call of a remote module asks for."""
     _, causes = shared_graph(config)
     return {prefix + call: release for prefix, scope in causes.scopes.items()
-            for call, release in scope.config.releases.items() if prefix + call in causes.missing}
+            for call, release in scope.config.releases.items()}
+
+
+@cached_for_one_command
+def missing_releases(config: Config) -> dict[str, Release]:
+    """Return the same for the modules whose files are not here."""
+    _, causes = shared_graph(config)
+    return {call: release for call, release in remote_calls(config).items()
+            if call in causes.missing}
 
 
 def lack_of_module(forecast: Forecast, call: str, reason: str) -> NotCompared:
@@ -19358,7 +19469,7 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
 # Other parts use only these names:
 #   revisions:     git, commit_of, range_ends, GitDisk, WORK_TREE, INDEX
 #   loading:       Snapshot, Unit, load_stack, module_of_unit, is_unreadable
-#   fetching:      Downloads, release_text, without_keys_of_access
+#   fetching:      Downloads, release_text
 #   environments:  OWN_SETTINGS, NO_ENVIRONMENT, UsedEnvironment, InputsUsed
 #   their order:   StackOrder, stacks_below, stack_order, problems_between, EXCLUDED
 #   a change:      comparison_of, Comparison, ComparedStack, order_change, OrderChange, Told,
@@ -20031,6 +20142,20 @@ TOOL_FOLDERS = ("node_modules", ".git", ".terraform", ".venv", ".terragrunt-cach
 STATE_FILE = lazy_pattern(r"\.tfstate(\.\d+)?(\.(backup|journal|timings|lock\.info))?\Z")
 
 
+@cached_for_one_command
+def module_cache() -> str:
+    """Return where -get keeps modules. Some CI systems want that inside the repository."""
+    home = os.environ.get("XDG_CACHE_HOME", "")
+    home = home if os.path.isabs(home) else os.path.expanduser("~/.cache")
+    return os.path.realpath(os.path.join(home, "minigraph", "modules"))
+
+
+def own_folders(place: str, names: Iterable[str]) -> list[str]:
+    """Return the folders of a directory without those that a tool has made."""
+    return [name for name in names
+            if name not in TOOL_FOLDERS and place + os.sep + name != module_cache()]
+
+
 def started_git(directory: str, index: str, *words: str) -> Any:
     """Start a git command with pipes. ``index`` may name another file than the usual one."""
     from subprocess import PIPE, Popen
@@ -20121,12 +20246,14 @@ class GitDisk(StillDisk):
     """The files of a commit or of the index. Nothing is copied.
 
     Only what git calls different comes from git. The rest is read from the work tree, so that line
-    ends, filters, links and ignored files are the same on both sides of a comparison.
+    ends, filters, links and ignored files are the same on both sides of a comparison. Where two
+    commits are compared, each ``is_alone``: it has none of the files and edits that git overlooks.
     """
 
-    def __init__(self, top: str, version: str) -> None:
+    def __init__(self, top: str, version: str, is_alone: bool = False) -> None:
         super().__init__()
         self.top = top
+        self.is_alone = is_alone
         self.maybe_links: set[str] = set()  # the links of the index, and what git does not track
         self.entries: dict[str, GitEntry] = {}  # what differs from the work tree, by its path
         self.folders: Deps = {}  # the names that these entries put into each directory
@@ -20144,7 +20271,7 @@ class GitDisk(StillDisk):
         index = index if os.path.isabs(index) and top == self.top else ""
         found = {}
         untracked = set()
-        for line in git_names(top, index, "ls-files", "-tso", "--exclude-standard"):
+        for line in git_names(top, index, "ls-files", "-vso", "--exclude-standard"):
             tag = line[0]
             name = line[2:].rstrip("/")
             if tag == "?":
@@ -20155,8 +20282,14 @@ class GitDisk(StillDisk):
                 self.maybe_links.add(path_in(top, name))
             if not version or tag == "?" and version != WORK_TREE:
                 found[name] = GitEntry()
-            elif tag == "S" and not os.path.lexists(os.path.join(top, name)):  # a sparse checkout
+            elif tag in "Ss" and not os.path.lexists(os.path.join(top, name)):  # a sparse checkout
                 found[name] = GitEntry(mode, checksum, top)
+            elif tag in "Ssh" and self.is_alone:  # git was told not to look at its edits
+                found[name] = GitEntry(mode, checksum, top)
+        if self.is_alone:
+            ignored = git_names(top, index, "ls-files", "-oi", "--exclude-standard", "--directory")
+            untracked.update(name.rstrip("/") for name in ignored)
+            found.update(dict.fromkeys((name.rstrip("/") for name in ignored), GitEntry()))
         words = [] if version in ("", WORK_TREE) else git_names(
             top, index, "diff", "--raw", "--no-abbrev", "--no-renames", "--ignore-submodules=none",
             *{version} - {INDEX}, "--")
@@ -20170,7 +20303,7 @@ class GitDisk(StillDisk):
                     self.add_entries(path, entry.checksum)
                     continue
             is_made = STATE_FILE.search(name) or set(name.split("/")).intersection(TOOL_FOLDERS)
-            if not (is_made and name in untracked):
+            if not (name in untracked and (is_made or is_inside(path, module_cache()))):
                 self.entries[path] = entry
 
     def close(self) -> None:
@@ -20200,7 +20333,19 @@ class GitDisk(StillDisk):
             self.readers.pop(repository).communicate()
         if len(lines) <= 1:
             raise OSError(errno.EIO, "git cannot give its content", path)
-        return b"".join(lines[1:])[:-1]
+        data = b"".join(lines[1:])[:-1]
+        return data if mode == LINK else self.with_line_ends_as_here(path, data)
+
+    def with_line_ends_as_here(self, path: str, data: bytes) -> bytes:
+        """Return a content with the line ends of the work tree, if git takes that for the same."""
+        here = read_bytes(path) if os.path.isfile(path) and b"\n" in data else b""
+        if b"\n" not in here or (b"\r\n" in here) == (b"\r\n" in data):
+            return data
+        other = data.replace(b"\r\n", b"\n") if b"\r\n" in data else data.replace(b"\n", b"\r\n")
+        _, checksum, repository = self.entries[path]
+        hasher = started_git(repository, "", "hash-object", "--stdin", "--path",
+                             os.path.relpath(path, repository))
+        return other if hasher.communicate(other)[0].decode().strip() == checksum else data
 
     def mode(self, place: str) -> str:
         """Return git's mode of a path whose directory is real, or "" if the work tree decides."""
@@ -20266,11 +20411,23 @@ class GitDisk(StillDisk):
 #
 # 1. A package is fetched once in a run, whichever of its folders the calls ask for.
 # 2. An exact release is kept in the cache: a version of a registry, or a tag or commit of git.
-# 3. An entry appears by one rename, so it is whole or not there, also when two runs meet.
+# 3. An entry appears by one rename, so it is whole or not there, also when two runs meet. Its seal
+#    is a checksum of all that is in it, so one that is damaged later is fetched again.
+# 4. A scratch directory can hold a login. A guard removes it and ends the downloads when this
+#    process ends, even by SIGKILL. If the guard is killed too, the next run removes it.
 
 DOWNLOADS_AT_ONCE = 8
 DOWNLOAD_BEGUN = lazy_pattern(r"(?m)^Downloading (\S+) (?:(\S+) )?for (\S+)\.\.\.$")
 DOWNLOAD_DONE = lazy_pattern(r"(?m)^- (\S+) in (.*)$")
+# Each download writes its process group to this script before it begins, and an empty line says
+# that all have ended. The input ends when we do.
+GUARD = """
+while read -r line; do groups=${line:+$groups $line}; done
+for group in $groups; do kill -s KILL -- "-$group"; done
+command -p rm -rf -- "$0" || { command -p sleep 1; command -p rm -rf -- "$0"; }
+"""
+AS_SERVED = "what is there now"  # what an address such as that of an archive resolves to
+NO_SUCH_RELEASE = "Unresolvable module version constraint"  # so both real tools begin that error
 
 
 def package_and_folder(release: Release) -> tuple[Release, str]:
@@ -20284,9 +20441,16 @@ def package_and_folder(release: Release) -> tuple[Release, str]:
     return Release(package + mark + query, version), "".join(folder).strip("/")
 
 
-def without_keys_of_access(text: str) -> str:
-    """Return a text without what a source can hold to log in: a user, a password, or a query."""
-    return re.sub(r"([?&](?!ref=|depth=)[\w-]+=)[^&\s\"']+", r"\1(hidden)", without_logins(text))
+def is_range(release: Release) -> bool:
+    """Return whether a call leaves the version open. A source that is no registry has none."""
+    return all(each[1] not in (None, "=") for each in constraints_in(release.version) or ())
+
+
+def is_same_package(one: Release, other: Release) -> bool:
+    """Return whether two sources name one package of a registry, or one branch or tag."""
+    first, second = ({word for word in source_words(package_and_folder(each)[0].source)
+                      if not word.startswith(("depth=", "sshkey="))} for each in (one, other))
+    return first == second
 
 
 def release_text(release: Release) -> str:
@@ -20300,6 +20464,9 @@ def commit_and_exactness(clone: str, source: str) -> tuple[str, bool]:
     ref = unquote("".join(re.findall(r"[?&]ref=([^&]*)", source))).removeprefix("refs/")
     commit = git(clone, "rev-parse", "HEAD")
     tags = git(clone, "tag", "--points-at", "HEAD").split()
+    # With depth=1, git takes a branch before a tag of the same name.
+    if git(clone, "rev-parse", "--symbolic-full-name", "HEAD") != "HEAD":
+        return commit, False
     is_commit = len(ref) >= 7 and commit.startswith(ref.lower())
     is_moving = any(tag.startswith(f"{ref}.") for tag in tags)  # as v1 is, beside v1.4.2
     return commit, is_commit or ref.removeprefix("tags/") in tags and not is_moving
@@ -20314,6 +20481,50 @@ def download_seconds() -> int:
     return int(text)
 
 
+def seal_of(entry: str) -> str:
+    """Return a checksum of the names, links and contents in an entry of the cache."""
+    parts = [digest(read_bytes(os.path.join(entry, "folder")))]
+    for place, below, names in DISK.walk(os.path.join(entry, "files")):
+        for path in (os.path.join(place, name) for name in below + names):
+            content = os.readlink(path) if os.path.islink(path) else (
+                os.path.isfile(path) and digest(read_bytes(path)))
+            parts.append(f"{os.path.relpath(path, entry)} {content}")
+    return digest(ascii(parts).encode())
+
+
+def is_whole_entry(entry: str) -> bool:
+    """Return whether an entry of the cache is there as it was written."""
+    with suppress(OSError):
+        return read_bytes(os.path.join(entry, "seal")) == seal_of(entry).encode()
+    return False
+
+
+def remove_abandoned(cache: str) -> None:
+    """Remove the scratch directories that no run holds. One that is still empty may be new."""
+    import fcntl
+    import shutil
+    for name in os.listdir(cache):
+        path = os.path.join(cache, name)
+        with suppress(OSError), ExitStack() as opened:
+            if name.startswith("scratch-") and os.listdir(path):
+                handle = os.open(path, os.O_RDONLY)
+                opened.callback(os.close, handle)
+                fcntl.flock(handle, fcntl.LOCK_EX | fcntl.LOCK_NB)
+                shutil.rmtree(path, ignore_errors=True)
+
+
+def printed_in(home: str) -> str:
+    """Return what the run of "get" in a directory has printed so far."""
+    return decoded_text(read_bytes(os.path.join(home, "printed")))
+
+
+def has_come_round(printed: str) -> bool:
+    """Return whether "get" has reached a module that calls itself, where it would go on and on."""
+    begun = {key: (source, version) for source, version, key in DOWNLOAD_BEGUN.findall(printed)}
+    return any(key.startswith(f"{outer}.") and release == begun[outer]
+               for key, release in begun.items() for outer in begun)
+
+
 class Downloads:
     """The remote modules of one run. ``tell`` gets a line for each download."""
 
@@ -20323,22 +20534,32 @@ class Downloads:
         self.packages: dict[Release, Fetched] = {}
         self.failures: dict[Release, str] = {}  # why a release could not be fetched
         self.opened = ExitStack()
-        home = os.environ.get("XDG_CACHE_HOME", "")
-        home = home if os.path.isabs(home) else os.path.expanduser("~/.cache")
-        self.cache = os.path.join(home, "minigraph", "modules")
+        self.cache = module_cache()
+        self.guard: Any = None  # it starts with the scratch directory
+        with suppress(OSError):
+            remove_abandoned(self.cache)
 
     @cached_property
     def scratch(self) -> str:
         """The directory of this run. It is in the cache, so that a rename can move files there."""
-        import shutil
+        import fcntl
+        import subprocess
         import tempfile
         try:
             os.makedirs(self.cache, mode=0o700, exist_ok=True)
+            with open(os.path.join(os.path.dirname(self.cache), ".gitignore"), "wb") as file:
+                file.write(b"*\n")
             directory = tempfile.mkdtemp(prefix="scratch-", dir=self.cache)
         except OSError as error:
             self.tell(f"Downloads are not kept, because of {self.cache}: {reason_of(error)}.\n")
             directory = tempfile.mkdtemp(prefix="minigraph-")
-        self.opened.callback(shutil.rmtree, directory, ignore_errors=True)
+        handle = os.open(directory, os.O_RDONLY)
+        self.opened.callback(os.close, handle)
+        with suppress(OSError):  # some file systems have no locks
+            fcntl.flock(handle, fcntl.LOCK_EX)
+        self.guard = self.opened.enter_context(subprocess.Popen(
+            ["/bin/sh", "-c", GUARD, directory], stdin=subprocess.PIPE, stdout=subprocess.DEVNULL,
+            stderr=subprocess.DEVNULL, bufsize=0, start_new_session=True))
         return directory
 
     def entry(self, package: Release) -> str:
@@ -20350,11 +20571,11 @@ class Downloads:
         """Return a module that this run or an earlier one has fetched, or None."""
         package, folder = package_and_folder(release)
         if package not in self.packages:
-            try:
-                inner = os.fsdecode(read_bytes(os.path.join(self.entry(package), "folder")))
-            except OSError:
+            entry = self.entry(package)
+            if not is_whole_entry(entry):
                 return None
-            self.packages[package] = Fetched(os.path.join(self.entry(package), "files"), inner)
+            inner = os.fsdecode(read_bytes(os.path.join(entry, "folder")))
+            self.packages[package] = Fetched(os.path.join(entry, "files"), inner)
         whole = self.packages[package]
         place = path_in(whole.files, whole.folder, folder)
         if not (is_inside(place, whole.files) and os.path.isdir(place)):
@@ -20374,38 +20595,44 @@ class Downloads:
     def download(self, releases: list[Release]) -> None:
         """Run the real tool for several releases at once, and take what it brings."""
         import shutil
-        import subprocess
         import tempfile
         program = shutil.which("tofu") or shutil.which("terraform")
         if not program:
             self.failures.update(dict.fromkeys(releases,
                                                "Neither tofu nor terraform is installed."))
             return
-        homes = [tempfile.mkdtemp(dir=self.scratch) for _ in releases]
+        homes = {release: tempfile.mkdtemp(dir=self.scratch) for release in releases}
         deadline = time.monotonic() + self.seconds
         with ExitStack() as running:
-            processes = []
-            for release, home in zip(releases, homes):
+            running.callback(self.guard.stdin.write, b"\n")
+            processes: dict[Release, Any] = {}
+            for release, home in homes.items():
                 self.tell(f"Downloading {release_text(release)}\n")
-                processes.append(started_get(os.path.abspath(program), release, home))
-                running.callback(end_with_children, processes[-1])
-            for release, process in zip(releases, processes):
-                try:
-                    process.wait(max(0, deadline - time.monotonic()))
-                except subprocess.TimeoutExpired:
-                    self.failures[release] = (f"It took more than {self.seconds} s, which is the"
-                                              " limit that MINIGRAPH_GET_SECONDS sets.")
-        for release, home in zip(releases, homes):
+                processes[release] = started_get(os.path.abspath(program), release, home,
+                                                 self.guard.stdin)
+                running.callback(end_with_children, processes[release])
+            while processes and time.monotonic() < deadline:
+                time.sleep(0.02)
+                for release in list(processes):
+                    if has_come_round(printed_in(homes[release])):
+                        end_with_children(processes[release])
+                    if processes[release].poll() is not None:
+                        del processes[release]
+            for release in processes:
+                self.failures[release] = (f"It took more than {self.seconds} s, which is the"
+                                          " limit that MINIGRAPH_GET_SECONDS sets.")
+        for release, home in homes.items():
             self.take(release, home)
 
     def take(self, release: Release, home: str) -> None:
         """Take the modules from a run of "get". Its status tells nothing, as it checks them too."""
-        printed = decoded_text(read_bytes(os.path.join(home, "printed")))
+        printed = printed_in(home)
         done = dict(DOWNLOAD_DONE.findall(printed))
-        versions = {}
+        versions: dict[str, Release] = {}
         for source, version, key in DOWNLOAD_BEGUN.findall(printed):
+            is_new = Release(source, version) not in versions.values()
             versions[key] = Release(source, version)
-            if key != "m":  # the real tool goes on to the modules inside
+            if key != "m" and is_new:  # the real tool goes on to the modules inside
                 self.tell(f"Downloading {release_text(versions[key])}, which that calls\n")
         if "m" not in done:
             error = printed.partition("Error: ")[2] or printed
@@ -20431,7 +20658,7 @@ class Downloads:
             with suppress(MinigraphError):
                 resolved, is_exact = commit_and_exactness(fetched.files, package.source)
         if not is_exact or os.path.islink(fetched.files):
-            return fetched._replace(resolved=resolved or "what is there now")
+            return fetched._replace(resolved=resolved or AS_SERVED)
         exact = package._replace(version=brought.version)
         fetched = fetched._replace(resolved="" if exact == package else resolved)
         shutil.rmtree(repository, ignore_errors=True)  # it is large, and may hold a login
@@ -20440,13 +20667,17 @@ class Downloads:
         os.rename(fetched.files, os.path.join(ready, "files"))
         with open(os.path.join(ready, "folder"), "wb") as file:
             file.write(os.fsencode(fetched.folder))
+        with open(os.path.join(ready, "seal"), "wb") as file:
+            file.write(seal_of(ready).encode())
         with suppress(OSError):  # another run was faster, so this copy serves only this one
+            if os.path.lexists(self.entry(exact)) and not is_whole_entry(self.entry(exact)):
+                os.rename(self.entry(exact), f"{ready}-damaged")
             os.rename(ready, self.entry(exact))
             ready = self.entry(exact)
         return fetched._replace(files=os.path.join(ready, "files"))
 
 
-def started_get(program: str, release: Release, home: str) -> Any:
+def started_get(program: str, release: Release, home: str, guard: Any) -> Any:
     """Start "get" for one module in an empty directory. What it prints goes to a file there."""
     import subprocess
     arguments = "".join(f"  {name} = {encode_basestring(text)}\n"
@@ -20461,9 +20692,9 @@ def started_get(program: str, release: Release, home: str) -> Any:
     if environment.get("TF_CLI_CONFIG_FILE"):
         environment["TF_CLI_CONFIG_FILE"] = os.path.abspath(environment["TF_CLI_CONFIG_FILE"])
     with open(os.path.join(home, "printed"), "wb") as printed:
-        return subprocess.Popen([program, "get", "-no-color"], cwd=home, env=environment,
-                                stdin=subprocess.DEVNULL, stdout=printed, stderr=printed,
-                                start_new_session=True)
+        script = 'echo $$ >&0 && exec "$0" get -no-color < /dev/null'
+        return subprocess.Popen(["/bin/sh", "-c", script, program], cwd=home, env=environment,
+                                stdin=guard, stdout=printed, stderr=printed, start_new_session=True)
 
 
 def end_with_children(process: Any) -> None:
@@ -20915,7 +21146,7 @@ class Snapshot:
         """The names of the files in each directory, except in those that tools make."""
         found = {}
         for place, below, names in self.disk.walk(self.top):
-            below[:] = [name for name in below if name not in TOOL_FOLDERS]
+            below[:] = own_folders(place, below)
             found[place] = names
         return found
 
@@ -21049,7 +21280,7 @@ class Snapshot:
     def load(self, stack: str, environment: Environment = NO_ENVIRONMENT,
              newer: Config | None = None,
              fetched: Mapping[Release, Fetched] | None = None,
-             with_references: bool = True) -> Config:
+             with_references: bool = True, applied: AppliedReleases | None = None) -> Config:
         """Return a stack with its inputs. ``newer`` is the revision of it on which init has run."""
         options = [("var-file", name) for name in environment.var_files] + self.options_for(stack)
         disk = MountedDisk(self.disk) if fetched else self.disk
@@ -21064,6 +21295,7 @@ class Snapshot:
             inputs.workspace = ""
         inputs.ruled_out = environment.ruled_out
         inputs.fetched = fetched or {}
+        inputs.applied = applied or {}
         if newer and isinstance(self.disk, GitDisk):  # both revisions see the same .terraform
             inputs.installed = newer.inputs.releases
         return stack_with(unit and unit.module or stack, inputs, unit, with_references)
@@ -21691,7 +21923,7 @@ class Revisions:
         """Return the files and the links below the top of one side, if it is not in git."""
         found = []
         for place, below, names in side.disk.walk(side.top):
-            below[:] = [name for name in below if name not in TOOL_FOLDERS]
+            below[:] = own_folders(place, below)
             found += [os.path.join(place, name) for name in names]
             found += filter(side.disk.is_link, (os.path.join(place, name) for name in below))
         return found
@@ -23340,6 +23572,14 @@ class RefusedInputs(ConfigError):
         self.errors = errors
 
 
+def edited_releases(sides: Sides) -> list[tuple[str, Release, Release]]:
+    """Return each old call of a remote module that now asks for another release, with both."""
+    then, now = map(remote_calls, sides)
+    moves = indexed_moves(sides.new)
+    found = ((call, old, now.get(moved_block(call, moves))) for call, old in then.items())
+    return [(call, old, new) for call, old, new in found if new and new != old]
+
+
 class SideLoader:
     """Loads both sides of the runs of a stack, with the modules that -get brings for them."""
 
@@ -23350,6 +23590,7 @@ class SideLoader:
         self.downloads = downloads
         self.fetched: dict[Release, Fetched] = {}
         self.failures: dict[str, NotCompared] = {}  # by the call whose download has failed
+        self.applied: dict[tuple[str, Release], Fetched] = {}  # for the old side
 
     @cached_property
     def nothing(self) -> Config:
@@ -23374,7 +23615,8 @@ class SideLoader:
         except ConfigError as error:
             refusal = RefusedInputs(f"{error}", error.diagnostics)
         if environment.old and self.pair.former:
-            old = self.revisions.old.load(self.pair.former, environment.old, new, self.fetched)
+            old = self.revisions.old.load(self.pair.former, environment.old, new, self.fetched,
+                                          applied=self.applied)
         if refusal:  # it counts as the change's own only now that the old side has been read
             raise refusal
         if environment.latest.var_files:
@@ -23386,7 +23628,10 @@ class SideLoader:
         """Return both sides. With -get, they have the modules that the edit itself names."""
         sides = self.as_fetched(environment)
         for _ in range(MAX_FETCHED_DEPTH):  # a fetched module may call more
-            if not (self.downloads and self.fetch(self.wanted_releases(environment, sides))):
+            if not self.downloads:
+                break
+            has_more = self.fetch(self.wanted_releases(environment, sides))
+            if not (self.fetch_applied(self.downloads, sides) or has_more):
                 break
             sides = self.as_fetched(environment)
         return sides
@@ -23404,6 +23649,36 @@ class SideLoader:
         is_new = not fetched.keys() <= self.fetched.keys()
         self.fetched.update(fetched)
         return is_new
+
+    def fetch_applied(self, downloads: Downloads, sides: Sides) -> bool:
+        """Fetch the old side of each raised range, and return whether there is a new one.
+
+        That is the newest release which only the old range allows, as the edit is there to leave it.
+        """
+        known = len(self.applied)
+        for call, old, new in edited_releases(sides):
+            newest = self.fetched[old].resolved if old in self.fetched and is_range(old) else ""
+            is_in_both = (newest and is_same_package(old, new)
+                          and module_allows(new.version, newest))
+            if not (is_in_both and below_range(new.version)):
+                continue
+            lower = old._replace(version=f"{old.version}, {below_range(new.version)}".lstrip(", "))
+            if downloads.fetch([lower]) or NO_SUCH_RELEASE not in downloads.failures[lower]:
+                self.fetch([(call, lower)])
+            if lower in self.fetched:
+                self.applied[".".join(call.split(".")[1::2]), old] = self.fetched[lower]
+        return len(self.applied) > known
+
+    def untold_releases(self, environment: EnvironmentPair, sides: Sides) -> list[NotCompared]:
+        """Return the calls that leave a branch or a range, if nothing tells what was applied."""
+        edited = edited_releases(sides) if self.fetched else []
+        then, now = (unit and unit.release for unit in self.units_in(environment))
+        edited += [("", then, now)] if then and now else []
+        return [NotCompared(OpenKind.MODULE_MISSING, call, "Nothing tells what was applied from"
+                            f" {release_text(old)}, so it was compared as it is today.")
+                for call, old, new in edited
+                if old in self.fetched and self.fetched[old].resolved not in ("", AS_SERVED)
+                and is_range(old) and not is_same_package(old, new)]
 
     def wanted_releases(self, environment: EnvironmentPair,
                         sides: Sides) -> list[tuple[str, Release]]:
@@ -23578,12 +23853,15 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
         plan = plan._replace(changes=[
             each if new.sources and is_own_state and each.reason == BLOCK_DELETED
             else each._replace(doubt=MAY_HAPPEN) for each in plan.changes])
-    # 3. A module's callers choose its values, so the blocks that are off by default count too.
+    # 3. Nothing is sure in or behind a module whose old release is not known.
+    if untold := loader.untold_releases(run.environment, sides):
+        plan = with_doubts_behind(plan, forecast, [each.address for each in untold])
+    # 4. A module's callers choose its values, so the blocks that are off by default count too.
     if is_for_callers(old) and any(repetition_of(block) for scope in scopes_in(old)
                                    for block in scope.config.blocks.values()):
         plan = plan if run.is_possible else plan._replace(dormant=dormant_changes(forecast, plan))
     parts = [*filter(None, [run.environment.doubt]), *unreadable_inputs(sides, touches),
-             *other_tool, *blind_spots(forecast, plan), *losses]
+             *other_tool, *untold, *blind_spots(forecast, plan), *losses]
     if run.is_possible and forecast.old_errors:  # it was never run like this, so it may fail
         parts = [each for each in parts if each.kind is not OpenKind.INVALID]
     if old.sources and new.sources:  # else all its objects come or stay behind, whatever it reads
@@ -23618,6 +23896,18 @@ def unreadable_inputs(sides: Sides, touches: Sequence[Touch]) -> Iterator[NotCom
         if path.endswith(LOCK_FILE):
             yield NotCompared(OpenKind.UNREADABLE, LOCK_FILE, "It cannot be read, so init will"
                               " fail.", MEND_FIRST, files=(path,))
+
+
+def with_doubts_behind(plan: RealPlan, forecast: Forecast, calls: Sequence[str]) -> RealPlan:
+    """Return a plan in which all that comes from some calls is a "may". "" is the root module."""
+    calls = [*calls, *(moved_block(call, forecast.moves) for call in calls if call)]
+    behind: set[str] = set()
+    for side in (forecast.old, forecast.new):
+        deps, _ = shared_graph(side.config)
+        inside = [node for node in deps if "" in calls or is_part(node, calls)]
+        behind.update(inside, reachable(invert(deps), *inside))
+    return plan._replace(changes=[each._replace(doubt=MAY_HAPPEN) if each.block in behind else each
+                                  for each in plan.changes])
 
 
 def files_of_opentofu(loader: SideLoader, sides: Sides,
@@ -24874,7 +25164,8 @@ def inputs_used(change: Comparison, ledger: Ledger) -> InputsUsed:
     """Return what a comparison went by, besides the files of the stacks."""
     stacks = change.stacks.values()
     resolved = {package_and_folder(release)[0]: each.resolved for stack in stacks
-                for release, each in stack.loader.fetched.items() if each.resolved}
+                for release, each in stack.loader.fetched.items()
+                if each.resolved and release not in (old for _, old in stack.loader.applied)}
     name_of = change.new.name
     skipped = sorted(filter(change.new.is_skipped, change.revisions.changed))
     return InputsUsed([each for stack in stacks for each in stack.used()], resolved,
@@ -28044,23 +28335,23 @@ class Setting(NamedTuple):
                    options: VariableOptions = ()) -> Comparison:
         """Return the comparison of two revisions. ``options`` come before those of the user.
 
-        If ``old`` is a range such as main..topic, its end stands for the work tree, unless it is
-        the commit that is checked out.
+        If ``old`` is a range such as main..topic, its end takes the place of the work tree.
         """
         _, end = range_ends(old)
-        if end and new == WORK_TREE:
-            top = git(self.directory, "rev-parse", "--show-toplevel")
-            new = WORK_TREE if commit_of(top, end) == commit_of(top, "HEAD") else end
+        new = end if end and new == WORK_TREE else new
+        is_alone = new not in (WORK_TREE, INDEX)
         key = f"{self.directory} {old} {new} {options}"
         if key not in self.kept:
             top = os.path.realpath(git(self.directory, "rev-parse", "--show-toplevel"))
+            disks = []
             for name in (old, new):
-                if top + name not in self.kept:  # several directories of a repository share it
-                    self.kept[top + name] = GitDisk(
-                        top, name if name in (WORK_TREE, INDEX) else commit_of(top, name))
-            before, after = (self.opened.enter_context(Snapshot(
-                self.directory, [*options, *self.variables], self.kept[top + name]))
-                for name in (old, new))
+                disk = f"{top} {name} {is_alone}"  # several directories of a repository share it
+                if disk not in self.kept:
+                    version = name if name in (WORK_TREE, INDEX) else commit_of(top, name)
+                    self.kept[disk] = GitDisk(top, version, is_alone)
+                disks.append(self.kept[disk])
+            before, after = (self.opened.enter_context(
+                Snapshot(self.directory, [*options, *self.variables], disk)) for disk in disks)
             self.kept[key] = comparison_of(before, after, self.downloads)
         return cast(Comparison, self.kept[key])
 
@@ -29678,11 +29969,8 @@ def cmd_diff(context: Setting) -> int:
                          for path in map(context.path, names))
         change = comparison_of(before, after, context.downloads)
     else:
-        start, end = range_ends(old)
-        if end not in ("", "HEAD") and not new:  # main...topic compares two commits
-            new = [end]
         change = context.comparison(old, new[0] if new else WORK_TREE)
-        old = start
+        old, _ = range_ends(old)
     document, lines, errors = whole_diff(change, old, context.options["all"])
     status = note_on_touched(context, change) if change.is_above else 0
     context.view.diagnostics(list(dict.fromkeys(errors)))
@@ -30319,7 +30607,10 @@ def run_command(argv: Sequence[str]) -> int:
                 "There is no such directory.")
             raise MinigraphError(f"-chdir={directory} is not a directory", advice)
         view.doing(f"Reading {directory or os.getcwd()}")
-        if "var" in options and found_above(os.path.abspath(directory), OWN_SETTINGS):
+        # The settings of two commits come from those, when they are compared.
+        names_commits = name == "diff" or re.search(r"\.\.[^.]", options.get("since") or "")
+        if "var" in options and not names_commits and found_above(os.path.abspath(directory),
+                                                                  OWN_SETTINGS):
             use_team_rows(Snapshot(directory).own_settings.rows)
         with ExitStack() as opened:
             return COMMANDS[name].run(Setting(options, arguments, directory, view, opened, {}))

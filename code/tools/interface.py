@@ -32,7 +32,7 @@ def interface_of(module: ModuleType, names: list[str]) -> dict[str, list[str]]:
         if not isinstance(thing, type) or thing.__module__ != module.__name__:
             continue
         if hasattr(thing, "_fields"):
-            found[f"{name} fields"] = list(thing._fields)
+            found[f"{name} fields"] = list(tuple.__new__(thing, thing._fields))  # those that it unpacks into
         if hasattr(thing, "_fields") or inspect.isfunction(thing.__init__):
             found[name] = parameters_of(thing)
         for member in set(dir(thing)) - {*dir(tuple), *dir(Exception), "add_note"}:

@@ -2,7 +2,7 @@
 
     python3 code/tools/judge.py [--tool terraform] [--seed N] [KIND=NUMBER ...]
 
-The kinds are expressions, instances, plans and handovers. Without any, a few of each run, as in CI.
+The kinds are expressions, instances, plans, handovers and constraints. Without any, a few of each run, as in CI.
 """
 from __future__ import annotations
 
@@ -117,17 +117,61 @@ def handovers(tool: str, seeds: range) -> Iterator[str]:
             f"wrong: seed {seed}, statuses {statuses}")
 
 
+def drawn_constraint(seed: int) -> tuple[str, str]:
+    """Return some constraints, and a version that is near their bounds."""
+    dice = random.Random(seed)
+
+    def version(size: int) -> str:
+        name = dice.choice(["-rc1", "-rc.2", "-rc.10", "-rc", "-beta"]) if size == 3 and dice.random() < 0.35 else ""
+        return ".".join(dice.choice(digits) for digits in ("123", "001", "012")[:size]) + name
+    signs = ["", "= ", "!= ", "> ", ">= ", ">=", "< ", "<= ", "~> ", "~> "]
+    wanted = version(3)
+    bounds = [dice.choice([version(dice.randint(1, 3)), wanted, wanted.partition("-")[0] + dice.choice(["", "-rc.2"])])
+              for _ in range(dice.choice([1, 1, 2]))]
+    return ", ".join(dice.choice(signs) + bound for bound in bounds), wanted
+
+
+def constraints(tool: str, seeds: range) -> Iterator[str]:
+    """The real tool takes an installed module, and a provider from a mirror, just where we say that it may."""
+    drawn = {f"n{seed}": drawn_constraint(seed) for seed in seeds}
+    trial = Trial(tool, {"empty/main.tf": ""})
+    home = Path(trial.directory)
+    installed = [{"Key": name, "Source": "registry.example/a/b/c", "Version": version, "Dir": "empty"}
+                 for name, (_, version) in drawn.items()]
+    (home / ".terraform" / "modules").mkdir(parents=True, exist_ok=True)
+    (home / ".terraform" / "modules" / "modules.json").write_text(json.dumps({"Modules": installed}))
+    (home / "main.tf.json").write_text(json.dumps({"module": {
+        name: {"source": "registry.example/a/b/c", "version": text} for name, (text, _) in drawn.items()}}, indent=1))
+    errors = json.loads(trial.real("validate", "-json", may_fail=True).stdout)["diagnostics"]
+    refused_modules = {re.findall(r"n\d+", each["snippet"]["context"])[0] for each in errors}
+    system = json.loads(trial.real("version", "-json").stdout)["platform"]
+    for name, (_, version) in drawn.items():
+        place = home / "mirror" / "registry.example" / "a" / name / version / system
+        place.mkdir(parents=True)
+        (place / f"terraform-provider-{name}").write_text("")
+    (home / "main.tf.json").write_text(json.dumps({"terraform": {"required_providers": {
+        name: {"source": f"registry.example/a/{name}", "version": text} for name, (text, _) in drawn.items()}}}))
+    printed = trial.real("init", "-plugin-dir=mirror", may_fail=True).stdout
+    taken_providers = set(re.findall(r"Installing registry.example/a/(n\d+) ", printed))
+    for name, (text, version) in drawn.items():
+        real = name not in refused_modules, name in taken_providers
+        ours = main.module_allows(text, version), main.allows(text, version)
+        yield "same" if ours == real else f"wrong: {text} and {version}: (module, provider) is {real}, not {ours}"
+
+
 def command() -> int:
     """Run the comparisons. The status is 1 if any answer was wrong, or if none was confirmed."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("--tool", default="tofu")
     parser.add_argument("--seed", type=int, default=0)
-    parser.add_argument("kinds", nargs="*", default=["expressions=2000", "instances=20", "plans=20", "handovers=2"])
+    parser.add_argument("kinds", nargs="*", default=["expressions=2000", "instances=20", "plans=20", "handovers=2",
+                                                     "constraints=400"])
     given, status = parser.parse_args(), 0
     if not shutil.which(given.tool):
         parser.error(f"{given.tool} is not on PATH")
     for kind, number in (each.split("=") for each in given.kinds):
-        compare = {"expressions": expressions, "instances": instances, "plans": plans, "handovers": handovers}[kind]
+        compare = {"expressions": expressions, "instances": instances, "plans": plans, "handovers": handovers,
+                   "constraints": constraints}[kind]
         counts: Counter[str] = Counter()
         for verdict in compare(given.tool, range(given.seed, given.seed + int(number))):
             counts[verdict.partition(":")[0]] += 1

@@ -1,8 +1,10 @@
 """What users of earlier releases had keeps working: what those stored, typed and wrote. Named after what they had."""
 from __future__ import annotations
 
+import copy
 import json
 import os
+import pickle
 import re
 import unittest
 from typing import Any
@@ -182,6 +184,16 @@ class Called(unittest.TestCase):
     def test_a_cause_has_four_values_and_still_knows_whether_it_is_whole(self) -> None:
         cause = main.Cause("a", "b.c", None, False, False)
         self.assertEqual((("a", "b.c", None, False), False), (tuple(cause), cause.is_whole))
+
+    def test_a_cause_keeps_its_fifth_field_in_all_that_a_named_tuple_offers(self) -> None:
+        cause = main.Cause("a", "b.c", None, False, False)
+        copies = [cause._replace(text="b.c"), main.Cause._make(cause), main.Cause._make(cause[:]), main.Cause(**cause._asdict()),
+                  copy.deepcopy(cause), pickle.loads(pickle.dumps(cause))]
+        self.assertEqual([(main.Cause, cause)] * 6, [(type(each), each) for each in copies])
+        self.assertEqual((False, False, 5, "is_whole"), (cause[4], cause[-1], len(cause), cause._fields[-1]))
+        self.assertNotEqual(cause, cause._replace(is_whole=True))
+        self.assertIn("is_whole=False", repr(cause))
+        self.assertTrue(main.Cause._make(["a", "b.c", None, False]).is_whole)
 
 
 def still_fits(name: str, old: list[str], new: list[str]) -> bool:

@@ -7,10 +7,13 @@ from __future__ import annotations
 import http.server
 import json
 import os
+import select
 import shutil
+import signal
 import subprocess
 import sys
 import threading
+import time
 import unittest
 from pathlib import Path
 from unittest import mock
@@ -193,6 +196,50 @@ class FromGit(WithLibrary):
         self.assertEqual(2, len(os.listdir(self.cache)))
 
 
+class ExactlyWhatWasAskedFor(WithLibrary):
+
+    def test_a_damaged_entry_is_fetched_again(self):
+        self.got(self.bump)
+        for damage in (Path.unlink, lambda path: path.write_text(path.read_text().replace("x-", "  ") + "#")):
+            for path in list(self.cache.rglob("main.tf")):
+                damage(path)
+            changes, _, lines = self.got(self.bump)
+            self.assertEqual(([f"replace {BUCKET}"], 2), (changes, len(lines)))
+            self.assertEqual([], self.got(self.bump)[2])
+
+    def test_a_branch_is_not_kept_even_if_a_tag_has_its_name(self):
+        for words in ("tag next", "branch next"):
+            self.in_library(words)
+        self.got(call(f"{self.url}//store?ref=«v1.0.0¦next&depth=1»"))
+        self.assertEqual(1, len(os.listdir(self.cache)))
+
+    def test_nothing_tells_what_was_applied_from_a_branch_that_is_replaced(self):
+        for tag, changes in (("v2.0.0", []), ("v1.0.0", [False])):
+            _, reasons, _ = self.got(call(f"{self.url}//store?ref=«trunk¦{tag}»"))
+            self.assertIn("Nothing tells what was applied from", reasons[0])
+            self.assertEqual(changes, [each["sure"] for each in self.document["changes"]])
+
+    def test_the_same_holds_for_the_source_of_a_unit(self):
+        unit = block("terraform", f'source = "{self.url}//store?ref=«trunk¦v2.0.0»"')
+        self.assertIn("Nothing tells what was applied from", self.got({"terragrunt.hcl": unit})[1][0])
+
+    def test_a_branch_that_stays_raises_no_doubt(self):
+        self.assertEqual(([f"replace {BUCKET}"], []), self.got(call(f"{self.url}//store?ref=trunk", 'name = "«a¦b»"'))[:2])
+
+    def test_a_module_that_calls_itself_is_refused_at_once(self):
+        source = f"{self.url}//self?ref=round"
+        self.release("round", {"self/main.tf": call(source, name="a") + call(source, name="b")})
+        os.environ["MINIGRAPH_GET_SECONDS"] = "20"
+        for _ in ("fetched", "from the cache"):
+            ran = self.compared(block("aws_vpc.a") + f"«¦{call(source)}»", "-get")
+            self.assertEqual(1, ran.status)
+            self.assertIn("Module calls itself", ran.err)
+
+    def test_git_is_told_to_ignore_the_cache(self):
+        self.got(self.bump)
+        self.assertEqual("*\n", (self.cache.parent / ".gitignore").read_text())
+
+
 class SinceARevision(WithLibrary, Committed):
 
     def test_each_question_takes_it_and_a_stale_download_is_passed_over(self):
@@ -243,6 +290,26 @@ class FromARegistry(WithLibrary):
         self.assertEqual([{"source": source, "version": ">= 1.0", "resolved": "2.0.0"}], self.document["modules"])
         self.assertEqual(([f"replace {BUCKET}"], [], []), self.got(call(source, 'version = "«= 1.0.0¦2.0.0»"')))
 
+    def test_the_old_side_of_a_raised_range_is_the_newest_release_that_only_it_allows(self):
+        def changes(versions):
+            found, reasons, _ = self.got(call("modules.example.com/acme/store/aws", f'version = "«{versions}»"'))
+            return ", ".join(found + reasons) or "nothing"
+        self.agree(f"""
+            >= 1.0¦>= 2.0  ->  replace {BUCKET}
+            >= 1.0¦> 1.0.0  ->  replace {BUCKET}
+            ~> 1.0¦~> 2.0  ->  replace {BUCKET}
+            >= 1.5¦>= 2.0  ->  nothing
+            >= 2.0¦>= 1.0  ->  nothing
+            2.0¦>= 2.0  ->  nothing""", changes)
+        changes(">= 1.0¦>= 2.0")
+        self.assertEqual([(">= 1.0, < 2.0", "1.0.0"), (">= 2.0", "2.0.0")],
+                         [(each["version"], each["resolved"]) for each in self.document["modules"]])
+
+    def test_a_range_that_gives_way_to_another_source_is_open(self):
+        old = call("modules.example.com/acme/store/aws", 'version = ">= 1.0"')
+        new = call(f"{self.url}//store?ref=v2.0.0")
+        self.assertIn("Nothing tells what was applied from", self.got(f"«{old}¦{new}»")[1][0])
+
     def test_a_unit_may_name_it(self):
         unit = block("terraform", 'source = "tfr://modules.example.com/acme/store/aws?version=«1¦2».0.0"')
         self.assertEqual(["replace aws_s3_bucket.b"], self.got({"terragrunt.hcl": unit})[0])
@@ -275,6 +342,29 @@ class WhenTheToolFails(WithCache):
         self.assertIn("It took more than 0 s", self.got(self.BUMP)[1][0])
         self.assertEqual([], os.listdir(self.cache))
 
+    def test_however_the_run_is_stopped_no_download_goes_on_and_no_login_stays(self):
+        os.mkfifo(self.outside / "alive")
+        self.tool(f"exec 3> {self.outside}/alive; sleep 600")
+        self.compared(self.BUMP)
+        for number in (signal.SIGTERM, signal.SIGHUP, signal.SIGKILL):
+            with subprocess.Popen([sys.executable, "-c", "import main; main.command()", "diff", "old", "new", "-get"],
+                                  cwd=self.directory, env={**os.environ, "PYTHONPATH": os.path.dirname(main.__file__)},
+                                  stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
+                                  preexec_fn=lambda: signal.signal(signal.SIGHUP, signal.SIG_DFL)) as process:
+                with open(self.outside / "alive") as pipe:  # it opens when a download has begun, and ends with the last
+                    process.send_signal(number)
+                    self.assertTrue(select.select([pipe], [], [], 20)[0], number)
+            for _ in range(400):
+                time.sleep(0.05 if os.listdir(self.cache) else 0)
+            self.assertEqual([], os.listdir(self.cache))
+
+    def test_what_a_power_cut_has_left_goes_with_the_next_run(self):
+        (self.cache / "scratch-old").mkdir(parents=True)
+        (self.cache / "scratch-old" / "main.tf").write_text("hunter2")
+        self.tool("exit 1")
+        self.got(self.BUMP)
+        self.assertEqual([], os.listdir(self.cache))
+
     def test_one_that_is_not_installed_is_named(self):
         with mock.patch.object(shutil, "which", lambda name: None):
             self.assertIn("Neither tofu nor terraform is installed.", self.got(self.BUMP)[1][0])
@@ -288,3 +378,23 @@ class WhenTheToolFails(WithCache):
         self.assertIn("-get needs -since", self.refused("review", "-get"))
         os.environ["MINIGRAPH_GET_SECONDS"] = "soon"
         self.assertIn('cannot be "soon"', self.compared(self.BUMP, "-get").err)
+
+
+class Constraints(Specs):
+    """tools/judge.py draws more of these for the real tool."""
+
+    def test_modules_and_providers_have_rules_of_their_own(self):
+        def allowed(row):
+            constraints, version = row.split(" takes ")
+            kinds = {"modules": main.module_allows, "providers": main.allows}
+            return " ".join(name for name, allows in kinds.items() if allows(constraints, version)) or "neither"
+        self.agree("""
+            >= 1.0 takes 3.0.0-rc1  ->  neither
+            3.0.0-rc1 takes 3.0.0-rc1  ->  modules providers
+            >= 3.0.0-rc.2 takes 3.0.0-rc.10  ->  modules
+            >= 3.0.0-rc1 takes 3.1.0-rc1  ->  neither
+            != 3.0.0 takes 3.0.0-rc1  ->  modules
+            ~> 3.0.0-rc1 takes 3.0.0  ->  providers
+            ~> 5 takes 6.0.0  ->  modules
+            ~> 5.1, != 5.3.0 takes 5.4.2  ->  modules providers
+            about 5 takes 5.0.0  ->  neither""", allowed)

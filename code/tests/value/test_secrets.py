@@ -3,7 +3,7 @@ from __future__ import annotations
 
 import random
 
-from native import Stacks
+from native import Edited, Stacks, block
 from support import run
 
 FORMS = ["@", '"${@}"', 'format("%s", @)', "[@][0]", "keys({ (@) = 1 })[0]", "try(@, 1)", "(true ? @ : 1)", "one(toset([@]))",
@@ -63,3 +63,32 @@ class NoQuestionPrintsIt(Stacks):
                     ran = run(self.path(place), *words.split())
                     self.assertTrue(ran.out, (words, ran.err))
                     self.assertNotIn("canary", ran.out + ran.err, (seed, words))
+
+
+class WhatAWordAnnounces(Edited):
+    READER = {"main.tf": block("terraform_data.a", 'input = file("a.ini")')}
+
+    def printed(self, texts):
+        """Return all that the forms of diff print, which has to name the change."""
+        ran = [self.compared(texts, *words) for words in ([], ["-all"], ["-json"])]
+        self.assertTrue(all("terraform_data.a" in each.out or "module.a" in each.out for each in ran))
+        return "".join(each.out + each.err for each in ran)
+
+    def test_a_password_is_hidden_whatever_stands_between_it_and_its_name(self):
+        for line in ("password = X y", "password =X", "password= X", "password\t= X", "password : X", "PASSWORD := X",
+                     "password => X", "password=>X", "'password' => 'y X',", '"password" => "y X"', ":password => 'X'",
+                     "$config['password'] = 'X';", 'db.password = y X', "api_key = X", '"password" : "X"', "password = 'y X'"):
+            text = f"[db]\n{line}\n".replace("X", "canary«1¦2»")
+            self.assertNotIn("canary", self.printed({**self.READER, "a.ini": text}), line)
+
+    def test_other_settings_of_such_a_file_are_shown(self):
+        texts = {**self.READER, "a.ini": "password = a\nport = 8«0¦1»\n"}
+        self.assertIn("port = 81", self.printed(texts))
+
+    def test_the_query_of_a_source_is_hidden_wherever_it_is_written(self):
+        for url in ("https://a.example/m.zip?X-Amz-Signature=X", "https://a.example/m.tar.gz//sub?auth=X", "s3::a.example/m?a=X",
+                    "https://a.example/m?archive=zip&code=X", "git@a.example:m.git?ref=v1&a=X", "https://a.example/m?auth=X"):
+            url = url.replace("=X", "=canary«1¦2»")
+            for text in (block('module "a"', f'source = "{url}"'),
+                         block("locals", f'url = "{url}"') + block('module "a"', "source = local.url")):
+                self.assertNotIn("canary", self.printed(text), text)

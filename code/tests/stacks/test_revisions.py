@@ -1,0 +1,106 @@
+"""A revision is exactly what git has, whatever the work tree and its settings do."""
+from __future__ import annotations
+
+import json
+import os
+from pathlib import Path
+
+from native import Committed, block
+
+POINTER = "version https://git-lfs.github.com/spec/v1\noid sha256:{}\nsize 25\n"
+
+
+def bucket(name):
+    return block("aws_s3_bucket.a", f"bucket = {name}")
+
+
+class Compared(Committed):
+
+    def changes(self, *words):
+        """Return the changes of diff as "replace?", and whether the answer is complete."""
+        found = json.loads(self.run_main("diff", *words, "-json").out)
+        return " ".join(each["action"] + "?" * (not each["sure"]) for each in found["changes"]), found["complete"]
+
+
+class TwoCommits(Compared):
+
+    def setUp(self):
+        super().setUp()
+        stack = block('variable "name"', 'default = "NAME"') + bucket("var.name")
+        self.commit({"main.tf": stack.replace("NAME", "a"), ".gitignore": "*.tfvars\n*override.tf\n.minigraph.hcl\n"})
+        self.commit({"main.tf": stack.replace("NAME", "b")})
+        self.undone = {"main.tf": stack.replace("NAME", "a")}
+
+    def assert_the_loss_is_found(self):
+        for words in (["HEAD~1..HEAD"], ["HEAD~1...HEAD"], ["HEAD~1", "HEAD"]):
+            self.assertEqual(("replace", True), self.changes(*words), words)
+        self.assertEqual(2, self.run_main("review", "-since=HEAD~1..HEAD").status)
+
+    def test_an_edit_that_is_not_committed_does_not_count(self):
+        self.files(self.undone)
+        self.assert_the_loss_is_found()
+        self.assertEqual(("", True), self.changes("HEAD~1..."))
+
+    def test_nor_does_one_that_git_was_told_to_overlook(self):
+        for flag in ("assume-unchanged", "skip-worktree"):
+            self.git(f"update-index --{flag} main.tf")
+            self.files(self.undone)
+            self.assert_the_loss_is_found()
+            self.git(f"update-index --no-{flag} main.tf")
+
+    def test_nor_does_an_ignored_file(self):
+        self.files({"terraform.tfvars": 'name = "c"', "my_override.tf": bucket('"c"'), ".minigraph.hcl": "broken {"})
+        self.assert_the_loss_is_found()
+
+    def test_unless_the_command_line_names_it(self):
+        self.files({"mine.tfvars": 'name = "c"'})
+        self.assertEqual("", self.changes("HEAD~1..HEAD", "-var-file=mine.tfvars")[0])
+
+
+class LargeFiles(Compared):
+    STACK = block("aws_s3_bucket.a", 'for_each = try(jsondecode(file("a.json")), {})', "tags = { a = 1 }")
+
+    def test_a_pointer_is_not_the_content(self):
+        self.commit({"main.tf": self.STACK, "a.json": POINTER.format("1")})
+        for text in ('{"a": 1}', POINTER.format("2")):
+            self.files({"a.json": text})
+            self.assertFalse(self.changes("HEAD")[1])
+            self.assertIn("the file a.json, which is in Git LFS", " ".join(self.run_main("diff", "HEAD").out.split()))
+
+    def test_the_same_pointer_is_the_same_content_for_every_function(self):
+        for code in ('file("a")', 'filemd5("a")', 'templatefile("a", {})'):
+            stack = block("terraform_data.a", f"triggers_replace = {code}", "input = 1")
+            self.commit({"main.tf": stack, "a": POINTER.format("1")})
+            self.files({"main.tf": stack.replace("= 1", "= 2")})
+            self.assertEqual(("update", True), self.changes("HEAD"), code)
+            self.files({"a": POINTER.format("2")})
+            self.assertEqual(("replace?", False), self.changes("HEAD"), code)
+
+
+class LineEnds(Compared):
+    STACK = 'resource "terraform_data" "a" {\n  input = 1\n  triggers_replace = <<END\na\nEND\n}\n'
+
+    def after_saving(self, line_end):
+        Path(self.path("main.tf")).write_bytes(self.STACK.replace("1", "2").replace("\n", line_end).encode())
+        return self.changes("HEAD")[0]
+
+    def test_those_that_git_converts_are_the_same_on_both_sides(self):
+        self.commit({"main.tf": self.STACK})
+        for setting in ("true", "input"):
+            self.git(f"config core.autocrlf {setting}")
+            self.assertEqual(["update"] * 2, [self.after_saving("\n"), self.after_saving("\r\n")], setting)
+
+    def test_those_that_it_would_commit_are_a_change(self):
+        self.commit({"main.tf": self.STACK})
+        self.git("config core.autocrlf false")
+        self.assertEqual("replace", self.after_saving("\r\n"))
+
+
+class TheCacheInsideTheRepository(Compared):
+
+    def test_it_is_no_part_of_the_change_and_has_no_stacks(self):
+        self.commit({"app/main.tf": bucket('"a"')})
+        os.environ["XDG_CACHE_HOME"] = self.path("cache")
+        self.files({"cache/minigraph/modules/1/files/main.tf": block("terraform", block('backend "s3"')) + bucket('"b"')})
+        self.assertEqual(("", True), self.changes("HEAD"))
+        self.assertNotIn("cache", self.run_main("order").out)
