@@ -5976,7 +5976,7 @@ def given_value(given: Given, variable: Block) -> Value:
 #
 # And these describe the objects:
 #   data        something is lost with them for good: data, or what a word of LOSS_KINDS says
-#   spared      nothing is if PATH is set, or with PATH=VALUE,VALUE if it has one of these values.
+#   spared      nothing is if it has the block PATH, or with PATH=VALUE,VALUE one of these values.
 #               "none" is the value of what is left out. Below a block, it has to hold for all
 #               such blocks, so it does if there is none
 #   drifts      something is only if ignore_changes names one of these, as others then set it
@@ -6188,7 +6188,8 @@ def is_spared(arguments: Document, word: str) -> bool:
     found = values_at(arguments, path)
     if values:
         return all(str(each).lower() in values.lower().split(",") for each in found)
-    return all(each.not_null if isinstance(each, Unknown) else bool(each) for each in found)
+    return all(isinstance(each, list) and any(isinstance(block, dict) for block in each)
+               for each in found)
 
 
 def holds_data(kind: str, arguments: Document | None = None, ignored: Collection[str] = ()) -> bool:
@@ -13974,15 +13975,6 @@ def shifted_objects(before: Objects, after: Objects
             yield list(then), list(dict.fromkeys(shifts))
 
 
-def value_that_is_set(body: Term, name: str) -> Value:
-    """Return an argument, or None. One that merely names another object is taken to be set."""
-    if name not in body.block.body:
-        return None
-    value = unmarked(body.member(name).value)
-    is_reference = operation_of(value) == "outside" and objects_behind(body.member(name))
-    return value.but(not_null=True) if is_reference else value
-
-
 class Losses:
     """Finds the renamed objects, shifted lists and lost data in a plan or a forecast."""
 
@@ -14052,13 +14044,10 @@ class Losses:
         row = type_row(address.kind)
         body = self.old and term_of(self.old, change.previous or address)
         body = body or term_of(self.root, address)
-        arguments = {}
-        for name in {re.split("[.=]", word)[0] for word in row.get("spared", ())}:
-            value = arguments[name] = change.before.get(name)
-            # The text of a plan hides what stays, and a symbol does not say whether it is null.
-            is_untold = name not in change.before or re.search(SYMBOL, str(value))
-            if is_untold and body and not isinstance(body.block.body.get(name), NestedBlocks):
-                arguments[name] = value_that_is_set(body, name)
+        arguments = dict(change.before)
+        for name in {re.split("[.=]", word)[0] for word in row.get("spared", ())} - arguments.keys():
+            if body and name in body.block.body:  # the text of a plan leaves out what stays
+                arguments[name] = body.member(name).value
         ignored = ignored_arguments(body.block.body) if body and "drifts" in row else ()
         return holds_data(address.kind, arguments, ignored)
 
@@ -16328,9 +16317,6 @@ class ArgumentRules(NamedTuple):
         # 2. Without it, a block of a set is another block.
         if self.field("sets", path[:-1]):
             return False
-        # 3. The provider block decides then, and not the cloud.
-        if dotted_names(path) in self.row.get("inherits", ()):
-            return False
         return not self.needs_unread_fact(path)
 
     def needs_unread_fact(self, path: Path) -> bool:
@@ -16381,7 +16367,11 @@ class ArgumentRules(NamedTuple):
         is_set = bool(self.exact("sets", path) or self.exact("hashed", path))
         has_other_number = len(gone) != len(came) or not is_set and len(old) != len(new)
         level = self.level_of_blocks(path, old, new)
-        if has_other_number and self.exact("counted", path):
+        only_spells_out = any(new) and not (old or found) and self.exact("loose", path) == [
+            "presence"]
+        if only_spells_out:  # the cloud has filled in such a block, with these very defaults
+            found.append(Difference(MAY_DIFFER, path, was, becomes))
+        elif has_other_number and self.exact("counted", path):
             is_sure = not (self.field("loose", path) or self.exact("hashed", path)
                            or self.exact("kept", path) and not (old and new))
             found.append(Difference(REPLACES if is_sure else MAY_REPLACE, path, was, becomes))
@@ -16404,7 +16394,8 @@ class ArgumentRules(NamedTuple):
 
     def may_force(self, path: Path) -> bool:
         """Return whether inner blocks have a forcing part. A JSON document is compared closely."""
-        return self.has_forcing_part(path) and "document" not in self.field("loose", path)
+        return (self.has_forcing_part(path) and False not in self.conditions(path)
+                and "document" not in self.field("loose", path))
 
     def level_of_blocks(self, path: Path, was: list[Value], becomes: list[Value]) -> int:
         """Return how two lists of inner blocks differ, apart from the arguments in them."""
@@ -16509,13 +16500,17 @@ class ArgumentRules(NamedTuple):
             answers.add(str(value).lower() in wanted if is_known(value) else None)
         return answers.pop() if len(answers) == 1 else None
 
+    def conditions(self, path: Path) -> list[bool | None]:
+        """Return whether each condition holds that the rule of a path has."""
+        return [*map(self.holds, self.field("when", path)),
+                *(None if each is None else not each
+                  for each in map(self.holds, self.field("unless", path)))]
+
     def forces(self, path: Path, was: Value, becomes: Value) -> bool | None:
         """Return whether a change of an argument replaces the object, or None if that is open."""
         is_all_known = is_known([was, becomes])
         # 1. A rule that holds only beside some value, as for the data in an immutable secret.
-        holds = [*map(self.holds, self.field("when", path)),
-                 *(None if each is None else not each
-                   for each in map(self.holds, self.field("unless", path)))]
+        holds = self.conditions(path)
         if False in holds:
             return False
         # 2. A number that may grow in place: 20 -> 10 replaces, and 20 -> 30 does not.
@@ -30844,7 +30839,7 @@ aws_datasync_location_s3 | always agent_arns s3_bucket_arn s3_config s3_storage_
 aws_datasync_task | always destination_location_arn source_location_arn task_mode | kept task_mode | arguments cloudwatch_log_group_arn,destination_location_arn,excludes,includes,name,options,schedule,source_location_arn,tags,task_mode,task_report_config excludes=filter_type,value includes=filter_type,value options=atime,bytes_per_second,gid,log_level,mtime,object_tags,overwrite_mode,posix_permissions,preserve_deleted_files,preserve_devices,security_descriptor_copy_flags,task_queueing,transfer_mode,uid,verify_mode schedule=schedule_expression,status task_report_config=output_type,report_level,report_overrides,s3_destination,s3_object_versioning | tagged
 aws_db_cluster_snapshot | always db_cluster_identifier db_cluster_snapshot_identifier | arguments db_cluster_identifier,db_cluster_snapshot_identifier,shared_accounts,tags | tagged | data
 aws_db_event_subscription | always name name_prefix | kept name name_prefix | defaults enabled=true | arguments enabled,event_categories,name,name_prefix,sns_topic,source_ids,source_type,tags | tagged
-aws_db_instance | always availability_zone backup_target character_set_name custom_iam_instance_profile db_name engine kms_key_id nchar_character_set_name s3_import snapshot_identifier storage_encrypted timezone username | counted restore_to_point_in_time | kept allocated_storage availability_zone backup_retention_period backup_target backup_window ca_cert_identifier character_set_name database_insights_mode db_name db_subnet_group_name domain_fqdn engine engine_lifecycle_support engine_version identifier identifier_prefix iops kms_key_id license_model maintenance_window master_user_secret_kms_key_id monitoring_role_arn multi_az nchar_character_set_name network_type option_group_name parameter_group_name performance_insights_kms_key_id performance_insights_retention_period port replica_mode snapshot_identifier storage_throughput storage_type timezone username vpc_security_group_ids | defaults auto_minor_version_upgrade=true delete_automated_backups=true snapshot_identifier= | secret password password_wo | arguments allocated_storage,allow_major_version_upgrade,apply_immediately,auto_minor_version_upgrade,availability_zone,backup_retention_period,backup_target,backup_window,blue_green_update,ca_cert_identifier,character_set_name,copy_tags_to_snapshot,custom_iam_instance_profile,customer_owned_ip_enabled,database_insights_mode,db_name,db_subnet_group_name,dedicated_log_volume,delete_automated_backups,deletion_protection,domain,domain_auth_secret_arn,domain_dns_ips,domain_fqdn,domain_iam_role_name,domain_ou,enabled_cloudwatch_logs_exports,engine,engine_lifecycle_support,engine_version,final_snapshot_identifier,iam_database_authentication_enabled,identifier,identifier_prefix,instance_class,iops,kms_key_id,license_model,maintenance_window,manage_master_user_password,master_user_secret_kms_key_id,max_allocated_storage,monitoring_interval,monitoring_role_arn,multi_az,nchar_character_set_name,network_type,option_group_name,parameter_group_name,password,password_wo,password_wo_version,performance_insights_enabled,performance_insights_kms_key_id,performance_insights_retention_period,port,publicly_accessible,replica_mode,replicate_source_db,restore_to_point_in_time,s3_import,skip_final_snapshot,snapshot_identifier,storage_encrypted,storage_throughput,storage_type,tags,timezone,upgrade_storage_config,username,vpc_security_group_ids blue_green_update=enabled restore_to_point_in_time=restore_time,source_db_instance_automated_backups_arn,source_db_instance_identifier,source_dbi_resource_id,use_latest_restorable_time s3_import=bucket_name,bucket_prefix,ingestion_role,source_engine,source_engine_version | tagged | data | spared replicate_source_db | unique | slow
+aws_db_instance | always availability_zone backup_target character_set_name custom_iam_instance_profile db_name engine kms_key_id nchar_character_set_name s3_import snapshot_identifier storage_encrypted timezone username | counted restore_to_point_in_time | kept allocated_storage availability_zone backup_retention_period backup_target backup_window ca_cert_identifier character_set_name database_insights_mode db_name db_subnet_group_name domain_fqdn engine engine_lifecycle_support engine_version identifier identifier_prefix iops kms_key_id license_model maintenance_window master_user_secret_kms_key_id monitoring_role_arn multi_az nchar_character_set_name network_type option_group_name parameter_group_name performance_insights_kms_key_id performance_insights_retention_period port replica_mode snapshot_identifier storage_throughput storage_type timezone username vpc_security_group_ids | defaults auto_minor_version_upgrade=true delete_automated_backups=true snapshot_identifier= | secret password password_wo | arguments allocated_storage,allow_major_version_upgrade,apply_immediately,auto_minor_version_upgrade,availability_zone,backup_retention_period,backup_target,backup_window,blue_green_update,ca_cert_identifier,character_set_name,copy_tags_to_snapshot,custom_iam_instance_profile,customer_owned_ip_enabled,database_insights_mode,db_name,db_subnet_group_name,dedicated_log_volume,delete_automated_backups,deletion_protection,domain,domain_auth_secret_arn,domain_dns_ips,domain_fqdn,domain_iam_role_name,domain_ou,enabled_cloudwatch_logs_exports,engine,engine_lifecycle_support,engine_version,final_snapshot_identifier,iam_database_authentication_enabled,identifier,identifier_prefix,instance_class,iops,kms_key_id,license_model,maintenance_window,manage_master_user_password,master_user_secret_kms_key_id,max_allocated_storage,monitoring_interval,monitoring_role_arn,multi_az,nchar_character_set_name,network_type,option_group_name,parameter_group_name,password,password_wo,password_wo_version,performance_insights_enabled,performance_insights_kms_key_id,performance_insights_retention_period,port,publicly_accessible,replica_mode,replicate_source_db,restore_to_point_in_time,s3_import,skip_final_snapshot,snapshot_identifier,storage_encrypted,storage_throughput,storage_type,tags,timezone,upgrade_storage_config,username,vpc_security_group_ids blue_green_update=enabled restore_to_point_in_time=restore_time,source_db_instance_automated_backups_arn,source_db_instance_identifier,source_dbi_resource_id,use_latest_restorable_time s3_import=bucket_name,bucket_prefix,ingestion_role,source_engine,source_engine_version | tagged | data | unique | slow
 aws_db_instance_automated_backups_replication | always kms_key_id pre_signed_url retention_period source_db_instance_arn | kept kms_key_id | defaults retention_period=7 | arguments kms_key_id,pre_signed_url,retention_period,source_db_instance_arn
 aws_db_instance_role_association | always db_instance_identifier feature_name role_arn | arguments db_instance_identifier,feature_name,role_arn
 aws_db_option_group | always engine_name major_engine_version name name_prefix option_group_description | kept name name_prefix | defaults option_group_description=ManagedbyTerraform | arguments engine_name,major_engine_version,name,name_prefix,option,option_group_description,skip_destroy,tags option=db_security_group_memberships,option_name,option_settings,port,version,vpc_security_group_memberships | tagged | unique
@@ -32418,7 +32413,7 @@ google_sourcerepo_repository_iam_member | always condition member project reposi
 google_spanner_database | always database_dialect encryption_config instance name project | sometimes ddl | counted encryption_config | kept database_dialect deletion_policy encryption_config.kms_key_names@7.13- project version_retention_period | defaults deletion_protection=true | loose encryption_config.kms_key_names@7.13- instance=name | arguments database_dialect,ddl,default_time_zone,deletion_policy,deletion_protection,enable_drop_protection,encryption_config,instance,name,project,version_retention_period encryption_config=kms_key_name,kms_key_names | data | unique
 google_spanner_instance | always config name project | kept default_backup_schedule_type deletion_policy edition instance_type name num_nodes processing_units project | loose config=name | arguments autoscaling_config,config,default_backup_schedule_type,deletion_policy,display_name,edition,force_destroy,instance_type,labels,name,num_nodes,processing_units,project autoscaling_config=asymmetric_autoscaling_options,autoscaling_limits,autoscaling_targets | tagged | data | unique
 google_sql_database | always instance name project | kept charset collation deletion_policy@7.33- project | defaults deletion_policy=DELETE@-7.33 | arguments charset,collation,deletion_policy,instance,name,project | data | unique
-google_sql_database_instance | always encryption_key_name name project region replica_configuration.ca_certificate replica_configuration.client_certificate replica_configuration.client_key replica_configuration.connect_retry_interval replica_configuration.dump_file_path replica_configuration.failover_target replica_configuration.master_heartbeat_period replica_configuration.password replica_configuration.ssl_cipher replica_configuration.username replica_configuration.verify_server_certificate settings.collation settings.disk_type@-7.44 settings.time_zone@-6.6 | sometimes instance_type master_instance_name replica_configuration.cascadable_replica settings.auto_upgrade_enabled settings.disk_size settings.ip_configuration.private_network | shrinks settings.disk_size | kept deletion_policy encryption_key_name enforce_new_sql_network_architecture instance_type maintenance_version master_instance_name name node_count project region replica_configuration replica_names replication_cluster settings settings.disk_type@6.33- | defaults deletion_protection=true settings.disk_type=PD_SSD@-6.33 | id name | secret replica_configuration root_password | arguments backupdr_backup,clone,database_version,deletion_policy,deletion_protection,encryption_key_name,enforce_new_sql_network_architecture,final_backup_description,include_replicas_for_major_version_upgrade,instance_type,maintenance_version,master_instance_name,name,node_count,point_in_time_restore_context,project,region,replica_configuration,replica_names,replication_cluster,restore_backup_context,root_password,root_password_wo,root_password_wo_version,settings,switch_transaction_logs_to_cloud_storage_enabled clone=allocated_ip_range,database_names,point_in_time,preferred_zone,source_instance_deletion_time,source_instance_name,source_project point_in_time_restore_context=allocated_ip_range,datasource,point_in_time,preferred_zone,region,target_instance replica_configuration=ca_certificate,cascadable_replica,client_certificate,client_key,connect_retry_interval,dump_file_path,failover_target,master_heartbeat_period,password,ssl_cipher,username,verify_server_certificate replication_cluster=failover_dr_replica_name,psa_write_endpoint restore_backup_context=backup_run_id,instance_id,project settings=activation_policy,active_directory_config,advanced_machine_features,auto_upgrade_enabled,availability_type,backup_configuration,collation,connection_pool_config,connector_enforcement,data_api_access,data_cache_config,data_disk_provisioned_iops,data_disk_provisioned_throughput,database_flags,deletion_protection_enabled,deny_maintenance_period,disk_autoresize,disk_autoresize_limit,disk_size,disk_type,edition,enable_dataplex_integration,enable_google_ml_integration,entraid_config,final_backup_config,insights_config,ip_configuration,location_preference,maintenance_window,password_validation_policy,performance_capture_config,pricing_plan,read_pool_auto_scale_config,retain_backups_on_delete,sql_server_audit_config,tier,time_zone,user_labels | data | spared master_instance_name | unique | slow
+google_sql_database_instance | always encryption_key_name name project region replica_configuration.ca_certificate replica_configuration.client_certificate replica_configuration.client_key replica_configuration.connect_retry_interval replica_configuration.dump_file_path replica_configuration.failover_target replica_configuration.master_heartbeat_period replica_configuration.password replica_configuration.ssl_cipher replica_configuration.username replica_configuration.verify_server_certificate settings.collation settings.disk_type@-7.44 settings.time_zone@-6.6 | sometimes instance_type master_instance_name replica_configuration.cascadable_replica settings.auto_upgrade_enabled settings.disk_size settings.ip_configuration.private_network | shrinks settings.disk_size | kept deletion_policy encryption_key_name enforce_new_sql_network_architecture instance_type maintenance_version master_instance_name name node_count project region replica_configuration replica_names replication_cluster settings settings.disk_type@6.33- | defaults deletion_protection=true settings.disk_type=PD_SSD@-6.33 | id name | secret replica_configuration root_password | arguments backupdr_backup,clone,database_version,deletion_policy,deletion_protection,encryption_key_name,enforce_new_sql_network_architecture,final_backup_description,include_replicas_for_major_version_upgrade,instance_type,maintenance_version,master_instance_name,name,node_count,point_in_time_restore_context,project,region,replica_configuration,replica_names,replication_cluster,restore_backup_context,root_password,root_password_wo,root_password_wo_version,settings,switch_transaction_logs_to_cloud_storage_enabled clone=allocated_ip_range,database_names,point_in_time,preferred_zone,source_instance_deletion_time,source_instance_name,source_project point_in_time_restore_context=allocated_ip_range,datasource,point_in_time,preferred_zone,region,target_instance replica_configuration=ca_certificate,cascadable_replica,client_certificate,client_key,connect_retry_interval,dump_file_path,failover_target,master_heartbeat_period,password,ssl_cipher,username,verify_server_certificate replication_cluster=failover_dr_replica_name,psa_write_endpoint restore_backup_context=backup_run_id,instance_id,project settings=activation_policy,active_directory_config,advanced_machine_features,auto_upgrade_enabled,availability_type,backup_configuration,collation,connection_pool_config,connector_enforcement,data_api_access,data_cache_config,data_disk_provisioned_iops,data_disk_provisioned_throughput,database_flags,deletion_protection_enabled,deny_maintenance_period,disk_autoresize,disk_autoresize_limit,disk_size,disk_type,edition,enable_dataplex_integration,enable_google_ml_integration,entraid_config,final_backup_config,insights_config,ip_configuration,location_preference,maintenance_window,password_validation_policy,performance_capture_config,pricing_plan,read_pool_auto_scale_config,retain_backups_on_delete,sql_server_audit_config,tier,time_zone,user_labels | data | unique | slow
 google_sql_ssl_cert | always common_name instance project | kept deletion_policy project | arguments common_name,deletion_policy,instance,project
 google_sql_user | always host instance name project type | kept deletion_policy@7.33- host project | loose name type=presence | secret password | arguments database_roles,deletion_policy,host,instance,name,password,password_policy,password_wo,password_wo_version,project,type password_policy=allowed_failed_attempts,enable_failed_attempts_check,enable_password_verification,password_expiration_duration | unique
 google_storage_bucket | always custom_placement_config enable_object_retention hierarchical_namespace location name project | sometimes retention_policy.is_locked | counted hierarchical_namespace | kept deletion_policy project public_access_prevention rpo soft_delete_policy uniform_bucket_level_access versioning website | defaults storage_class=STANDARD | sets custom_placement_config.data_locations | hashed lifecycle_rule.action=storage_class,type lifecycle_rule.condition=age,created_before,custom_time_before,days_since_custom_time,days_since_noncurrent_time,matches_prefix,matches_storage_class,matches_suffix,noncurrent_time_before,num_newer_versions,send_age_if_zero,send_days_since_custom_time_if_zero,send_days_since_noncurrent_time_if_zero,send_num_newer_versions_if_zero,size_above_bytes,size_below_bytes,with_state@7.38- lifecycle_rule.condition=age,created_before,custom_time_before,days_since_custom_time,days_since_noncurrent_time,matches_prefix,matches_storage_class,matches_suffix,noncurrent_time_before,num_newer_versions,send_age_if_zero,send_days_since_custom_time_if_zero,send_days_since_noncurrent_time_if_zero,send_num_newer_versions_if_zero,with_state@-7.38 | loose hierarchical_namespace | id name | arguments autoclass,cors,custom_placement_config,default_event_based_hold,deletion_policy,enable_object_retention,encryption,force_destroy,hierarchical_namespace,ip_filter,labels,lifecycle_rule,location,logging,name,project,public_access_prevention,requester_pays,retention_policy,rpo,soft_delete_policy,storage_class,uniform_bucket_level_access,versioning,website autoclass=enabled,terminal_storage_class cors=max_age_seconds,method,origin,response_header custom_placement_config=data_locations encryption=customer_managed_encryption_enforcement_config,customer_supplied_encryption_enforcement_config,default_kms_key_name,google_managed_encryption_enforcement_config hierarchical_namespace=enabled ip_filter=allow_all_service_agent_access,allow_cross_org_vpcs,mode,public_network_source,vpc_network_sources lifecycle_rule=action,condition logging=log_bucket,log_object_prefix retention_policy=is_locked,retention_period soft_delete_policy=retention_duration_seconds versioning=enabled website=main_page_suffix,not_found_page | tagged | data | unique

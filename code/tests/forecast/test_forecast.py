@@ -80,7 +80,7 @@ class AnEditedArgument(Tabled):
     def test_inner_blocks_are_compared_by_their_content(self):
         self.arguments("""
             aws_ecr_repository: «¦encryption_configuration { encryption_type = "KMS" }»  ->  replace
-            aws_ecr_repository: «¦encryption_configuration { encryption_type = "AES256" }»  ->  replace?
+            aws_ecr_repository: «¦encryption_configuration { encryption_type = "AES256" }»  ->  update?
             aws_instance: root_block_device { volume_size = «8¦9» }  ->  update
             aws_security_group: ingress { to_port = 1 }; «¦ingress { to_port = 2 }»  ->  update
             aws_dynamodb_table: attribute { name = "«a¦b»" }; attribute { name = "«b¦a»" }  ->  update?

@@ -115,6 +115,7 @@ class Blocks(Rules):
             return "; ".join(f'ebs_block_device {{ device_name = "{name}" }}' for name in names)
         self.agree(f"""
             aws_instance: «{disks("b", "c")}¦{disks("c", "b")}»  ->  nothing
+            aws_lb: subnet_mapping {{ subnet_id = "a" }}; «¦subnet_mapping {{ subnet_id = "b" }}»  ->  update a
             aws_lambda_function: «¦environment {{ variables = {{ a = "b" }} }}»  ->  update a""", self.edited)
 
     def test_blocks_that_the_cloud_keeps_are_never_no_change_if_they_have_a_forcing_part(self):
@@ -149,7 +150,7 @@ class WhatTheProviderBlockGives(Rules):
             «¦region = "north"»  ->  nothing
             «region = "north"¦»  ->  nothing
             «¦region = "south"»  ->  replace? a
-            «region = "south"¦»  ->  replace? a""", lambda line: self.forecast(
+            «region = "south"¦»  ->  nothing""", lambda line: self.forecast(
             block('provider "aws"', 'region = "north"') + block("aws_vpc.a", line)) or "nothing")
 
 

@@ -12,7 +12,7 @@ class Losses(Specs):
     def deleted(self, row):
         """Return what the verdict says is lost if the block "TYPE; LINE; LINE" is deleted."""
         kind, *lines = row.split("; ")
-        text = block('variable "x"') + block("aws_db_instance.main") + f"«{block(f'{kind}.a', *lines)}¦»"
+        text = block('variable "x"') + block("aws_vpc.v") + f"«{block(f'{kind}.a', *lines)}¦»"
         found = self.answer(text)
         self.assertEqual(["delete"], [each["action"] for each in found["changes"]])
         self.assertTrue(found["complete"], row)
@@ -61,11 +61,8 @@ class ByTheArguments(Losses):
             azurerm_virtual_machine; storage_data_disk {{ name = "d" }}; delete_data_disks_on_termination = true
                 ->  a data disk""", self.deleted)
 
-    def test_a_replica_a_view_and_an_inner_address_hold_nothing(self):
+    def test_a_view_a_cache_and_an_inner_address_hold_nothing(self):
         self.agree("""
-            aws_db_instance; replicate_source_db = aws_db_instance.main.arn  ->  nothing
-            aws_db_instance; replicate_source_db = var.x  ->  data
-            aws_db_instance; replicate_source_db = null  ->  data
             google_bigquery_table; view { query = "q" }  ->  nothing
             aws_elasticache_cluster; engine = "memcached"  ->  nothing
             aws_elasticache_cluster; engine = var.x  ->  data
