@@ -48,14 +48,15 @@ Contents (search for the name of a section; each uses only what stands above it,
            as answers list them
   FORECAST how two values differ · values on both sides of a forecast · the forecast · what a
            forecast leaves open · the root of a doubt · what a run reads
-  RACES    hidden dependencies · what exists together · findings on the order · reviewing
-           directories
+  RACES    hidden dependencies · what exists together · two owners of one thing · findings on the
+           order · suspects · reviewing directories
   STACKS   Terragrunt units · files in git · fetching modules · where a state is kept · the settings
            of a repository · snapshots · the order of many stacks · two revisions · the files that
            differ · binding files of variables to a stack · the environments of a stack · the runs
            of a change · the runs that a change touches · one run in two revisions · one stack in
            two revisions · what is open between stacks · the ledger · comparing two snapshots
-  LOGS     the log of an apply · what decided how long an apply took · what a failed apply left
+  LOGS     the log of an apply · what decided how long an apply took · what an edge costs · what a
+           failed apply left
   SHOW     states and plans as JSON · values as text · plans and states as text · errors and
            warnings · the order as text · reviews and changes as text · a comment for a pull
            request · a page to click on · progress · showing timings
@@ -1279,10 +1280,11 @@ Body = dict[str, Value]  # arguments by name, and nested blocks as lists: {"ingr
 class WrittenBody(dict[str, Any]):
     """A parsed block body or object that remembers where each argument is in the file."""
 
-    __slots__ = ("spots",)
+    __slots__ = ("spots", "overwritten")
 
     def __init__(self) -> None:
         self.spots: dict[str, Spot] = {}
+        self.overwritten: tuple[tuple[str, Value], ...] = ()  # the entries whose key comes again
 
     def add(self, name: str, value: Value, spot: Spot) -> "WrittenBody":
         """Set an argument, and return the body."""
@@ -1427,6 +1429,8 @@ def native_body(text: str, position: int, file: str, stops: str) -> tuple[Writte
                 end_line(text, position, "an argument")
         if name in body and stops == "\n":
             raise SyntaxProblem(spot.at, f'Argument "{name}" is set twice', "Remove one of them.")
+        if name in body:
+            body.overwritten += ((name, body[name]),)
         body[name] = value
         body.spots[name] = spot
 
@@ -2842,6 +2846,11 @@ def texts_in(value: Value) -> Iterator[tuple[str, str]]:
             pending.extend((argument, item) for item in value)
         elif value is False:
             yield argument, f"{argument} = false"
+
+
+def is_block_list(value: Value) -> bool:
+    """Return whether a value is a list of objects, as the inner blocks of one type are."""
+    return isinstance(value, list) and all(isinstance(item, dict) for item in value)
 
 
 def unknowns_in(value: Value) -> list[Unknown]:
@@ -13486,12 +13495,18 @@ def lost_with_provider(review: PlanReview) -> Iterator[Finding]:
                 continue
             before = reachable(review.graph.deps, destroy_node(change.name))
             lost = [address for address in made[node] if destroy_node(address) not in before]
+            holders = [each for each in lost if holds_data(read_address(each).kind)]
+            first_step = f"remove what {node} manages"
+            if holders:
+                first_step = (f"take what {node} manages out of the state, with removed blocks that"
+                              f" have destroy = false, as deleting {some(holders, 2)} loses data")
             if lost:
                 yield Finding(
                     "lost-with-provider", "error", change.name, lost[0],
                     f"{node} gets its settings from {change.name}. Once that resource is"
                     f" destroyed, the provider can no longer manage {some(lost)}.",
-                    f"Apply twice: first remove what {node} manages, then change {change.name}.")
+                    f"Apply twice: first {first_step}{'. Then' if holders else ', then'} change"
+                    f" {change.name}.")
 
 
 def exclusive_argument(kind: str) -> str:
@@ -13643,8 +13658,9 @@ def name_in(kind: str, attributes: Attributes) -> Value:
     """Return an object's own name, or None. An argument that names its parent does not count."""
     row = type_row(kind)
     last_word = kind.rpartition("_")[2]  # as "bucket" names an aws_s3_bucket
-    places = row.get("named") or row.get("file") or [
-        *named_after(kind, attributes), "name", "identifier", last_word]
+    settable = listed_arguments(kind).get("", attributes)  # the cloud chooses a policy_id
+    own = named_after(kind, (name for name in attributes if name in settable))
+    places = row.get("named") or row.get("file") or [*own, "name", "identifier", last_word]
     for place in places:
         value, rest = written_part(attributes, tuple(place.split(".")))
         if isinstance(value, str) and value and not rest:
@@ -14113,6 +14129,21 @@ class Losses:
             yield self.finding("data-loss", lost, Address(), f"{lost[0]} {how}.",
                                self.advice(lost, imports), lost[0])
 
+    def other_source(self, address: Address) -> str:
+        """Return how to keep an object that is replaced only because another one is, or ""."""
+        change = self.replaced[address]
+        body = term_of(self.root, address)
+        names = change.forcing_arguments
+        if not (body and all(name in body.block.body and not is_known(change.after.get(name))
+                             for name in names)):
+            return ""
+        sources = sorted({str(source) for name in names
+                          for source in objects_behind(body.member(name)) if source in self.replaced})
+        if not sources:
+            return ""
+        return (f"take {some(names)} from something that stays, and not from {some(sources, 2)},"
+                " which is replaced. Or take back what replaces that")
+
     def advice(self, lost: list[Address], imports: Sequence[Block]) -> str:
         """Return how to keep the objects of a block, and then how to accept their loss."""
         address = lost[0]
@@ -14123,7 +14154,7 @@ class Losses:
         if "minigraph:ignore" in self.root.config.sources.get(file, ""):
             accept += "\nA comment that is there already needs a new reason."
         if address in self.replaced:
-            way = way_to_keep(self.replaced[address])
+            way = self.other_source(address) or way_to_keep(self.replaced[address])
             return f"To keep {loss_kind(address.kind).kept}, {way}.\n{accept}"
         keep = ("To keep the object, take the edit back, or take it out of the state first:\n"
                 f"terraform state rm {' '.join(shell_word(str(each)) for each in lost)}")
@@ -15642,11 +15673,38 @@ def explain(way: WayBack) -> list[tuple[Edit, list[Planned]]]:
 MOST_SUSPECTS = 4  # a sentence names this many, and counts the rest
 
 
+def lone_blocks(was: list[Document], becomes: list[Document]) -> list[str] | None:
+    """Format the inner blocks that only one side has, or return None if others are edited too.
+
+    A plan writes all blocks of a set anew, with unknown values for those that the cloud chose.
+    """
+    def told(block: Document) -> Document:
+        return {name: value for name, value in block.items() if value and is_known(value)}
+    gone, came = list(was[:MOST_COMPARED]), []
+    for block in map(told, becomes[:MOST_COMPARED]):
+        twin = next((each for each in gone if all(each.get(name) == block[name] for name in block)),
+                    None)
+        if twin is None:
+            came.append(block)
+        else:
+            gone.remove(twin)
+    kept = [each for each in was if each not in gone]
+    if not kept or bool(gone) == bool(came):
+        return None
+    lone = [{name: value for name, value in told(block).items() if kept[0].get(name) != value}
+            for block in gone + came]
+    texts = ["[...]", f"[..., {shown_text(lone)[1:]}"]
+    return texts if came else texts[::-1]
+
+
 def shown_values(was: Value, becomes: Value) -> list[str]:
     """Format an old and a new value. Long values are shortened to the part that differs."""
     texts = [shown_text(side, most=MAX_VALUE_SIZE) for side in (was, becomes)]
     if max(map(len, texts)) <= MOST_SHOWN:
         return texts
+    if is_block_list(was) and is_block_list(becomes) and len(was) != len(becomes):
+        if (told := lone_blocks(was, becomes)) is not None:
+            return told
     if isinstance(was, list) and isinstance(becomes, list):
         shared = set(map(essence_of, was)).intersection(map(essence_of, becomes))
         sides = [[each for each in side if essence_of(each) not in shared]
@@ -16211,11 +16269,6 @@ def without_defaults(kind: str, value: Value, path: Path = ()) -> Value:
 def dotted_names(path: Path) -> str:
     """Return a path as the table of types writes it, without indexes."""
     return ".".join(step for step in path if isinstance(step, str))
-
-
-def is_block_list(value: Value) -> bool:
-    """Return whether a value is a list of objects, as the inner blocks of one type are."""
-    return isinstance(value, list) and all(isinstance(item, dict) for item in value)
 
 
 def has_moved(was: list[Value], becomes: list[Value]) -> bool:
@@ -18086,9 +18139,10 @@ def reads_of(config: Config, with_guesses: bool) -> set[PathRead]:
 # Finds what may run too early, and all else that "review" says of a configuration as it stands.
 # Other parts use only these names:
 #   a review:      Reviewed, review_config, merged_reviews, standing_in, reviewed_root,
-#                  reading_errors
+#                  reading_errors, FIRST_APPLY, overwritten_values, file_and_line
 #   its findings:  LEVELS, alike, finding_from, from_outside
-#   missing order: Survey, gaps, BY_NAME, depends_on, reference_to
+#   missing order: Survey, gaps, BY_NAME, depends_on, reference_to, Missing
+#   guesses:       Suspect, Suspicion, Clue, suspects_of, own_name
 
 
 # --- hidden dependencies --------------------------------------------------------------
@@ -18201,6 +18255,9 @@ HIDDEN = [  # learned from public stacks, where depends_on was often added after
            waiter_says=r"addon_name = (?!vpc-cni|kube-proxy|\S*agent|\$)"),
     Hidden("AWS refuses the access policy until the IAM principal has an access entry.",
            "aws_eks_access_entry", SAME_MODULE, "aws_eks_access_policy_association", weak=True),
+    Hidden("AWS refuses to delete the cluster while its hosts are still running.",
+           "aws_ecs_cluster", SAME_MODULE, "aws_(instance|launch_(configuration|template))",
+           waiter_says=r"ECS_CLUSTER=\W?NAME(?![\w-])", each=True, on_destroy=True),
     Hidden("The ECS service fails if no listener uses its target group within a few minutes.",
            "aws_a?lb_listener(_rule)?", "aws_a?lb_target_group", "aws_ecs_service", weak=True),
     Hidden("AWS refuses the certificate until it is validated.",
@@ -18291,6 +18348,8 @@ OWN_LOG = Hidden("The apply fails if AWS has already auto-created this log group
 BY_FILE = Hidden("It needs a file that does not exist yet.", each=True)
 API_OFF = Hidden("The apply fails while the Google API is not enabled in the project.")
 NO_AGENT_YET = Hidden("Google creates this service account only after its API is enabled.")
+NO_NODES = Hidden("A destroy can remove the nodes first, and the release then hangs while it is"
+                  " uninstalled.", weak=True, on_destroy=True)
 UNKNOWN_KIND = Hidden("Kubernetes does not know the manifest's kind until the chart is installed.")
 
 # Maps the prefix of a Google resource type or service agent to its API ("" if it needs none).
@@ -18439,18 +18498,27 @@ class Standing(NamedTuple):
 
     staying: AbstractSet[str] = frozenset()  # the blocks whose objects all exist and stay
     coming: AbstractSet[str] = frozenset()  # the blocks that get a new object
+    idle: AbstractSet[str] = frozenset()  # the blocks that have no step at all
+    former: Deps = {}  # the graph of the old revision
+
+    def is_untouched(self, waiter: str, needed: str) -> bool:
+        """Return whether a block has no step, and the change takes no wait for another from it."""
+        has_waited = waiter in self.former and needed in reachable(self.former, waiter)
+        return waiter in self.idle and not has_waited
 
 
 FIRST_APPLY = Standing()
 
 
-def standing_in(plans: Iterable[RealPlan]) -> Standing:
+def standing_in(plans: Iterable[RealPlan], old: Config) -> Standing:
     """Return what stays in all plans of a stack, and what comes in any of them."""
     changes = [change for plan in plans for change in plan.changes if not change.is_data]
     kept = {each.block for each in changes if each.action in (Action.NO_OP, Action.UPDATE)}
     coming = {each.block for each in changes
               if each.action not in (Action.NO_OP, Action.UPDATE) and not each.action.removes}
-    return Standing(kept - coming, coming)
+    busy = {each.block for each in changes
+            if each.action is not Action.NO_OP and not each.action.removes}
+    return Standing(kept - coming, coming, kept - busy, shared_graph(old)[0])
 
 
 class Survey:
@@ -18490,6 +18558,11 @@ class Survey:
     def root(self) -> ModuleInstance:
         """The evaluator of the stack, with the values that a plan would get."""
         return root_instance(self.causes.config)
+
+    @cached_property
+    def modules(self) -> dict[str, list[ModuleInstance]]:
+        """The instances of each module in that evaluator, by the prefix of its nodes."""
+        return grouped(self.root.inwards(), lambda each: without_keys(each.prefix))
 
     def may_exist(self, node: str) -> bool:
         """Return False for a resource that is switched off, whatever the root variables are."""
@@ -18821,7 +18894,16 @@ def by_kind(survey: Survey) -> Iterator[Missing]:
                 yield Missing(UNKNOWN_KIND, waiter, needed)
 
 
-RULES = (by_type, by_name, by_look_up, by_own_log, by_file, by_api, by_kind)
+def by_cluster(survey: Survey) -> Iterator[Missing]:
+    """Yield each Helm release with the nodes of the cluster that its provider works in."""
+    pools = survey.of_type("aws_eks_node_group|google_container_node_pool")
+    for waiter in survey.of_type("helm_release") if pools else ():
+        scope, block, _ = survey.found[waiter]
+        clusters = reachable(survey.deps, provider_node(scope, block)) & {*survey.marked("cluster")}
+        yield from (Missing(NO_NODES, waiter, pool) for pool in pools if survey.uses[pool] & clusters)
+
+
+RULES = (by_type, by_name, by_look_up, by_own_log, by_file, by_api, by_kind, by_cluster)
 
 
 # --- what exists together -------------------------------------------------------------
@@ -18917,6 +18999,241 @@ def together(one: Found, other: Found) -> bool:
     return alias_of(one) == alias_of(other) or account_of(one) == account_of(other) != {}
 
 
+# --- two owners of one thing ----------------------------------------------------------
+# A binding and a member for the same role  ->  whichever runs last wins, and no plan shows that
+#
+# No order mends this race, so it has a finding of its own.
+
+
+class Rivals(NamedTuple):
+    """Two kinds of resources that undo each other's work if they name the same thing."""
+
+    advice: str
+    one: str  # a regular expression for its type. If it has a group, that of ``other`` is the same
+    other: str
+    same: str  # the arguments that name the thing, as OF_ONE=OF_OTHER if they differ; "*" is all
+    inline: str = ""  # ``one`` is a rival only if it sets this, and does not ignore its changes
+    other_has: str = ""  # ARGUMENT=VALUE, which ``other`` has to have
+    lists: str = ""  # LIST=ARGUMENT: they agree if that list of ``one`` has the other's value
+
+
+MOVE_OUT = ("Take {inline} out of {one}, which changes nothing in the cloud. Write what it held"
+            " like {other}, and import that if it exists.")
+FORGET = (" If it has been applied, drop it with a removed block that has destroy = false, since a"
+          " destroy would take away what the other has set.")
+MERGE = "Write all that {other} sets into {one}, and delete the block of {other}." + FORGET
+GRANT_ARGUMENTS = ("role", "member", "members", "policy_data", "condition")  # "*" leaves these out
+RIVALS = [  # from the warnings on the pages of these types in the providers' documents
+    Rivals(MERGE, r"(google_\w+)_iam_binding", r"(google_\w+)_iam_(?:binding|member)",
+           "* role condition", lists="members=member"),
+    Rivals(MERGE, r"(google_\w+)_iam_policy", r"(google_\w+)_iam_(?:policy|binding|member)", "*"),
+    Rivals(MERGE, "aws_iam_policy_attachment", "aws_iam_(?:role_|user_|group_)?policy_attachment",
+           "policy_arn", lists="roles=role"),
+    Rivals(MERGE, "aws_iam_role_policy_attachments_exclusive", "aws_iam_role_policy_attachment",
+           "role_name=role", lists="policy_arns=policy_arn"),
+    Rivals(MERGE, "aws_iam_group_membership", "aws_iam_group_membership", "group"),
+    *(Rivals(MERGE, kind, kind, same) for kind, same in (
+        ("(aws_s3_bucket_(?:policy|notification|(?:lifecycle|replication)_configuration))",
+         "bucket"),
+        ("(aws_ecr_(?:lifecycle|repository)_policy)", "repository"),
+        ("aws_sqs_queue_policy", "queue_url"), ("aws_sns_topic_policy", "arn"))),
+    Rivals(MERGE, "github_repository_collaborators",
+           "github_(?:repository_collaborator|team_repository)", "repository"),
+    Rivals(MERGE, "github_team_members", "github_team_membership", "team_id"),
+    *(Rivals(MOVE_OUT, "aws_security_group", other, "id=security_group_id", way, has)
+      for way in ("ingress", "egress") for other, has in (
+          ("aws_security_group_rule", f"type={way}"), (f"aws_vpc_security_group_{way}_rule", ""))),
+    Rivals(MOVE_OUT, "aws_route_table", "aws_route", "id=route_table_id", "route"),
+    Rivals(MOVE_OUT, "aws_network_acl", "aws_network_acl_rule", "id=network_acl_id", "ingress",
+           "egress=false"),
+    Rivals(MOVE_OUT, "aws_network_acl", "aws_network_acl_rule", "id=network_acl_id", "egress",
+           "egress=true"),
+    Rivals(MOVE_OUT, ROLE, "aws_iam_role_policy", "id=role", "inline_policy"),
+    Rivals(MOVE_OUT, ROLE, "aws_iam_role_policy_attachment", "id=role", "managed_policy_arns",
+           lists="managed_policy_arns=policy_arn"),
+    Rivals(MOVE_OUT, "aws_s3_bucket", "aws_s3_bucket_policy", "id=bucket", "policy"),
+    Rivals(MOVE_OUT, "aws_s3_bucket", "aws_s3_bucket_lifecycle_configuration", "id=bucket",
+           "lifecycle_rule"),
+    Rivals(MOVE_OUT, "aws_kms_key", "aws_kms_key_policy", "id=key_id", "policy"),
+    Rivals(MOVE_OUT, "aws_autoscaling_group", "aws_autoscaling_attachment",
+           "id=autoscaling_group_name", "target_group_arns",
+           lists="target_group_arns=lb_target_group_arn"),
+    Rivals(MOVE_OUT, "azurerm_network_security_group", "azurerm_network_security_rule",
+           "name=network_security_group_name resource_group_name", "security_rule"),
+    Rivals(MOVE_OUT, "azurerm_route_table", "azurerm_route",
+           "name=route_table_name resource_group_name", "route"),
+    Rivals(MOVE_OUT, "azurerm_virtual_network", "azurerm_subnet",
+           "name=virtual_network_name resource_group_name", "subnet"),
+    Rivals(MOVE_OUT, "azurerm_key_vault", "azurerm_key_vault_access_policy", "id=key_vault_id",
+           "access_policy"),
+    Rivals(MOVE_OUT, "azurerm_storage_account", "azurerm_storage_account_network_rules",
+           "id=storage_account_id", "network_rules"),
+    Rivals(MOVE_OUT, "google_bigquery_dataset", r"google_bigquery_dataset_(?:access|iam_\w+)",
+           "dataset_id", "access")]
+
+
+class Claim(NamedTuple):
+    """One instance of a resource that may have a rival."""
+
+    found: Found
+    module: ModuleInstance
+    key: Value
+
+    @property
+    def address(self) -> str:
+        """The address of the object."""
+        return self.module.address_of(self.found.block, self.key).replace("[*]", "")
+
+    def value(self, name: str) -> Value:
+        """Return an argument, or None if it is left out. The id is that of the object itself."""
+        block = self.found.block
+        if name == "id":
+            return value_or_unknown(self.address, partial(self.module.attribute, block, self.key,
+                                                          name))
+        if name not in block.body and name in self.found.arguments:  # a dynamic block
+            written = next(each.body.get("for_each") for each in nested_blocks(
+                block.body, "dynamic", 1) if each.labels[0] == name)
+            return unmarked(value_or_unknown(self.address, partial(
+                self.module.compute, tree_of(written), self.module.bound_in(block, self.key)))) or None
+        return unmarked(self.module.known_argument(block, (name,), self.key))
+
+    def thing(self, name: str) -> str:
+        """Return what an argument names, in the same form for an object's id and for its name."""
+        value = self.value(name)
+        owner, _, attribute = value.origin.name.rpartition(".") if is_bare(value) else ("", "", "")
+        if attribute not in ("id", "arn", "key_id", "url") or not is_resource(without_keys(owner)):
+            return value_symbol(value) if value else ""
+        *_, root = self.module.outwards()
+        body = term_of(root, owner)
+        for argument in type_row(read_address(owner).kind).get("id", ()):
+            if body and (text := unmarked(body.module.known_argument(body.block, (argument,),
+                                                                     body.key))):
+                return value_symbol(text)
+        return owner
+
+    def sets(self, name: str) -> bool:
+        """Return whether an argument or an inner block is sure to be set, and is not ignored."""
+        value = None if name in ignored_arguments(self.found.block.body) else self.value(name)
+        return value.not_null if isinstance(value, Unknown) else value is not None
+
+
+def claims_of(survey: Survey, kinds: str, names: Sequence[str]) -> dict[Value, list[Claim]]:
+    """Return the instances of some types by the thing that they name, if they name one."""
+    claims: dict[Value, list[Claim]] = {}
+    for node in survey.of_type(kinds):
+        found = survey.found[node]
+        family = cast("re.Match[str]", re.fullmatch(kinds, found.kind)).groups()
+        rest = sorted(found.arguments.difference(META_ARGUMENTS, GRANT_ARGUMENTS))
+        own = [each for name in names for each in (rest if name == "*" else [name])]
+        for module in survey.modules.get(found.scope.prefix, ()):
+            for claim in (Claim(found, module, key) for key in module.keys_of(found.block)):
+                things = tuple(map(claim.thing, own))
+                if all(thing or name == "condition" for name, thing in zip(own, things)):
+                    claims.setdefault((family, things), []).append(claim)
+    return claims
+
+
+def are_rivals(row: Rivals, one: Claim, other: Claim) -> bool:
+    """Return whether two objects that name the same thing are sure to undo each other's work."""
+    # 1. One has its inline form, and the other is of the same direction.
+    name, _, wanted = row.other_has.partition("=")
+    if row.inline and not one.sets(row.inline):
+        return False
+    if name and str(other.value(name) or False).lower() != wanted:
+        return False
+    # 2. The list of one may have what the other adds.
+    listed, _, added = row.lists.partition("=")
+    if listed and other.value(added) is not None and (items := one.value(listed)) is not None:
+        if not isinstance(items, list) or other.thing(added) in map(value_symbol, items):
+            return False
+        if value_symbol(other.value(added)) in map(value_symbol, items):
+            return False
+    # 3. They are in one account. If the files leave open whether they exist, one implies the other.
+    conditions = existence(one.found), existence(other.found)
+    is_open = any(each.key is SOME_KEY or each.module.doubt() for each in (one, other))
+    is_implied = conditions[0] <= conditions[1] or conditions[1] <= conditions[0]
+    return (is_implied or not is_open) and together(one.found, other.found)
+
+
+def rival_resources(survey: Survey) -> Iterator[Located]:
+    """Yield a finding for each block whose work another one undoes."""
+    told = set()
+    for row in RIVALS:
+        if not (survey.of_type(row.one) and survey.of_type(row.other)):
+            continue
+        pairs = [word.split("=") for word in row.same.split()]
+        rivals = claims_of(survey, row.other, [pair[-1] for pair in pairs])
+        for thing, owners in claims_of(survey, row.one, [pair[0] for pair in pairs]).items():
+            for other in rivals.get(thing, ()):
+                earlier = itertools.takewhile(other.__ne__, owners)  # of equal types, the later one is named
+                one = next((each for each in islice(earlier, MOST_COMPARED)
+                            if are_rivals(row, each, other)), None)
+                if one and (one.found.node, other.found.node) not in told:
+                    told.add((one.found.node, other.found.node))
+                    yield rivals_finding(row, one, other)
+
+
+def rivals_finding(row: Rivals, one: Claim, other: Claim) -> Located:
+    """Return the finding for two rivals, at the nearest place that the user can edit."""
+    what = f"the {row.inline} of {one.address}" if row.inline else one.address
+    spots = [spot for each in (other, one)
+             for spot in (each.found.block.spot, *(call.spot for call in each.module.calls_around()))]
+    return own_spot(spots), Finding(
+        "two-owners", "warning", other.found.node, one.found.node,
+        f"{other.address} and {what} manage the same thing. Each takes away what the other has set,"
+        " so the last one to run wins.",
+        row.advice.format(one=one.address, other=other.address, inline=row.inline))
+
+
+def keys_written_twice(body: Body) -> Iterator[tuple[Path, str]]:
+    """Yield the place and the key of each entry that a later one with another value overwrites."""
+    pending: list[tuple[Path, Value]] = [((), body)]
+    for path, value in pending:  # the list grows in the loop
+        if isinstance(value, WrittenBody):
+            yield from (((*path, key), key) for key, lost in value.overwritten if lost != value[key])
+        if isinstance(value, COLLECTIONS):
+            steps = value if isinstance(value, dict) else range(len(value))
+            pending += [((*path, step), value[step]) for step in steps]
+        elif isinstance(value, str) and value.count("{") > 1:
+            for node in nodes_in(tree_of(value)):
+                entries = zip(node.parts[::2], node.parts[1::2]) if node.kind == "object" else ()
+                by_key = grouped((each for each in entries if each[0].kind == "literal"),
+                                 lambda each: str(each[0].value))
+                yield from ((path, key) for key, found in by_key.items()
+                            if len({" ".join(item.text.split()) for _, item in found}) > 1)
+
+
+def overwritten_entries(block: Block, name: str, config: Config) -> Iterator[Located]:
+    """Yield a finding for each key that a block, or a file of variables, has twice in one map."""
+    for path, key in dict.fromkeys(keys_written_twice(block.body)):
+        variable = config.blocks.get(f"var.{path[0]}") if block.kind == "file" else block
+        is_secret = bool(variable and is_set(variable, "sensitive"))
+        shown = shown_text(Sensitive(key) if is_secret else key)
+        owner = f"var.{path[0]}" if block.kind == "file" else name
+        yield spot_inside(block, path), Finding(
+            "two-owners", "warning", owner, shown,
+            f"The key {shown} is written twice in one map of {owner}. The later entry wins, and no"
+            " plan shows that there was an earlier one.",
+            "Give the new entry a key of its own, or delete the one that is not meant.")
+
+
+def overwritten_values(config: Config) -> Iterator[Located]:
+    """Yield the same for the files that give a stack its values."""
+    files = {each.file.spot.file: each.file for each in config.inputs.variables.values() if each.file}
+    for name, file in sorted(files.items()):
+        for spot, finding in overwritten_entries(file, name, config):
+            yield spot._replace(file=name), finding
+
+
+def two_owners(survey: Survey) -> Iterator[Located]:
+    """Yield a finding for each thing that is managed twice, and each key that is written twice."""
+    yield from rival_resources(survey)
+    yield from overwritten_values(survey.causes.config)
+    for scope in {scope.config: scope for scope in survey.causes.scopes.values()}.values():
+        for block in scope.config.blocks.values():
+            yield from overwritten_entries(block, scope.prefix + block.address, scope.config)
+
+
 # --- findings on the order ------------------------------------------------------------
 # Turn missing dependencies, loops and needless depends_on entries into findings, each with a fix.
 
@@ -18974,6 +19291,7 @@ def gaps(survey: Survey, waiters: Collection[str] | None = None) -> list[Gap]:
         # A new object cannot be too early for one that is there already.
         is_there = pair.needed in survey.standing.staying and pair.waiter in survey.standing.coming
         is_harmless = has_other or is_minor(gap) or is_there and not pair.row.on_destroy
+        is_harmless |= survey.standing.is_untouched(pair.waiter, pair.needed)
         found[place] = gap._replace(level="note") if is_harmless else gap
     kept = without_loops(survey.deps, found.values())
     return kept if waiters else without_implied(with_head_starts(survey, kept), order)
@@ -19289,7 +19607,183 @@ def early_manifests(survey: Survey) -> Iterator[Located]:
 
 
 LOOKS = (loops, refused_moves, unknown_instances, early_manifests, hidden_dependencies,
-         written_twice, delayed_reads)
+         two_owners, written_twice, delayed_reads)
+
+
+# --- suspects -------------------------------------------------------------------------
+# aws_instance.app has failed  ->  Suspect("aws_iam_role_policy.app", "Both use aws_iam_role.app.")
+#
+# A finding has to be sure. But whoever has met a race knows which resource failed, and gladly looks
+# at three guesses. Each clue gives a candidate some points and a sentence, and the most points win:
+# 1. A rule of ours asks for this very dependency.
+# 2. The two are near the same resource. One that many others use counts for less.
+# 3. Their types are a pair that often needs an order.
+# 4. The stack has a depends_on like the missing one.
+# 5. A word of the candidate's name is in the other's name or arguments. A rare one counts for more.
+
+MOST_GUESSES = 3
+NEAR_STEPS = 3  # how many references may lead from a resource to what it is near to
+RULE_POINTS = 10.0  # more than the other clues give together
+LEAST_POINTS = 0.3  # less is no reason: it may be just a resource group that all share
+ONE_AT_A_TIME = r"azurerm_(subnet\w*|private_endpoint|\w+_peering|firewall_\w+)"
+OFTEN_NEEDED = [  # besides those of HIDDEN
+    Hidden("What runs in a cluster often needs a chart, a namespace or nodes that it does not name.",
+           r"helm_release|kubernetes_namespace|\w+_node_(group|pool)",
+           waiter=r"helm_release|kube(rnetes|ctl)_\w+"),
+    Hidden("It enables an API.", "google_project_service", waiter=r"google_(?!project_service)\w+"),
+    Hidden("Azure often refuses two such changes at once.", ONE_AT_A_TIME, waiter=ONE_AT_A_TIME)]
+
+
+class Clue(NamedTuple):
+    """One reason to think that a block has to wait for another."""
+
+    points: float
+    sentence: str
+
+
+class Suspect(NamedTuple):
+    """A resource that another one does not wait for, and perhaps should."""
+
+    address: str
+    reason: str
+    fix: str  # the line to add, with the block that it goes into if that is not the one in question
+
+
+def words_in_name(name: str) -> set[str]:
+    """Return the words in a name, without those that say nothing."""
+    return set(re.findall("[a-z]{3,}", name.lower())) - {"this", "main", "default"}
+
+
+@cached_for_one_command
+def clue_from_types(waiter: str, needed: str) -> Clue | None:
+    """Return why a resource of one type often has to wait for one of another."""
+    for row in HIDDEN + OFTEN_NEEDED:
+        if re.fullmatch(row.waiter, waiter) and re.fullmatch(row.needed, needed):
+            return Clue(1, row.wrong if row in OFTEN_NEEDED else
+                        f"The type {waiter} often has to wait for {needed}.")
+    return None
+
+
+class Suspicion:
+    """Weighs the clues that one block of a configuration needs another."""
+
+    def __init__(self, survey: Survey) -> None:
+        self.survey = survey
+        self.near = contract(survey.deps, survey.found)  # what each block needs directly
+        self.users = invert(self.near)
+        self.words = {node: words_in_name(each.block.name) for node, each in survey.found.items()}
+        self.word_counts = Counter(word for words in self.words.values() for word in words)
+        written = [edge for edge in sorted(survey.causes.explicit) if survey.found.keys() >= {*edge}]
+        self.habits = grouped(written, lambda edge: self.kind_of(edge[1]))
+
+    def kind_of(self, node: str) -> str:
+        """Return the type of a block, or the source of a module."""
+        block = self.survey.found[node].block
+        return str(block.body.get("source")) if block.kind == "module" else block.type
+
+    @cached_for_one_command
+    def distances(self, node: str) -> dict[str, int]:
+        """Return how many references lead from a block to each resource that it is near to."""
+        found: dict[str, int] = {}
+        ring = {node}
+        for steps in range(1, NEAR_STEPS + 1):
+            ring = set().union(*(self.near[each] for each in ring)) - found.keys()
+            found.update(dict.fromkeys(filterfalse(is_data, ring), steps))
+        return found
+
+    @cached_for_one_command
+    def words_said_by(self, node: str) -> set[str]:
+        """Return the words in the type and the arguments of a block."""
+        block = self.survey.found[node].block
+        return words_in_name(f"{block.type} {block.body}")
+
+    def clue_from_neighbors(self, waiter: str, needed: str) -> Clue | None:
+        """Return the rarest resource that one block is near to, and that the other refers to."""
+        near = self.distances(waiter)
+        return max((Clue(1.5 / near[each] / math.sqrt(max(1, len(self.users[each]) - 1)),
+                         f"Both use {each}." if near[each] == 1 else f"Both rest on {each}.")
+                    for each in self.near[needed] & near.keys()), default=None)
+
+    def clue_from_habits(self, waiter: str, needed: str) -> Clue | None:
+        """Return the depends_on of the stack that is most like the missing one."""
+        found = []
+        for node, need in self.habits.get(self.kind_of(needed), ()):
+            if need == needed:
+                points = 2 if self.kind_of(node) == self.kind_of(waiter) else 1
+                found.append(Clue(points, f"{node} has it in its depends_on."))
+            elif node == waiter:
+                found.append(Clue(1.5, f"{waiter} has one like it in its depends_on: {need}."))
+        return max(found, default=None)
+
+    def clue_from_names(self, waiter: str, needed: str) -> Clue | None:
+        """Return the words of one block's name that the other has too."""
+        found = []
+        for word in sorted(self.words[needed]):
+            rarity = 1 / math.sqrt(max(1, self.word_counts[word] - 1))
+            if word in self.words[waiter]:
+                found.append(Clue(rarity, f'Both have "{word}" in their names.'))
+            elif word in self.words_said_by(waiter):
+                found.append(Clue(0.75 * rarity, f'The block of {waiter} mentions "{word}".'))
+        return Clue(sum(each.points for each in found), max(found).sentence) if found else None
+
+    def clues(self, waiter: str, needed: str) -> list[Clue]:
+        """Return the guesses that speak for a dependency."""
+        found = self.survey.found
+        return list(filter(None, [self.clue_from_neighbors(waiter, needed),
+                                  clue_from_types(found[waiter].kind, found[needed].kind),
+                                  self.clue_from_habits(waiter, needed),
+                                  self.clue_from_names(waiter, needed)]))
+
+    def unordered(self, node: str) -> list[str]:
+        """Return the resources and missing modules that can run at the same time as a block."""
+        deps = self.survey.deps
+        ordered = {node, *reachable(deps, node), *reachable(invert(deps), node)}
+        return [other for other in self.survey.found if other not in ordered and not is_data(other)]
+
+    def line_to_add(self, waiter: str, needed: str) -> tuple[str, str] | None:
+        """Return a block and its new depends_on, or None if that would be useless or refused."""
+        survey = self.survey
+        place, target = seen_from(survey, waiter, needed), seen_from(survey, needed, waiter)
+        makes_loop = any(is_part(each, [place.node]) for each in reachable(survey.deps, target.node))
+        is_refused = place.block.kind == "module" and not can_wait(survey, place.node)
+        conditions = existence(survey.found[waiter]) | existence(survey.found[needed])
+        is_off = any(node in survey.uses and not survey.may_exist(node) for node in (waiter, needed))
+        if makes_loop or is_refused or is_off or contradictory(conditions):
+            return None
+        if is_downloaded(place.block.spot):
+            return None
+        return place.node, depends_on(place.block, [target.block.address])
+
+    def suspects(self, node: str, edges: Mapping[Edge, Sequence[Clue]],
+                 is_destroy: bool) -> list[Suspect]:
+        """Return the likeliest of some missing edges of a block, each given with what a log adds."""
+        rules = {(gap.pair.waiter, gap.pair.needed): [Clue(RULE_POINTS, gap.pair.row.wrong)]
+                 for gap in gaps(self.survey, {end for edge in edges for end in edge})
+                 if gap.pair.row.on_destroy or not is_destroy}
+        weighed = {edge: sorted([*seen, *(rules.get(edge) or self.clues(*edge))], reverse=True)
+                   for edge, seen in edges.items() if edge[::-1] not in rules}
+        points = {edge: sum(each.points for each in clues) for edge, clues in weighed.items()}
+        found: list[Suspect] = []
+        for edge in sorted(points, key=lambda edge: (-points[edge], edge)):
+            if len(found) == MOST_GUESSES or points[edge] < LEAST_POINTS:
+                break
+            other, = set(edge) - {node}
+            if advice := self.line_to_add(*edge):
+                place, line = advice
+                fix = line if place == node else f"{line} in {place}"
+                if all(each.address != other and each.fix != fix for each in found):
+                    reason = " ".join(each.sentence for each in weighed[edge][:2])
+                    found.append(Suspect(other, reason, fix))
+        return found
+
+
+def suspects_of(survey: Survey, node: str, is_destroy: bool = False) -> list[Suspect]:
+    """Return what a block perhaps should wait for. In a destroy, those are the ones that need it."""
+    if node not in survey.found:
+        return []
+    suspicion = Suspicion(survey)
+    edges = [(other, node) if is_destroy else (node, other) for other in suspicion.unordered(node)]
+    return suspicion.suspects(node, dict.fromkeys(edges, ()), is_destroy)
 
 
 # --- reviewing directories ------------------------------------------------------------
@@ -19312,9 +19806,9 @@ def file_and_line(spot: Spot, config: Config) -> tuple[str, int]:
     """Return the file and the line of a spot. It is 0 in a plan's JSON, or if a block is gone."""
     if spot.at < 0:
         return spot.file, 0
-    if spot.file not in config.sources:
-        return os.path.basename(spot.file), 0
-    return spot.file, place_of(spot, config.sources[spot.file]).line
+    text = config.sources.get(spot.file, config.inputs.sources.get(spot.file))
+    return (os.path.basename(spot.file), 0) if text is None else (
+        spot.file, place_of(spot, text).line)
 
 
 class IgnoreComment(NamedTuple):
@@ -19385,6 +19879,7 @@ def review_config(config: Config, losses: Sequence[Located] = (),
     every = itertools.chain(losses, *(look(survey) for look in LOOKS))
     for number, (spot, finding) in enumerate(every):
         file, line = file_and_line(spot, config)
+        line = line or finding.line
         above = [each for each in starts if each[0] == file and each[1] <= line]
         comment = ignored.get((file, line)) or ignored.get(max(above, default=(file, line)))
         stops_plan = finding.rule in ("loop", "prevent-destroy", "still-declared")
@@ -24447,6 +24942,16 @@ class ComparedStack:
                         if computed_state(config) == state:
                             yield f"its own environment {other.name}"
 
+    def overwritten_values(self) -> Iterator[Located]:
+        """Yield each key that the change writes twice in a file of an environment."""
+        own = set(overwritten_values(self.new))  # the review of the stack has those
+        for change in self.forecasts.values():
+            known = {each for _, each in overwritten_values(change.old)} if change.old else set()
+            for spot, finding in overwritten_values(change.config):
+                if finding not in known and (spot, finding) not in own:
+                    file, line = file_and_line(spot, change.config)
+                    yield Spot(file, -1), finding._replace(line=line)
+
     def shared_states(self) -> list[Located]:
         """Return a finding if the change gives the stack a state that another run has."""
         others = [] if self.pair.is_removed else sorted(
@@ -24466,9 +24971,11 @@ class ComparedStack:
         if self.pair.is_possible:
             return Reviewed([], 0, [])
         new = self.new
-        losses = [*self.dangers(), *self.shared_states(), *references_lost(self.old, new)]
+        losses = [*self.dangers(), *self.shared_states(), *references_lost(self.old, new),
+                  *self.overwritten_values()]
         result = review_config(new, losses, self.old,
-                               standing_in(each.plan for each in self.forecasts.values()))
+                               standing_in((each.plan for each in self.forecasts.values()),
+                                           self.old))
         findings = result.findings
         if findings:
             predecessor = self.loader.predecessor(self.plain)
@@ -25184,7 +25691,8 @@ def new_problems_between(change: Comparison) -> list[Diagnostic]:
 # Reads the log of an apply, and works out what decided its time or what a failure has left.
 # Other parts use only these names:
 #   reading:       logged_applies, Timed, LoggedApply, ROUNDING
-#   answers:       Timings, Ending, timings_of, starts_of, predicted_times, ending_of
+#   answers:       Timings, Ending, timings_of, starts_of, predicted_times, ending_of, EdgeCost,
+#                  edge_costs
 #   durations:     elapsed_text, length_text, seconds_number
 
 
@@ -25617,6 +26125,12 @@ class Timings(NamedTuple):
     chain: list[str] = []  # the critical path: each step in it waited for the previous one
     workers: dict[int, float] = {}  # maps a worker count to the predicted duration of the apply
 
+    @property
+    def is_destroy(self) -> bool:
+        """Whether the run has only destroyed objects."""
+        return {step.action for step in self.steps.values()} - {*READING, "renew", "close"} == {
+            "delete"}
+
 
 def timings_of(logged: Sequence[Timed], graph: Deps | None = None,
                tool: Tool = ANY_TOOL) -> Timings:
@@ -25821,6 +26335,85 @@ def seconds_number(time: float | None) -> Decimal | None:
     return None if time is None else Decimal(str(round(time, 3)))
 
 
+# --- what an edge costs ---------------------------------------------------------------
+# module.wiki has depends_on = [module.base]  ->  "Without it, the apply would take 22s"
+
+USUAL_WORKERS = 10  # the default of -parallelism
+MOST_PRICED = 10  # how many links of a chain are tried without their depends_on
+
+
+class EdgeCost(NamedTuple):
+    """A link of the deciding chain that no value needs."""
+
+    step: str
+    waited_for: str
+    entries: list[str]  # each depends_on that makes the link, with its place
+    seconds: float  # how long the run would take without them
+    inside: list[str]  # if one is on a module, the resources in it that wait only because of that
+    keep: str  # why one of our rules asks for the edge, or ""
+
+
+def entries_between(planned: PlannedConfig, waiter: str, needed: str) -> list[Edge]:
+    """Return the entries of depends_on on the ways between two blocks that pass no resource."""
+    def around(deps: Deps, start: str) -> set[str]:
+        def is_passed(node: str) -> bool:
+            return not is_resource(node) or without_keys(node) in (waiter, needed)
+        return {start, *filter(is_passed, reachable(deps, start, through=is_passed))}
+    after, before = around(planned.deps, waiter), around(invert(planned.deps), needed)
+    return sorted(edge for edge in planned.causes.explicit if edge[0] in after and edge[1] in before)
+
+
+def without_entries(deps: Deps, entries: Collection[Edge]) -> Deps:
+    """Return a graph without some edges, also those that lead to one instance of their target."""
+    return {**deps, **{node: {need for need in deps[node] if (node, without_keys(need)) not in entries}
+                       for node, _ in entries}}
+
+
+def rule_for_entries(planned: PlannedConfig, freed: Deps, blocks: Collection[str]) -> str:
+    """Return what a rule of ours would say of some blocks in a graph without certain edges."""
+    def pairs(deps: Deps) -> list[Missing]:
+        return [gap.pair for gap in gaps(Survey(deps, planned.causes), blocks)]
+    new = pairs(freed)
+    known = pairs(planned.deps) if new else []
+    return next((f"{pair.waiter} has to wait for {pair.needed}. {pair.row.wrong}"
+                 for pair in new if pair not in known), "")
+
+
+def edge_costs(timings: Timings, planned: PlannedConfig, tool: Tool) -> list[EdgeCost]:
+    """Return each link of the deciding chain that only a depends_on makes."""
+    steps = timings.steps
+    seconds = {name: step.seconds for name, step in steps.items()}
+    workers = max(timings.rows.values())
+    if max(timings.waited.values(), default=0) < ROUNDING:  # it may have had more than it used
+        workers = max(workers, USUAL_WORKERS)
+
+    def predicted(deps: Deps) -> float:
+        needs = believed_needs(logged_needs(steps, deps, tool), steps)
+        return predicted_times(needs, seconds, [workers])[workers]
+    found: dict[tuple[Edge, ...], EdgeCost] = {}
+    for earlier, later in zip(timings.chain, timings.chain[1:]):
+        ends = [without_keys(steps[name].address) for name in (later, earlier)]
+        waiter, needed = ends[::-1] if steps[earlier].action == "delete" else ends
+        has_explicit = planned.causes.explicit and waiter != needed and len(found) < MOST_PRICED
+        entries = tuple(entries_between(planned, waiter, needed)) if has_explicit else ()
+        freed = without_entries(planned.deps, entries)
+        if not entries or entries in found or needed in reachable(freed, waiter):
+            continue
+        released = reachable(invert(planned.deps), needed) - reachable(invert(freed), needed)
+        calls = [node.removesuffix(CALL) for node, _ in entries if node.endswith(CALL)]
+        logged = {without_keys(step.address) for step in steps.values()}
+        places = [f"{node.removesuffix(CALL)}: "
+                  + cause_text(planned.causes[node, need], planned.causes.config)
+                  for node, need in entries]
+        holders = {node for node, _ in entries}
+        found[entries] = EdgeCost(
+            later, earlier, places,
+            timings.total - max(0.0, predicted(planned.deps) - predicted(freed)),
+            sorted(node for node in released & logged if is_part(node, calls)),
+            rule_for_entries(planned, freed, holders | reachable(invert(planned.deps), *holders)))
+    return list(found.values())
+
+
 # --- what a failed apply left ---------------------------------------------------------
 # Work out which steps finished, which failed and why, and which never started.
 
@@ -25848,6 +26441,7 @@ class Failure(NamedTuple):
     not_begun: list[str]  # the steps that could not begin because this one failed
     is_sure: bool  # False if the log just stops, without an error for this step
     races: list[Race] = []
+    suspects: list[Suspect] = []
 
 
 class Ending(NamedTuple):
@@ -25895,28 +26489,105 @@ def ending_of(apply: LoggedApply, timings: Timings, text: str, graph: Deps,
     sure = changed <= listed.keys()
     if not sure:  # the log has no plan, so assume that every resource was planned
         blocks = set(map(without_keys, changed))
-        listed = {node: "create" for node in graph
+        listed = {node: "delete" if timings.is_destroy else "create" for node in graph
                   if is_resource(node) and not is_data(node) and node not in blocks}
     refused = errors.keys() - {step.address for step in failed.values()}  # failed before starting
     left = not_begun(steps, {**dict.fromkeys(refused, "create"), **listed})
     failed.update((address, left[address]) for address in sorted(refused & left.keys()))
     skipped = left.keys() - failed.keys()
     users = invert(logged_needs({**steps, **left}, graph, tool_of(text))) if graph else {}
-    survey = Survey(planned.deps, planned.causes) if planned else None
-    failures = []
+    inquiry = None
+    if planned:
+        waiting = [left[name] for name in skipped if sure]
+        inquiry = Inquiry(Survey(planned.deps, planned.causes), [*steps.values(), *waiting], text)
+    failures: list[Failure] = []
     explained = set()
     for name, step in failed.items():
         because = sorted(reachable(users, name) & skipped, key=sort_key) if users else []
         explained.update(because)
         has_failed = step.failed or step.address in errors
-        failures.append(Failure(
-            name, None if step.end is None else step.seconds, errors.get(step.address, ""), because,
-            has_failed,
-            races_lost(step, steps, skipped if sure else (), survey)
-            if survey and (has_failed) else []))
+        failure = Failure(name, None if step.end is None else step.seconds,
+                          errors.get(step.address, ""), because, has_failed)
+        if inquiry and has_failed:
+            failure = failure._replace(
+                races=races_lost(step, steps, skipped if sure else (), inquiry.suspicion.survey))
+        if inquiry and has_failed and len(failures) < MOST_INQUIRIES:
+            failure = failure._replace(suspects=inquiry.suspects(step, failure))
+        failures.append(failure)
     done = [name for name, step in steps.items() if step.end is not None and not step.failed]
     others = sorted(skipped - explained, key=sort_key) if sure else []
     return Ending(done, failures, others, sure, unnamed)
+
+
+MOST_INQUIRIES = 10  # for so many failed steps of one apply, suspects are looked for
+JUST_BEFORE = 15  # for so many seconds, what a cloud has done may not have reached all its parts
+STILL_EVERY = 10  # seconds between two lines such as "Still creating..."
+IN_USE = lazy_pattern(r"(?i)dependen|in ?use|not ?empty|being used|still|contains|attached")
+
+
+class Inquiry:
+    """Adds what a log knows to the guesses at why a step has failed."""
+
+    def __init__(self, survey: Survey, steps: Iterable[Timed], text: str) -> None:
+        self.suspicion = Suspicion(survey)
+        self.steps = grouped((each for each in steps if each.action not in READING),
+                             lambda each: without_keys(each.address))
+        self.text = without_colors(event_lines(text) or text)
+
+    def whole_error(self, first_line: str) -> str:
+        """Return an error up to where it quotes the configuration, or the next one begins."""
+        rest = self.text.partition(first_line)[2][:2000] if first_line else ""
+        return first_line + re.split(r"\bError: |\n\W*(?:with \S+,|on \S+ line \d)|╵", rest)[0]
+
+    def mentions(self, block: str, error: str) -> list[Clue]:
+        """Return a clue if an error has the address of a block, or the id or name of its object."""
+        names = {block, own_name(self.suspicion.survey.found[block])[0]}
+        for step in self.steps[block][:20]:
+            names.update(re.findall(rf"{re.escape(step.address)}: [^\n\[]*\[id=([^\],]+)",
+                                    self.text)[:1])
+        found = [name for name in sorted(names) if len(name) > 3 and name in error
+                 and re.search(rf"(?<![\w.-]){re.escape(name)}(?![\w-])", error)]
+        return [Clue(4, f"The error mentions {shown_text(name)}.") for name in found[:1]]
+
+    def suspects(self, step: Timed, failure: Failure) -> list[Suspect]:
+        """Return what a failed step perhaps should have waited for, apart from its sure races."""
+        node = without_keys(step.address)
+        if node not in self.suspicion.survey.found:
+            return []
+        error = self.whole_error(failure.error)
+        told = {each.needed for each in failure.races}
+        edges: dict[Edge, list[Clue]] = {}
+        for other in self.suspicion.unordered(node):
+            alike = [each for each in self.steps.get(other, ()) if other not in told
+                     and (each.action == "delete") == (step.action == "delete")]
+            # 1. What had no step, or was done long before, is no suspect.
+            when, clue = max(filter(None, (moment_of(each, step) for each in alike)),
+                             key=lambda each: each[1], default=("", None))
+            if not clue:
+                continue
+            clues = [clue, *self.mentions(other, error)]
+            # 2. A destroy fails because what it needs is gone, or because another still uses it.
+            if step.action != "delete" or when != "after":
+                edges[node, other] = clues
+            if step.action == "delete" and when != "before":
+                in_use = [Clue(0.2, "The error speaks of a use.")] if IN_USE.search(error) else []
+                edges[other, node] = clues + in_use
+        return self.suspicion.suspects(node, edges, step.action == "delete")
+
+
+def moment_of(other: Timed, failed: Timed) -> tuple[str, Clue] | None:
+    """Return whether a step ran "before", "during" or "after" a failed one, or None if long before.
+
+    Only a step that ran at the same time is a suspect without any other clue.
+    """
+    gap = failed.start - other.seen
+    end = failed.seen + STILL_EVERY if failed.end is None else failed.end
+    if other.ended < failed.began:
+        told = f"It had ended only {length_text(gap)} before." if gap >= 1 else "It had just ended."
+        return ("before", Clue(0.25, told)) if gap <= JUST_BEFORE else None
+    if other.began == math.inf or other.start > end:
+        return "after", Clue(0.25, "It had not begun yet.")
+    return "during", Clue(2, "It ran at the same time.")
 
 
 def races_lost(step: Timed, steps: Timeline, skipped: Collection[str],
@@ -26291,10 +26962,11 @@ NO_CHANGES = {  # for each planning mode, the message shown when there is nothin
     "refresh-only": "Your infrastructure still matches the configuration."}
 
 
-def wrapped(text: str) -> str:
+def wrapped(text: str, margin: str = "") -> str:
     """Return a paragraph broken into lines."""
     import textwrap
-    return textwrap.fill(text, WIDTH, break_long_words=False, break_on_hyphens=False)
+    return textwrap.fill(text, WIDTH, break_long_words=False, break_on_hyphens=False,
+                         initial_indent=margin, subsequent_indent=margin)
 
 
 def symbol_of(change: Change) -> tuple[str, str]:
@@ -27066,6 +27738,7 @@ def said_of(group: list[Finding]) -> list[str]:
 
 RULES_TOLD = {
     "hidden-dependency": "A resource needs another, but no reference or depends_on makes it wait.",
+    "two-owners": "Two resources manage one thing, or a map has a key twice, so the last one wins.",
     "unknown-until-apply": "A plan from an empty state fails, because it needs an unknown value.",
     "data-loss": "An object is destroyed or replaced, and something is lost with it for good.",
     "index-shift": "The elements of a list under count shift, so the wrong objects change.",
@@ -28025,6 +28698,14 @@ def whole_steps(names: Sequence[str]) -> list[str]:
             or name.replace(" (destroy)", "") not in names]
 
 
+def suspect_lines(suspects: Sequence[Suspect], heading: str) -> list[str]:
+    """Return some guesses under a heading, each with its reason and the line to add."""
+    lines = []
+    for each in suspects:
+        lines += [f"  {each.address}", wrapped(each.reason, "    "), f"    -> {each.fix}"]
+    return lines and [heading, *lines]
+
+
 def ending_lines(ending: Ending) -> list[str]:
     """Return the lines that say how a failed apply ended."""
     lines = ["", wrapped(f"Done: {some(ending.done)}.")] if ending.done else []
@@ -28036,10 +28717,11 @@ def ending_lines(ending: Ending) -> list[str]:
         for race in failure.races:
             told = wrapped(f"It did not wait for {race.needed}, {race.outcome}.")
             lines += [*(f"  {line}" for line in told.splitlines()), f"  -> {race.fix}"]
+        lines += suspect_lines(failure.suspects, "Guesses at what it should have waited for:")
         if failure.not_begun:
-            doubt = "" if ending.sure else ", or because there was nothing to do"
-            lines.append(wrapped(
-                f"Not started because of it{doubt}: {some(whole_steps(failure.not_begun))}."))
+            heading = "Not started because of it" if ending.sure else (
+                "These wait for it, so any change to them was not made")
+            lines.append(wrapped(f"{heading}: {some(whole_steps(failure.not_begun))}."))
     if ending.errors:
         lines += ["", *(wrapped(f"Error: {error}") for error in ending.errors)]
     if ending.others:
@@ -28060,8 +28742,34 @@ def ending_document(ending: Ending) -> Document:
             "error": failure.error, "not_begun": failure.not_begun,
             "did_not_wait_for": [
                 {"address": race.needed, "outcome": race.outcome, "fix": race.fix}
-                for race in failure.races]} for failure in ending.failures],
+                for race in failure.races],
+            "suspects": [each._asdict() for each in failure.suspects]}
+            for failure in ending.failures],
         "errors": ending.errors, "not_begun": ending.others, "plan_in_log": ending.sure}
+
+
+def cost_lines(timings: Timings, cost: EdgeCost) -> list[str]:
+    """Return a paragraph on what a depends_on costs."""
+    saved = timings.total - cost.seconds
+    told = f"Without it, this would take {length_text(cost.seconds)}, which is"
+    told += f" {length_text(saved)} less."
+    if saved < max(0.5, timings.total / 100):
+        told = "Without it, this would take as long, because other steps are right behind."
+    if cost.keep:
+        told += f" Keep it all the same: {cost.keep}"
+    else:
+        if cost.inside:
+            told += f" In the module, these wait without needing a value: {some(cost.inside)}."
+        told += " The files do not tell whether the cloud needs this order."
+    return ["", wrapped(f"{cost.step} waited for {cost.waited_for} only because of depends_on:"),
+            *(f"  {entry}" for entry in cost.entries), wrapped(told, "  ")]
+
+
+def cost_document(cost: EdgeCost) -> Document:
+    """Return what a depends_on costs, for ``timings -json``."""
+    return {"step": cost.step, "waited_for": cost.waited_for, "entries": cost.entries,
+            "total_without": seconds_number(cost.seconds), "wait_without_value": cost.inside,
+            "keep": cost.keep}
 
 
 def timings_report(text: str, graph: Deps | None = None, order: Callable[[], Deps] = dict,
@@ -28092,8 +28800,11 @@ def timings_report(text: str, graph: Deps | None = None, order: Callable[[], Dep
     needs = planned.deps if planned else graph or {}
     own = any(without_keys(step.address) in needs for step in last.steps)
     ending = ending_of(last, timings, text, needs if own else {}, planned if own else None)
+    costs = edge_costs(timings, planned, tool_of(text)) if planned and not ending else []
     document = {**timings_document(timings), **failure,
-                **present(ending=ending_document(ending) if ending else None)}
+                **present(ending=ending_document(ending) if ending else None,
+                          depends_on=[*map(cost_document, costs)])}
+    after += text_of([line for each in costs for line in cost_lines(timings, each)])
     return (before + render_timings(timings, gaps_in(last), ending) + after,
             document, trace_document(timings))
 
@@ -28223,7 +28934,8 @@ def render_timings(timings: Timings, remarks: Sequence[str] = (),
     """Return the report on one apply, at most 80 columns wide. ``ending`` says how it failed."""
     steps = timings.steps
     chain = timings.chain
-    lines = [f"Apply: {length_text(timings.total)} for {counted(len(steps), 'step')} "
+    lines = [f"{'Destroy' if timings.is_destroy else 'Apply'}: "
+             f"{length_text(timings.total)} for {counted(len(steps), 'step')} "
              f"({length_text(timings.work)} of work, at most {max(timings.rows.values())} at once)",
              *remarks]
     times = timings.workers
@@ -28248,8 +28960,8 @@ def render_timings(timings: Timings, remarks: Sequence[str] = (),
         lines += ending_lines(ending)
     elif chain:
         counts = [f"{count}: {length_text(times[count])}" for count in times if count <= enough]
-        told = (f"With -parallelism {', '.join(counts)}. More would gain nothing. This assumes that"
-                " steps do not slow each other.")
+        told = (f"With -parallelism {', '.join(counts)}. More workers would gain nothing. This"
+                " assumes that steps do not slow each other.")
         lines += [LEGEND, "", wrapped(told)]
     return text_of(lines)
 
@@ -29701,7 +30413,7 @@ def review_plan(context: Setting) -> ReviewAnswer:
     change = plan, planned, old = asked_change(context)
     way = WayBack(*change)
     result = review_config(change.config, change_findings(way), old,
-                           standing_in([plan] if old else []))
+                           standing_in([plan], old) if old else FIRST_APPLY)
     found = result.findings
     if old:
         found = new_findings(found, review_config(old).findings, change.config)
@@ -30151,6 +30863,7 @@ class WhyAnswer(NamedTuple):
     edges: list[list[Edge]]  # the paths, or what one name needs and what needs it
     paragraphs: list[str | list[Edge]]
     existence: list[str]  # what switches one of the blocks off, or leaves its instances open
+    suspects: list[Suspect] | None = None  # None unless one block of a stack was asked about
 
     def document(self, cause: EdgeCause) -> Document:
         """Return the answer as JSON."""
@@ -30158,7 +30871,9 @@ class WhyAnswer(NamedTuple):
                   for edges in self.edges]
         found = {"answer": self.verdict, "paths": groups} if self.verdict else dict(
             zip(("needs", "needed_by"), groups))
-        return {**found, **present(instances=self.existence)}
+        guesses = {"suspects": [each._asdict() for each in self.suspects or ()]}
+        return {**found, **present(instances=self.existence),
+                **({} if self.suspects is None else guesses)}
 
     def text(self, lines: Callable[[list[Edge]], str]) -> str:
         """Return the answer as text. ``lines`` formats a group of edges."""
@@ -30181,10 +30896,15 @@ def neighbors_answer(context: Setting, question: Question, first: set[str],
         nobody = f"Nothing is known to wait for {name}, but some dependencies are not known."
     existence = instance_lines(question, first)
     above = [changed["because"], [changed["sentence"], *changed["order"]]] if changed else []
+    suspects = None
+    if question.root and len(first) == 1:
+        survey = Survey(*shared_graph(question.root.config))
+        suspects = suspects_of(survey, min(first), context.options["destroy"])
     return WhyAnswer("", 0, [needs, users], [
         *map("\n".join, [existence, *above]), list(reversed(brief.values())),
-        "\n".join(ends) if needs or ends else f"{name} waits for nothing.", users or nobody],
-        existence)
+        "\n".join(ends) if needs or ends else f"{name} waits for nothing.", users or nobody,
+        "\n".join(suspect_lines(suspects or (), "Guesses at what it should wait for, but does not:"))],
+        existence, suspects)
 
 
 def paths_answer(context: Setting, question: Question, first: set[str],

@@ -91,7 +91,7 @@ class WhatDecidedTheTime(Logged):
                 30s ░░░░░░░░░░░░███████····· x_y.d
             █ runs  ░ waits for a worker  · time to spare, given enough workers
 
-            With -parallelism 1: 1m40s, 2: 50s, 4: 40s. More would gain nothing. This
+            With -parallelism 1: 1m40s, 2: 50s, 4: 40s. More workers would gain nothing. This
             assumes that steps do not slow each other.""")
 
     def test_a_wait_that_the_log_contradicts_is_not_believed(self):
@@ -104,7 +104,7 @@ class WhatDecidedTheTime(Logged):
                 10s ████████················ x_y.b
             █ runs  ░ waits for a worker  · time to spare, given enough workers
 
-            With -parallelism 1: 40s, 2: 30s. More would gain nothing. This assumes that
+            With -parallelism 1: 40s, 2: 30s. More workers would gain nothing. This assumes that
             steps do not slow each other.""")
 
     def test_units_without_stamps_follow_each_other(self):
@@ -235,7 +235,7 @@ class FailedSteps(Logged):
                   + block("data.x_y.d", "v = x_y.a.id") + block("locals", "l = x_y.a.id"))
 
     def ending(self, row):
-        return self.report(log(row)).partition("\n")[2]
+        return re.sub(r"Guesses .*\n(  .*\n)+", "", self.report(log(row)).partition("\n")[2])  # see test_suspects.py
 
     def test_the_only_one_that_is_left_ran_until_the_error(self):
         self.says(self.ending("@00 a+; @00 c+; @05 c=5; @30 !"), """
@@ -247,7 +247,7 @@ class FailedSteps(Logged):
             Done: x_y.c.
 
             Failed: x_y.a: no
-            Not started because of it, or because there was nothing to do: x_y.b.""")
+            These wait for it, so any change to them was not made: x_y.b.""")
 
     def test_of_several_nobody_knows_how_long_they_ran(self):
         self.says(self.ending("@00 a+; @00 c+; @10 c~10; @30 !"), """
@@ -255,7 +255,7 @@ class FailedSteps(Logged):
                 10s ████████████████████████ x_y.c
 
             Failed: x_y.a
-            Not started because of it, or because there was nothing to do: x_y.b.
+            These wait for it, so any change to them was not made: x_y.b.
 
             Failed: x_y.c
 
@@ -271,7 +271,7 @@ class FailedSteps(Logged):
             Done: x_y.c.
 
             Failed: x_y.a after 7s: no
-            Not started because of it, or because there was nothing to do: x_y.b.""")
+            These wait for it, so any change to them was not made: x_y.b.""")
 
 
 class TheChain(Logged):

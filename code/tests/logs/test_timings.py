@@ -43,8 +43,8 @@ The longest other steps:
     35s       █████············· acme_vm.web
 █ runs  ░ waits for a worker  · time to spare, given enough workers
 
-With -parallelism 1: 4m9s, 2: 2m58s, 4: 2m50s. More would gain nothing. This
-assumes that steps do not slow each other.
+With -parallelism 1: 4m9s, 2: 2m58s, 4: 2m50s. More workers would gain
+nothing. This assumes that steps do not slow each other.
 """
 FORMS = {  # how CI systems and wrappers print a line
     "plain": "{line}",
@@ -331,7 +331,7 @@ class TheReport(unittest.TestCase):
     def test_of_a_log_that_is_cut_off_tells_what_ran_and_what_waited_for_it(self) -> None:
         text = main.timings_report(human(SHOP).partition("acme_vm.web")[0], NEEDS)[0]
         self.assertIn("Failed, or the log ends too early: module.db", text)
-        self.assertIn("acme_record.www", text.partition("Not started because of it")[2])
+        self.assertIn("acme_record.www", text.partition("These wait for it")[2])
 
     def test_slack_is_what_a_step_could_have_taken_longer(self) -> None:
         steps = main.timings_report(human(SHOP), NEEDS)[1]["steps"]
@@ -419,7 +419,7 @@ class AFailedApply(InStack):
         self.assertEqual({"a_b.new": "create"}, main.listed_in("".join(plans)))
 
     def test_without_one_it_may_have_had_nothing_to_do(self) -> None:
-        self.assertIn("Not started because of it, or because there was nothing to do: aws_appautoscaling_target.app.",
+        self.assertIn("These wait for it, so any change to them was not made: aws_appautoscaling_target.app.",
                       self.ending())
 
     def test_colors_hide_no_plan_and_a_destroy_that_fails_creates_nothing(self) -> None:

@@ -1,0 +1,48 @@
+"""The links of the deciding chain that only a depends_on makes."""
+from __future__ import annotations
+
+import json
+
+from native import block
+from tables import Specs
+
+
+class Links(Specs):
+
+    def costs(self, text, *steps, verbs=("Creating", "Creation"), **modules):
+        """Return what timings says of a log in which each of the steps "ADDRESS SECONDS" follows the last."""
+        self.root(text, **modules)
+        self.files({"log": "".join(f"{name}: {verbs[0]}...\n{name}: {verbs[1]} complete after {seconds}s\n"
+                                   for name, seconds in map(str.split, steps))})
+        return json.loads(self.done("timings", "log", "-json")).get("depends_on", [])
+
+    def test_it_has_its_place_and_the_time_without_it(self):
+        cost, = self.costs(block("x_y.a") + block("x_y.b", "depends_on = [x_y.a]"), "x_y.a 20", "x_y.b 30")
+        self.assertEqual((["x_y.b: depends_on = x_y.a (main.tf:4)"], 30), (cost["entries"], cost["total_without"]))
+        self.says(self.done("timings", "log").partition("each other.")[2], """
+            x_y.b waited for x_y.a only because of depends_on: x_y.b: depends_on = x_y.a (main.tf:4)
+            Without it, this would take 30s, which is 20s less. The files do not tell whether the cloud needs this order.""")
+
+    def test_one_that_a_value_makes_too_costs_nothing(self):
+        for code in ("x_y.a.id", "local.a"):
+            text = block("x_y.a") + block("locals", "a = x_y.a.id") + block("x_y.b", "depends_on = [x_y.a]", f"v = {code}")
+            self.assertEqual([], self.costs(text, "x_y.a 20", "x_y.b 30"))
+
+    def test_on_a_module_it_names_those_inside_that_need_no_value(self):
+        cost, = self.costs(block("x_y.a") + block('module "m"', 'source = "./m"', "v = x_y.a.id", "depends_on = [x_y.a]"),
+                           "x_y.a 20", "module.m.x_y.free 30", "module.m.x_y.user 5",
+                           m=block('variable "v"') + block("x_y.free") + block("x_y.user", "v = [var.v, x_y.free.id]"))
+        self.assertEqual((["module.m.x_y.free"], 35), (cost["wait_without_value"], cost["total_without"]))
+
+    def test_it_is_found_for_one_instance_and_in_a_destroy(self):
+        text = block("x_y.a", "count = 1") + block("x_y.b", "depends_on = [x_y.a[0]]")
+        self.assertEqual([30], [each["total_without"] for each in self.costs(text, "x_y.a[0] 20", "x_y.b 30")])
+        self.assertEqual([30], [each["total_without"] for each in self.costs(
+            text, "x_y.b 30", "x_y.a[0] 20", verbs=("Destroying", "Destruction"))])
+
+    def test_one_that_a_rule_of_ours_asks_for_is_to_be_kept(self):
+        text = (block("aws_iam_role.r") + block("aws_iam_role_policy.p", "role = aws_iam_role.r.name")
+                + block("aws_eks_cluster.c", "role_arn = aws_iam_role.r.arn", "depends_on = [aws_iam_role_policy.p]"))
+        cost, = self.costs(text, "aws_iam_role.r 2", "aws_iam_role_policy.p 20", "aws_eks_cluster.c 30")
+        self.assertIn("aws_eks_cluster.c has to wait for aws_iam_role_policy.p", cost["keep"])
+        self.assertIn("Keep it all the same", self.done("timings", "log"))

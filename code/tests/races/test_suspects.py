@@ -1,0 +1,109 @@
+"""Guesses at what a resource should wait for: from the files for why, and with the log for timings."""
+from __future__ import annotations
+
+import json
+
+from native import block
+from tables import Specs
+
+NET = block("x_net.shop") + block("x_app.a", "net = x_net.shop.id")
+DOOR = block("x_door.b", "net = x_net.shop.id")
+
+
+class Guesses(Specs):
+
+    def guessed(self, text, address="x_app.a", *words, **modules):
+        """Return a line for each suspect."""
+        self.root(text, **modules)
+        found = json.loads(self.done("why", "-json", address, *words))["suspects"]
+        return "\n".join(f"{each['address']}: {each['reason']} -> {each['fix']}" for each in found)
+
+
+class FromTheFiles(Guesses):
+
+    def test_each_clue_is_a_reason(self):
+        self.says(self.guessed(NET + DOOR), "x_door.b: Both use x_net.shop. -> depends_on = [x_door.b]")
+        self.assertIn('Both have "mail" in their names.', self.guessed(block("x_y.mail_app") + block("x_z.mail"), "x_y.mail_app"))
+        self.assertIn('mentions "mail"', self.guessed(block("x_app.a", 'host = "mail.example"') + block("x_z.mail")))
+        self.assertIn("x_app.c has it in its depends_on.",
+                      self.guessed(block("x_app.a") + block("x_z.b") + block("x_app.c", "depends_on = [x_z.b]")))
+        self.assertIn("The type aws_ecs_service often has to wait for aws_lb_listener.",
+                      self.guessed(block("aws_ecs_service.a") + block("aws_lb_listener.b"), "aws_ecs_service.a"))
+
+    def test_there_is_no_guess_without_one(self):
+        self.assertEqual("", self.guessed(NET + block("x_door.b")))
+        self.assertNotIn("Guesses", self.done("why", "x_app.a"))
+
+    def test_what_all_share_is_no_reason(self):
+        self.assertEqual("", self.guessed(NET + "".join(block(f"x_door.n{n}", "net = x_net.shop.id") for n in range(40))))
+
+    def test_a_rule_comes_first_and_there_are_three_at_most(self):
+        text = (block("aws_iam_role.r") + block("aws_eks_cluster.c", "role_arn = aws_iam_role.r.arn")
+                + "".join(block(f"x_y.n{n}", "role = aws_iam_role.r.arn") for n in range(4))
+                + block("aws_iam_role_policy.z", "role = aws_iam_role.r.name"))
+        lines = self.guessed(text, "aws_eks_cluster.c").splitlines()
+        self.assertEqual(3, len(lines))
+        self.assertIn("aws_iam_role_policy.z: Without these permissions", lines[0])
+
+    def test_what_is_ordered_or_never_there_is_none(self):
+        for line in ("app = x_app.a.id", "count = 0"):
+            self.assertEqual("", self.guessed(NET + block("x_door.b", "net = x_net.shop.id", line)), line)
+
+    def test_the_line_keeps_what_is_there_and_ends_the_guess(self):
+        def stack(line):
+            return block("x_net.shop") + block("x_y.c") + DOOR + block("x_app.a", "net = x_net.shop.id", line)
+        line = self.guessed(stack("depends_on = [x_y.c]")).partition("-> ")[2]
+        self.assertEqual("depends_on = [x_y.c, x_door.b]", line)
+        self.assertEqual("", self.guessed(stack(line)))
+
+    def test_across_modules_the_line_goes_to_the_call_unless_that_makes_a_loop(self):
+        inner = block('variable "net"') + block("x_app.a", "net = var.net")
+        inner += block("x_y.b") + block('output "o"', "value = x_y.b.id")
+        root = block("x_net.shop") + block('module "m"', 'source = "./m"', "net = x_net.shop.id")
+        self.assertIn("-> depends_on = [x_door.b] in module.m", self.guessed(root + DOOR, "module.m.x_app.a", m=inner))
+        self.assertEqual("", self.guessed(root + DOOR.replace("}", "  o = module.m.o\n}"), "module.m.x_app.a", m=inner))
+
+    def test_in_a_destroy_the_line_goes_to_the_other_block(self):
+        self.says(self.guessed(NET + DOOR, "x_app.a", "-destroy"),
+                  "x_door.b: Both use x_net.shop. -> depends_on = [x_app.a] in x_door.b")
+
+    def test_people_read_them_last_and_as_guesses(self):
+        self.root(NET + DOOR)
+        self.assertTrue(self.done("why", "x_app.a").endswith(
+            "\nGuesses at what it should wait for, but does not:\n"
+            "  x_door.b\n    Both use x_net.shop.\n    -> depends_on = [x_door.b]\n"))
+
+
+class FromALog(Specs):
+    STACK = NET + DOOR + block("x_far.c") + block("x_slow.d") + block("x_far.e")
+
+    def guessed(self, *lines):
+        self.root(self.STACK)
+        self.files({"log": "\n".join(lines) + "\n"})
+        failure, = json.loads(self.done("timings", "log", "-json"))["ending"]["failed"]
+        return "\n".join(f"{each['address']}: {each['reason']} -> {each['fix']}" for each in failure["suspects"])
+
+    def created(self, name, seconds, identity="i"):
+        return f"{name}: Creating...\n{name}: Creation complete after {seconds}s [id={identity}]"
+
+    def test_what_ran_at_that_moment_is_a_suspect_and_what_was_done_long_before_is_none(self):
+        self.says(self.guessed(self.created("x_door.b", 1), self.created("x_slow.d", 50), "x_far.c: Creating...",
+                               "x_app.a: Creating...", "x_far.c: Creation complete after 2s", "Error: no", "  with x_app.a,"),
+                  "x_far.c: It ran at the same time. -> depends_on = [x_far.c]")
+
+    def test_what_has_just_ended_needs_another_clue(self):
+        self.says(self.guessed(self.created("x_far.c", 1), self.created("x_door.b", 1), "x_app.a: Creating...", "Error: no"),
+                  "x_door.b: Both use x_net.shop. It had just ended. -> depends_on = [x_door.b]")
+
+    def test_what_the_error_names_comes_first_also_in_its_later_lines(self):
+        found = self.guessed("x_door.b: Creating...", self.created("x_far.e", 1, "far-123"), "x_app.a: Creating...",
+                             "x_door.b: Creation complete after 3s", "Error: no", "", "far-123 is not ready", "  with x_app.a,")
+        self.assertTrue(found.startswith('x_far.e: The error mentions "far-123".'), found)
+
+    def test_a_destroy_is_called_one_and_may_have_failed_for_either_order(self):
+        log = ["x_door.b: Destroying... [id=b]", "x_app.a: Destroying... [id=app-1]", "x_door.b: Destruction complete after 5s"]
+        self.assertIn("-> depends_on = [x_app.a] in x_door.b", self.guessed(*log, "Error: DependencyViolation: app-1"))
+        self.assertTrue(self.guessed(*log, "Error: app-1 timed out").endswith("-> depends_on = [x_door.b]"))
+        told = self.done("timings", "log")
+        self.assertTrue(told.startswith("Destroy: "), told)
+        self.assertIn("These wait for it, so any change to them was not made: x_net.shop (destroy).", " ".join(told.split()))

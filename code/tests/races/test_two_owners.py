@@ -1,0 +1,100 @@
+"""Two resources that manage one thing, and a key that is written twice."""
+from __future__ import annotations
+
+import json
+
+import main
+from native import block
+from tables import Specs
+
+
+def grant(kind, name, *lines, role='"viewer"'):
+    return block(f"google_project_iam_{kind}.{name}", 'project = "p"', *([f"role = {role}"] if role else []), *lines)
+
+
+class Owners(Specs):
+
+    def rivals(self, text, **modules):
+        """Return the two names of each such finding."""
+        self.root(text, **modules)
+        found = json.loads(self.run_main("review", "-json").out)["findings"]
+        return ", ".join(f"{each['address']} {each['needs']}" for each in found if each["rule"] == "two-owners")
+
+
+class Resources(Owners):
+    MEMBER = grant("member", "m", 'member = "a"')
+
+    def test_a_binding_takes_its_role_from_a_member_that_it_does_not_list(self):
+        self.assertEqual("google_project_iam_member.m google_project_iam_binding.b",
+                         self.rivals(self.MEMBER + grant("binding", "b", 'members = ["b"]')))
+        for other in (grant("binding", "b", 'members = ["a", "b"]'), grant("binding", "b", 'members = ["b"]', role='"owner"'),
+                      grant("binding", "b", 'members = ["b"]', 'condition { title = "t" }'), grant("member", "n", 'member = "b"'),
+                      grant("binding", "b", 'members = ["b"]').replace('"p"', '"q"'),
+                      grant("binding", "b", 'members = ["b"]').replace("project_iam", "folder_iam")):
+            self.assertEqual("", self.rivals(self.MEMBER + other), other)
+
+    def test_a_policy_takes_every_role(self):
+        self.assertIn("google_project_iam_policy.p", self.rivals(self.MEMBER + grant("policy", "p", role="")))
+
+    def test_an_inline_rule_is_a_rival_of_a_separate_one_of_its_direction(self):
+        rule = block("aws_security_group_rule.r", 'type = "ingress"', "security_group_id = aws_security_group.g.id")
+        self.agree("""
+            ingress { to_port = 1 }  ->  found
+            ingress = []  ->  found
+            dynamic "ingress" { for_each = [1] }  ->  found
+            dynamic "ingress" { for_each = [] }  ->  none
+            dynamic "ingress" { for_each = var.x }  ->  none
+            egress { to_port = 1 }  ->  none
+            ingress { to_port = 1 }; lifecycle { ignore_changes = [ingress] }  ->  none""", lambda lines: (
+            "found" if self.rivals(block('variable "x"') + rule + block("aws_security_group.g", *lines.split("; "))) else "none"))
+
+    def test_one_thing_is_known_by_its_id_and_by_its_name_also_in_a_module(self):
+        bucket = block("aws_s3_bucket.b", 'bucket = "logs"') + block("aws_s3_bucket_policy.a", "bucket = aws_s3_bucket.b.id")
+        for name in ('"logs"', "aws_s3_bucket.b.bucket", "aws_s3_bucket.b.id"):
+            self.assertEqual("module.m.aws_s3_bucket_policy.c aws_s3_bucket_policy.a", self.rivals(
+                bucket + block('module "m"', 'source = "./m"', f"name = {name}"),
+                m=block('variable "name"') + block("aws_s3_bucket_policy.c", "bucket = var.name")))
+
+    def test_each_instance_counts_on_its_own(self):
+        for name, found in (('"logs"', "aws_s3_bucket_policy.a aws_s3_bucket_policy.a"), ("each.key", "")):
+            text = block("aws_s3_bucket_policy.a", 'for_each = toset(["a", "b"])', f"bucket = {name}")
+            self.assertEqual(found, self.rivals(text))
+
+    def test_those_that_may_never_exist_together_are_none(self):
+        def policies(first, second):
+            return self.rivals(block('variable "x"') + block('variable "y"') + "".join(
+                block(f"aws_s3_bucket_policy.{name}", f"count = {count}", 'bucket = "b"')
+                for name, count in (("a", first), ("b", second))))
+        self.assertEqual(["", "", ""], [policies("var.x ? 1 : 0", other) for other in ("var.x ? 0 : 1", "var.y ? 1 : 0", "0")])
+        self.assertTrue(policies("var.x ? 1 : 0", "1"))
+
+    def test_the_advice_to_take_an_inline_form_out_loses_nothing(self):
+        for row in main.RIVALS:
+            if row.inline:
+                self.assertIn(row.inline, main.type_row(row.one, "")["kept"], row)
+
+    def test_a_change_fails_only_for_a_rival_that_it_brings(self):
+        binding = grant("binding", "b", 'members = ["b"]')
+        self.assertEqual("two-owners", self.rules(self.MEMBER + f"«¦{binding}»"))
+        self.assertEqual("", self.rules(self.MEMBER + binding + f"«¦{block('x_y.a')}»"))
+
+
+class Keys(Owners):
+
+    def test_one_that_is_written_twice_with_two_values_is_named_wherever_it_stands(self):
+        self.agree("""
+            { a = 1, b = 2, a = 3 }  ->  local.m "a"
+            [{ x = { "a" = 1, a = 3 } }]  ->  local.m "a"
+            merge({ a = 1, a = 3 }, {})  ->  local.m "a"
+            { a = 1, a = 1 }  ->  none
+            merge({ a = 1 }, { a = 3 })  ->  none""", lambda code: self.rivals(block("locals", f"m = {code}")) or "none")
+
+    def test_in_the_file_of_an_environment_it_has_its_line(self):
+        stack = {"main.tf": block('variable "m"') + block("terraform_data.a", "input = var.m"), "dev.tfvars": "m = {}"}
+        found, = self.answer({**stack, "prod.tfvars": "m = {\n  a = 1\n«¦  a = 2\n»}"})["findings"]
+        self.assertEqual(("two-owners", "prod.tfvars", 3), (found["rule"], found["file"][-11:], found["line"]))
+        self.assertEqual("", self.rules({**stack, "prod.tfvars": "m = {\n  a = 1\n  a = «2¦3»\n}"}))
+
+    def test_the_key_of_a_sensitive_variable_is_not_shown(self):
+        self.files({"terraform.tfvars": "m = { canary = 1, canary = 2 }"})
+        self.assertEqual("var.m (sensitive value)", self.rivals(block('variable "m"', "sensitive = true")))
