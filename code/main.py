@@ -1643,13 +1643,26 @@ def place_of(spot: Spot, text: str) -> Place:
     return Place(spot.file, number, offset - start + 1, source, byte)
 
 
+def without_logins(text: str) -> str:
+    """Return a text without the user and password of any URL in it."""
+    return re.sub(r"://(?:[^/\s\"]*|[^/:\s\"]+:(?!\d+/)[^\s\"@<]{1,200})@", "://(hidden)@", text)
+
+
+def without_keys_of_access(text: str) -> str:
+    """Return a text without what a source can hold to log in: a user, a password, or a query."""
+    return re.sub(r"([?&](?!ref=|depth=|version=)[\w-]+=)[^&\s\"']+", r"\1(hidden)", without_logins(text))
+
+
 def placed(diagnostics: Iterable[Diagnostic], sources: dict[str, str]) -> list[Diagnostic]:
     """Add a line and column to each diagnostic, drop duplicates, and sort by file and line."""
     found: dict[Diagnostic, None] = {}
     for diagnostic in diagnostics:
         spot = diagnostic.spot
         if spot and not diagnostic.place and spot.file in sources:
-            diagnostic = diagnostic._replace(place=place_of(spot, sources[spot.file]))
+            place = place_of(spot, sources[spot.file])
+            if re.search(r"\bsource\W.*\?", place.source):  # its query may be a signature
+                place = place._replace(source=without_keys_of_access(place.source))
+            diagnostic = diagnostic._replace(place=place)
         found[diagnostic] = None
     return sorted(found, key=lambda item: item.place or Place("", 0))
 
@@ -1811,6 +1824,8 @@ def is_inside(path: str, directory: str) -> bool:
 class Disk:
     """The files as they are now. ``GitDisk`` shows a commit or the index under the same paths."""
 
+    is_alone = False  # whether it is a commit that takes nothing from the work tree
+
     def real(self, path: str) -> str:
         """Return a full path without links."""
         return os.path.realpath(path)
@@ -1887,6 +1902,7 @@ class MountedDisk(Disk):
 
     def __init__(self, disk: Disk) -> None:
         self.disk = disk
+        self.is_alone = disk.is_alone
         self.mounts: dict[str, str] = {}  # maps a full path to the directory that it shows
 
     def mount(self, path: str, directory: str) -> None:
@@ -3226,29 +3242,20 @@ HIDDEN_VALUE = "(sensitive value)"
 MOST_SHOWN = 60  # values with more characters than this are truncated
 
 
-def without_logins(text: str) -> str:
-    """Return a text without the user and password of any URL in it."""
-    return re.sub(r"://(?:[^/\s\"]*|[^/:\s\"]+:(?!\d+/)[^\s\"@<]{1,200})@", "://(hidden)@", text)
-
-
-def without_keys_of_access(text: str) -> str:
-    """Return a text without what a source can hold to log in: a user, a password, or a query."""
-    return re.sub(r"([?&](?!ref=|depth=|version=)[\w-]+=)[^&\s\"']+", r"\1(hidden)", without_logins(text))
-
-
 # Any address with a query may be the source of a module, even if a local value holds it.
-ADDRESS_WITH_QUERY = lazy_pattern(r"(?=[^?]*(?:://|::|\.git))[^?\s]+\?\S+")
+ADDRESS_WITH_QUERY = lazy_pattern(r"(?=[^?]*(?:://|::|\.git|\.\w+/))[^?\s]+\?\S+")
 SECRET_WORD = r"(?:passw(?:or)?d|_pass|_pwd|secret|token|_key)"
-QUOTED_WORD = r"""(?:\\*"[^"]*"?|'[^']*'?)"""  # it may stand in JSON, or lack its end
+QUOTED_WORD = r"""(?:\\+"[^"]*"?|"(?:[^"\\]|\\.)*"?|'[^']*'?)"""  # it may stand in JSON, or lack its end
 CREDENTIALS = lazy_pattern(  # the group of each choice stays, and the rest of it is hidden
     # 1. DB_PASSWORD="a b", password = "a b", --password "a b", or ('DB_PASSWORD', 'a b')
     rf"""((?:{SECRET_WORD}|key)=|{SECRET_WORD}[ \t]+=[ \t]*|(?:password|identified by)[ \t]+"""
     rf"""|password(?:\\+":|',)[ \t]*){QUOTED_WORD}"""
-    # 2. token=abc in a script or a URL
-    rf"""|((?:{SECRET_WORD}|sig|signature|credential|key)=)(?![>=\s])[^&\s"]+"""
-    # 3. password: abc in YAML or JSON, password = a b in an INI file, or 'password' => 'a b' in PHP
-    rf"""|({SECRET_WORD}(?:["']?[ \t]*:[ \t"']+|[\\"'\]]*[ \t]*(?:=>|:=|=(?!=))[ \t]*))"""
-    rf"""(?:(?<=[=>\s]){QUOTED_WORD}|[^\n"]+)"""
+    # 2. password: a b in YAML or JSON, password = a b in an INI file, or 'password' => 'a b' in PHP
+    rf"""|({SECRET_WORD}(?:["']?[ \t]*:[ \t"']+|[\\"'\]]*(?:[ \t]*(?:=>|:=)\s*|[ \t]+=(?!=)[ \t]*"""
+    rf"""|=[ \t]+)))(?:(?<=[=>\s]){QUOTED_WORD}|[^\n"]+)"""
+    # 3. token=abc in a script or a URL. A password may have spaces, as in Password=a b;
+    rf"""|((?:{SECRET_WORD}|sig|signature|credential|key)=)"""
+    rf"""(?:(?<=password=)[^&;\n"]+|[^&\s"]+)"""
     # 4. key = "DB_PASSWORD", value = "abc" in any of these
     rf"""|({SECRET_WORD}[\w-]{{0,60}}[\\"',\s]{{1,80}}value[\\"']*[ \t]*[:=][ \t]*)"""
     rf"(?:{QUOTED_WORD}|\S+)", re.IGNORECASE)
@@ -5713,7 +5720,7 @@ class Inputs:
         self.others: Origin | None = None  # set if any other variable may have a value too
         self.hidden: list[Value] = []  # what those other values are made of
         self.overridden: dict[str, list[Value]] = {}  # the values that they may have replaced
-        self.workspace = selected_workspace(directory)
+        self.workspace = selected_workspace(directory, disk)
         self.ruled_out: AbstractSet[str] = frozenset()  # what an unknown workspace is not called
         self.sources: dict[str, str] = {}  # the text of each file of variables
         self.unchosen: list[str] = []  # the files that only a -var-file would bring in
@@ -5820,11 +5827,11 @@ class Inputs:
         return f"{given.source}:{place_of(spot, self.sources[given.source]).line}"
 
 
-def selected_workspace(directory: str) -> str:
+def selected_workspace(directory: str, disk: Disk = DISK) -> str:
     """Return the name of the workspace that is selected, or "" if none is."""
     file = os.path.join(directory, os.environ.get("TF_DATA_DIR") or ".terraform", "environment")
     name = os.environ.get("TF_WORKSPACE", "")
-    if name or not os.path.isfile(file):
+    if name or disk.is_alone or not os.path.isfile(file):
         return name
     return read_bytes(file).decode("utf-8", "replace").strip()
 
@@ -6188,7 +6195,13 @@ def values_at(arguments: Document, dotted: str) -> list[Value]:
     if not rest:
         return [value]
     blocks = value if isinstance(value, list) else [] if value is None else [value]
-    return [each for block in blocks for each in values_at(as_map(unmarked(block)), rest)]
+    return [each for block in blocks if isinstance(block, dict) for each in values_at(block, rest)]
+
+
+def has_unknown_blocks(kind: str, arguments: Document) -> bool:
+    """Return whether it is not known if an object has the blocks that decide what it loses."""
+    names = [word.partition(".")[0] for word in type_row(kind).get("spared", ()) if "." in word]
+    return any(arguments.get(name) and not is_block_list(arguments[name]) for name in names)
 
 
 def is_spared(arguments: Document, word: str) -> bool:
@@ -7670,8 +7683,8 @@ class Cause(CauseFields):
     def __iter__(self) -> Iterator[Any]:
         return iter(self[:4])
 
-    def __getnewargs__(self) -> tuple[Any, ...]:
-        return self[:]
+    def __reduce__(self) -> tuple[Any, ...]:
+        return Cause, self[:]
 
     @classmethod
     def _make(cls, iterable: Iterable[Any]) -> Cause:  # type: ignore[override]
@@ -16439,7 +16452,7 @@ class ArgumentRules(NamedTuple):
         yield from found
 
     def may_hash_alike(self, path: Path, was: list[Value], becomes: list[Value]) -> bool:
-        """Return whether a set has a hash of its own, to which both sides may be the same."""
+        """Return whether a set has a hash of its own, by which both sides have as many blocks."""
         def hashes(blocks: list[Value], keys: str) -> set[str]:
             return {value_symbol([*map(each.get, keys.split(","))]) for each in blocks}
         return any(len(hashes(was, keys)) == len(hashes(becomes, keys))
@@ -17576,6 +17589,9 @@ def unknown_losses(plan: RealPlan, config: Config) -> Iterator[NotCompared]:
             yield NotCompared(OpenKind.UNKNOWN_TYPE, change.block, "It is destroyed, and minigraph"
                               " does not know whether this type holds data.",
                               'Describe it under "types" in .minigraph.hcl.')
+        elif has_unknown_blocks(change.kind, change.before):
+            yield NotCompared(OpenKind.UNKNOWN_VALUE, change.block, "It is destroyed, and the files"
+                              " do not tell whether it has a data disk that goes with it.")
 
 
 def holders_behind(forecast: Forecast, plan: RealPlan) -> dict[str, list[str]]:
@@ -20735,8 +20751,8 @@ class GitEntry(NamedTuple):
 class GitDisk(StillDisk):
     """The files of a commit or of the index. Nothing is copied.
 
-    Only what git calls different comes from git. The rest is read from the work tree, so that line
-    ends, filters, links and ignored files are the same on both sides of a comparison. Where two
+    Only what git calls different comes from git. The rest is read from the work tree, so that
+    filters, links and ignored files are the same on both sides of a comparison. Where two
     commits are compared, each ``is_alone``: it has none of the files and edits that git overlooks.
     """
 
@@ -20747,7 +20763,7 @@ class GitDisk(StillDisk):
         self.maybe_links: set[str] = set()  # the links of the index, and what git does not track
         self.entries: dict[str, GitEntry] = {}  # what differs from the work tree, by its path
         self.folders: Deps = {}  # the names that these entries put into each directory
-        self.readers: dict[str, Any] = {}  # one running "git cat-file" for each repository
+        self.readers: dict[str, Any] = {}  # "git cat-file" by its repository; "" is check-attr
         self.places: dict[str, str] = {}  # what ``real`` has found
         self.add_entries(top, version)
         for path, entry in self.entries.items():
@@ -20774,8 +20790,8 @@ class GitDisk(StillDisk):
                 found[name] = GitEntry()
             elif tag in "Ss" and not os.path.lexists(os.path.join(top, name)):  # a sparse checkout
                 found[name] = GitEntry(mode, checksum, top)
-            elif tag in "Ssh" and self.is_alone:  # git was told not to look at its edits
-                found[name] = GitEntry(mode, checksum, top)
+            elif self.is_alone and tag != "?" and (tag in "Ssh" or mode == SUBMODULE):
+                found[name] = GitEntry(mode, checksum, top)  # git may overlook edits of these
         if self.is_alone:
             ignored = git_names(top, index, "ls-files", "-oi", "--exclude-standard", "--directory")
             untracked.update(name.rstrip("/") for name in ignored)
@@ -20823,19 +20839,25 @@ class GitDisk(StillDisk):
             self.readers.pop(repository).communicate()
         if len(lines) <= 1:
             raise OSError(errno.EIO, "git cannot give its content", path)
-        data = b"".join(lines[1:])[:-1]
-        return data if mode == LINK else self.with_line_ends_as_here(path, data)
+        return b"".join(lines[1:])[:-1]
 
-    def with_line_ends_as_here(self, path: str, data: bytes) -> bytes:
-        """Return a content with the line ends of the work tree, if git takes that for the same."""
-        here = read_bytes(path) if os.path.isfile(path) and b"\n" in data else b""
-        if b"\n" not in here or (b"\r\n" in here) == (b"\r\n" in data):
-            return data
-        other = data.replace(b"\r\n", b"\n") if b"\r\n" in data else data.replace(b"\n", b"\r\n")
-        _, checksum, repository = self.entries[path]
-        hasher = started_git(repository, "", "hash-object", "--stdin", "--path",
-                             os.path.relpath(path, repository))
-        return other if hasher.communicate(other)[0].decode().strip() == checksum else data
+    @cached_property
+    def has_autocrlf(self) -> bool:
+        """Whether git converts the line ends of text files for which no attribute decides."""
+        value = git(self.top, "config", "--default=false", "core.autocrlf")
+        return value.lower() not in ("false", "no", "off", "0", "")
+
+    def converts_line_ends(self, path: str) -> bool:
+        """Return whether git stores a text file with LF, by the rules of gitattributes(5)."""
+        if "" not in self.readers:
+            self.readers[""] = started_git(self.top, "", "check-attr", "--stdin", "text", "eol")
+        reader = self.readers[""]
+        name = os.path.relpath(path, self.top).replace("\n", "?")
+        reader.stdin.write(os.fsencode(f"./{name}\n"))
+        reader.stdin.flush()
+        text, eol = (reader.stdout.readline().rpartition(b" ")[2].strip() for _ in range(2))
+        return text in (b"set", b"auto") or text != b"unset" and (
+            eol in (b"lf", b"crlf") or self.has_autocrlf)
 
     def mode(self, place: str) -> str:
         """Return git's mode of a path whose directory is real, or "" if the work tree decides."""
@@ -20881,7 +20903,10 @@ class GitDisk(StillDisk):
         place = self.real(path)
         if self.mode(place) and not self.is_file(place):
             raise FileNotFoundError(errno.ENOENT, "no such file", path)
-        return self.content(place) if self.mode(place) else read_bytes(place)
+        data = self.content(place) if self.mode(place) else read_bytes(place)
+        # An editor may have saved either line end, so all sides get the one that git stores.
+        is_text = b"\r\n" in data and b"\0" not in data and is_inside(place, self.top)
+        return data.replace(b"\r\n", b"\n") if is_text and self.converts_line_ends(place) else data
 
     def listing(self, directory: str) -> dict[str, bool]:
         """Map each name in this version of a directory to whether it leads to a directory."""
@@ -20912,6 +20937,7 @@ DOWNLOAD_DONE = lazy_pattern(r"(?m)^- (\S+) in (.*)$")
 # Each download writes its process group to this script before it begins, and an empty line says
 # that all have ended. The input ends when we do.
 GUARD = """
+trap '' HUP INT TERM
 while read -r line; do groups=${line:+$groups $line}; done
 for group in $groups; do kill -s KILL -- "-$group"; done
 command -p rm -rf -- "$0" || { command -p sleep 1; command -p rm -rf -- "$0"; }
@@ -21010,9 +21036,13 @@ def printed_in(home: str) -> str:
 
 def has_come_round(printed: str) -> bool:
     """Return whether "get" has reached a module that calls itself, where it would go on and on."""
-    begun = {key: (source, version) for source, version, key in DOWNLOAD_BEGUN.findall(printed)}
-    return any(key.startswith(f"{outer}.") and release == begun[outer]
-               for key, release in begun.items() for outer in begun)
+    origins: dict[str, Any] = dict(DOWNLOAD_DONE.findall(printed))  # a local one has its folder
+    origins.update((key, release) for *release, key in DOWNLOAD_BEGUN.findall(printed))
+    for key, origin in origins.items():
+        names = key.split(".")
+        if any(origins.get(".".join(names[:size])) == origin for size in range(1, len(names))):
+            return True
+    return False
 
 
 class Downloads:
@@ -21037,7 +21067,7 @@ class Downloads:
         import tempfile
         try:
             os.makedirs(self.cache, mode=0o700, exist_ok=True)
-            with open(os.path.join(os.path.dirname(self.cache), ".gitignore"), "wb") as file:
+            with suppress(OSError), open(os.path.join(self.cache, ".gitignore"), "xb") as file:
                 file.write(b"*\n")
             directory = tempfile.mkdtemp(prefix="scratch-", dir=self.cache)
         except OSError as error:
@@ -21313,7 +21343,7 @@ ROW_EXAMPLE = 'A row looks like this: "acme_volume | data | always name zone".'
 ROW_PATH = r"[\w-]+(\.[\w-]+)*"
 TEAM_FIELDS = {  # the form of each word in a field, and an example
     **dict.fromkeys(("value", "unique", "unrated", "strict"), ("", "")),
-    "data": ("|".join(["", *LOSS_KINDS]), '" or "data address'),
+    "data": ("|".join(["", *(f"{name}$" for name in LOSS_KINDS)]), '" or "data address'),
     **dict.fromkeys(("always", "sometimes"),
                     (ROW_PATH + r"(@(\d+(\.\d+)*)?-(\d+(\.\d+)*)?)?", " name disk.size")),
     **dict.fromkeys(("shrinks", "counted", "renews", "kept", "sets", "json", "caseless", "secret"),
@@ -24066,8 +24096,19 @@ def edited_releases(sides: Sides) -> list[tuple[str, Release, Release]]:
     """Return each old call of a remote module that now asks for another release, with both."""
     then, now = map(remote_calls, sides)
     moves = indexed_moves(sides.new)
-    found = ((call, old, now.get(moved_block(call, moves))) for call, old in then.items())
-    return [(call, old, new) for call, old, new in found if new and new != old]
+    came = [release for call, release in now.items() if call not in then]
+    found = []
+    for call, old in then.items():
+        target = moved_block(call, moves)
+        new = now.get(target)
+        # 1. The call may have a local source now.
+        if not new and (block := shared_graph(sides.new)[1].block_of(target)):
+            new = Release(str(block.body.get("source")))
+        # 2. Or it has another name, and its objects may be moved one by one.
+        new = new or next((each for each in came if is_same_package(old, each)), None)
+        if new and new != old:
+            found.append((call, old, new))
+    return found
 
 
 class SideLoader:
@@ -24080,7 +24121,8 @@ class SideLoader:
         self.downloads = downloads
         self.fetched: dict[Release, Fetched] = {}
         self.failures: dict[str, NotCompared] = {}  # by the call whose download has failed
-        self.applied: dict[tuple[str, Release], Fetched] = {}  # for the old side
+        # For the old side of each environment, as a variable may raise a range in only one.
+        self.applied: dict[EnvironmentPair, dict[tuple[str, Release], Fetched]] = {}
 
     @cached_property
     def nothing(self) -> Config:
@@ -24106,7 +24148,7 @@ class SideLoader:
             refusal = RefusedInputs(f"{error}", error.diagnostics)
         if environment.old and self.pair.former:
             old = self.revisions.old.load(self.pair.former, environment.old, new, self.fetched,
-                                          applied=self.applied)
+                                          applied=self.applied.get(environment))
         if refusal:  # it counts as the change's own only now that the old side has been read
             raise refusal
         if environment.latest.var_files:
@@ -24121,7 +24163,7 @@ class SideLoader:
             if not self.downloads:
                 break
             has_more = self.fetch(self.wanted_releases(environment, sides))
-            if not (self.fetch_applied(self.downloads, sides) or has_more):
+            if not (self.fetch_applied(environment, sides) or has_more):
                 break
             sides = self.as_fetched(environment)
         return sides
@@ -24140,12 +24182,14 @@ class SideLoader:
         self.fetched.update(fetched)
         return is_new
 
-    def fetch_applied(self, downloads: Downloads, sides: Sides) -> bool:
+    def fetch_applied(self, environment: EnvironmentPair, sides: Sides) -> bool:
         """Fetch the old side of each raised range, and return whether there is a new one.
 
         That is the newest release which only the old range allows, as the edit is there to leave it.
         """
-        known = len(self.applied)
+        assert self.downloads
+        applied = self.applied.setdefault(environment, {})
+        known = dict(applied)
         for call, old, new in edited_releases(sides):
             newest = self.fetched[old].resolved if old in self.fetched and is_range(old) else ""
             is_in_both = (newest and is_same_package(old, new)
@@ -24153,11 +24197,12 @@ class SideLoader:
             if not (is_in_both and below_range(new.version)):
                 continue
             lower = old._replace(version=f"{old.version}, {below_range(new.version)}".lstrip(", "))
-            if downloads.fetch([lower]) or NO_SUCH_RELEASE not in downloads.failures[lower]:
-                self.fetch([(call, lower)])
+            self.downloads.fetch([lower])
+            if NO_SUCH_RELEASE not in self.downloads.failures.get(lower, ""):
+                self.fetch([(call, lower)])  # which notes any other failure
             if lower in self.fetched:
-                self.applied[".".join(call.split(".")[1::2]), old] = self.fetched[lower]
-        return len(self.applied) > known
+                applied[".".join(call.split(".")[1::2]), old] = self.fetched[lower]
+        return applied != known
 
     def untold_releases(self, environment: EnvironmentPair, sides: Sides) -> list[NotCompared]:
         """Return the calls that leave a branch or a range, if nothing tells what was applied."""
@@ -25665,9 +25710,11 @@ class Comparison:
 def inputs_used(change: Comparison, ledger: Ledger) -> InputsUsed:
     """Return what a comparison went by, besides the files of the stacks."""
     stacks = change.stacks.values()
+    narrowed = {old for stack in stacks for applied in stack.loader.applied.values()
+                for _, old in applied}
     resolved = {package_and_folder(release)[0]: each.resolved for stack in stacks
                 for release, each in stack.loader.fetched.items()
-                if each.resolved and release not in (old for _, old in stack.loader.applied)}
+                if each.resolved and release not in narrowed}
     name_of = change.new.name
     skipped = sorted(filter(change.new.is_skipped, change.revisions.changed))
     return InputsUsed([each for stack in stacks for each in stack.used()], resolved,
@@ -31528,7 +31575,7 @@ aws_cloudwatch_log_delivery_destination | always name output_format | sometimes 
 aws_cloudwatch_log_delivery_source | always log_type name resource_arn | strict | arguments log_type,name,resource_arn,tags | tagged
 aws_cloudwatch_log_destination | always name | arguments name,role_arn,tags,target_arn | tagged
 aws_cloudwatch_log_destination_policy | always destination_name | arguments access_policy,destination_name,force_update
-aws_cloudwatch_log_group | always log_group_class name name_prefix | kept deletion_protection_enabled log_group_class name name_prefix | id name | arguments deletion_protection_enabled,kms_key_id,log_group_class,name,name_prefix,retention_in_days,skip_destroy,tags | tagged | data | unique
+aws_cloudwatch_log_group | always log_group_class name name_prefix | kept deletion_protection_enabled log_group_class name name_prefix | id name | arguments deletion_protection_enabled,kms_key_id,log_group_class,name,name_prefix,retention_in_days,skip_destroy,tags | tagged | data | spared skip_destroy=true | unique
 aws_cloudwatch_log_metric_filter | always log_group_name name | kept apply_on_transformed_logs | arguments apply_on_transformed_logs,log_group_name,metric_transformation,name,pattern metric_transformation=default_value,dimensions,name,namespace,unit,value
 aws_cloudwatch_log_resource_policy | always policy_name resource_arn | arguments policy_document,policy_name,resource_arn
 aws_cloudwatch_log_stream | always log_group_name name | arguments log_group_name,name | data
@@ -32872,7 +32919,7 @@ github_workflow_repository_permissions | arguments can_approve_pull_request_revi
 gitlab_group | unrated | data contents
 gitlab_project | unrated | data
 google | version 6.0.0 7.45.0 | inherits project region
-google_* | caseless location
+google_* | caseless location | spared deletion_policy=ABANDON
 google_access_context_manager_access_level | always name parent | kept deletion_policy | arguments basic,custom,deletion_policy,description,name,parent,title basic=combining_function,conditions custom=expr | unique
 google_access_context_manager_access_policy | always parent scopes@6.48- | kept deletion_policy | arguments deletion_policy,parent,scopes,title
 google_access_context_manager_access_policy_iam_binding | always condition name role | counted condition | loose name=name | arguments condition,members,name,role condition=description,expression,title | unique

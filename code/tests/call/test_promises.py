@@ -188,7 +188,7 @@ class Called(unittest.TestCase):
     def test_a_cause_keeps_its_fifth_field_in_all_that_a_named_tuple_offers(self) -> None:
         cause = main.Cause("a", "b.c", None, False, False)
         copies = [cause._replace(text="b.c"), main.Cause._make(cause), main.Cause._make(cause[:]), main.Cause(**cause._asdict()),
-                  copy.deepcopy(cause), pickle.loads(pickle.dumps(cause))]
+                  copy.deepcopy(cause), pickle.loads(pickle.dumps(cause, 0))]
         self.assertEqual([(main.Cause, cause)] * 6, [(type(each), each) for each in copies])
         self.assertEqual((False, False, 5, "is_whole"), (cause[4], cause[-1], len(cause), cause._fields[-1]))
         self.assertNotEqual(cause, cause._replace(is_whole=True))

@@ -61,12 +61,17 @@ class ByTheArguments(Losses):
             azurerm_virtual_machine; storage_data_disk {{ name = "d" }}; delete_data_disks_on_termination = true
                 ->  a data disk""", self.deleted)
 
+    def test_disks_that_are_not_known_leave_the_answer_open(self):
+        text = block('variable "x"') + block("aws_instance.a", 'ami = "«a¦b»"', 'dynamic "ebs_block_device" { for_each = var.x }')
+        self.assertIn("do not tell whether it has a data disk", self.left_out(text))
+
     def test_a_view_a_cache_and_an_inner_address_hold_nothing(self):
         self.agree("""
             google_bigquery_table; view { query = "q" }  ->  nothing
             aws_elasticache_cluster; engine = "memcached"  ->  nothing
             aws_elasticache_cluster; engine = var.x  ->  data
             google_compute_address; address_type = "INTERNAL"  ->  nothing
+            google_project; deletion_policy = "ABANDON"  ->  nothing
             google_compute_address  ->  a public address""", self.deleted)
 
     def test_a_parameter_is_lost_only_if_its_value_is_left_to_someone_else(self):

@@ -45,6 +45,9 @@ class WithCache(Specs):
         self.cache = self.outside / "cache" / "minigraph" / "modules"
         os.environ["XDG_CACHE_HOME"] = str(self.outside / "cache")
 
+    def entries(self):
+        return [name for name in os.listdir(self.cache) if name != ".gitignore"]
+
     def got(self, texts):
         """Return the changes with -get, what is not compared, and the lines of stderr."""
         ran = self.compared(texts, "-get", "-json")
@@ -88,7 +91,7 @@ class FromGit(WithLibrary):
                          self.got(self.bump))
         self.assertEqual(([f"replace {BUCKET}"], [], []), self.got(self.bump))
         self.assertEqual(["main.tf"], os.listdir(self.path("new")))
-        self.assertEqual(2, len(os.listdir(self.cache)))
+        self.assertEqual(2, len(self.entries()))
         self.assertEqual([], list(self.cache.rglob(".git")))
 
     def test_a_release_that_is_computed_is_a_bump_too(self):
@@ -148,12 +151,12 @@ class FromGit(WithLibrary):
         commit = self.in_library("rev-parse HEAD")
         self.assertEqual([{"source": f"{self.url}?ref=trunk", "version": "", "resolved": commit}], self.document["modules"])
         self.assertIn(f"resolved to {commit}", self.compared(text, "-get").out)
-        self.assertEqual([], os.listdir(self.cache))
+        self.assertEqual([], self.entries())
 
     def test_a_tag_that_stands_for_the_latest_of_its_line_is_not_kept(self):
         self.in_library("tag v2")
         self.got(call(f"{self.url}//store?ref=v2", 'name = "«a¦b»"'))
-        self.assertEqual([], os.listdir(self.cache))
+        self.assertEqual([], self.entries())
 
     def test_modules_inside_are_fetched_too_although_the_tool_refuses_the_outer_one(self):
         needs = block("terraform", 'required_version = "< 0.13"', block(
@@ -193,7 +196,7 @@ class FromGit(WithLibrary):
         runs = [subprocess.Popen(command, cwd=self.directory, env=environment, stdout=subprocess.PIPE,
                                  stderr=subprocess.DEVNULL) for _ in range(3)]
         self.assertEqual([BUCKET] * 3, [json.loads(each.communicate()[0])["changes"][0]["address"] for each in runs])
-        self.assertEqual(2, len(os.listdir(self.cache)))
+        self.assertEqual(2, len(self.entries()))
 
 
 class ExactlyWhatWasAskedFor(WithLibrary):
@@ -211,13 +214,17 @@ class ExactlyWhatWasAskedFor(WithLibrary):
         for words in ("tag next", "branch next"):
             self.in_library(words)
         self.got(call(f"{self.url}//store?ref=«v1.0.0¦next&depth=1»"))
-        self.assertEqual(1, len(os.listdir(self.cache)))
+        self.assertEqual(1, len(self.entries()))
 
     def test_nothing_tells_what_was_applied_from_a_branch_that_is_replaced(self):
         for tag, changes in (("v2.0.0", []), ("v1.0.0", [False])):
             _, reasons, _ = self.got(call(f"{self.url}//store?ref=«trunk¦{tag}»"))
             self.assertIn("Nothing tells what was applied from", reasons[0])
             self.assertEqual(changes, [each["sure"] for each in self.document["changes"]])
+
+    def test_the_same_holds_if_the_module_becomes_a_local_one(self):
+        texts = {"main.tf": call(f"«{self.url}//store?ref=trunk¦./m»"), "m/main.tf": f"«¦{bucket('x-')}»"}
+        self.assertIn("Nothing tells what was applied from", self.got(texts)[1][0])
 
     def test_the_same_holds_for_the_source_of_a_unit(self):
         unit = block("terraform", f'source = "{self.url}//store?ref=«trunk¦v2.0.0»"')
@@ -227,17 +234,18 @@ class ExactlyWhatWasAskedFor(WithLibrary):
         self.assertEqual(([f"replace {BUCKET}"], []), self.got(call(f"{self.url}//store?ref=trunk", 'name = "«a¦b»"'))[:2])
 
     def test_a_module_that_calls_itself_is_refused_at_once(self):
-        source = f"{self.url}//self?ref=round"
-        self.release("round", {"self/main.tf": call(source, name="a") + call(source, name="b")})
-        os.environ["MINIGRAPH_GET_SECONDS"] = "20"
-        for _ in ("fetched", "from the cache"):
-            ran = self.compared(block("aws_vpc.a") + f"«¦{call(source)}»", "-get")
-            self.assertEqual(1, ran.status)
-            self.assertIn("Module calls itself", ran.err)
+        for tag, inner in (("round", f"{self.url}//self?ref=round"), ("local", "./")):
+            self.release(tag, {"self/main.tf": call(inner, name="a") + call(inner, name="b")})
+            with mock.patch.object(main, "has_come_round", wraps=main.has_come_round) as watch:
+                for _ in ("fetched", "from the cache"):
+                    ran = self.compared(block("aws_vpc.a") + f"«¦{call(f'{self.url}//self?ref={tag}')}»", "-get")
+                    self.assertEqual(1, ran.status)
+                    self.assertIn("Module calls itself", ran.err)
+            self.assertTrue(main.has_come_round(*watch.call_args.args), "the tool was not ended at once")
 
     def test_git_is_told_to_ignore_the_cache(self):
         self.got(self.bump)
-        self.assertEqual("*\n", (self.cache.parent / ".gitignore").read_text())
+        self.assertEqual("*\n", (self.cache / ".gitignore").read_text())
 
 
 class SinceARevision(WithLibrary, Committed):
@@ -305,6 +313,18 @@ class FromARegistry(WithLibrary):
         self.assertEqual([(">= 1.0, < 2.0", "1.0.0"), (">= 2.0", "2.0.0")],
                          [(each["version"], each["resolved"]) for each in self.document["modules"]])
 
+    def test_that_holds_also_if_the_call_is_renamed_and_its_objects_are_moved(self):
+        moved = block("moved", f"from = {BUCKET}", "to = module.n.aws_s3_bucket.b")
+        text = call("modules.example.com/acme/store/aws", 'version = ">= «1¦2».0"', name="«m¦n»") + f"«¦{moved}»"
+        self.assertEqual(["replace module.n.aws_s3_bucket.b"], self.got(text)[0])
+
+    def test_it_holds_only_for_the_environment_that_raises_the_range(self):
+        stack = block('variable "v"') + block('variable "n"') + call("modules.example.com/acme/store/aws", "version = var.v")
+        self.got({"main.tf": stack + block("terraform_data.a", "input = var.n"),
+                  "dev.tfvars": 'v = ">= «1¦2».0"\nn = 1', "prod.tfvars": 'v = ">= 1.0"\nn = «1¦2»'})
+        replaced = [each for each in self.document["changes"] if each["action"] == "replace"]
+        self.assertEqual(["dev.tfvars"], [each["environment"] for each in replaced])
+
     def test_a_range_that_gives_way_to_another_source_is_open(self):
         old = call("modules.example.com/acme/store/aws", 'version = ">= 1.0"')
         new = call(f"{self.url}//store?ref=v2.0.0")
@@ -340,7 +360,7 @@ class WhenTheToolFails(WithCache):
         self.tool("sleep 600")
         os.environ["MINIGRAPH_GET_SECONDS"] = "0"
         self.assertIn("It took more than 0 s", self.got(self.BUMP)[1][0])
-        self.assertEqual([], os.listdir(self.cache))
+        self.assertEqual([], self.entries())
 
     def test_however_the_run_is_stopped_no_download_goes_on_and_no_login_stays(self):
         os.mkfifo(self.outside / "alive")
@@ -355,15 +375,15 @@ class WhenTheToolFails(WithCache):
                     process.send_signal(number)
                     self.assertTrue(select.select([pipe], [], [], 20)[0], number)
             for _ in range(400):
-                time.sleep(0.05 if os.listdir(self.cache) else 0)
-            self.assertEqual([], os.listdir(self.cache))
+                time.sleep(0.05 if self.entries() else 0)
+            self.assertEqual([], self.entries())
 
     def test_what_a_power_cut_has_left_goes_with_the_next_run(self):
         (self.cache / "scratch-old").mkdir(parents=True)
         (self.cache / "scratch-old" / "main.tf").write_text("hunter2")
         self.tool("exit 1")
         self.got(self.BUMP)
-        self.assertEqual([], os.listdir(self.cache))
+        self.assertEqual([], self.entries())
 
     def test_one_that_is_not_installed_is_named(self):
         with mock.patch.object(shutil, "which", lambda name: None):

@@ -59,9 +59,9 @@ class ADeletedDatabaseIsNeverPassedInSilence(Committed):
 class WhatGitCallsCleanIsNoChange(Committed):
     LISTED = block("aws_s3_bucket.each", 'for_each = toset(split("\\n", file("names.txt")))')
 
-    def test_the_old_side_gets_the_line_ends_of_the_checkout(self):
+    def test_both_sides_get_the_line_ends_that_git_stores(self):
         self.commit({"main.tf": self.LISTED, "names.txt": "a\nb\n", ".gitattributes": "*.txt eol=crlf"})
-        self.assertEqual(['aws_s3_bucket.each["b\\r"]'], self.reviewed({"names.txt": "a\r\n"})[1]["destroyed"])
+        self.assertEqual(['aws_s3_bucket.each["b"]'], self.reviewed({"names.txt": "a\r\n"})[1]["destroyed"])
 
     def test_what_a_sparse_checkout_leaves_out_is_not_deleted(self):
         self.commit({"app/main.tf": OTHER, "db/main.tf": BUCKET})

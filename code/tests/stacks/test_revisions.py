@@ -52,6 +52,22 @@ class TwoCommits(Compared):
         self.files({"terraform.tfvars": 'name = "c"', "my_override.tf": bucket('"c"'), ".minigraph.hcl": "broken {"})
         self.assert_the_loss_is_found()
 
+    def test_nor_does_the_workspace_that_is_selected_here(self):
+        self.commit({"main.tf": bucket('terraform.workspace == "dev" ? "a" : "b"')})
+        self.commit({"main.tf": bucket('terraform.workspace == "dev" ? "a" : "c"')})
+        before = self.changes("HEAD~1..HEAD")
+        self.files({".terraform/environment": "dev"})
+        self.assertEqual((before, True), (self.changes("HEAD~1..HEAD"), before[0].startswith("replace")))
+
+    def test_nor_does_an_ignored_file_in_a_submodule(self):
+        self.files({"m/main.tf": block('variable "name"') + bucket("var.name"), "m/.gitignore": "override.tf"})
+        for words in ("init -q", "add -A", "commit -qm first"):
+            self.git(f"-C m {words}")
+        for name in "ab":
+            self.commit({"main.tf": block('module "m"', 'source = "./m"', f'name = "{name}"')})
+        self.files({"m/override.tf": bucket('"c"')})
+        self.assert_the_loss_is_found()
+
     def test_unless_the_command_line_names_it(self):
         self.files({"mine.tfvars": 'name = "c"'})
         self.assertEqual("", self.changes("HEAD~1..HEAD", "-var-file=mine.tfvars")[0])
@@ -89,6 +105,11 @@ class LineEnds(Compared):
         for setting in ("true", "input"):
             self.git(f"config core.autocrlf {setting}")
             self.assertEqual(["update"] * 2, [self.after_saving("\n"), self.after_saving("\r\n")], setting)
+
+    def test_that_holds_for_an_attribute_and_for_a_file_that_is_renamed(self):
+        self.commit({"main.tf": self.STACK, ".gitattributes": "*.tf eol=crlf\n"})
+        self.git("mv main.tf other.tf")
+        self.assertEqual("", self.changes("HEAD")[0])
 
     def test_those_that_it_would_commit_are_a_change(self):
         self.commit({"main.tf": self.STACK})

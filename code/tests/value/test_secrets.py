@@ -77,7 +77,8 @@ class WhatAWordAnnounces(Edited):
     def test_a_password_is_hidden_whatever_stands_between_it_and_its_name(self):
         for line in ("password = X y", "password =X", "password= X", "password\t= X", "password : X", "PASSWORD := X",
                      "password => X", "password=>X", "'password' => 'y X',", '"password" => "y X"', ":password => 'X'",
-                     "$config['password'] = 'X';", 'db.password = y X', "api_key = X", '"password" : "X"', "password = 'y X'"):
+                     "$config['password'] = 'X';", 'db.password = y X', "api_key = X", '"password" : "X"', "password = 'y X'",
+                     "Server=a;Password=y X;", "'password' =>\n  'X'", 'password = "y \\" X"', "key=>X", "token==X"):
             text = f"[db]\n{line}\n".replace("X", "canary«1¦2»")
             self.assertNotIn("canary", self.printed({**self.READER, "a.ini": text}), line)
 
@@ -87,8 +88,14 @@ class WhatAWordAnnounces(Edited):
 
     def test_the_query_of_a_source_is_hidden_wherever_it_is_written(self):
         for url in ("https://a.example/m.zip?X-Amz-Signature=X", "https://a.example/m.tar.gz//sub?auth=X", "s3::a.example/m?a=X",
-                    "https://a.example/m?archive=zip&code=X", "git@a.example:m.git?ref=v1&a=X", "https://a.example/m?auth=X"):
+                    "https://a.example/m?archive=zip&code=X", "git@a.example:m.git?ref=v1&a=X", "https://a.example/m?auth=X",
+                    "b.s3.amazonaws.com/m.zip?aws_access_key_id=X"):
             url = url.replace("=X", "=canary«1¦2»")
             for text in (block('module "a"', f'source = "{url}"'),
                          block("locals", f'url = "{url}"') + block('module "a"', "source = local.url")):
                 self.assertNotIn("canary", self.printed(text), text)
+
+    def test_so_it_is_in_the_line_that_an_error_quotes(self):
+        self.root(block('module "a"', 'source = "https://a.example/m.zip?sig=canary",'))
+        ran = self.run_main("validate")
+        self.assertIn("m.zip?sig=(hidden)", ran.err)
