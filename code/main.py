@@ -18271,7 +18271,7 @@ HIDDEN = [  # learned from public stacks, where depends_on was often added after
            waiter_says=r"addon_name = (?!vpc-cni|kube-proxy|\S*agent|\$)"),
     Hidden("AWS refuses the access policy until the IAM principal has an access entry.",
            "aws_eks_access_entry", SAME_MODULE, "aws_eks_access_policy_association", weak=True),
-    Hidden("AWS refuses to delete the cluster while its hosts are still running.",
+    Hidden("So a destroy can begin with the cluster, which AWS refuses while its hosts are running.",
            "aws_ecs_cluster", SAME_MODULE, "aws_(instance|launch_(configuration|template))",
            waiter_says=r"ECS_CLUSTER=\W?NAME(?![\w-])", each=True, on_destroy=True),
     Hidden("The ECS service fails if no listener uses its target group within a few minutes.",
@@ -18364,8 +18364,8 @@ OWN_LOG = Hidden("The apply fails if AWS has already auto-created this log group
 BY_FILE = Hidden("It needs a file that does not exist yet.", each=True)
 API_OFF = Hidden("The apply fails while the Google API is not enabled in the project.")
 NO_AGENT_YET = Hidden("Google creates this service account only after its API is enabled.")
-NO_NODES = Hidden("A destroy can remove the nodes first, and the release then hangs while it is"
-                  " uninstalled.", weak=True, on_destroy=True)
+NO_NODES = Hidden("So a destroy can remove the nodes first, and the release may then hang while it"
+                  " is uninstalled.", weak=True, on_destroy=True)
 UNKNOWN_KIND = Hidden("Kubernetes does not know the manifest's kind until the chart is installed.")
 
 # Maps the prefix of a Google resource type or service agent to its API ("" if it needs none).
@@ -18914,9 +18914,13 @@ def by_cluster(survey: Survey) -> Iterator[Missing]:
     """Yield each Helm release with the nodes of the cluster that its provider works in."""
     pools = survey.of_type("aws_eks_node_group|google_container_node_pool")
     for waiter in survey.of_type("helm_release") if pools else ():
-        scope, block, _ = survey.found[waiter]
+        scope, block, _ = found = survey.found[waiter]
         clusters = reachable(survey.deps, provider_node(scope, block)) & {*survey.marked("cluster")}
-        yield from (Missing(NO_NODES, waiter, pool) for pool in pools if survey.uses[pool] & clusters)
+        own = {pool for pool in pools if survey.uses[pool] & clusters}
+        # One pool may be all that it runs on, and some charts have no pods to wait for.
+        has_no_pods = re.search("crd|plugin|raw", found.text("chart"))
+        if not has_no_pods and own.isdisjoint(reachable(survey.deps, waiter)):
+            yield from (Missing(NO_NODES, waiter, pool) for pool in own)
 
 
 RULES = (by_type, by_name, by_look_up, by_own_log, by_file, by_api, by_kind, by_cluster)
@@ -19030,19 +19034,20 @@ class Rivals(NamedTuple):
     same: str  # the arguments that name the thing, as OF_ONE=OF_OTHER if they differ; "*" is all
     inline: str = ""  # ``one`` is a rival only if it sets this, and does not ignore its changes
     other_has: str = ""  # ARGUMENT=VALUE, which ``other`` has to have
-    lists: str = ""  # LIST=ARGUMENT: they agree if that list of ``one`` has the other's value
+    lists: str = ""  # LIST=NAME,NAME: they agree if that of ``one`` has those values of ``other``
 
 
 MOVE_OUT = ("Take {inline} out of {one}, which changes nothing in the cloud. Write what it held"
             " like {other}, and import that if it exists.")
-FORGET = (" If it has been applied, drop it with a removed block that has destroy = false, since a"
-          " destroy would take away what the other has set.")
-MERGE = "Write all that {other} sets into {one}, and delete the block of {other}." + FORGET
+MERGE = ("Let one of the two set all of it, and drop the other. If that has been applied, take it out"
+         " of the state first, with a removed block that has destroy = false or with state rm. To"
+         " destroy it would take away what stays.")
 GRANT_ARGUMENTS = ("role", "member", "members", "policy_data", "condition")  # "*" leaves these out
 RIVALS = [  # from the warnings on the pages of these types in the providers' documents
     Rivals(MERGE, r"(google_\w+)_iam_binding", r"(google_\w+)_iam_(?:binding|member)",
            "* role condition", lists="members=member"),
-    Rivals(MERGE, r"(google_\w+)_iam_policy", r"(google_\w+)_iam_(?:policy|binding|member)", "*"),
+    Rivals(MERGE, r"(google_\w+)_iam_policy", r"(google_\w+)_iam_(?:policy|binding|member)", "*",
+           lists="policy_data=member,members"),
     Rivals(MERGE, "aws_iam_policy_attachment", "aws_iam_(?:role_|user_|group_)?policy_attachment",
            "policy_arn", lists="roles=role"),
     Rivals(MERGE, "aws_iam_role_policy_attachments_exclusive", "aws_iam_role_policy_attachment",
@@ -19149,7 +19154,27 @@ def claims_of(survey: Survey, kinds: str, names: Sequence[str]) -> dict[Value, l
     return claims
 
 
-def are_rivals(row: Rivals, one: Claim, other: Claim) -> bool:
+def may_agree(survey: Survey, row: Rivals, one: Claim, other: Claim) -> bool:
+    """Return whether the list or the policy of one object may have all that another adds."""
+    listed, _, names = row.lists.partition("=")
+    items = one.value(listed) if listed else None
+    added = [each for name in names.split(",") for each in leaves_of(other.value(name)) if each]
+    if items is None or not added:
+        return False
+    # 1. A policy is a text, or comes from a data source whose arguments tell what it has.
+    if not isinstance(items, list):
+        sources = [survey.found[node] for node in survey.uses[one.found.node] if is_data(node)]
+        said = "\n".join([comparable_text(items), *map(everything_said, sources)])
+        is_told = isinstance(items, str) or sources or operation_of(items) == "jsonencode"
+        return not is_told or all(not is_known(each) or str(each) in said for each in added)
+    # 2. Values from outside may be equal, although they are made in different ways.
+    if all(any(not each.origin.resource for each in unknowns_in(side)) for side in (items, added)):
+        return True
+    own = {*map(value_symbol, items)}
+    return other.thing(names) in own or all(value_symbol(each) in own for each in added)
+
+
+def are_rivals(survey: Survey, row: Rivals, one: Claim, other: Claim) -> bool:
     """Return whether two objects that name the same thing are sure to undo each other's work."""
     # 1. One has its inline form, and the other is of the same direction.
     name, _, wanted = row.other_has.partition("=")
@@ -19157,13 +19182,10 @@ def are_rivals(row: Rivals, one: Claim, other: Claim) -> bool:
         return False
     if name and str(other.value(name) or False).lower() != wanted:
         return False
-    # 2. The list of one may have what the other adds.
-    listed, _, added = row.lists.partition("=")
-    if listed and other.value(added) is not None and (items := one.value(listed)) is not None:
-        if not isinstance(items, list) or other.thing(added) in map(value_symbol, items):
-            return False
-        if value_symbol(other.value(added)) in map(value_symbol, items):
-            return False
+    # 2. They may set the same, or one may hand over to the other with ignore_changes.
+    hands_over = any(ignored_arguments(each.found.block.body) for each in (one, other))
+    if hands_over and not row.inline or may_agree(survey, row, one, other):
+        return False
     # 3. They are in one account. If the files leave open whether they exist, one implies the other.
     conditions = existence(one.found), existence(other.found)
     is_open = any(each.key is SOME_KEY or each.module.doubt() for each in (one, other))
@@ -19183,7 +19205,7 @@ def rival_resources(survey: Survey) -> Iterator[Located]:
             for other in rivals.get(thing, ()):
                 earlier = itertools.takewhile(other.__ne__, owners)  # of equal types, the later one is named
                 one = next((each for each in islice(earlier, MOST_COMPARED)
-                            if are_rivals(row, each, other)), None)
+                            if are_rivals(survey, row, each, other)), None)
                 if one and (one.found.node, other.found.node) not in told:
                     told.add((one.found.node, other.found.node))
                     yield rivals_finding(row, one, other)
@@ -19201,12 +19223,13 @@ def rivals_finding(row: Rivals, one: Claim, other: Claim) -> Located:
         row.advice.format(one=one.address, other=other.address, inline=row.inline))
 
 
-def keys_written_twice(body: Body) -> Iterator[tuple[Path, str]]:
-    """Yield the place and the key of each entry that a later one with another value overwrites."""
+def keys_written_twice(body: Body) -> Iterator[tuple[Path, str, str]]:
+    """Yield each key that comes again with another value: its path, itself, and a text to find."""
     pending: list[tuple[Path, Value]] = [((), body)]
     for path, value in pending:  # the list grows in the loop
         if isinstance(value, WrittenBody):
-            yield from (((*path, key), key) for key, lost in value.overwritten if lost != value[key])
+            yield from (((*path, key), key, "") for key, lost in value.overwritten
+                        if str(lost) != str(value[key]))
         if isinstance(value, COLLECTIONS):
             steps = value if isinstance(value, dict) else range(len(value))
             pending += [((*path, step), value[step]) for step in steps]
@@ -19215,18 +19238,20 @@ def keys_written_twice(body: Body) -> Iterator[tuple[Path, str]]:
                 entries = zip(node.parts[::2], node.parts[1::2]) if node.kind == "object" else ()
                 by_key = grouped((each for each in entries if each[0].kind == "literal"),
                                  lambda each: str(each[0].value))
-                yield from ((path, key) for key, found in by_key.items()
-                            if len({" ".join(item.text.split()) for _, item in found}) > 1)
+                for key, found in by_key.items():
+                    if len({" ".join(item.text.strip('"').split()) for _, item in found}) > 1:
+                        name, item = found[-1]
+                        yield path, key, node.source[name.start:item.end]
 
 
 def overwritten_entries(block: Block, name: str, config: Config) -> Iterator[Located]:
     """Yield a finding for each key that a block, or a file of variables, has twice in one map."""
-    for path, key in dict.fromkeys(keys_written_twice(block.body)):
+    for path, key, text in dict.fromkeys(keys_written_twice(block.body)):
         variable = config.blocks.get(f"var.{path[0]}") if block.kind == "file" else block
         is_secret = bool(variable and is_set(variable, "sensitive"))
         shown = shown_text(Sensitive(key) if is_secret else key)
         owner = f"var.{path[0]}" if block.kind == "file" else name
-        yield spot_inside(block, path), Finding(
+        yield spot_inside(block, path)._replace(near=text), Finding(
             "two-owners", "warning", owner, shown,
             f"The key {shown} is written twice in one map of {owner}. The later entry wins, and no"
             " plan shows that there was an earlier one.",
@@ -19641,6 +19666,7 @@ MOST_GUESSES = 3
 NEAR_STEPS = 3  # how many references may lead from a resource to what it is near to
 RULE_POINTS = 10.0  # more than the other clues give together
 LEAST_POINTS = 0.3  # less is no reason: it may be just a resource group that all share
+EMPTY_WORDS = {"and", "current", "default", "for", "local", "main", "set", "the", "this", "var"}
 ONE_AT_A_TIME = r"azurerm_(subnet\w*|private_endpoint|\w+_peering|firewall_\w+)"
 OFTEN_NEEDED = [  # besides those of HIDDEN
     Hidden("What runs in a cluster often needs a chart, a namespace or nodes that it does not name.",
@@ -19667,16 +19693,16 @@ class Suspect(NamedTuple):
 
 def words_in_name(name: str) -> set[str]:
     """Return the words in a name, without those that say nothing."""
-    return set(re.findall("[a-z]{3,}", name.lower())) - {"this", "main", "default"}
+    return set(re.findall("[a-z]{3,}", name.lower())) - EMPTY_WORDS
 
 
 @cached_for_one_command
 def clue_from_types(waiter: str, needed: str) -> Clue | None:
     """Return why a resource of one type often has to wait for one of another."""
-    for row in HIDDEN + OFTEN_NEEDED:
+    for row in OFTEN_NEEDED + HIDDEN:
         if re.fullmatch(row.waiter, waiter) and re.fullmatch(row.needed, needed):
             return Clue(1, row.wrong if row in OFTEN_NEEDED else
-                        f"The type {waiter} often has to wait for {needed}.")
+                        f"Other stacks often make their {waiter} wait for their {needed}.")
     return None
 
 
@@ -19685,7 +19711,10 @@ class Suspicion:
 
     def __init__(self, survey: Survey) -> None:
         self.survey = survey
-        self.near = contract(survey.deps, survey.found)  # what each block needs directly
+        by_value = {node: {need for need in needs if not need.endswith(CALL)
+                           and (node, need) not in survey.causes.explicit}
+                    for node, needs in survey.deps.items()}
+        self.near = contract(by_value, survey.found)  # what each block refers to
         self.users = invert(self.near)
         self.words = {node: words_in_name(each.block.name) for node, each in survey.found.items()}
         self.word_counts = Counter(word for words in self.words.values() for word in words)
@@ -19709,26 +19738,29 @@ class Suspicion:
 
     @cached_for_one_command
     def words_said_by(self, node: str) -> set[str]:
-        """Return the words in the type and the arguments of a block."""
+        """Return the words in the type of a block, and in the values that it writes."""
         block = self.survey.found[node].block
-        return words_in_name(f"{block.type} {block.body}")
+        return words_in_name(" ".join([block.type, *(text for _, text in texts_in(block.body))]))
 
     def clue_from_neighbors(self, waiter: str, needed: str) -> Clue | None:
         """Return the rarest resource that one block is near to, and that the other refers to."""
         near = self.distances(waiter)
-        return max((Clue(1.5 / near[each] / math.sqrt(max(1, len(self.users[each]) - 1)),
-                         f"Both use {each}." if near[each] == 1 else f"Both rest on {each}.")
-                    for each in self.near[needed] & near.keys()), default=None)
+        found = []
+        for each in self.near[needed] & near.keys():
+            rarity = 1 / math.sqrt(max(1, len(self.users[each]) - 1))
+            told = f"Both use {each}." if near[each] == 1 else (
+                f"It uses {each}, which {waiter} needs through other resources.")
+            found.append(Clue(1.5 * rarity / near[each], told))
+        return max(found, default=None)
 
     def clue_from_habits(self, waiter: str, needed: str) -> Clue | None:
         """Return the depends_on of the stack that is most like the missing one."""
         found = []
         for node, need in self.habits.get(self.kind_of(needed), ()):
-            if need == needed:
-                points = 2 if self.kind_of(node) == self.kind_of(waiter) else 1
-                found.append(Clue(points, f"{node} has it in its depends_on."))
+            if need == needed and self.kind_of(node) == self.kind_of(waiter):
+                found.append(Clue(2, f"{node} has it in its depends_on."))
             elif node == waiter:
-                found.append(Clue(1.5, f"{waiter} has one like it in its depends_on: {need}."))
+                found.append(Clue(1.5, f"It is like {need}, which is in the depends_on already."))
         return max(found, default=None)
 
     def clue_from_names(self, waiter: str, needed: str) -> Clue | None:
@@ -28764,7 +28796,8 @@ def ending_lines(ending: Ending) -> list[str]:
         for race in failure.races:
             told = wrapped(f"It did not wait for {race.needed}, {race.outcome}.")
             lines += [*(f"  {line}" for line in told.splitlines()), f"  -> {race.fix}"]
-        lines += suspect_lines(failure.suspects, "Guesses at what it should have waited for:")
+        heading = "Other guesses:" if failure.races else "Guesses at what it should have waited for:"
+        lines += suspect_lines(failure.suspects, heading)
         if failure.not_begun:
             heading = "Not started because of it" if ending.sure else (
                 "These wait for it, so any change to them was not made")

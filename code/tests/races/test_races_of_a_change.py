@@ -36,6 +36,12 @@ class InADestroy(Specs):
             told = self.reviewed(text + block('provider "helm"', f"host = aws_eks_cluster.{cluster}.endpoint"))
             self.assertEqual(is_named, "helm_release.r can run before aws_eks_node_group.n" in told)
 
+    def test_one_pool_is_enough_and_a_chart_of_definitions_needs_none(self):
+        text = block("aws_eks_cluster.c") + block('provider "helm"', "host = aws_eks_cluster.c.endpoint") + "".join(
+            block(f"aws_eks_node_group.{name}", "cluster_name = aws_eks_cluster.c.name") for name in "ab")
+        for line in ("depends_on = [aws_eks_node_group.a]", 'chart = "mesh-crds"'):
+            self.assertNotIn("can run before", self.reviewed(text + block("helm_release.r", line)))
+
     def test_hosts_need_the_cluster_that_their_user_data_names(self):
         for name, is_named in (("apps", True), ("apps-2", False)):
             told = self.reviewed(block("aws_ecs_cluster.c", 'name = "apps"')

@@ -27,10 +27,12 @@ class FromTheFiles(Guesses):
         self.assertIn('mentions "mail"', self.guessed(block("x_app.a", 'host = "mail.example"') + block("x_z.mail")))
         self.assertIn("x_app.c has it in its depends_on.",
                       self.guessed(block("x_app.a") + block("x_z.b") + block("x_app.c", "depends_on = [x_z.b]")))
-        self.assertIn("The type aws_ecs_service often has to wait for aws_lb_listener.",
+        self.assertIn("often make their aws_ecs_service wait for their aws_lb_listener.",
                       self.guessed(block("aws_ecs_service.a") + block("aws_lb_listener.b"), "aws_ecs_service.a"))
 
     def test_there_is_no_guess_without_one(self):
+        self.assertEqual("", self.guessed(block("x_app.a", "mail = 1") + block("x_z.mail")))
+        self.assertEqual("", self.guessed(NET + block("x_door.b", "depends_on = [x_net.shop]")))
         self.assertEqual("", self.guessed(NET + block("x_door.b")))
         self.assertNotIn("Guesses", self.done("why", "x_app.a"))
 

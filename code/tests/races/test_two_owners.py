@@ -33,8 +33,21 @@ class Resources(Owners):
                       grant("binding", "b", 'members = ["b"]').replace("project_iam", "folder_iam")):
             self.assertEqual("", self.rivals(self.MEMBER + other), other)
 
-    def test_a_policy_takes_every_role(self):
-        self.assertIn("google_project_iam_policy.p", self.rivals(self.MEMBER + grant("policy", "p", role="")))
+    def test_a_policy_takes_every_grant_that_it_does_not_have_itself(self):
+        for form in ("jsonencode({ members = [NAME] })", "data.google_iam_policy.d.policy_data"):
+            text = (grant("member", "m", 'member = "user:ann"') + grant("policy", "p", f"policy_data = {form}", role="")
+                    + block("data.google_iam_policy.d", "binding { members = [NAME] }"))
+            self.assertIn("google_project_iam_policy.p", self.rivals(text.replace("NAME", '"user:bob"')))
+            self.assertEqual("", self.rivals(text.replace("NAME", '"user:ann"')))
+
+    def test_members_that_only_the_cloud_knows_may_be_the_same(self):
+        sources = block("data.x_y.a") + block("data.x_y.b")
+        self.assertEqual("", self.rivals(sources + grant("member", "m", "member = data.x_y.a.id")
+                                         + grant("binding", "b", "members = [data.x_y.b.id]")))
+
+    def test_one_that_ignores_its_changes_has_handed_over(self):
+        first = block("aws_s3_bucket_policy.a", 'bucket = "b"', "lifecycle { ignore_changes = [policy] }")
+        self.assertEqual("", self.rivals(first + block("aws_s3_bucket_policy.b", 'bucket = "b"')))
 
     def test_an_inline_rule_is_a_rival_of_a_separate_one_of_its_direction(self):
         rule = block("aws_security_group_rule.r", 'type = "ingress"', "security_group_id = aws_security_group.g.id")
@@ -86,8 +99,12 @@ class Keys(Owners):
             { a = 1, b = 2, a = 3 }  ->  local.m "a"
             [{ x = { "a" = 1, a = 3 } }]  ->  local.m "a"
             merge({ a = 1, a = 3 }, {})  ->  local.m "a"
-            { a = 1, a = 1 }  ->  none
+            { a = 1, a = "1" }  ->  none
             merge({ a = 1 }, { a = 3 })  ->  none""", lambda code: self.rivals(block("locals", f"m = {code}")) or "none")
+
+    def test_inside_a_call_it_has_the_line_of_the_later_entry(self):
+        self.root(block("locals", "m = jsonencode({", "a = 1", "a = 2", "})"))
+        self.assertEqual(4, json.loads(self.run_main("review", "-json").out)["findings"][0]["line"])
 
     def test_in_the_file_of_an_environment_it_has_its_line(self):
         stack = {"main.tf": block('variable "m"') + block("terraform_data.a", "input = var.m"), "dev.tfvars": "m = {}"}
