@@ -7,6 +7,7 @@ import gc
 import io
 import json
 import os
+import signal
 import sys
 import tempfile
 import unittest
@@ -17,11 +18,16 @@ from unittest import mock
 CODE = Path(__file__).resolve().parent.parent
 FIXTURES = CODE / "tests" / "fixtures"
 RECORDED = CODE / "tests" / "recorded"
-sys.path[:0] = [str(CODE), str(CODE / "tools")]
+sys.path[:0] = [str(CODE), *(str(CODE / "tools" / name)
+                             for name in ("recorded_cases", "real_tools", "stress", "spec_quality", "type_table"))]
 
 import cases  # noqa: E402
 import main  # noqa: E402
 
+# nohup and "&" make us ignore these, which the programs that the specs start would inherit. A handler is not inherited.
+for number in (signal.SIGHUP, signal.SIGINT):
+    if signal.getsignal(number) is signal.SIG_IGN:
+        signal.signal(number, lambda *_: None)
 gc.set_threshold(100_000)  # the program runs without the collector; at its usual rate it slows the specs down
 
 
@@ -268,6 +274,8 @@ class StandIn(unittest.TestCase):
 
 def beside(specs: unittest.TestSuite, lanes: int = 1) -> unittest.TestSuite:
     """Start specs in so many processes, beside all that runs before their turn comes; return what stands in for them."""
+    if os.environ.get("MINIGRAPH_ONE_PROCESS"):  # coverage is measured only in this one
+        return specs
     found = list(single(specs))
     cases.compiled(CODE / "main.py")  # once, for all processes
     started = [Lane(found[number::lanes]) for number in range(min(lanes, len(found)))]

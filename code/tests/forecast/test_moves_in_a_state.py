@@ -1,6 +1,6 @@
 """Moved blocks run on the old objects as in the real tools. «OLD¦NEW» marks an edit.
 
-OpenTofu 1.11.5 and Terraform 1.15.5 plan these as they stand here; code/tools/random_moves.py draws more.
+OpenTofu 1.11.5 and Terraform 1.15.5 plan these as they stand here; code/tools/real_tools/random_moves.py draws more.
 """
 from __future__ import annotations
 

@@ -7,15 +7,13 @@ import sys
 import textwrap
 from pathlib import Path
 
+import go_source
 import main
+import provider_rules
+import rows
+import write
 from native import Committed
 from support import CODE
-
-sys.path.insert(0, str(CODE / "tools" / "type_table"))
-import go_source  # noqa: E402
-import provider_rules  # noqa: E402
-import rows  # noqa: E402
-import write  # noqa: E402
 
 HEAD = '''package acme
 import (

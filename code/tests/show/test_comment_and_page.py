@@ -1,4 +1,4 @@
-"""A comment for the pull request, and what the page holds. tools/drive_page.py tries its script in a browser."""
+"""A comment for the pull request, and what the page holds. tools/front_ends/drive_page.py tries its script in a browser."""
 from __future__ import annotations
 
 import json

@@ -369,8 +369,7 @@ class WhenTheToolFails(WithCache):
         for number in (signal.SIGTERM, signal.SIGHUP, signal.SIGKILL):
             with subprocess.Popen([sys.executable, "-c", "import main; main.command()", "diff", "old", "new", "-get"],
                                   cwd=self.directory, env={**os.environ, "PYTHONPATH": os.path.dirname(main.__file__)},
-                                  stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
-                                  preexec_fn=lambda: signal.signal(signal.SIGHUP, signal.SIG_DFL)) as process:
+                                  stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
                 with open(self.outside / "alive") as pipe:  # it opens when a download has begun, and ends with the last
                     process.send_signal(number)
                     self.assertTrue(select.select([pipe], [], [], 20)[0], number)
@@ -401,7 +400,7 @@ class WhenTheToolFails(WithCache):
 
 
 class Constraints(Specs):
-    """tools/judge.py draws more of these for the real tool."""
+    """tools/real_tools/judge.py draws more of these for the real tool."""
 
     def test_modules_and_providers_have_rules_of_their_own(self):
         def allowed(row):

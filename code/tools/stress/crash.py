@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Kill minigraph with SIGKILL at random moments, many times, and check that nothing is ever lost.
 
-    python3 code/tools/crash.py --count 500 --seed 7       500 kills; prints the seed and what was found
-    python3 code/tools/crash.py --applies 50               50 applies of one directory, started at once
+    python3 code/tools/stress/crash.py --count 500 --seed 7       500 kills; prints the seed and what was found
+    python3 code/tools/stress/crash.py --applies 50               50 applies of one directory, started at once
 
 A campaign owns one directory. It applies or destroys a mixed stack (files, short sleeps, replacements of both kinds,
 resources that come and go, references that turn round), kills the process after a random time or a random line of
@@ -35,9 +35,10 @@ import traceback
 from pathlib import Path
 from typing import Any, NamedTuple, Optional, Sequence
 
-import cases
+CODE = Path(__file__).resolve().parents[2]
+sys.path.append(str(CODE / "tools" / "recorded_cases"))
+import cases  # noqa: E402
 
-CODE = Path(__file__).resolve().parent.parent
 STATE = "terraform.tfstate"
 JOURNAL = ".terraform.tfstate.journal"
 LOCK_INFO = ".terraform.tfstate.lock.info"

@@ -21,7 +21,7 @@ import traceback
 from pathlib import Path
 from typing import Any, NamedTuple, Optional
 
-TESTS = Path(__file__).resolve().parent.parent / "tests"
+TESTS = Path(__file__).resolve().parents[2] / "tests"
 CODE = Path(os.environ.get("MINIGRAPH_CODE", TESTS.parent))
 RECORDED = TESTS / "recorded"
 KINDS = ("json", "graph", "bugs", "providers")

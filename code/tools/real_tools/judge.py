@@ -1,34 +1,50 @@
 """Let the real tool judge minigraph on seeded random inputs.
 
-    python3 code/tools/judge.py [--tool terraform] [--seed N] [KIND=NUMBER ...]
+    python3 code/tools/real_tools/judge.py [--tool terraform] [--seed N] [KIND=NUMBER ...]
 
 The kinds are expressions, instances, plans, handovers and constraints. Without any, a few of each run, as in CI.
 """
 from __future__ import annotations
 
 import argparse
+import io
 import json
 import random
 import re
 import shutil
 import subprocess
 import sys
+import tempfile
 from collections import Counter
+from contextlib import redirect_stderr, redirect_stdout
 from pathlib import Path
-from typing import Any, Iterator
+from typing import Any, Iterator, NamedTuple
 
 import random_expressions
 import random_stacks
 
-sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tests"))
-from support import FIXTURES, main, run, temporary_directory  # noqa: E402
+CODE = Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(CODE))
+import main  # noqa: E402
+
+
+class Ran(NamedTuple):
+    status: int
+    out: str
+    err: str
+
+
+def run(directory: str, *words: str) -> Ran:
+    """Run a command of minigraph in this process."""
+    with redirect_stdout(io.StringIO()) as out, redirect_stderr(io.StringIO()) as err:
+        return Ran(main.main([f"-chdir={directory}", *words]), out.getvalue(), err.getvalue())
 
 
 class Trial:
     """A scratch directory in which both programs run."""
 
     def __init__(self, tool: str, files: dict[str, str]) -> None:
-        self.tool, self.holder = tool, temporary_directory()
+        self.tool, self.holder = tool, tempfile.TemporaryDirectory()
         self.directory = self.holder.name
         for name, text in files.items():
             Path(self.directory, name).parent.mkdir(parents=True, exist_ok=True)
@@ -109,7 +125,7 @@ def plans(tool: str, seeds: range) -> Iterator[str]:
 def handovers(tool: str, seeds: range) -> Iterator[str]:
     """Each program finds nothing to change in the demo that the other one applied, and can destroy it."""
     for seed in seeds:
-        trial = Trial(tool, {"main.tf.json": (FIXTURES / "demo" / "main.tf.json").read_text(encoding="utf-8")})
+        trial = Trial(tool, {"main.tf.json": (CODE / "fixtures" / "demo" / "main.tf.json").read_text(encoding="utf-8")})
         steps = [("apply", "-auto-approve"), ("plan", "-detailed-exitcode"), ("destroy", "-auto-approve")]
         statuses = [run(trial.directory, *words).status if (words[0] == "apply") == (seed % 2 == 0)
                     else trial.real(*words, may_fail=True).returncode for words in steps]

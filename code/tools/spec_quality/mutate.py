@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Put small faults into the functions that answer questions, and print those that no spec notices.
 
-    python3 code/tools/mutate.py [COUNT] [--seed N] [--only NAME] [--measured FILE]
+    python3 code/tools/spec_quality/mutate.py [COUNT] [--seed N] [--only NAME] [--measured FILE]
 
 It works on a copy, one fault at a time. It runs only the specs that reach the changed line, the
 quickest first, until one fails. To know them it measures the suite (`pip install coverage`), unless

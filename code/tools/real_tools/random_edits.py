@@ -192,7 +192,7 @@ def main() -> int:
     parser.add_argument("--seed", type=int, default=1, help="of the first stack; the rest count up")
     parser.add_argument("--count", type=int, default=5, help="how many stacks to draw")
     parser.add_argument("--program", type=Path, help="the minigraph to check, if not main.py",
-                        default=Path(__file__).resolve().parents[1] / "main.py")
+                        default=Path(__file__).resolve().parents[2] / "main.py")
     options = parser.parse_args()
     if options.count < 1 or not shutil.which("tofu"):
         parser.error("this needs a positive --count, and tofu on the PATH")

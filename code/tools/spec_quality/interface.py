@@ -1,6 +1,6 @@
 """Print the fields, methods and signatures of the names in __all__, as a release had them.
 
-    python3 code/tools/interface.py COMMIT >> code/tests/recorded/interfaces.jsonl
+    python3 code/tools/spec_quality/interface.py COMMIT >> code/tests/recorded/interfaces.jsonl
 
 A release older than __all__ is described by those of today's names that it has.
 """
@@ -14,7 +14,7 @@ from pathlib import Path
 from types import ModuleType
 from typing import Any
 
-CODE = Path(__file__).resolve().parents[1]
+CODE = Path(__file__).resolve().parents[2]
 
 
 def parameters_of(function: Any) -> list[str]:

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Take random terraform_data stacks through minigraph and the real tool, and print where the two part.
 
-    python3 code/tools/differential.py [--count N] [--seed S] [--jobs J] [--keep DIR] [--ignore PATTERN]
+    python3 code/tools/real_tools/differential.py [--count N] [--seed S] [--jobs J] [--keep DIR] [--ignore PATTERN]
                                        [--no-shrink] [--twice]
 
 Each stack is a list of moves (a configuration, a command, its arguments). Three directories see every move:
@@ -31,7 +31,8 @@ from concurrent.futures import ProcessPoolExecutor
 from pathlib import Path
 from typing import Any, Callable, Iterator, NamedTuple, Optional
 
-import cases
+sys.path.append(str(Path(__file__).resolve().parents[1] / "recorded_cases"))
+import cases  # noqa: E402
 
 Config = dict[str, Any]
 NAMES = ("a", "b", "c-1", "d_x", "e", "f-g-h", "for", "h2", "i", "j--k")

@@ -13,7 +13,7 @@ from urllib.parse import quote
 
 from playwright.sync_api import sync_playwright
 
-CODE = Path(__file__).resolve().parent.parent
+CODE = Path(__file__).resolve().parents[2]
 FLAGS = ["--disable-gpu", "--disable-quic", "--disable-background-networking", "--disable-component-update", "--disable-sync"]
 
 

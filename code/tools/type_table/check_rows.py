@@ -269,7 +269,7 @@ def check_blocks(types: dict[str, list[str]], table: dict[str, Row], options: ar
 def command_line() -> argparse.ArgumentParser:
     """Return the parser of the options."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--table", type=Path, default=Path(__file__).parents[1] / "main.py", metavar="FILE",
+    parser.add_argument("--table", type=Path, default=Path(__file__).parents[2] / "main.py", metavar="FILE",
                         help="a file of rows (default: main.py); with --blocks or --judge, also the program that is judged")
     parser.add_argument("--data", action="store_true", help="only the types that hold data")
     parser.add_argument("--release", metavar="VERSION", help="the provider's version (default: the newest)")

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Run the recorded cases of the real engine against minigraph and list where the two disagree.
 
-    python3 code/tools/cases.py [json|graph|bugs|providers] [name...]
+    python3 code/tools/recorded_cases/cases.py [json|graph|bugs|providers] [name...]
 
     --tool NAME   "minigraph" (in this process, the default), "program" (python3 code/main.py) or "terraform"
     --keep DIR    leave the directories of the cases that disagree in DIR

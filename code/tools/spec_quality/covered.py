@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Run the specs under branch coverage; fail below 95 % of main.py, or 90 % of any section.
 
-    python3 code/tools/covered.py [--keep FILE]      needs `pip install coverage`
+    python3 code/tools/spec_quality/covered.py [--keep FILE]      needs `pip install coverage`
 
 Lines and branches count alike, as in `coverage report`. What a spec runs in another process does
 not count. FILE records which spec ran which line, for `mutate.py --measured FILE` and
@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import argparse
 import json
+import os
 import re
 import sys
 import tempfile
@@ -19,9 +20,8 @@ import time
 import unittest
 from pathlib import Path
 from typing import Any, Iterator, NamedTuple
-from unittest import mock
 
-CODE = Path(__file__).resolve().parent.parent
+CODE = Path(__file__).resolve().parents[2]
 MAIN = CODE / "main.py"
 LEAST_IN_ALL, LEAST_IN_A_SECTION = 95, 90
 
@@ -52,11 +52,16 @@ def banners(source: str, rule: str) -> Iterator[tuple[str, range]]:
 
 def all_specs(code: Path) -> list[unittest.TestCase]:
     """Return the specs of a directory such as code/, all to be run in this process."""
-    sys.path.insert(0, str(code / "tests"))
-    import support
-
-    with mock.patch.object(support, "beside", lambda specs, lanes=1: specs):
-        return list(support.single(unittest.defaultTestLoader.discover(str(code / "tests"))))
+    os.environ["MINIGRAPH_ONE_PROCESS"] = "1"
+    specs = []
+    pending = [unittest.defaultTestLoader.discover(str(code / "tests"))]
+    while pending:
+        item = pending.pop()
+        if isinstance(item, unittest.TestSuite):
+            pending += reversed(list(item))
+        else:
+            specs.append(item)
+    return specs
 
 
 def measured(data_file: str) -> Any:

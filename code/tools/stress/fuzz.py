@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Feed minigraph damaged files and check that it answers with a clear error or a correct result, never a traceback.
 
-    python3 code/tools/fuzz.py --count 20000 --seed 7      the long form, on all processors
-    python3 code/tools/fuzz.py --only 7/1234               one input again, with what it printed
+    python3 code/tools/stress/fuzz.py --count 20000 --seed 7      the long form, on all processors
+    python3 code/tools/stress/fuzz.py --only 7/1234               one input again, with what it printed
 
 An input is a directory in which one file was damaged: configuration in either spelling, YAML, state, journal or plan;
 cut off, bits flipped, pieces lost, doubled or swapped, not UTF-8, wrong types, huge, nested deeply, keys renamed or
@@ -33,9 +33,8 @@ import traceback
 from pathlib import Path
 from typing import Any, Callable, Iterator, NamedTuple, Optional, Sequence
 
-CODE = Path(__file__).resolve().parent.parent
-sys.path.insert(0, str(CODE))
-sys.path.insert(0, str(Path(__file__).resolve().parent))
+CODE = Path(__file__).resolve().parents[2]
+sys.path[:0] = [str(CODE), str(CODE / "tools" / "real_tools")]
 import crash  # noqa: E402
 import random_expressions  # noqa: E402
 

@@ -14,7 +14,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-CODE = Path(__file__).resolve().parent.parent
+CODE = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(CODE))
 import main  # noqa: E402
 
