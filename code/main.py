@@ -7760,7 +7760,7 @@ class Causes:
 
     def block_of(self, node: str) -> Block | None:
         """Return the block of a node, or None if the configuration has no such block."""
-        match = re.match(r"((?:module\.[^.]+\.)*)(.*?)( \(call\))?\Z", node)
+        match = re.match(r"((?:module\.[^.]+\.)*)(.*?)( \(call\))?\Z", node, re.DOTALL)
         assert match
         scope = self.scopes.get(match[1])
         return scope.config.blocks.get(match[2]) if scope else None
@@ -7773,10 +7773,10 @@ class Causes:
             return cause_from(use)
         node, need = edge
         text = "the module contains it"
-        if node in self.missing:
-            text = "a provider that the module may use"
-        elif need.endswith(CALL):
+        if need.endswith(CALL):
             text = "everything in the module waits for the settings of its call, such as count"
+        elif node in self.missing:
+            text = "the module's files are not here, and its resources may use this provider"
         elif ".provider." in f".{need}":
             text = "the configuration of its provider"
         block = self.block_of(node)
@@ -8400,6 +8400,7 @@ class Picture:
             self.left.append(self.left[-1] + width + GUTTER)
         self.middle: dict[tuple[str, int], float] = {}
         self.frames: list[tuple[str, float, float]] = []
+        self.captions: list[float] = []  # the top of each grid of boxes without edges
         for _ in range(4):  # each pass improves the positions that the previous pass chose
             self.height = self.place_rows()
 
@@ -8407,11 +8408,17 @@ class Picture:
         """Sort and stack each column by ``wanted_height``. Return the height of the picture."""
         wanted = {place: self.wanted_height(*place) for place in self.middle}
         self.frames = []
+        self.captions = []
         top = 20.0
         for module in sorted(self.bands, key=lambda path: path.split(".")):
             top += ROW if module else 0
             bottom = top
             for is_alone in (False, True):  # the unconnected boxes form a grid below the others
+                # A grid needs a caption, or its columns would be taken for waves.
+                later = [nodes for column, nodes in self.bands[module].items() if column]
+                if is_alone and any(not self.alone.isdisjoint(nodes) for nodes in later):
+                    self.captions.append(bottom)
+                    bottom += ROW
                 start = bottom
                 for column, nodes in self.bands[module].items():
                     nodes.sort(key=lambda node: wanted.get((node, column), 0.0))
@@ -8447,8 +8454,8 @@ class Picture:
         return f"M{start} {before} H{edge} C{bend} {before} {bend} {after} {end} {after}"
 
 
-def render_svg(drawn: Drawn, is_in_page: bool = False) -> str:
-    """Return the graph as a picture that every browser shows, in light and in dark mode."""
+def render_svg(drawn: Drawn, is_in_page: bool = False, module: str = "") -> str:
+    """Return the graph, or that of one module, as a picture in light and in dark mode."""
     picture = Picture(drawn)
     number = dict(zip(picture.column, itertools.count()))
     link = ' data-link="{} {} {}"' if is_in_page else ""  # the left box, the column, the right box
@@ -8483,7 +8490,10 @@ def render_svg(drawn: Drawn, is_in_page: bool = False) -> str:
         ends += link.format(number[node], column, -1)
         line = f"{picture.curve(node, column, node)} h{picture.widths[column + 1]:.0f}"
         lines.append(f'<path class="{mark}" d="{line}"{ends}{thickness(loads[node, column])}/>')
-    lines += [box_drawn(picture, node) for node in picture.column]
+    lines += [box_drawn(picture, node, is_in_page) for node in picture.column]
+    caption = "without edges inside this module:" if module else "without edges, so all start at once:"
+    lines += [f'<text class="title" x="20" y="{round(top) + 14}">{caption}</text>'
+              for top in picture.captions]
     lines.append(f'<text class="title" x="20" y="{height - 12}">{legend}</text>')
     cover = f'<title>Click to enlarge</title><rect width="{width}" height="{height}"/>'
     return "\n".join([*lines, f'<a href="#whole">{cover}</a>', "</svg>", ""])
@@ -8494,8 +8504,8 @@ def thickness(edges: int) -> str:
     return f' style="stroke-width: {min(5, edges.bit_length())}"' if edges > 1 else ""
 
 
-def box_drawn(picture: Picture, node: str) -> str:
-    """Return the box of a node, with its whole address as a tooltip."""
+def box_drawn(picture: Picture, node: str, is_in_page: bool) -> str:
+    """Return the box of a node, with its whole address as a tooltip, and in a page as JSON too."""
     from html import escape
     label = label_of(picture.drawn, node)
     column = picture.column[node]
@@ -8503,8 +8513,9 @@ def box_drawn(picture: Picture, node: str) -> str:
     top = round(picture.middle[node, column] - ROW / 2)
     width = round(box_width(picture.drawn, node))
     mark = ' class="critical"' if node in picture.critical else ""
+    name = f' data-name="{escape(json.dumps(node))}"' if is_in_page else ""
     return (
-        f'<g class="{picture.drawn.actions.get(node, "node")}"><title>{escape(node)}</title>'
+        f'<g class="{picture.drawn.actions.get(node, "node")}"{name}><title>{escape(node)}</title>'
         f'<rect x="{left}" y="{top}" width="{width}" height="{ROW}" rx="3"{mark}/>'
         f'<text x="{left + 8}" y="{top + 15}">{escape(label)}</text></g>')
 
@@ -8752,6 +8763,9 @@ def check_once(config: Config) -> Iterator[Diagnostic]:
                                      f"The first one is at {config.line_of(first)}.", spot)
 
 
+UNDECLARED = "Reference to undeclared "  # the summary of that error goes on with the name
+
+
 def check_reference(config: Config, use: Use) -> Diagnostic | None:
     """Return what is wrong with a reference, or None if it is valid or cannot be checked."""
     reference = use.reference
@@ -8777,7 +8791,7 @@ def check_reference(config: Config, use: Use) -> Diagnostic | None:
     if not block:
         hint = ROOT_HINTS.get(target.split(".")[0]) or did_you_mean(target, config.blocks).strip()
         return None if config.incomplete else Diagnostic(
-            f"Reference to undeclared {target}",
+            f"{UNDECLARED}{target}",
             f"No block declares {target} in this module. {hint}".rstrip())
     if root == "module":
         return check_output(config, use)
@@ -20756,6 +20770,11 @@ def commit_of(directory: str, revision: str) -> str:
     branch = name.removeprefix("origin/")
     wanted = f" {branch}:refs/remotes/origin/{branch}" if re.fullmatch(
         r"(?![0-9a-f]{7,}$)\w[\w./-]*", branch) else ""
+    twin = {"main": "master", "master": "main"}.get(branch)
+    if twin and not commit and git(directory, "for-each-ref", f"refs/heads/{twin}",
+                                   f"refs/remotes/origin/{twin}"):
+        raise MinigraphError(f'Unknown git revision "{name}"', f"This repository has no {branch},"
+                             f' but it has {twin}. Write "{revision.replace(branch, twin, 1)}".')
     if is_shallow:
         raise MinigraphError(f'This shallow clone does not reach "{revision}"',
                              f"Fetch its history first:\n  git fetch --unshallow origin{wanted}")
@@ -27012,6 +27031,29 @@ def painted(text: str) -> str:
     return re.sub(COLORED, paint, text)
 
 
+ANSWER_COLORS = [  # the group of each pattern gets the color
+    (r"^(This change loses .*|\d+ findings? in .*)", "1;31"),
+    (r"^(This answer is incomplete.*|minigraph has found nothing wrong.*)", "1;33"),
+    (r"^(No findings.*|Success!)", "1;32"),
+    (r"^ *(?:line \d+, |\d+ places, )?(error):", "1;31"),
+    (r"^ *(?:line \d+, |\d+ places, )?(warning):", "1;33"),
+    (r"^ *(?:line \d+, |\d+ places, )?(note):", "1"),
+    (r"^(?:  )?(-/\+|-) ", COLORS["-"]), (r"^(?:  )?(\+/-|\+) ", COLORS["+"]),
+    (r"^  (~) ", COLORS["~"])]
+
+
+def with_color(color: str, found: re.Match[str]) -> str:
+    """Return a match in which its group has a color."""
+    return found[0].replace(found[1], f"\033[{color}m{found[1]}\033[0m", 1)
+
+
+def painted_answer(text: str) -> str:
+    """Add terminal colors to a verdict, to the signs of actions and to the levels of findings."""
+    for pattern, color in ANSWER_COLORS:
+        text = re.sub(pattern, partial(with_color, color), text, flags=re.MULTILINE)
+    return text
+
+
 # --- plans and states as text ---------------------------------------------------------
 # Change("random_pet.a", ..., "create", ...)  ->  "  # random_pet.a will be created\n  + ..."
 
@@ -27190,6 +27232,35 @@ def diagnostic_text(diagnostic: Diagnostic) -> str:
     for number, line in enumerate(diagnostic.detail.splitlines()):
         lines.append(line if number < diagnostic.rows or line[:1].isspace() else wrapped(line))
     return text_of(lines)
+
+
+MOST_UNDECLARED = 5  # so many undeclared names of a module get an error of their own
+
+
+def undeclared_name(diagnostic: Diagnostic) -> str:
+    """Return the name that an error calls undeclared, or ""."""
+    summary = diagnostic.summary
+    return summary.removeprefix(UNDECLARED) if summary.startswith(UNDECLARED) else ""
+
+
+def one_a_name(found: Sequence[Diagnostic]) -> Iterator[Diagnostic]:
+    """Yield errors with only the first use of each undeclared name, which tells of the others."""
+    def module_and_name(each: Diagnostic) -> tuple[str, str]:
+        return os.path.dirname(each.place.file) if each.place else "", undeclared_name(each)
+    uses = grouped(filter(undeclared_name, found), module_and_name)
+    names = grouped(uses, operator.itemgetter(0))
+    for each in found:
+        key = module_and_name(each)
+        first, *others = uses.get(key, [each])
+        if not key[1]:
+            yield each
+        elif each is first and key in names[key[0]][:MOST_UNDECLARED]:
+            places = [f"{use.place.file}:{use.place.line}" for use in others if use.place]
+            more = f"\nIt is also used at {some(places, 3)}." if places else ""
+            rest = [name for _, name in names[key[0]][MOST_UNDECLARED:]]
+            if rest and key == names[key[0]][MOST_UNDECLARED - 1]:
+                more += f"\nThese are not declared either: {some(rest, 20)}."
+            yield each._replace(detail=each.detail + more)
 
 
 def excerpt(source: str, start: int) -> str:
@@ -27464,29 +27535,30 @@ class ReviewAnswer(NamedTuple):
         """Return the line that sums the review up."""
         result = self.result
         number = len(alike(with_renames_joined(self.shown(whole), whole)))
-        text = counted(number, "finding") if number else "No findings"
-        if not (number or self.verdict.is_complete):
-            text = "Nothing is known to be wrong"
         scope = self.scope
         if result.checked or self.changes is None:
-            text += f" in {counted(result.checked - result.data_sources, 'resource')}"
+            if result.data_sources:
+                scope = f" and {counted(result.data_sources, 'data source')}{scope}"
+            scope = f" in {counted(result.checked - result.data_sources, 'resource')}{scope}"
         elif scope.startswith(" of "):
             scope = f" in {scope.removeprefix(' of ')}"
-        if result.data_sources:
-            text += f" and {counted(result.data_sources, 'data source')}"
-        text += scope
-        if more := len(alike(with_renames_joined(result.findings, whole))) - number:
-            text += f"; -all has {more} more"
-        for amount, noun, what in (
-                (len([each for each in self.destroyed if each.sure]), "object", "destroyed"),
-                (self.verdict.unsure_losses, "object", "may be destroyed"),
-                (len([each for each in self.changes or () if each.stays_behind]), "object",
-                 "left behind"),
-                (result.missing, "module", "not here, so not checked"),
-                (len(self.not_compared), "part", "of the change not compared")):
-            if amount:
-                text += f"; {counted(amount, noun)} {what}"
-        return f"{text}."
+        more = len(alike(with_renames_joined(result.findings, whole))) - number
+        behind = [each for each in self.changes or () if each.stays_behind]
+        facts = [(len([each for each in self.destroyed if each.sure]), "object", " {}destroyed"),
+                 (self.verdict.unsure_losses, "object", " may be destroyed"),
+                 (len(behind), "object", " {}left behind"),
+                 (result.missing, "module", " {}not here, so not checked"),
+                 (len(self.not_compared), "part", " of the change {}not compared")]
+        if number or self.verdict.is_complete:
+            text = (counted(number, "finding") if number else "No findings") + scope
+            text += f"; -all has {more} more" if more else ""
+            return "; ".join([text, *(counted(amount, noun) + what.format("")
+                                      for amount, noun, what in facts if amount)]) + "."
+        # This must not read like a pass, so it says in whole sentences what is left.
+        sentences = [counted(amount, noun) + what.format("is " if amount == 1 else "are ") + "."
+                     for amount, noun, what in facts if amount]
+        return " ".join([f"minigraph has found nothing wrong{scope}, but could not check it all.",
+                         *sentences, *([f"-all shows {counted(more, 'note')}."] if more else [])])
 
     def text(self, whole: bool) -> str:
         """Return the review as text. One of the files alone is a list to work through, uncut."""
@@ -27867,14 +27939,15 @@ def sarif_document(findings: Sequence[Finding]) -> Document:
         path = from_top(finding.file).replace(os.sep, "/")
         place = {"artifactLocation": {"uri": quote(os.fsencode(path))},
                  "region": region_of(finding.file, finding.line)}
+        told = f"{finding.message} Advice: {finding.fix}"
         results.append({
             "ruleId": finding.rule, "ruleIndex": names.index(finding.rule), "level": finding.level,
-            "message": {"text": f"{finding.message} Advice: {finding.fix}"},
+            "message": {"text": re.sub("[{}]", r"\g<0>\g<0>", told)},  # SARIF 2.1.0, 3.11.5
             "locations": [{"physicalLocation": place}] if finding.file else []})
     rules = []
     for name in names:
-        told = {"text": RULES_TOLD.get(name, name)}
-        rules.append({"id": name, "shortDescription": told, "fullDescription": told, "help": told})
+        text = {"text": RULES_TOLD.get(name, name)}
+        rules.append({"id": name, "shortDescription": text, "fullDescription": text, "help": text})
     driver = {"name": "minigraph", "version": VERSION, "rules": rules}
     return {"$schema": "https://json.schemastore.org/sarif-2.1.0.json", "version": "2.1.0",
             "runs": [{"tool": {"driver": driver}, "results": results}]}
@@ -28121,6 +28194,7 @@ g.chosen rect { stroke: currentColor; stroke-width: 3 }
 h2 { font-size: 1rem; margin: .3rem 0 } h3 { font-size: .9rem; margin: 1rem 0 0 }
 h3.needs { color: var(--needs) } h3.users { color: var(--users) } p { margin: .3rem 0 }
 aside a { display: block; margin-top: .5rem; color: inherit }
+details a { margin: .1rem 0 0 1rem } summary h3 { display: inline }
 code { display: block; margin-left: 1.6rem; text-indent: -1rem; font-size: 12px;
        color: var(--faint) }
 </style>
@@ -28149,7 +28223,7 @@ for (const [name, ends] of needs) {
 }
 
 const pictures = new Map(), homes = new Map();  // a home is the picture that has a box for a name
-const nameOf = box => box.firstChild.textContent;
+const nameOf = box => JSON.parse(box.dataset.name);
 document.querySelectorAll("template").forEach((template, number) => {
   const module = data.pictures[number];
   pictures.set(module, template.content.firstElementChild);
@@ -28183,10 +28257,16 @@ function argumentsBetween(...names) {
   return forward.length ? forward : reasonsTo(one, written, reach(written, other));
 }
 
-function write(tag, text, more) {
-  if (text) panel.append(Object.assign(document.createElement(tag), {textContent: text}, more));
+function write(tag, text, more, parent = panel) {
+  const element = Object.assign(document.createElement(tag), {textContent: text}, more);
+  if (text || tag === "details") parent.append(element);
+  return element;
 }
-const link = name => write("a", name, {href: "#" + encodeURIComponent(name)});
+// A name that is not valid Unicode cannot stand in a URL, so its link leads to the whole picture.
+function hashOf(name) {
+  try { return "#" + encodeURIComponent(name); } catch { return "#"; }
+}
+const link = (name, parent) => write("a", name, {href: hashOf(name)}, parent);
 
 // Return the ways from a node to all that it leads to, and those nodes that it leads to directly.
 function neighbors(graph, name) {
@@ -28208,12 +28288,13 @@ function numberWaves(picture) {
   const linked = new Set([...picture.querySelectorAll("[data-link]")].flatMap(
     path => path.dataset.link.split(" ").filter((_, at) => at !== 1).map(Number)));
   const all = [...picture.querySelectorAll("g")], waveOf = box => nodes.get(nameOf(box))?.wave;
-  for (const box of [...all.filter((_, at) => linked.has(at)), ...all].filter(waveOf)) {
+  for (const box of all.filter((box, at) => linked.has(at) && waveOf(box))) {
     if (!columns.has(place(box, "x"))) columns.set(place(box, "x"), waveOf(box));
   }
   for (const [x, wave] of columns) draw(picture, "text", {x, y: 13, class: "wave"}, `wave ${wave}`);
-  for (const box of all.filter(waveOf)) {
-    if (waveOf(box) === columns.get(place(box, "x"))) continue;
+  for (const [at, box] of all.entries()) {
+    const usual = linked.has(at) ? columns.get(place(box, "x")) : 1;  // a caption says the latter
+    if (!waveOf(box) || waveOf(box) === usual) continue;
     draw(box, "text", {x: place(box, "x") - 3, y: place(box, "y") + 15, class: "wave",
                        "text-anchor": "end"}, waveOf(box));
   }
@@ -28230,7 +28311,7 @@ function closeUp(name) {
     const room = side ? most : 2 * most, node = nodes.get(each);
     const label = each.length > room ? "…" + each.slice(1 - room) : each;
     const width = label.length * 7.3 + 16, left = middle + side * 24 - width * (1 - side) / 2;
-    const box = draw(picture, "g", {class: node.kind || "node"});
+    const box = draw(picture, "g", {class: node.kind || "node", "data-name": JSON.stringify(each)});
     draw(box, "title", {}, each);
     draw(box, "rect", {x: left, y: top, width, height: 22, rx: 3});
     draw(box, "text", {x: left + 8, y: top + 15}, label);
@@ -28269,16 +28350,47 @@ function isReadable(module, name) {
       each => homes.get(each) === module));
 }
 
+// What the panel has while nothing is chosen.
+function overview() {
+  write("p", "Click a box or a name to see what it waits for, and why. Fit shows the whole.");
+  const kinds = new Set([...nodes.values()].map(node => node.kind));
+  if (data.steps) write("p", "Each box is a step. A replacement has two: a red one and a green one.");
+  for (const [kind, meaning] of Object.entries(data.colors)) {
+    if (!kinds.has(kind)) continue;
+    const sample = draw(write("p", ` ${meaning}`), "svg", {width: 24, height: 13, class: kind});
+    draw(sample, "rect", {width: 24, height: 13, rx: 3});
+    sample.parentNode.prepend(sample);
+  }
+  data.notes.forEach(note => write("p", note));
+  if (data.findings.length) {
+    const list = write("details", "", {open: data.findings.length <= 3});  // more would hide the rest
+    write("h3", `Findings (${data.findings.length})`, {}, write("summary", " ", {}, list));
+    for (const finding of data.findings) {
+      write("p", `${finding.level}: ${finding.message}`, {}, list);
+      write("code", finding.fix, {}, list);
+      if (nodes.has(finding.address)) link(finding.address, list);
+    }
+  }
+  if (data.critical.length) write("h3", `Critical path (${data.critical.length} steps, in orange)`);
+  data.critical.forEach(name => link(name));
+  const waves = [];
+  for (const [name, node] of nodes) (waves[node.wave] ||= []).push(name);
+  if (waves.length) write("h3", "Waves");
+  waves.forEach((names, wave) => {
+    const list = write("details", "", {open: nodes.size <= 30});
+    write("summary", `wave ${wave} (${names.length})`, {}, list);
+    names.forEach(name => link(name, list));
+  });
+  write("h3", "Keys");
+  write("p", "Drag or use the arrow keys to move, and the wheel, + or - to zoom. Press / to"
+    + " search, Tab and Enter to choose, and Escape to go back. A bold box is a module that opens.");
+}
+
 function describe(name) {
   const node = nodes.get(name);
   panel.replaceChildren();
   panel.scrollTop = 0;
-  if (!node) {
-    write("p", "Click a box to see what it waits for, and why. A bold box is a module that opens.");
-    write("p", "Drag or use the arrow keys to move, and the wheel, + or - to zoom. Press / to"
-      + " search, Tab and Enter to choose, and Escape to go back.");
-    return data.notes.forEach(note => write("p", note));
-  }
+  if (!node) return overview();
   write("h2", name);
   write("p", [node.place, `wave ${node.wave}`, node.action].filter(Boolean).join(" · "));
   write("p", node.cause && `Cause: ${node.cause}`);
@@ -28349,6 +28461,20 @@ function reveal(box) {
   pan(offset("width", own.x + own.width / 2) - x, offset("height", own.y) - y);
 }
 
+// A picture that cannot be read as a whole begins at what is destroyed, or at the critical path.
+function begin() {
+  fit();
+  if (scale >= 0.85) return;
+  const path = data.critical.map(name => boxes.find(
+    box => nameOf(box) === name || name.startsWith(`${nameOf(box)}.`))).filter(Boolean);
+  const first = stage.querySelector("g.destroy, g.replace") || path[0] || boxes[0];
+  scale = 0.9;
+  const top = first ? first.getBBox().y * scale : 0, left = first ? first.getBBox().x * scale : 0;
+  const lowest = stage.firstChild.viewBox.baseVal.height * scale - stage.clientHeight;
+  pan(-Math.max(0, left - stage.clientWidth / 3) - x,
+      -Math.max(0, Math.min(lowest, top - stage.clientHeight / 3)) - y);
+}
+
 function chosen() {
   try { return decodeURIComponent(location.hash.slice(1)); } catch { return ""; }
 }
@@ -28366,7 +28492,7 @@ function show() {
       box.setAttribute("role", "button");
       box.classList.toggle("folded", pictures.has(nameOf(box)));
     }
-    fit();
+    if (isClose) fit(); else begin();
   }
   find("#where").textContent = module;
   find("#back").textContent = isClose ? "Back to the whole" : "Back";
@@ -28377,7 +28503,7 @@ function show() {
 }
 
 function choose(name) {
-  location.hash = encodeURIComponent(name);
+  location.hash = hashOf(name);
   show();
 }
 
@@ -28388,7 +28514,7 @@ search.oninput = () => {
     name => words.every(word => name.toLowerCase().includes(word)));
   panel.replaceChildren();
   write("h2", `${found.length} found`);
-  found.sort((one, other) => one.length - other.length).forEach(link);
+  found.sort((one, other) => one.length - other.length).forEach(name => link(name));
 };
 find("form").onsubmit = event => {
   event.preventDefault();
@@ -28440,6 +28566,10 @@ show();
 """
 
 
+COLORS_TOLD = {"create": "is created", "update": "is updated in place", "destroy": "is destroyed",
+               "unknown": "may change, but its comparison was not finished"}
+
+
 def module_pictures(drawn: Drawn, whole: bool) -> dict[str, str]:
     """Return the picture of a graph under "", and that of each module which a picture folds."""
     found = {}
@@ -28448,14 +28578,14 @@ def module_pictures(drawn: Drawn, whole: bool) -> dict[str, str]:
         part = drawn._replace(deps=within(drawn.deps, nodes))
         part = part if whole else folded(part, [nodes])
         found[module] = render_svg(
-            part._replace(deps=reduced_around(part.deps)) if part.sizes else part, True)
+            part._replace(deps=reduced_around(part.deps)) if part.sizes else part, True, module)
         pending += [(name, {node for node in nodes if node.startswith(f"{name}.")})
                     for name in sorted(part.sizes)]
     return found
 
 
 def render_page(drawn: Drawn, order: Deps, changes: list[ToldChange], whole: bool,
-                title: str) -> str:
+                title: str, findings: Sequence[Finding] = ()) -> str:
     """Return a graph as a page. ``order`` is the graph before -focus, which decides the waves."""
     from html import escape
     config, deps, causes = drawn.written or (Config({}), {}, Causes())
@@ -28481,6 +28611,8 @@ def render_page(drawn: Drawn, order: Deps, changes: list[ToldChange], whole: boo
                 for node, found in sorted(graph.items()) if found}
     pictures = module_pictures(drawn, whole)
     data = {"nodes": nodes, "pictures": list(pictures), "notes": [*drawn.notes, drawn.remark],
+            "critical": [node for node in drawn.critical if node in nodes], "colors": COLORS_TOLD,
+            "findings": [each._asdict() for each in findings if each.level != "note"],
             "written": with_reasons(deps, lambda edge: cause_text(causes[edge], config)),
             "steps": with_reasons(drawn.whole or order, rules.get) if drawn.actions else None}
     parts = {"STYLE": PICTURE_STYLE, "TITLE": escape(title),
@@ -28653,10 +28785,10 @@ class View:
             signal.alarm(1)
             self.busy = True
 
-    def show(self, text: str) -> None:
+    def show(self, text: str, paint: Callable[[str], str] = painted) -> None:
         """Write a text to stdout, in colors if that is a terminal."""
-        text = visible(text)
-        self.write_raw(painted(text) if self.color and sys.stdout.isatty() else text)
+        text = visible(self.hidden(text))
+        self.write_raw(paint(text) if self.color and sys.stdout.isatty() else text)
 
     def document(self, document: Value) -> None:
         """Write a JSON document, indented."""
@@ -28682,8 +28814,8 @@ class View:
         self.note(text_of(wrapped(f"Note: {note}") + gap for note in notes))
 
     def diagnostics(self, found: Iterable[Diagnostic]) -> None:
-        """Show errors and warnings."""
-        for diagnostic in found:
+        """Show errors and warnings. People get one error for all uses of an undeclared name."""
+        for diagnostic in found if self.log else one_a_name(list(found)):
             if self.log:
                 self.event(diagnostic_event(diagnostic))
             elif self.compact and diagnostic.severity == "warning":
@@ -29147,7 +29279,7 @@ class Setting(NamedTuple):
         if self.options["json"]:
             self.view.document(document)
         else:
-            self.view.write(text)
+            self.view.show(text, painted_answer)
 
     def state_path(self) -> str:
         """Return the path of the state file."""
@@ -29238,6 +29370,29 @@ def in_module(context: Setting) -> Setting:
         return context
     context.view.note(f"This Terragrunt unit runs the module in {module}.\n\n")
     return context._replace(directory=module)
+
+
+def with_declaring_unit(context: Setting, found: list[Diagnostic]) -> list[Diagnostic]:
+    """Return errors in which one stands for all the names that a Terragrunt unit would declare."""
+    names = {undeclared_name(each) for each in found} - {""}
+    if not names or unit_here(context):
+        return found
+    here = Snapshot(context.directory)
+    tree = here.whole
+    units = [stack for stack, module in sorted(tree.layout.stacks.items())
+             if module == here.top and tree.unit_in(stack)]
+    declaring = [stack for stack in units if names & tree.config_of(stack).blocks.keys()]
+    if not declaring:
+        return found
+    declared = sorted(names & tree.config_of(declaring[0]).blocks.keys())
+    first = next(each for each in found if undeclared_name(each) in declared)
+    shown = [os.path.relpath(stack) for stack in declaring]
+    return [first._replace(
+        summary="This module is not whole without Terragrunt",
+        detail=f"It does not declare {some(declared)}, because Terragrunt adds that in"
+        f" {some(shown, 3)}. Ask in the directory of a unit, with this option:\n"
+        f"  {shell_word(f'-chdir={shown[0]}')}"),
+        *(each for each in found if undeclared_name(each) not in declared)]
 
 
 def what_is_here(directory: str) -> str:
@@ -29708,7 +29863,7 @@ def asked_graph(context: Setting, data: bool, needed: bool = True,
     root = root_instance(config)
     if running:
         found += input_problems(root)
-    context.view.diagnostics(found)
+    context.view.diagnostics(with_declaring_unit(context, found))
     status = 1 if errors_among(found) else 0
     drawn = Drawn(whole, causes.explicit, written=(config, whole, causes))
     if cycle:
@@ -29925,7 +30080,8 @@ def cmd_order(context: Setting) -> int:
         change = context.comparison(options["since"])
         if of_destroy(options) or change.is_above and context.arguments:
             raise ConfigError("order -since takes no -destroy, and no address above stacks")
-        if change.is_above:
+        has_no_files = not any(side.has_files(side.top) for side in (change.old, change.new))
+        if change.is_above or has_no_files:  # a repository may have no stack yet
             status = note_on_touched(context, change)
             document = touched_document(change, options["full"])
             context.answer(document, text_of(touched_lines(document)))
@@ -29990,16 +30146,32 @@ def drawn_part(context: Setting) -> tuple[Drawn, Deps, list[set[str]], int]:
     return drawn._replace(deps=deps, critical=critical), drawn.deps, focus, status
 
 
+def review_of_change(change: AskedChange, way: WayBack) -> Reviewed:
+    """Return the findings on a plan or a forecast. With an old revision, only the new ones count."""
+    plan, _, old = change
+    result = review_config(change.config, change_findings(way), old,
+                           standing_in([plan], old) if old else FIRST_APPLY)
+    if not old:
+        return result
+    return result._replace(
+        findings=new_findings(result.findings, review_config(old).findings, change.config))
+
+
 def page_of(context: Setting, drawn: Drawn, order: Deps) -> str:
     """Return the page of a graph. That of a plan or a forecast has the cause of each change."""
     changes = []
+    findings = []
     if context.is_about_change:
         change = asked_change(context)
-        changes = told_changes(WayBack(*change))
+        way = WayBack(*change)
+        changes = told_changes(way)
+        findings = review_of_change(change, way).findings
         drawn = drawn._replace(written=(change.config, *shared_graph(change.config)))
+    elif drawn.written and drawn.written[2].scopes:  # the graph of many stacks has no modules
+        findings = review_config(drawn.written[0]).findings
     name = os.path.basename(os.path.abspath(context.directory))
     title = f"The {'steps of a change in' if context.is_about_change else 'order of'} {name}"
-    return render_page(drawn, order, changes, context.options["full"], title)
+    return render_page(drawn, order, changes, context.options["full"], title, findings)
 
 
 def picture_of(context: Setting, drawn: Drawn, focus: list[set[str]]) -> str:
@@ -30492,11 +30664,8 @@ def review_plan(context: Setting) -> ReviewAnswer:
         Snapshot(context.directory).check_settings(with_patterns=False)
     change = plan, planned, old = asked_change(context)
     way = WayBack(*change)
-    result = review_config(change.config, change_findings(way), old,
-                           standing_in([plan], old) if old else FIRST_APPLY)
+    result = review_of_change(change, way)
     found = result.findings
-    if old:
-        found = new_findings(found, review_config(old).findings, change.config)
     context.view.remarks(notes_on(plan, of_order=False, of_failure=False))
     found = sorted([*plan_failures(plan, step_loops(real_graph(plan, planned), planned), found),
                     *found], key=lambda each: (each.rule != "data-loss", LEVELS.index(each.level)))
@@ -31089,7 +31258,7 @@ def cmd_validate(context: Setting) -> int:
     asked = asked_directories(context)
     verdict = validation_of(asked, "" if context.arguments else os.path.normpath(context.directory))
     if not context.options["json"]:
-        context.view.diagnostics(verdict.diagnostics)
+        context.view.diagnostics(with_declaring_unit(context, verdict.diagnostics))
     context.answer({**verdict.document(), **asked.facts}, verdict.text())
     return 1 if errors_among(verdict.diagnostics) else 0
 
@@ -31183,9 +31352,9 @@ COMMANDS = {
     "why": Command(cmd_why, "[A] [B]", "all destroy plan since get json var var-file"),
     "review": Command(cmd_review, "[PATH...]", "since get plan all strict json var var-file"),
     "diff": Command(cmd_diff, "[REVISION|OLD NEW]", "all get json var var-file"),
-    "order": Command(cmd_order, "[ADDRESS]",
+    "order": Command(cmd_order, "[ADDRESS|DIR]",
                      "all full since get plan destroy type json var var-file"),
-    "graph": Command(cmd_graph, "",
+    "graph": Command(cmd_graph, "[DIR]",
                      "json focus depth type full draw-cycles plan since get var var-file"),
     "plan": Command(cmd_plan, "", f"out detailed-exitcode {PLANNING}"),
     "apply": Command(cmd_apply, "[PLANFILE]", f"auto-approve {PLANNING} {WRITING}"),
@@ -31359,8 +31528,96 @@ def count_arguments(name: str, arguments: list[str]) -> None:
         raise MinigraphError(f'Unexpected argument "{arguments[most]}"', hint)
 
 
+def is_address_in(directory: str, name: str) -> bool:
+    """Return whether a name can mean a block of the stack in a directory, or a stack below it."""
+    below = stacks_below(directory)
+    deps = below.deps if below else config_graph(load_config(directory))[0]
+    with suppress(ConfigError):
+        return bool(named_nodes(name, deps))
+    return False
+
+
+def asked_place(command: str, directory: str, argument: str, options: Document,
+                view: View) -> tuple[str, list[str]]:
+    """Return the directory and the arguments of a command whose argument may be a directory."""
+    path = os.path.join(directory, argument)
+    if not os.path.isdir(path):
+        if command == "graph":
+            raise MinigraphError(f'"{argument}" is not a directory', "To draw only what one"
+                                 f" resource needs, add {shell_word(f'-focus={argument}')}.")
+        return directory, [argument]
+    if command == "order" and argument.strip("./") and is_address_in(directory, argument):
+        view.note(f"For the order inside {argument}, use {shell_word(f'-chdir={path}')}.\n\n")
+        return directory, [argument]
+
+    # The files that options name are still meant from where the command runs.
+    def from_there(name: str) -> str:
+        file = os.path.join(directory, name)
+        return os.path.relpath(file, path) if os.path.isfile(file) else name
+    options["plan"] = from_there(options["plan"])
+    for at, old in enumerate(options["var-file"]):
+        options["var-file"][at] = VariableOption(from_there(old))
+        options["var-file"][at].position = old.position
+    return os.path.normpath(path), []
+
+
+ADDRESS_OPTIONS = ("exclude", "focus", "replace", "target")
+
+
+def addresses_in(directory: str) -> list[str]:
+    """Return the resources and modules of a stack, or none if it cannot be read."""
+    with suppress(MinigraphError, OSError, RecursionError):
+        deps, _ = config_graph(load_stack(directory or ".", (), Snapshot(directory).unit_in(
+            os.path.abspath(directory))))
+        return [node for node in deps if not node.endswith(CALL)
+                and (is_resource(node) or module_of(node)[1].startswith("module."))]
+    return []
+
+
+def choices_after(words: list[str], last: str) -> Iterable[str]:
+    """Return all that may stand in place of the last word of a command line."""
+    directory = ""
+    if words[:1] == ["-chdir"]:
+        words[:2] = [f"-chdir={''.join(words[1:2])}"] if words[1:] else ["-chdir"]
+    for word in [each for each in words if each.startswith("-chdir=")]:
+        directory = os.path.expanduser(word.partition("=")[2])
+        words.remove(word)
+    name = command_in(words)
+    # 1. The command comes first, and may have two words.
+    if not name:
+        general = [] if words else ["-chdir", "-help", "-version"]
+        return general + [each.split()[len(words)] for each in COMMANDS
+                          if each.split()[:len(words)] == words]
+    # 2. The value of an option follows "=" or a space. The shell itself completes files.
+    options = options_of(name)
+    option, equals, _ = last.partition("=") if last.startswith("-") else (words[-1], "", "")
+    known = options.get(option.lstrip("-")) if option.startswith("-") else None
+    if known and not isinstance(known.default, bool) and (equals or option != last):
+        values = {"format": FORMATS_OF[name], "type": ["apply", "plan", "plan-destroy"]}
+        found = addresses_in(directory) if option.lstrip("-") in ADDRESS_OPTIONS else (
+            values.get(option.lstrip("-"), []))
+        return [option + equals + each if equals else each for each in found]
+    # 3. Anything else is an option or an argument.
+    if last.startswith("-"):
+        return [f"-{each}" for each in (*options, "help")]
+    return addresses_in(directory) if name == "why" or "ADDRESS" in COMMANDS[name].arguments else []
+
+
+def completions(line: str, argv: Sequence[str]) -> list[str]:
+    """Return what Tab offers at the end of a line, for "complete -C" of bash and zsh."""
+    *words, last = re.split(r"\s+", line.lstrip())[1:] or [""]
+    found = sorted({each for each in choices_after(words, last) if each.startswith(last)})
+    # Bash passes the word that it will replace, and that begins after the last "=".
+    own = argv[1] if len(argv) > 1 and last.endswith(argv[1]) else last
+    return [each[len(last) - len(own):] for each in found]
+
+
 def run_command(argv: Sequence[str]) -> int:
     """Run the command in ``argv`` and return its exit status. Show errors that the user can fix."""
+    if line := os.environ.get("COMP_LINE"):  # a shell asks what Tab should offer
+        end = os.environ.get("COMP_POINT", "")
+        View().write(text_of(completions(line[:int(end)] if end.isdecimal() else line, argv)))
+        return 0
     words = list(argv)
     directory = ""
     if len(words) > 2 and words[0].lstrip("-") == "chdir" != words[0]:
@@ -31401,6 +31658,8 @@ def run_command(argv: Sequence[str]) -> int:
             advice = "This is a file. Name its directory." if os.path.exists(directory) else (
                 "There is no such directory.")
             raise MinigraphError(f"-chdir={directory} is not a directory", advice)
+        if "DIR" in COMMANDS[name].arguments and arguments:
+            directory, arguments = asked_place(name, directory, arguments[0], options, view)
         view.doing(f"Reading {directory or os.getcwd()}")
         # The settings of two commits come from those, when they are compared.
         names_commits = name == "diff" or re.search(r"\.\.[^.]", options.get("since") or "")

@@ -121,7 +121,7 @@ class AnOrderThroughOne(Stacks):
                              'module "charts" {\n  source = "git::https://example.com/charts.git"\n}\n')
         ran = self.run_main("why", "module.charts", "module.cluster")
         self.assertEqual(ran.status, 2)
-        self.assertIn("a provider that the module may use", ran.out)
+        self.assertIn("its resources may use this provider", ran.out)
 
     def test_one_of_a_registry_uses_the_provider_that_its_source_names(self) -> None:
         self.root(CLUSTER + 'provider "charts" {\n  host = module.cluster.address\n}\n'

@@ -145,8 +145,8 @@ Not compared:
   store: module.store: It is destroyed, and only its files would tell whether it holds data.
     -> Add the option -get, which fetches modules with tofu or terraform.
 
-Nothing is known to be wrong in 2 resources of 3 touched stacks; 2 objects destroyed; 1 object left behind; \
-1 part of the change not compared.
+minigraph has found nothing wrong in 2 resources of 3 touched stacks, but could not check it all. 2 objects are destroyed. \
+1 object is left behind. 1 part of the change is not compared.
 """, self.done("review", "-since=HEAD"))
 
     def test_the_last_block_of_a_stack_is_placed_in_the_file_that_held_it(self):

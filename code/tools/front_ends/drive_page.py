@@ -1,8 +1,12 @@
 #!/usr/bin/env python3
-"""Drive the page of "graph -format=html" in headless Chromium. It needs chromium on PATH and the package playwright."""
+"""Drive the page of "graph -format=html" in headless Chromium. It needs chromium on PATH and the package playwright.
+
+With SCREENSHOTS=outputs in the environment, it writes the first screens that the reference shows.
+"""
 from __future__ import annotations
 
 import json
+import os
 import shutil
 import subprocess
 import sys
@@ -15,6 +19,18 @@ from playwright.sync_api import sync_playwright
 
 CODE = Path(__file__).resolve().parents[2]
 FLAGS = ["--disable-gpu", "--disable-quic", "--disable-background-networking", "--disable-component-update", "--disable-sync"]
+
+
+def services(count: int) -> str:
+    """Return a stack of so many resources: a network, and nine for each service."""
+    parts = [("aws_iam_role", ""), ("aws_s3_bucket", ""), ("aws_iam_role_policy", "aws_iam_role.@ aws_s3_bucket.@"),
+             ("aws_security_group", "aws_vpc.main"), ("aws_lb_target_group", "aws_vpc.main"), ("aws_cloudwatch_log_group", ""),
+             ("aws_ecs_task_definition", "aws_iam_role.@"), ("aws_sqs_queue", "aws_s3_bucket.@"),
+             ("aws_ecs_service", "aws_ecs_task_definition.@ aws_security_group.@ aws_lb_target_group.@ aws_subnet.main")]
+    blocks = [("aws_vpc", "main", ""), ("aws_subnet", "main", "aws_vpc.main")]
+    blocks += [(kind, f"service_{at}", needs.replace("@", f"service_{at}")) for at in range(count) for kind, needs in parts]
+    return "".join(f'resource "{kind}" "{name}" {{ uses = [{", ".join(f"{each}.id" for each in needs.split())}] }}\n'
+                   for kind, name, needs in blocks[:count])
 
 
 class ThePage(unittest.TestCase):
@@ -108,6 +124,37 @@ class ThePage(unittest.TestCase):
         self.assertEqual(270, len(self.boxes()))
         self.assertIn("wave 3", self.page.locator("main text.wave").all_text_contents())
         self.assertEqual(f"The order of {self.scratch.name}", self.page.title())
+
+    def test_the_first_screen_can_be_read_and_begins_on_the_critical_path(self):
+        self.stack = self.scratch / "shop"
+        self.stack.mkdir()
+        for count in (30, 85, 380):
+            (self.stack / "main.tf").write_text(services(count))
+            self.open()
+            room = self.page.locator("main").bounding_box()
+            first = self.page.locator("main rect.critical").evaluate_all("all => all.map(each => each.getBoundingClientRect())")
+            self.assertTrue(any(box["height"] >= 18 and room["y"] <= box["y"] < room["y"] + room["height"]
+                                and 0 <= box["x"] < room["width"] - box["width"] for box in first), count)
+            self.assertRegex(self.page.inner_text("aside"), r"(?s)Critical path \(3 steps.*wave 3")
+            if folder := os.environ.get("SCREENSHOTS"):
+                self.page.screenshot(path=f"{folder}/page-{count}.png")
+
+    def test_the_page_of_a_change_explains_its_colors_and_has_its_findings(self):
+        self.stack = CODE / "fixtures" / "release"
+        self.open("-plan=new-domain.tfplan")
+        self.assertRegex(self.page.inner_text("aside"), r"(?s)is created.*is updated in place.*is destroyed.*gone while in use")
+        self.page.click("aside a >> text=aws_lb_listener.https")
+        self.assertEqual("aws_lb_listener.https", self.page.inner_text("h2"))
+
+    def test_no_name_of_a_stack_stops_the_script(self):
+        names = ["a\nb", "c\rd", "e\x1bf", "__proto__", "g  h", "::error::", *(["i\udcffj"] if sys.platform == "linux" else [])]
+        for name in names:
+            (self.scratch / name).mkdir()
+            (self.scratch / name / "main.tf").write_text('resource "x_y" "a" {}')
+        self.open()
+        for at in range(len(names)):
+            self.page.locator("main g").nth(at).click()
+        self.assertEqual(len(names), len(self.boxes()))
 
     def test_a_key_stays_text(self):
         name = 'x_y.a["</script></template><img src=x> @DATA@ 100%"]'

@@ -1,0 +1,131 @@
+"""What a newcomer meets at a prompt. tools/front_ends/try_terminal.py tries the first two in real shells."""
+from __future__ import annotations
+
+import io
+import json
+import os
+import re
+from contextlib import redirect_stdout
+from unittest import mock
+
+import main
+from native import Committed, block
+from support import run
+from tables import Specs
+
+
+class Terminal(io.StringIO):
+
+    def isatty(self):
+        return True
+
+
+class Colours(Specs):
+
+    def test_the_verdict_the_levels_and_the_signs_have_one_and_the_text_stays(self):
+        os.environ.pop("NO_COLOR", None)
+        plain = self.compared(block("aws_s3_bucket.a", 'bucket = "«a¦b»"') + block("aws_vpc.v", "tags = { a = «1¦2» }")
+                              + f"«{block('x_y.a')}¦{block('x_z.b')}»").out
+        colored = run(self.directory, "diff", "old", "new", stream=Terminal).out
+        self.assertEqual(plain, re.sub(r"\x1b\[[\d;]*m", "", colored))
+        self.assertEqual([("1;33", "This"), ("1;31", "This"), ("1;31", "error"), ("31", "-/+"), ("31", "-"), ("33", "~"),
+                          ("32", "+")], re.findall(r"\x1b\[([1-9][\d;]*)m([^ \x1b]+)", colored))
+        for word in ("-no-color", "-json"):
+            self.assertNotIn("\x1b", run(self.directory, "diff", "old", "new", word, stream=Terminal).out)
+
+
+class Tab(Specs):
+
+    def offered(self, line, *words):
+        with mock.patch.dict(os.environ, COMP_LINE=f"minigraph {line}".replace("DIR", self.directory)):
+            with redirect_stdout(io.StringIO()) as out:
+                self.assertEqual(0, main.main(words))
+        return " ".join(out.getvalue().split()) or "nothing"
+
+    def test_it_offers_commands_options_values_and_addresses(self):
+        self.root(block("x_y.a") + block("locals", "b = 1") + block('module "m"', 'source = "./m"'), m=block("x_y.c"))
+        self.agree("""
+            d  ->  destroy diff
+            state r  ->  rm
+            -ch  ->  -chdir
+            order -de  ->  -destroy
+            review -format m  ->  markdown
+            review -format=s  ->  -format=sarif
+            review -plan=  ->  nothing
+            -chdir=DIR why   ->  module.m module.m.x_y.c x_y.a
+            -chdir DIR why x_y.a module.m.  ->  module.m.x_y.c
+            -chdir=DIR graph -focus x  ->  x_y.a
+            -chdir=DIR/none why x  ->  nothing
+            nonsense x  ->  nothing""", self.offered)
+
+    def test_bash_gets_only_the_part_that_it_replaces(self):
+        self.assertEqual("sarif", self.offered("review -format=s", "minigraph", "s", "="))
+
+
+class ADirectoryAsTheArgument(Specs):
+
+    def test_order_and_graph_answer_for_it_with_the_files_that_are_named_from_here(self):
+        self.files({"main.tf": block("x_y.top"), "n.tfvars": "n = 2",
+                    "app/main.tf": block('variable "n"') + block("x_y.a", "count = var.n")})
+        self.assertIn("wave 1: x_y.a (x2)", self.done("order", "app", "-var-file=n.tfvars"))
+        self.assertIn("x_y.a", self.done("graph", "app"))
+        self.assertIn("add -focus=x_y.top", self.run_main("graph", "x_y.top").err)
+
+    def test_a_name_that_can_be_an_address_stays_one(self):
+        self.files({"a/main.tf": block("x_y.a"), "b/main.tf": block("x_y.b")})
+        ran = self.run_main("order", "a", "-json")
+        self.assertEqual("a", json.loads(ran.out)["places"][0]["address"])
+        self.assertIn("For the order inside a, use -chdir=", ran.err)
+        self.assertIn("wave 1: x_y.a", self.done("order", "./a"))
+
+
+class OneMistakeIsOneError(Committed):
+
+    def test_an_undeclared_name_is_told_once_and_many_names_share_an_error(self):
+        self.root("".join(block(f"x_y.n{at}", f"v = var.v{at % 8}") for at in range(80)))
+        for command in ("order", "validate"):
+            told = " ".join(self.run_main(command).err.split())
+            self.assertEqual(5, told.count("Error:"))
+            self.assertIn("It is also used at main.tf:26, main.tf:50, main.tf:74 and 6 more.", told)
+            self.assertIn("These are not declared either: var.v5, var.v6, var.v7.", told)
+        self.assertEqual(80, json.loads(self.run_main("validate", "-json").out)["error_count"])
+
+    def test_the_unit_of_terragrunt_that_declares_it_is_named(self):
+        unit = block("terraform", 'source = "../../modules/app"') + block(
+            'generate "v"', 'path = "v.tf"', 'if_exists = "overwrite"', r'contents = "variable \"stage\" {}"')
+        self.commit({"live/app/terragrunt.hcl": unit,
+                     "modules/app/main.tf": block("x_y.a", "v = var.stage") + block("x_y.b", "v = [var.stage, var.typo]")})
+        told = " ".join(run(self.path("modules/app"), "order").err.split())
+        self.assertEqual(2, told.count("Error:"))
+        self.assertRegex(told, r"does not declare var.stage, because Terragrunt adds that in \S*live/app\..*undeclared var.typo")
+
+    def test_a_missing_main_branch_names_master(self):
+        self.commit({"main.tf": block("x_y.a")})
+        self.git("branch -M master")
+        self.assertIn('has no main, but it has master. Write "master...".', self.run_main("review", "-since=main...").err)
+
+
+class NoStackYet(Committed):
+
+    def test_the_commands_of_the_workflow_pass(self):
+        self.commit({"README.md": "a"})
+        self.files({"README.md": "b"})
+        self.assertEqual(0, self.run_main("review", "-since=HEAD", "-strict", "-format=markdown").status)
+        self.assertEqual([], json.loads(self.done("order", "-json", "-since=HEAD"))["touched"])
+
+
+class ForOtherPrograms(Specs):
+
+    def test_sarif_doubles_its_braces(self):
+        found = main.sarif_document([main.Finding("renamed", "error", "", "", "a {0}.", "moved {}")])
+        self.assertEqual("a {{0}}. Advice: moved {{}}", found["runs"][0]["results"][0]["message"]["text"])
+
+    def test_a_stack_with_a_line_break_in_its_name_gets_a_page(self):
+        self.files({"a\nb/main.tf": block("x_y.a"), "c/main.tf": block("x_y.a")})
+        self.assertIn("<!doctype html>", self.done("graph", "-format=html"))
+
+    def test_boxes_without_edges_get_a_caption_if_they_stand_under_later_waves(self):
+        chain = block("x_y.a") + block("x_y.b", "v = x_y.a.id")
+        for count, has_caption in ((1, False), (9, True)):
+            self.root(chain + "".join(block(f"x_y.n{at}") for at in range(count)))
+            self.assertEqual(has_caption, "without edges" in self.done("graph", "-format=svg"))
