@@ -3,9 +3,10 @@ from __future__ import annotations
 
 import json
 import os
+import re
 
 from native import Committed, block
-from support import run
+from support import CODE, run
 from tables import Checked
 
 
@@ -321,3 +322,19 @@ class WorkspaceTables(Bound):
     def test_a_selected_workspace_is_the_only_one(self):
         os.environ["TF_WORKSPACE"] = "test"
         self.says(self.by_workspace('live = "«a¦b»", test = "c"', "local.t[local.space]"), "nothing")
+
+
+class TheExampleOfTheManual(Checked):
+
+    def test_its_tree_gives_the_runs_of_its_table(self):
+        page = (CODE.parent / "outputs" / "check.md").read_text()
+        texts = {}
+        for path, verb, names in re.findall(r"(?m)^(\S+) +(requires|sets) (.*)", page):
+            form = 'variable "{}" {{}}\n' if verb == "requires" else '{} = "a"\n'
+            texts[path] = "".join(map(form.format, names.split(", "))) + block("aws_vpc.a", "tags = { a = «1¦2» }") * (
+                verb == "requires")
+        found = self.answer(texts)
+        runs = [(os.path.basename(each["stack"]), ", ".join(f"`{name}`" for name in each["var_files"]))
+                for each in found["environments"]]
+        self.assertCountEqual(re.findall(r"(?m)^\| `(\w+)` \| (`\S+\.tfvars`.*) \|", page), runs)
+        self.assertTrue(found["complete"])

@@ -92,7 +92,7 @@ def clone(directory: Path, short: bool) -> dict[str, str]:
     if short:
         demo = directory / "code" / "fixtures" / "demo" / "main.tf.json"
         demo.write_text(demo.read_text().replace('"1s"', '"1ms"'))
-    kept = {name: value for name, value in os.environ.items() if not name.startswith("TF_")}
+    kept = {name: value for name, value in os.environ.items() if not name.startswith(("TF_", "GIT_"))}
     path = os.pathsep.join([str(directory / "bin"), kept.get("PATH", "")])
     return {**kept, "HOME": str(directory / "home"), "PATH": path, "CHECKPOINT_DISABLE": "1"}
 
@@ -107,7 +107,7 @@ def played(path: Path, short: bool = True) -> list[Typed]:
         for block in blocks(document):
             if "/" in block.name:
                 file = directory / block.name.lstrip("/")
-                file.parent.mkdir(exist_ok=True)
+                file.parent.mkdir(parents=True, exist_ok=True)
                 file.write_text(block.text, encoding="utf-8")
         script = "".join(f'{item.command}\necho "== ended with $? =="\n' for item in typed)
         script = script.replace(" /tmp/", f" {directory}/tmp/").replace("=/tmp/", f"={directory}/tmp/")
@@ -207,6 +207,9 @@ class CommandsAndOutput(unittest.TestCase):
 
     def test_walk(self) -> None:
         self.check(TOP / "outputs" / "walk.md")
+
+    def test_check(self) -> None:
+        self.check(TOP / "outputs" / "check.md")
 
     def test_runbook(self) -> None:
         self.check(TOP / "outputs" / "skill-iac-dependency-review.md")

@@ -1,5 +1,7 @@
 #!/usr/bin/env python3
-"""Check the workflow in outputs/check.md with actionlint, and run its shell steps. It needs actionlint and jq on PATH.
+"""Check the jobs for GitHub and GitLab in outputs/check.md, and run their shell steps.
+
+It needs actionlint, jq and check-jsonschema on PATH. The last brings GitLab's schema along.
 
 A script stands in for gh. It keeps the comments in a file, in the form that GitHub's API has them.
 """
@@ -18,7 +20,9 @@ CODE = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(CODE))
 import main  # noqa: E402
 
-WORKFLOW = re.findall(r"(?s)```yaml\n(on: .*?)```", (CODE.parent / "outputs" / "check.md").read_text())[0]
+MANUAL = (CODE.parent / "outputs" / "check.md").read_text()
+WORKFLOW = re.findall(r"(?s)```yaml\n(on: .*?)```", MANUAL)[0]
+GITLAB_JOB = re.findall(r"(?s)```yaml\n(minigraph:\n.*?)```", MANUAL)[0]
 JOBS = main.FUNCTIONS["yamldecode"].run(WORKFLOW)["jobs"]
 STAND_IN = """
 import json, os, subprocess, sys
@@ -98,6 +102,25 @@ class TheWorkflow(unittest.TestCase):
         self.assertEqual([1, 0], [self.step(each, IS_FORK="1").returncode for each in ("Review", "Report")])
         self.assertIn("has failed", (self.scratch / "github_step_summary").read_text())
         self.assertEqual([], self.comments())
+
+    def test_it_passes_in_a_repository_without_a_stack(self):
+        for text in "ab":
+            self.commit({"README.md": text})
+        self.assertEqual([0, 0], [self.step(each).returncode for each in ("Review", "Report")])
+        self.assertEqual([], self.batches())
+
+    def test_the_job_for_gitlab_fits_its_schema_and_fails_for_a_loss(self):
+        (self.scratch / "job.yml").write_text(GITLAB_JOB)
+        checked = subprocess.run(["check-jsonschema", "--builtin-schema", "vendor.gitlab-ci", self.scratch / "job.yml"],
+                                 text=True, capture_output=True)
+        self.assertEqual(0, checked.returncode, checked.stdout)
+        script = main.FUNCTIONS["yamldecode"].run(GITLAB_JOB)["minigraph"]["script"][-1]
+        environment = {**os.environ, "PATH": f"{self.scratch}:{os.environ['PATH']}",
+                       "CI_MERGE_REQUEST_DIFF_BASE_SHA": "origin/main"}
+        for name, status in (("a", 0), ("b", 2)):
+            self.commit({"main.tf": bucket(name)})
+            self.assertEqual(status, subprocess.run(script, shell=True, cwd=self.clone, env=environment,
+                                                    capture_output=True).returncode)
 
     def test_a_stack_at_the_top_gets_a_job_if_it_is_touched(self):
         self.commit({"main.tf": bucket("a")})
