@@ -7390,18 +7390,6 @@ def reachable(deps: Deps, *nodes: str, through: Callable[[str], bool] | None = N
     return found
 
 
-def nearest_node(deps: Deps, start: str, is_wanted: Callable[[str], bool]) -> str:
-    """Return the wanted node that the fewest edges lead to, or "". This searches breadth first."""
-    found = [start]
-    seen = {start}
-    for node in found:  # the list grows in the loop
-        if is_wanted(node):
-            return node
-        found += sorted(deps.get(node, set()) - seen)
-        seen.update(deps.get(node, ()))
-    return ""
-
-
 def closure(deps: Deps, limit: int) -> dict[str, tuple[str, ...]] | None:
     """Return the transitive closure of a graph, or None if it has more than ``limit`` edges."""
     result: dict[str, tuple[str, ...]] = {}
@@ -11887,7 +11875,7 @@ class Apply:
 #   its steps:     PlannedConfig, planned_configuration, real_graph, with_instances, step_loops,
 #                  rule_between
 #   its causes:    WayBack, explanation, chain_of, order_asked, told_changes, ToldChange, ORDER
-#   its dangers:   change_findings, LOSS_RULES
+#   its dangers:   change_findings, LOSS_RULES, way_to_read_early
 
 
 # --- the record of a change -----------------------------------------------------------
@@ -13445,6 +13433,8 @@ PLACES = (  # attributes that scope a name: two objects in different regions can
     "namespace", "location", "region", "project", "zone", "zone_id", "resource_group_name",
     "vpc_id", "role", "user", "group", "cluster", "path", "parent", "type")
 OWN_WORDS = {*NAMES, "id", "arn", "tags", "tags_all", "labels"}  # an object's own names and tags
+HAPPENED = {"replace_because_tainted": "is tainted",
+            "replace_by_request": "was named with -replace"}
 
 
 class PlanReview(NamedTuple):
@@ -13522,18 +13512,14 @@ def lost_with_provider(review: PlanReview) -> Iterator[Finding]:
                 continue
             before = reachable(review.graph.deps, destroy_node(change.name))
             lost = [address for address in made[node] if destroy_node(address) not in before]
-            holders = [each for each in lost if holds_data(read_address(each).kind)]
-            first_step = f"remove what {node} manages"
-            if holders:
-                first_step = (f"take what {node} manages out of the state, with removed blocks that"
-                              f" have destroy = false, as deleting {some(holders, 2)} loses data")
             if lost:
                 yield Finding(
                     "lost-with-provider", "error", change.name, lost[0],
                     f"{node} gets its settings from {change.name}. Once that resource is"
                     f" destroyed, the provider can no longer manage {some(lost)}.",
-                    f"Apply twice: first {first_step}{'. Then' if holders else ', then'} change"
-                    f" {change.name}.")
+                    f"Apply twice. First take what {node} manages out of the state, with removed"
+                    " blocks that have destroy = false, since deleting it may lose data. Then"
+                    f" change {change.name}, and put the blocks back.")
 
 
 def exclusive_argument(kind: str) -> str:
@@ -13596,17 +13582,26 @@ def create_first(review: PlanReview, change: Planned) -> str:
         text += f"; it then applies to {some(spread)} too"
     name = clashing_name(change)
     if name:
-        text += f". Two objects cannot both be named {name}: vary the name, e.g. with name_prefix"
+        text += f". Two objects cannot both be named {name}, so {way_to_rename(change)}"
     only = shared_alone(change, change)
     if only:
         return f"Give the new object another {only}: two objects cannot share one. Then set {text}."
     return f"{text}."
 
 
-def who_asks(config: PlannedConfig, block: str) -> str:
-    """Return the block whose create_before_destroy applies to ``block``, or "" if none does."""
-    return nearest_node(invert(config.deps), block, lambda node: has_lifecycle_flag(
-        config.causes.block_of(node), "create_before_destroy"))
+def way_to_rename(change: Planned) -> str:
+    """Return how to give a replacement another name, with name_prefix only if the type has that."""
+    known = listed_arguments(change.kind).get("", ())
+    prefixes = [f"{name}_prefix" for name in (*NAMES, *named_after(change.kind, change.before))
+                if name in change.before and f"{name}_prefix" in known]
+    return f"use {prefixes[0]} instead of the name" if prefixes else "change the name too"
+
+
+def who_asks(config: PlannedConfig, block: str) -> list[str]:
+    """Return the blocks whose create_before_destroy applies to ``block``, itself first."""
+    users = sorted(reachable(invert(config.deps), block) - {block})
+    return [node for node in (block, *users)
+            if has_lifecycle_flag(config.causes.block_of(node), "create_before_destroy")]
 
 
 def name_taken(review: PlanReview) -> Iterator[Finding]:
@@ -13616,8 +13611,8 @@ def name_taken(review: PlanReview) -> Iterator[Finding]:
         if name:
             asking = who_asks(review.config, change.block)
             because = ""
-            if asking not in ("", change.block):
-                because = f", because {asking} depends on it and has create_before_destroy"
+            if asking and change.block not in asking:
+                because = f", because {asking[0]} depends on it and has create_before_destroy"
             is_file = "file" in type_row(change.kind)
             is_unique = "unique" in type_row(change.kind)
             result = "That fails if the name has to be unique."
@@ -13625,13 +13620,15 @@ def name_taken(review: PlanReview) -> Iterator[Finding]:
                 result = "Destroying the old one then deletes the new file."
             elif is_unique:
                 result = "That fails, because the name has to be unique."
+            fix = (f"Either {way_to_rename(change)}, or remove create_before_destroy from"
+                   f" {some(asking or [change.block])}.")
+            if users := [user.name for user in review.users(change, Action.NO_OP)]:
+                fix += f" A new name also changes {some(users)}, so read the forecast again."
             yield Finding(
                 "name-taken", "warning" if because or is_file or is_unique else "note",
                 change.name, change.name,
                 f'The new {change.name} is created while the old one is still named {name}'
-                f"{because}. {result}",
-                "Change the name too, for example with name_prefix, or remove create_before_destroy"
-                f" from {asking or change.block}.")
+                f"{because}. {result}", fix)
 
 
 def order_lost(review: PlanReview) -> Iterator[Finding]:
@@ -13651,15 +13648,26 @@ def order_lost(review: PlanReview) -> Iterator[Finding]:
                 "Apply twice: first only the moved block, then the other changes.")
 
 
+def way_to_keep(change: Planned) -> str:
+    """Return what would keep an object from being replaced."""
+    if change.forcing_arguments:
+        return f"take back what changes {some(change.forcing_arguments)}"
+    return {"replace_because_tainted": 'run "terraform untaint" on it',
+            "replace_by_request": "plan without -replace",
+            "replace_by_triggers": "take back what sets off its replace_triggered_by"}.get(
+                change.reason, "take back the edit of its arguments")
+
+
 def prevented_changes(plan: RealPlan, config: PlannedConfig) -> Iterator[Finding]:
     """Report each change that prevent_destroy will stop."""
     for change in plan.changes:
         if change.action.destroys and not (change.doubt or change.deposed) and (
                 has_lifecycle_flag(config.causes.block_of(change.block), "prevent_destroy")):
             verb = "destroyed" if change.action is Action.DELETE else "replaced"
+            way = way_to_keep(change).capitalize() if change.reason in HAPPENED else "Undo the edit"
             yield Finding("prevent-destroy", "error", change.name, "",
                           f"{change.name} would be {verb}, so prevent_destroy stops the plan.",
-                          "Undo the edit, or take prevent_destroy out of the block if you mean it.")
+                          f"{way}, or take prevent_destroy out of the block if you mean it.")
 
 
 def identities(attributes: Attributes) -> set[str]:
@@ -13793,8 +13801,6 @@ class LoopWatch:
 # aws_s3_bucket.a is now called aws_s3_bucket.b  ->  Move(old=aws_s3_bucket.a, new=aws_s3_bucket.b)
 
 LOSS_RULES = ("data-loss", "renamed", "index-shift")  # their findings are errors if data is lost
-HAPPENED = {"replace_because_tainted": "is tainted",
-            "replace_by_request": "was named with -replace"}
 
 
 class Described(NamedTuple):
@@ -14034,8 +14040,10 @@ class Losses:
         self.after: Objects = {}
         for address, change in self.changes.items():
             names = {*written.get(address.kind, NAMES), exclusive_argument(address.kind)}
+            forcing = type_row(address.kind).get("always", ())
             for found, side in ((self.before, change.before), (self.after, change.after)):
-                arguments = {name: value for name, value in side.items() if value and name in names}
+                arguments = {name: value for name, value in side.items()
+                             if name in names and (value or value is False and name in forcing)}
                 kind = side.get("source") if address.kind == "module" else address.kind
                 if side:
                     found[address] = Described(str(kind).partition("?")[0], {
@@ -14126,8 +14134,12 @@ class Losses:
                 f" If that is a rename, a moved block in this file keeps {what}.",
                 f"moved {{\n  from = {old}\n  to   = {new}\n}}", target.part(0, len(move.home) + 1))
 
-    def findings(self, imports: Sequence[Block] = ()) -> Iterator[Located]:
-        """Yield all findings. ``imports`` has the import blocks of other stacks."""
+    def findings(self, imports: Sequence[Block], late: Mapping[str, str]) -> Iterator[Located]:
+        """Yield all findings.
+
+        ``imports`` has the import blocks of other stacks. ``late`` maps each object that only a
+        delayed read replaces to that data source.
+        """
         yield from self.renames()
         told = set(self.renamed)
         for row, shifts in shifted_objects(
@@ -14154,7 +14166,7 @@ class Losses:
                 groups.setdefault((each.block, how), []).append(each)
         for (_, how), lost in groups.items():
             yield self.finding("data-loss", lost, Address(), f"{lost[0]} {how}.",
-                               self.advice(lost, imports), lost[0])
+                               self.advice(lost, imports, late), lost[0])
 
     def other_source(self, address: Address) -> str:
         """Return how to keep an object that is replaced only because another one is, or ""."""
@@ -14168,20 +14180,23 @@ class Losses:
                           for source in objects_behind(body.member(name)) if source in self.replaced})
         if not sources:
             return ""
-        return (f"take {some(names)} from something that stays, and not from {some(sources, 2)},"
-                " which is replaced. Or take back what replaces that")
+        return (f"write the present value of {some(names)} instead of taking it from"
+                f" {some(sources, 2)}, which is replaced. Or take back what replaces that")
 
-    def advice(self, lost: list[Address], imports: Sequence[Block]) -> str:
+    def advice(self, lost: list[Address], imports: Sequence[Block], late: Mapping[str, str]) -> str:
         """Return how to keep the objects of a block, and then how to accept their loss."""
         address = lost[0]
         former = self.changes[lost[0]].previous
-        accept = ('If you mean it and have a backup, write "# minigraph:ignore REASON" above the'
-                  " block.")
         file = nearest_spot(self.root, address, self.old).file
+        accept = "If you mean it and have a backup, write " + (
+            '"//": "minigraph:ignore REASON" into the block.' if file.endswith(".json") else
+            '"# minigraph:ignore REASON" above the block.')
         if "minigraph:ignore" in self.root.config.sources.get(file, ""):
             accept += "\nA comment that is there already needs a new reason."
         if address in self.replaced:
             way = self.other_source(address) or way_to_keep(self.replaced[address])
+            if str(address) in late:
+                way = f"let the plan read {late[str(address)]} at once, without a depends_on"
             return f"To keep {loss_kind(address.kind).kept}, {way}.\n{accept}"
         keep = ("To keep the object, take the edit back, or take it out of the state first:\n"
                 f"terraform state rm {' '.join(shell_word(str(each)) for each in lost)}")
@@ -14200,16 +14215,6 @@ class Losses:
                     label in name or "${" in label + name or target.resource == address.resource):
                 return f"{each.spot.file} seems to import it. {keep}\n{accept}"
         return f"{keep}\n{accept}"
-
-
-def way_to_keep(change: Planned) -> str:
-    """Return what would keep an object from being replaced."""
-    if change.forcing_arguments:
-        return f"take back what changes {some(change.forcing_arguments)}"
-    return {"replace_because_tainted": 'run "terraform untaint" on it',
-            "replace_by_request": "plan without -replace",
-            "replace_by_triggers": "take back what sets off its replace_triggered_by"}.get(
-                change.reason, "take back the edit of its arguments")
 
 
 def replacement_reason(change: Planned) -> str:
@@ -15939,16 +15944,24 @@ def order_asked(change: Planned, planned: PlannedConfig, config: Config) -> list
     if change.action is not Action.CREATE_THEN_DELETE:
         return []
     asking = who_asks(planned, change.block)
-    block = planned.causes.block_of(asking)
+    block = planned.causes.block_of(asking[0]) if asking else None
     name = clashing_name(change)
-    if not block or asking == change.block:
+    if not block or change.block in asking:
         return []
-    advice = f"-> Remove create_before_destroy from {asking}."
+    advice = f"-> Remove create_before_destroy from {some(asking)}."
     if name:
-        advice = (f'-> Two objects cannot both be named {name}. Let the name change, as with'
-                  f" name_prefix, or remove create_before_destroy from {asking}.")
-    return [f"{change.address} is created before the old one is destroyed, because {asking} needs"
+        advice = (f"-> Two objects cannot both be named {name}. Either {way_to_rename(change)}, or"
+                  f" remove create_before_destroy from {some(asking)}.")
+    return [f"{change.address} is created before the old one is destroyed, because {asking[0]} needs"
             f" it and asks for create_before_destroy ({config.line_of(block.spot)}).", advice]
+
+
+def way_to_read_early(block: str) -> str:
+    """Return how to end the delay that the depends_on of a data source or a module makes."""
+    if is_data(block):  # a reference in it would delay it just the same
+        return (f"Take the values from the resource itself instead of {block}. If it can be read"
+                " without waiting, remove its depends_on.")
+    return f"In {block}, replace depends_on with a reference in an argument."
 
 
 def late_reads(way: WayBack) -> Iterator[Finding]:
@@ -15968,7 +15981,7 @@ def late_reads(way: WayBack) -> Iterator[Finding]:
                     "late-read", "warning", address, data,
                     f"{address} is replaced only because the plan cannot read {data} yet. The"
                     f" depends_on in {where} delays reading it until other changes are done.",
-                    f"In {where}, replace depends_on with a reference in an argument.")
+                    way_to_read_early(where))
 
 
 def change_findings(way: WayBack, imports: Sequence[Block] = ()) -> list[Located]:
@@ -15977,7 +15990,8 @@ def change_findings(way: WayBack, imports: Sequence[Block] = ()) -> list[Located
     config = way.config
     found = []
     plan = facts.plan
-    dangers = one_a_block([*prevented_changes(plan, config), *late_reads(way)])
+    late = list(late_reads(way))
+    dangers = one_a_block([*prevented_changes(plan, config), *late])
     if real_destructions(plan):
         dangers += plan_findings(plan, real_graph(plan, config), config, facts.losses.renamed)
     for finding in dangers:
@@ -15991,7 +16005,7 @@ def change_findings(way: WayBack, imports: Sequence[Block] = ()) -> list[Located
         found.append((spot if block or facts.old else Spot(""), finding))
     if whole_cause(way) and plan.source.has_state:  # whoever destroys everything means to lose it
         return found
-    return [*found, *facts.losses.findings(imports)]
+    return [*found, *facts.losses.findings(imports, {each.address: each.needs for each in late})]
 
 
 # --- changes as answers list them -----------------------------------------------------
@@ -17305,10 +17319,13 @@ class Forecast:
         listed = type_row(change.kind).get("secret", ())
         secret = {name for side in (was, becomes) for name, value in side.items()
                   if name in listed or holds_secret(value)}
-        # 3. An edit that means nothing to the provider leaves the old value in place.
+        # 3. An edit that means nothing to the provider leaves the old value in place. But a new
+        #    object gets nothing that is left out, such as the name that name_prefix stands for.
         if was and body and not change.is_data:
             changed = {each.path[0] for each in change.differences}
             computed = {name for name in names if not is_set_in(body, name)}
+            if change.action.replaces:
+                changed |= {name for name in was if becomes.get(name) is None}
             becomes = {**was, **{name: becomes.get(name) for name in sorted(changed | computed)}}
         previous = former and cast(ForecastInstance, former.module).address(former.block,
                                                                             former.key)
@@ -18171,7 +18188,7 @@ def reads_of(config: Config, with_guesses: bool) -> set[PathRead]:
 #   a review:      Reviewed, review_config, merged_reviews, standing_in, reviewed_root,
 #                  reading_errors, FIRST_APPLY, overwritten_values, file_and_line
 #   its findings:  LEVELS, alike, finding_from, from_outside
-#   missing order: Survey, gaps, BY_NAME, depends_on, reference_to, Missing
+#   missing order: Survey, gaps, BY_NAME, depends_on, way_to_wait, reference_to, Missing
 #   guesses:       Suspect, Suspicion, Clue, suspects_of, own_name
 
 
@@ -18528,7 +18545,7 @@ class Standing(NamedTuple):
 
     staying: AbstractSet[str] = frozenset()  # the blocks whose objects all exist and stay
     coming: AbstractSet[str] = frozenset()  # the blocks that get a new object
-    idle: AbstractSet[str] = frozenset()  # the blocks that have no step at all
+    idle: AbstractSet[str] = frozenset()  # the blocks that have no step, or only get tags
     former: Deps = {}  # the graph of the old revision
 
     def is_untouched(self, waiter: str, needed: str) -> bool:
@@ -18540,6 +18557,13 @@ class Standing(NamedTuple):
 FIRST_APPLY = Standing()
 
 
+def sets_only_tags(change: Planned) -> bool:
+    """Return whether a change is an update of nothing but tags or labels."""
+    edited = {each.path[0] for each in change.differences if each.path}
+    return change.action is Action.UPDATE and bool(edited) and edited <= {
+        "tags", "labels", *ADDED_TAGS}
+
+
 def standing_in(plans: Iterable[RealPlan], old: Config) -> Standing:
     """Return what stays in all plans of a stack, and what comes in any of them."""
     changes = [change for plan in plans for change in plan.changes if not change.is_data]
@@ -18547,7 +18571,7 @@ def standing_in(plans: Iterable[RealPlan], old: Config) -> Standing:
     coming = {each.block for each in changes
               if each.action not in (Action.NO_OP, Action.UPDATE) and not each.action.removes}
     busy = {each.block for each in changes
-            if each.action is not Action.NO_OP and not each.action.removes}
+            if not (each.action is Action.NO_OP or each.action.removes or sets_only_tags(each))}
     return Standing(kept - coming, coming, kept - busy, shared_graph(old)[0])
 
 
@@ -18593,6 +18617,11 @@ class Survey:
     def modules(self) -> dict[str, list[ModuleInstance]]:
         """The instances of each module in that evaluator, by the prefix of its nodes."""
         return grouped(self.root.inwards(), lambda each: without_keys(each.prefix))
+
+    @cached_property
+    def proposed(self) -> set[Missing]:
+        """The dependencies that the RULES ask for, whether the configuration has them or not."""
+        return {pair for rule in RULES for pair in rule(self)}
 
     def may_exist(self, node: str) -> bool:
         """Return False for a resource that is switched off, whatever the root variables are."""
@@ -19053,9 +19082,9 @@ class Rivals(NamedTuple):
 
 MOVE_OUT = ("Take {inline} out of {one}, which changes nothing in the cloud. Write what it held"
             " like {other}, and import that if it exists.")
-MERGE = ("Let one of the two set all of it, and drop the other. If that has been applied, take it out"
-         " of the state first, with a removed block that has destroy = false or with state rm. To"
-         " destroy it would take away what stays.")
+MOVE_IN = "Merge the {inline} of {one} into {other}, and take it out of the former."
+MERGE = ("Let {one} set all of it, and drop {drop}. If that has been applied, take it out of the"
+         " state first, because destroying it would take away what stays:\nterraform state rm {word}")
 GRANT_ARGUMENTS = ("role", "member", "members", "policy_data", "condition")  # "*" leaves these out
 RIVALS = [  # from the warnings on the pages of these types in the providers' documents
     Rivals(MERGE, r"(google_\w+)_iam_binding", r"(google_\w+)_iam_(?:binding|member)",
@@ -19071,6 +19100,7 @@ RIVALS = [  # from the warnings on the pages of these types in the providers' do
         ("(aws_s3_bucket_(?:policy|notification|(?:lifecycle|replication)_configuration))",
          "bucket"),
         ("(aws_ecr_(?:lifecycle|repository)_policy)", "repository"),
+        ("azurerm_storage_account_network_rules", "storage_account_id"),
         ("aws_sqs_queue_policy", "queue_url"), ("aws_sns_topic_policy", "arn"))),
     Rivals(MERGE, "github_repository_collaborators",
            "github_(?:repository_collaborator|team_repository)", "repository"),
@@ -19086,10 +19116,10 @@ RIVALS = [  # from the warnings on the pages of these types in the providers' do
     Rivals(MOVE_OUT, ROLE, "aws_iam_role_policy", "id=role", "inline_policy"),
     Rivals(MOVE_OUT, ROLE, "aws_iam_role_policy_attachment", "id=role", "managed_policy_arns",
            lists="managed_policy_arns=policy_arn"),
-    Rivals(MOVE_OUT, "aws_s3_bucket", "aws_s3_bucket_policy", "id=bucket", "policy"),
-    Rivals(MOVE_OUT, "aws_s3_bucket", "aws_s3_bucket_lifecycle_configuration", "id=bucket",
+    Rivals(MOVE_IN, "aws_s3_bucket", "aws_s3_bucket_policy", "id=bucket", "policy"),
+    Rivals(MOVE_IN, "aws_s3_bucket", "aws_s3_bucket_lifecycle_configuration", "id=bucket",
            "lifecycle_rule"),
-    Rivals(MOVE_OUT, "aws_kms_key", "aws_kms_key_policy", "id=key_id", "policy"),
+    Rivals(MOVE_IN, "aws_kms_key", "aws_kms_key_policy", "id=key_id", "policy"),
     Rivals(MOVE_OUT, "aws_autoscaling_group", "aws_autoscaling_attachment",
            "id=autoscaling_group_name", "target_group_arns",
            lists="target_group_arns=lb_target_group_arn"),
@@ -19101,7 +19131,7 @@ RIVALS = [  # from the warnings on the pages of these types in the providers' do
            "name=virtual_network_name resource_group_name", "subnet"),
     Rivals(MOVE_OUT, "azurerm_key_vault", "azurerm_key_vault_access_policy", "id=key_vault_id",
            "access_policy"),
-    Rivals(MOVE_OUT, "azurerm_storage_account", "azurerm_storage_account_network_rules",
+    Rivals(MOVE_IN, "azurerm_storage_account", "azurerm_storage_account_network_rules",
            "id=storage_account_id", "network_rules"),
     Rivals(MOVE_OUT, "google_bigquery_dataset", r"google_bigquery_dataset_(?:access|iam_\w+)",
            "dataset_id", "access")]
@@ -19228,13 +19258,16 @@ def rival_resources(survey: Survey) -> Iterator[Located]:
 def rivals_finding(row: Rivals, one: Claim, other: Claim) -> Located:
     """Return the finding for two rivals, at the nearest place that the user can edit."""
     what = f"the {row.inline} of {one.address}" if row.inline else one.address
+    shares_block = other.key is not None or other.module.call
+    drop = f"only {other.address}, as its block may make others too" if shares_block else other.address
     spots = [spot for each in (other, one)
              for spot in (each.found.block.spot, *(call.spot for call in each.module.calls_around()))]
     return own_spot(spots), Finding(
         "two-owners", "warning", other.found.node, one.found.node,
         f"{other.address} and {what} manage the same thing. Each takes away what the other has set,"
         " so the last one to run wins.",
-        row.advice.format(one=one.address, other=other.address, inline=row.inline))
+        row.advice.format(one=one.address, other=other.address, inline=row.inline, drop=drop,
+                          word=shell_word(other.address)))
 
 
 def keys_written_twice(body: Body) -> Iterator[tuple[Path, str, str]]:
@@ -19312,8 +19345,7 @@ def gaps(survey: Survey, waiters: Collection[str] | None = None) -> list[Gap]:
     that never exist together, or that depends_on cannot fix. Doubtful pairs become notes, and the
     rest warnings. If ``waiters`` is given, only those resources are checked.
     """
-    pairs = sorted({pair for rule in RULES for pair in rule(survey)
-                    if waiters is None or pair.waiter in waiters},
+    pairs = sorted((pair for pair in survey.proposed if waiters is None or pair.waiter in waiters),
                    key=lambda pair: (pair.waiter, pair.needed, pair.reference, pair.row))
     possible = [Gap(pair, seen_from(survey, pair.waiter, pair.needed),
                     seen_from(survey, pair.needed, pair.waiter)) for pair in pairs]
@@ -19405,15 +19437,21 @@ def can_meet(survey: Survey, pair: Missing) -> bool:
             and survey.may_exist(pair.waiter) and survey.may_exist(pair.needed))
 
 
+def scopes_of_call(survey: Survey, call: str) -> list[Scope]:
+    """Return the module of a call and all that it calls, as far as their files are here."""
+    scopes = survey.causes.scopes
+    inside = [scopes[f"{call}."]] if f"{call}." in scopes else []
+    for scope in inside:  # the list grows in the loop
+        inside += filter(None, (scopes.get(f"{scope.prefix}{m}.") for m in scope.config.modules))
+    return inside
+
+
 def can_wait(survey: Survey, call: str) -> bool:
     """Return whether Terraform would accept a depends_on on a module.
 
     The module must not configure a provider, or use its own data sources in count or for_each.
     """
-    scopes = survey.causes.scopes
-    inside = [scopes[f"{call}."]] if f"{call}." in scopes else []
-    for scope in inside:  # the list grows in the loop
-        inside += filter(None, (scopes.get(f"{scope.prefix}{m}.") for m in scope.config.modules))
+    inside = scopes_of_call(survey, call)
     data = {each.prefix + block.address for each in inside for block in each.config.of_kind("data")}
     counts = {scope.prefix + target for scope in inside for block in scope.config.blocks.values()
               for target, use in edges_of(scope.config, block.address)
@@ -19453,6 +19491,30 @@ def depends_on(block: Block, needs: Iterable[str]) -> str:
     return f"depends_on = [{', '.join(names)}]"
 
 
+def replaced_by_delay(survey: Survey, call: str) -> str:
+    """Return a resource in a module that is replaced whenever its data sources are read late."""
+    def is_passed(node: str) -> bool:
+        return is_part(node, [call]) and not is_resource(node)
+    for scope in scopes_of_call(survey, call):
+        for block in scope.config.of_kind("resource"):
+            forcing = type_row(block.type).get("always", ())
+            used = {scope.prefix + target for target, use in edges_of(scope.config, block.address)
+                    if use.path[0] in forcing}
+            used |= reachable(survey.deps, *filter(is_passed, used), through=is_passed)
+            if any(is_data(node) and is_part(node, [call]) for node in used):
+                return scope.prefix + block.address
+    return ""
+
+
+def way_to_wait(survey: Survey, waiter: Found, needs: Sequence[str]) -> str:
+    """Return the depends_on line that makes a block wait, or what to do if that is not safe."""
+    replaced = replaced_by_delay(survey, waiter.node)
+    if not replaced:
+        return depends_on(waiter.block, needs)
+    return (f"A depends_on on the module would delay its data sources, and so could replace"
+            f" {replaced}. Let it wait for {some([*dict.fromkeys(needs)])} through a variable")
+
+
 def hidden_dependencies(survey: Survey) -> Iterator[Located]:
     """Yield a finding for each missing dependency, using module-relative addresses."""
     found = gaps(survey)
@@ -19466,7 +19528,7 @@ def hidden_dependencies(survey: Survey) -> Iterator[Located]:
         yield block.spot, Finding(
             "hidden-dependency", gap.level, block.address, gap.needed.block.address,
             f"{waiter} can run before {needed}. {pair.row.wrong}",
-            reference_to(gap) or depends_on(block, entries))
+            reference_to(gap) or way_to_wait(survey, gap.waiter, entries))
 
 
 def reference_to(gap: Gap) -> str:
@@ -19517,7 +19579,8 @@ def refused_moves(survey: Survey) -> Iterator[Located]:
             yield block.spot, Finding(
                 "still-declared", "error", old, new,
                 f"This block says that {old} has moved, but it is still declared, so no plan can"
-                " be made.", f"Remove the moved block, or the block of {old}.")
+                " be made.", f"Remove the block of {old}, or give it another name if it is meant"
+                " to be a new one. Remove the moved block only if nothing has moved.")
         deps.setdefault(old, set()).add(new)
         deps.setdefault(new, set())
         spots[old] = block.spot
@@ -19543,7 +19606,8 @@ def written_twice(survey: Survey) -> Iterator[Located]:
             continue  # without a module's files, nobody can tell whether depends_on is needed
         others = [need for need in sorted(deps[node])
                   if need != target and order.waits(need, target)]
-        if (node, target) in survey.causes.explicit and not others:
+        # A data source is read late only for what it names itself, so no other path will do.
+        if (node, target) in survey.causes.explicit and (is_data(node) or not others):
             continue
         path = [node, *(shortest_path(deps, others[0], target, needed_by) if others else [target])]
         yield block.spot, Finding(
@@ -19570,7 +19634,7 @@ def delayed_reads(survey: Survey) -> Iterator[Located]:
                     "delayed-read", "note", node, prefix + needs[0],
                     f"A plan that changes {needs[0]} cannot read {late[0]}, because of depends_on."
                     f" So the plan cannot show which values {some(unknown, 3)} will get.",
-                    f"If possible, remove depends_on and use {needs[0]} in an argument instead.")
+                    way_to_read_early(node))
 
 
 def blocked_terms(root: ModuleInstance) -> dict[str, tuple[Term, Unknown]]:
@@ -19617,7 +19681,7 @@ def blocked_finding(node: str, switch: Term, value: Unknown) -> Located:
     if operation_of(value) == "try":
         advice = "Read the value without try(), which makes all of it unknown"
     elif argument == "for_each" and operation_of(value) != "?":
-        advice = "Give the elements fixed keys"
+        advice = "Give the elements fixed keys, with a moved block for each that exists"
         if operation_of(value) == "for" and any(
                 each.sample is BOOL for each in unknowns_in(value.recipe[1])):
             advice = "Filter the elements by a boolean of their own"
@@ -19630,7 +19694,8 @@ def blocked_finding(node: str, switch: Term, value: Unknown) -> Located:
                  f" {delay.reference.text} in its {delay.argument}")
         advice = "Pass the values in instead of looking them up"
         if delay.explicit:
-            advice = f"Remove depends_on from {delay.block.address}"
+            advice = (f"Remove depends_on from {delay.block.address} if the read works without"
+                      " it. Else pass the values in")
             spots.insert(0, delay.spot)
     elif is_data(origin.name):
         told += ". That is not read until apply, because one of its arguments is unknown"
@@ -19754,7 +19819,8 @@ class Suspicion:
     def words_said_by(self, node: str) -> set[str]:
         """Return the words in the type of a block, and in the values that it writes."""
         block = self.survey.found[node].block
-        return words_in_name(" ".join([block.type, *(text for _, text in texts_in(block.body))]))
+        texts = [text for name, text in texts_in(block.body) if not SECRET_NAME.search(name)]
+        return words_in_name(" ".join([block.type, *texts]))
 
     def clue_from_neighbors(self, waiter: str, needed: str) -> Clue | None:
         """Return the rarest resource that one block is near to, and that the other refers to."""
@@ -19814,7 +19880,7 @@ class Suspicion:
             return None
         if is_downloaded(place.block.spot):
             return None
-        return place.node, depends_on(place.block, [target.block.address])
+        return place.node, way_to_wait(survey, place, [target.block.address])
 
     def suspects(self, node: str, edges: Mapping[Edge, Sequence[Clue]],
                  is_destroy: bool) -> list[Suspect]:
@@ -25017,10 +25083,13 @@ class ComparedStack:
             for spot, each in change_findings(way, imports):
                 *_, names = found.setdefault((each.rule, each.address, each.fix), (spot, each, []))
                 names += [f"-var-file={name}" if is_one_file else name] if name else []
-        where = f" This is in {self.name}." if is_in_module else ""
-        return [(spot, each._replace(message=each.message + where + (
-            f" This is with {some([*dict.fromkeys(names)], 3)}." if names else "")))
-            for spot, each, names in found.values()]
+        where = f" in {self.name}" if is_in_module else ""
+
+        def run_told(names: list[str]) -> str:
+            told = where + (f" with {some([*dict.fromkeys(names)], 3)}" if names else "")
+            return told and f" This is{told}."
+        return [(spot, each._replace(message=each.message + run_told(names)))
+                for spot, each, names in found.values()]
 
     def rival_environments(self) -> Iterator[str]:
         """Yield each environment whose inputs choose the state that the change gives another."""
@@ -25231,9 +25300,11 @@ def owed_outputs(revisions: Revisions, stacks: Collection[ComparedStack],
             later = some(sorted(behind)) if behind else ""
             lacks_module = any(each.kind in (OpenKind.MODULE_TO_FETCH, OpenKind.MODULE_MISSING)
                                for each in stack.not_compared)
+            outputs = sorted(set().union(*seen.values()))
+            noun, verb = ("output", "gets") if len(outputs) == 1 else ("outputs", "each get")
             yield NotCompared(
-                OpenKind.OUTPUT, "", f"Its output {some(sorted(set().union(*seen.values())))}"
-                f" {'may get' if lacks_module else 'gets'} another value, which may change"
+                OpenKind.OUTPUT, "", f"Its {noun} {some(outputs)}"
+                f" {'may get' if lacks_module else verb} another value, which may change"
                 f" {some(users)}{later and f', and then {later}'}.",
                 "Plan there after this apply.", stack.name, tuple(sorted(files)))
 
@@ -25922,21 +25993,27 @@ def with_action_steps(text: str) -> str:
                   text)
 
 
-def event_lines(text: str) -> str:
-    """Convert a -json log to plain text lines, keeping any prefix before each JSON object."""
+def events_in(text: str) -> Iterator[tuple[str, Document]]:
+    """Yield each object of a -json log, with what stands before it in its line."""
     decode = json.JSONDecoder(strict=False).raw_decode
     starts = [found.start() for found in re.finditer(r'\{\s*\\{0,7}"@', text)]
-    lines = []
     for start, end in zip(starts, [*starts[1:], len(text)]):
         before = text[max(0, start - REACH):start].rpartition("\n")[2].rpartition("}")[2]
         event = re.sub(r"[\r\n]+", "", text[start:end])
         for _ in range(MAX_ESCAPING):
             event = unescaped(event) if re.match(r"\{\s*\\", event) else event
-        with suppress(ValueError, KeyError, RecursionError):  # events may be cut off or lack keys
-            found = decode(event)[0]
-            message = " ".join(found["@message"].splitlines())
-            lines.append(f"{found['@timestamp']} {before} {message}")
-            lines.append(f"{before} with {found['diagnostic']['address']},")
+        with suppress(ValueError, RecursionError):  # an event may be cut off
+            yield before, decode(event)[0]
+
+
+def event_lines(text: str) -> str:
+    """Convert a -json log to plain text lines, keeping any prefix before each JSON object."""
+    lines = []
+    for before, event in events_in(text):
+        with suppress(KeyError):
+            message = " ".join(event["@message"].splitlines())
+            lines.append(f"{event['@timestamp']} {before} {message}")
+            lines.append(f"{before} with {event['diagnostic']['address']},")
     return "\n".join(lines)
 
 
@@ -26447,15 +26524,17 @@ class EdgeCost(NamedTuple):
     waited_for: str
     entries: list[str]  # each depends_on that makes the link, with its place
     seconds: float  # how long the run would take without them
+    workers: int  # with how many workers that holds
     inside: list[str]  # if one is on a module, the resources in it that wait only because of that
     keep: str  # why one of our rules asks for the edge, or ""
 
 
-def entries_between(planned: PlannedConfig, waiter: str, needed: str) -> list[Edge]:
-    """Return the entries of depends_on on the ways between two blocks that pass no resource."""
+def entries_between(planned: PlannedConfig, waiter: str, needed: str,
+                    logged: Collection[str]) -> list[Edge]:
+    """Return the entries of depends_on on the ways between two blocks that pass no other step."""
     def around(deps: Deps, start: str) -> set[str]:
         def is_passed(node: str) -> bool:
-            return not is_resource(node) or without_keys(node) in (waiter, needed)
+            return without_keys(node) in (waiter, needed) or without_keys(node) not in logged
         return {start, *filter(is_passed, reachable(deps, start, through=is_passed))}
     after, before = around(planned.deps, waiter), around(invert(planned.deps), needed)
     return sorted(edge for edge in planned.causes.explicit if edge[0] in after and edge[1] in before)
@@ -26481,6 +26560,7 @@ def edge_costs(timings: Timings, planned: PlannedConfig, tool: Tool) -> list[Edg
     """Return each link of the deciding chain that only a depends_on makes."""
     steps = timings.steps
     seconds = {name: step.seconds for name, step in steps.items()}
+    logged = {without_keys(step.address) for step in steps.values()}
     workers = max(timings.rows.values())
     if max(timings.waited.values(), default=0) < ROUNDING:  # it may have had more than it used
         workers = max(workers, USUAL_WORKERS)
@@ -26493,20 +26573,19 @@ def edge_costs(timings: Timings, planned: PlannedConfig, tool: Tool) -> list[Edg
         ends = [without_keys(steps[name].address) for name in (later, earlier)]
         waiter, needed = ends[::-1] if steps[earlier].action == "delete" else ends
         has_explicit = planned.causes.explicit and waiter != needed and len(found) < MOST_PRICED
-        entries = tuple(entries_between(planned, waiter, needed)) if has_explicit else ()
+        entries = tuple(entries_between(planned, waiter, needed, logged)) if has_explicit else ()
         freed = without_entries(planned.deps, entries)
         if not entries or entries in found or needed in reachable(freed, waiter):
             continue
         released = reachable(invert(planned.deps), needed) - reachable(invert(freed), needed)
         calls = [node.removesuffix(CALL) for node, _ in entries if node.endswith(CALL)]
-        logged = {without_keys(step.address) for step in steps.values()}
         places = [f"{node.removesuffix(CALL)}: "
                   + cause_text(planned.causes[node, need], planned.causes.config)
                   for node, need in entries]
         holders = {node for node, _ in entries}
         found[entries] = EdgeCost(
             later, earlier, places,
-            timings.total - max(0.0, predicted(planned.deps) - predicted(freed)),
+            timings.total - max(0.0, predicted(planned.deps) - predicted(freed)), workers,
             sorted(node for node in released & logged if is_part(node, calls)),
             rule_for_entries(planned, freed, holders | reachable(invert(planned.deps), *holders)))
     return list(found.values())
@@ -26623,6 +26702,18 @@ STILL_EVERY = 10  # seconds between two lines such as "Still creating..."
 IN_USE = lazy_pattern(r"(?i)dependen|in ?use|not ?empty|being used|still|contains|attached")
 
 
+def whole_errors(text: str) -> list[tuple[str, str]]:
+    """Return the address and the text of each error in a log, without the code that it quotes."""
+    told = [as_map(event.get("diagnostic")) for _, event in events_in(text)]
+    found = [(str(each.get("address", "")), f"{each.get('summary')}\n{each.get('detail', '')}")
+             for each in told if each]
+    for rest in [] if told else without_colors(text).split("Error: ")[1:]:
+        error = re.split(r"╵|\bWarning: ", rest[:4000])[0]
+        address = "".join(re.findall(r"\bwith (\S+),$", error, re.MULTILINE)[:1])
+        found.append((address, re.sub(r"(?m)\bwith \S+,$|\bon \S+ line \d.*|\s\d+: .*", "", error)))
+    return found
+
+
 class Inquiry:
     """Adds what a log knows to the guesses at why a step has failed."""
 
@@ -26630,29 +26721,26 @@ class Inquiry:
         self.suspicion = Suspicion(survey)
         self.steps = grouped((each for each in steps if each.action not in READING),
                              lambda each: without_keys(each.address))
-        self.text = without_colors(event_lines(text) or text)
-
-    def whole_error(self, first_line: str) -> str:
-        """Return an error up to where it quotes the configuration, or the next one begins."""
-        rest = self.text.partition(first_line)[2][:2000] if first_line else ""
-        return first_line + re.split(r"\bError: |\n\W*(?:with \S+,|on \S+ line \d)|╵", rest)[0]
+        self.errors = whole_errors(text)
+        self.ids = grouped(re.findall(r"(\S+): [^\n\[]{1,60}\[id=([^\],]+)",
+                                      without_colors(event_lines(text) or text)),
+                           lambda each: without_keys(each[0]))
 
     def mentions(self, block: str, error: str) -> list[Clue]:
-        """Return a clue if an error has the address of a block, or the id or name of its object."""
-        names = {block, own_name(self.suspicion.survey.found[block])[0]}
-        for step in self.steps[block][:20]:
-            names.update(re.findall(rf"{re.escape(step.address)}: [^\n\[]*\[id=([^\],]+)",
-                                    self.text)[:1])
-        found = [name for name in sorted(names) if len(name) > 3 and name in error
+        """Return a clue if an error names an object. The name may be a secret, so it is not told."""
+        names = [("address", block), ("name", own_name(self.suspicion.survey.found[block])[0]),
+                 *(("id", text) for _, text in self.ids.get(block, ()))]
+        found = [what for what, name in names if len(name) > 3 and name in error
                  and re.search(rf"(?<![\w.-]){re.escape(name)}(?![\w-])", error)]
-        return [Clue(4, f"The error mentions {shown_text(name)}.") for name in found[:1]]
+        return [Clue(4, f"The error mentions its {what}.") for what in found[:1]]
 
     def suspects(self, step: Timed, failure: Failure) -> list[Suspect]:
         """Return what a failed step perhaps should have waited for, apart from its sure races."""
         node = without_keys(step.address)
         if node not in self.suspicion.survey.found:
             return []
-        error = self.whole_error(failure.error)
+        error = next((text for address, text in self.errors if address in (step.address, "")
+                      and failure.error and text.startswith(failure.error)), failure.error)
         told = {each.needed for each in failure.races}
         edges: dict[Edge, list[Clue]] = {}
         for other in self.suspicion.unordered(node):
@@ -26668,7 +26756,7 @@ class Inquiry:
             if step.action != "delete" or when != "after":
                 edges[node, other] = clues
             if step.action == "delete" and when != "before":
-                in_use = [Clue(0.2, "The error speaks of a use.")] if IN_USE.search(error) else []
+                in_use = [Clue(1.5, "The error speaks of a use.")] if IN_USE.search(error) else []
                 edges[other, node] = clues + in_use
         return self.suspicion.suspects(node, edges, step.action == "delete")
 
@@ -26685,7 +26773,8 @@ def moment_of(other: Timed, failed: Timed) -> tuple[str, Clue] | None:
         return ("before", Clue(0.25, told)) if gap <= JUST_BEFORE else None
     if other.began == math.inf or other.start > end:
         return "after", Clue(0.25, "It had not begun yet.")
-    return "during", Clue(2, "It ran at the same time.")
+    is_sure = failed.end is not None or other.began < failed.ended or other.start <= failed.seen
+    return "during", Clue(2, f"It {'ran' if is_sure else 'may have run'} at the same time.")
 
 
 def races_lost(step: Timed, steps: Timeline, skipped: Collection[str],
@@ -26710,7 +26799,7 @@ def races_lost(step: Timed, steps: Timeline, skipped: Collection[str],
             outcome = "which was never created"
             is_there = False
         if outcome:
-            line = reference_to(gap) or depends_on(gap.waiter.block, [gap.needed.block.address])
+            line = reference_to(gap) or way_to_wait(survey, gap.waiter, [gap.needed.block.address])
             place = "" if gap.waiter.node == block else f" in {gap.waiter.node}"
             found.append(Race(needed, outcome, line + place, is_there))
     return found
@@ -28963,10 +29052,10 @@ def ending_document(ending: Ending) -> Document:
 def cost_lines(timings: Timings, cost: EdgeCost) -> list[str]:
     """Return a paragraph on what a depends_on costs."""
     saved = timings.total - cost.seconds
-    told = f"Without it, this would take {length_text(cost.seconds)}, which is"
-    told += f" {length_text(saved)} less."
+    told = (f"Without it, this would take {length_text(cost.seconds)} with"
+            f" {counted(cost.workers, 'worker')}, which is {length_text(saved)} less.")
     if saved < max(0.5, timings.total / 100):
-        told = "Without it, this would take as long, because other steps are right behind."
+        told = "Without it, this would take about as long."
     if cost.keep:
         told += f" Keep it all the same: {cost.keep}"
     else:
@@ -28980,8 +29069,8 @@ def cost_lines(timings: Timings, cost: EdgeCost) -> list[str]:
 def cost_document(cost: EdgeCost) -> Document:
     """Return what a depends_on costs, for ``timings -json``."""
     return {"step": cost.step, "waited_for": cost.waited_for, "entries": cost.entries,
-            "total_without": seconds_number(cost.seconds), "wait_without_value": cost.inside,
-            "keep": cost.keep}
+            "total_without": seconds_number(cost.seconds), "workers": cost.workers,
+            "wait_without_value": cost.inside, "keep": cost.keep}
 
 
 def timings_report(text: str, graph: Deps | None = None, order: Callable[[], Deps] = dict,

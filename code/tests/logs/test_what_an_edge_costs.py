@@ -21,7 +21,13 @@ class Links(Specs):
         self.assertEqual((["x_y.b: depends_on = x_y.a (main.tf:4)"], 30), (cost["entries"], cost["total_without"]))
         self.says(self.done("timings", "log").partition("each other.")[2], """
             x_y.b waited for x_y.a only because of depends_on: x_y.b: depends_on = x_y.a (main.tf:4)
-            Without it, this would take 30s, which is 20s less. The files do not tell whether the cloud needs this order.""")
+            Without it, this would take 30s with 10 workers, which is 20s less.
+            The files do not tell whether the cloud needs this order.""")
+
+    def test_it_may_lead_through_a_resource_without_a_step(self):
+        cost, = self.costs(block("x_y.a") + block("x_y.idle", "depends_on = [x_y.a]") + block("x_y.b", "v = x_y.idle.id"),
+                           "x_y.a 20", "x_y.b 30")
+        self.assertEqual(30, cost["total_without"])
 
     def test_one_that_a_value_makes_too_costs_nothing(self):
         for code in ("x_y.a.id", "local.a"):
@@ -45,4 +51,4 @@ class Links(Specs):
                 + block("aws_eks_cluster.c", "role_arn = aws_iam_role.r.arn", "depends_on = [aws_iam_role_policy.p]"))
         cost, = self.costs(text, "aws_iam_role.r 2", "aws_iam_role_policy.p 20", "aws_eks_cluster.c 30")
         self.assertIn("aws_eks_cluster.c has to wait for aws_iam_role_policy.p", cost["keep"])
-        self.assertIn("Keep it all the same", self.done("timings", "log"))
+        self.assertIn("Keep it all the same", " ".join(self.done("timings", "log").split()))

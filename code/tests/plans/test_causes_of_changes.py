@@ -577,5 +577,5 @@ class TheOrderThatOthersAskFor(unittest.TestCase):
         self.assertEqual(main.order_asked(group, main.planned_configuration(config), config), [
             "x_group.a is created before the old one is destroyed, because x_task.b needs it and asks for"
             " create_before_destroy (main.tf:2).",
-            '-> Two objects cannot both be named "a". Let the name change, as with name_prefix, or remove create_before_destroy'
+            '-> Two objects cannot both be named "a". Either change the name too, or remove create_before_destroy'
             " from x_task.b."])

@@ -274,7 +274,7 @@ class PlanFiles(Shown):
         self.says(self.first_finding(), """
             failed-plan: Planning stopped early with an error, so some changes may be missing. The
                 likely cause is that x_y.b cannot be planned until x_y.a exists. -> Give the
-                elements fixed keys, or apply once with -target=x_y.a""")
+                elements fixed keys, with a moved block for each that exists, or apply once with -target=x_y.a""")
 
     def test_a_plan_without_changes_says_so(self):
         self.save(block("x_y.a"), packed("x_y.a", 0, b"\x01"))

@@ -218,8 +218,8 @@ class DangersOfAReplacement(Specs):
             gone-while-used (warning): aws_security_group.g[0] is gone while in use by
                 aws_instance.i: it is destroyed first, then recreated. The same holds for another
                 instance. -> lifecycle { create_before_destroy = true } in aws_security_group.g; it
-                then applies to aws_vpc.v too. Two objects cannot both be named "web": vary the
-                name, e.g. with name_prefix.""")
+                then applies to aws_vpc.v too. Two objects cannot both be named "web", so use
+                name_prefix instead of the name.""")
 
     def test_a_user_that_the_plan_does_not_mention(self):
         self.says(self.findings(block("aws_iam_role.r", 'name = "r"', 'path = "/«a¦b»/"')
@@ -227,7 +227,7 @@ class DangersOfAReplacement(Specs):
             gone-while-used (warning): aws_iam_role.r is gone while in use by x_y.user: it is
                 destroyed first, then recreated. The plan's text does not mention x_y.user. ->
                 lifecycle { create_before_destroy = true } in aws_iam_role.r. Two objects cannot
-                both be named "r": vary the name, e.g. with name_prefix.""")
+                both be named "r", so use name_prefix instead of the name.""")
 
     def test_a_name_that_the_old_object_still_has(self):
         def finding(row):
@@ -267,7 +267,8 @@ class DangersOfAReplacement(Specs):
             + block('provider "helm"', "host = aws_eks_cluster.c.endpoint")).splitlines()[-1], """
             lost-with-provider (error): provider.helm gets its settings from aws_eks_cluster.c. Once
                 that resource is destroyed, the provider can no longer manage helm_release.r. ->
-                Apply twice: first remove what provider.helm manages, then change aws_eks_cluster.c.
+                Apply twice. First take what provider.helm manages out of the state, with removed blocks that have
+                destroy = false, since deleting it may lose data. Then change aws_eks_cluster.c, and put the blocks back.
             """)
 
     def test_an_object_that_goes_before_its_user_is_updated(self):

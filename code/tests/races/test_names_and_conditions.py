@@ -261,13 +261,16 @@ class AnIgnoreComment(Reviewed):
         self.says("\n".join(self.fixes(text) for text in (
             new + comment + late, comment + new + late, late + comment + new)), """
             nothing
-            warning: Remove this comment.; warning: Give the elements fixed keys, or apply once with
+            warning: Remove this comment.; warning: Give the elements fixed keys, with a moved block for each that exists,
+            or apply once with
                 -target=x_y.new
-            warning: Give the elements fixed keys, or apply once with -target=x_y.new; warning:
+            warning: Give the elements fixed keys, with a moved block for each that exists,
+            or apply once with -target=x_y.new; warning:
                 Remove this comment.""")
         self.files({"a.tf": comment + new})
         self.says(self.fixes(late), """
-            warning: Remove this comment.; warning: Give the elements fixed keys, or apply once with
+            warning: Remove this comment.; warning: Give the elements fixed keys, with a moved block for each that exists,
+            or apply once with
                 -target=x_y.new""")
 
 

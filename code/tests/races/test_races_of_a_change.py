@@ -16,7 +16,10 @@ class BothSteps(Specs):
     def test_what_it_creates_or_updates_can(self):
         topic = block("google_pubsub_topic.t", 'name = "t"')
         self.assertEqual("hidden-dependency", self.rules(block("x_y.a") + f"«¦{API}{topic}»"))
-        self.assertEqual("hidden-dependency", self.rules(f"«¦{API}»" + block("google_pubsub_topic.t", "labels = { a = «1¦2» }")))
+        self.assertEqual("hidden-dependency", self.rules(f"«¦{API}»" + topic.replace("}", 'kms_key_name = "«a¦b»"\n}')))
+
+    def test_new_tags_or_labels_need_nothing(self):
+        self.assertEqual("", self.rules(f"«¦{API}»" + block("google_pubsub_topic.t", "labels = { a = «1¦2» }")))
 
     def test_a_wait_that_the_change_takes_away_is_still_named(self):
         self.assertEqual("hidden-dependency",
@@ -54,12 +57,67 @@ class Advice(Specs):
     def test_it_does_not_say_to_delete_a_database_that_a_provider_manages(self):
         found = self.findings(block("aws_db_instance.d", 'username = "«a¦b»"') + block("postgresql_database.p")
                               + block('provider "postgresql"', "host = aws_db_instance.d.address"))
-        self.assertIn("out of the state, with removed blocks that have destroy = false, as deleting postgresql_database.p", found)
+        self.assertIn("out of the state, with removed blocks that have destroy = false", found)
 
     def test_it_names_the_replaced_object_that_an_unedited_argument_comes_from(self):
-        self.assertIn("take availability_zone from something that stays, and not from aws_instance.i, which is replaced",
+        self.assertIn("the present value of availability_zone instead of taking it from aws_instance.i, which is replaced",
                       self.findings(block("aws_instance.i", 'ami = "«a¦b»"')
                                     + block("aws_ebs_volume.v", "availability_zone = aws_instance.i.availability_zone")))
+
+    def test_a_module_gets_no_depends_on_that_would_replace_something_in_it(self):
+        root = block("aws_s3_bucket.s", 'bucket = "src"') + block('module "m"', 'source = "./m"')
+        inner = block('data "x_y" "me"') + block("aws_s3_bucket_versioning.v", 'bucket = "src"')
+        for line, advice in (("bucket = data.x_y.me.id", "replace module.m.aws_s3_bucket.b. Let it wait for aws_s3_bucket.s"),
+                             ("tags = data.x_y.me.tags", "-> depends_on = [aws_s3_bucket.s]")):
+            self.root(root, m=inner + block("aws_s3_bucket.b", line))
+            self.assertIn(advice, self.told("review"))
+
+    def test_the_depends_on_of_a_data_source_is_needless_only_beside_its_own_reference(self):
+        for code, is_needless in (("local.n", False), ("x_y.a.name", True)):
+            self.root(block("x_y.a") + block("locals", "n = x_y.a.name")
+                      + block('data "x_y" "d"', f"name = {code}", "depends_on = [x_y.a]"))
+            self.assertEqual(is_needless, "Remove x_y.a from depends_on" in self.told("review", "-all"))
+
+    def test_a_late_read_is_not_mended_by_a_reference_or_by_taking_an_argument_back(self):
+        found = self.findings(block("terraform_data.a", "input = «1¦2»") + block("aws_s3_bucket.b", "bucket = data.x_y.d.name")
+                              + block('data "x_y" "d"', "depends_on = [terraform_data.a]"))
+        self.assertIn("Take the values from the resource itself instead of data.x_y.d.", found)
+        self.assertIn("To keep the data, let the plan read data.x_y.d at once", found)
+
+    def test_name_prefix_is_advised_only_where_it_exists_and_ends_the_finding(self):
+        first = "lifecycle { create_before_destroy = true }"
+        self.assertIn("Either use key_name_prefix instead of the name",
+                      self.findings(block("aws_key_pair.k", 'key_name = "k"', 'public_key = "«a¦b»"', first)))
+        self.assertIn("Either change the name too",
+                      self.findings(block("local_file.f", 'filename = "f"', 'content = "«a¦b»"', first)))
+        self.assertEqual("", self.findings(
+            block("aws_security_group.g", '«name¦name_prefix» = "g"', 'description = "«a¦b»"', first)))
+
+    def test_it_names_each_block_that_asks_for_create_before_destroy(self):
+        users = "".join(block(f"x_y.{name}", "g = aws_security_group.g.name", "lifecycle { create_before_destroy = true }")
+                        for name in "ab")
+        self.assertIn("remove create_before_destroy from x_y.a, x_y.b. A new name also changes x_y.a, x_y.b",
+                      self.findings(block("aws_security_group.g", 'name = "g"', 'description = "«a¦b»"') + users))
+
+    def test_no_moved_block_is_promised_to_keep_what_a_switch_replaces(self):
+        self.assertEqual("data-loss", self.rules(
+            block("aws_db_instance.«a¦b»", 'identifier = "x"', "storage_encrypted = «false¦true»")))
+
+    def test_a_json_file_gets_a_comment_that_it_can_hold(self):
+        self.assertIn('"//": "minigraph:ignore REASON"', self.findings(
+            {"main.tf.json": '{"resource": {"aws_s3_bucket": {"b": {"bucket": "«a¦b»"}}}}'}))
+
+    def test_prevent_destroy_does_not_speak_of_an_edit_for_a_tainted_object(self):
+        text = block("x_y.a", "lifecycle { prevent_destroy = true }")
+        self.root(text)
+        self.show_json(text, [planned("x_y.a", "delete create", {"n": 1}, {"n": 1}, action_reason="replace_because_tainted")], {})
+        self.assertIn('Run "terraform untaint" on it, or', self.told("review", "-plan=p"))
+
+    def test_of_two_owners_only_one_object_leaves_the_state_and_a_single_policy_is_merged(self):
+        self.root(block("aws_s3_bucket_policy.p", "count = 2", 'bucket = "b"'))
+        self.assertIn("terraform state rm 'aws_s3_bucket_policy.p[1]'", self.told("review"))
+        self.root(block("aws_kms_key.k", 'policy = "a"') + block("aws_kms_key_policy.p", "key_id = aws_kms_key.k.id"))
+        self.assertIn("Merge the policy of aws_kms_key.k into aws_kms_key_policy.p", self.told("review"))
 
     def test_an_id_that_the_cloud_chooses_is_not_the_name_that_is_taken(self):
         self.root(block("aws_iam_policy.p", "lifecycle { create_before_destroy = true }"))

@@ -33,6 +33,7 @@ class FromTheFiles(Guesses):
     def test_there_is_no_guess_without_one(self):
         self.assertEqual("", self.guessed(block("x_app.a", "mail = 1") + block("x_z.mail")))
         self.assertEqual("", self.guessed(NET + block("x_door.b", "depends_on = [x_net.shop]")))
+        self.assertEqual("", self.guessed(block("x_app.a", 'password = "mail-1"') + block("x_z.mail")))
         self.assertEqual("", self.guessed(NET + block("x_door.b")))
         self.assertNotIn("Guesses", self.done("why", "x_app.a"))
 
@@ -100,7 +101,23 @@ class FromALog(Specs):
     def test_what_the_error_names_comes_first_also_in_its_later_lines(self):
         found = self.guessed("x_door.b: Creating...", self.created("x_far.e", 1, "far-123"), "x_app.a: Creating...",
                              "x_door.b: Creation complete after 3s", "Error: no", "", "far-123 is not ready", "  with x_app.a,")
-        self.assertTrue(found.startswith('x_far.e: The error mentions "far-123".'), found)
+        self.assertTrue(found.startswith("x_far.e: The error mentions its id."), found)
+        self.assertNotIn("far-123", found)  # the id of a random_string is its value
+
+    def test_the_detail_of_its_own_error_counts_but_not_the_code_that_is_quoted(self):
+        log = [self.created("x_far.c", 1, "far-1"), self.created("x_far.e", 1, "far-2"), "x_app.a: Creating..."]
+        log += ["Error: no", "  with x_app.a,", "  on main.tf line 3:", '   3: a = "far-1"', "", "far-2 is off"]
+        self.says(self.guessed(*log), "x_far.e: The error mentions its id. It had just ended. -> depends_on = [x_far.e]")
+
+    def test_so_does_that_in_a_json_log(self):
+        events = [{"@message": line} for line in [*self.created("x_far.e", 1, "far-2").split("\n"), "x_app.a: Creating..."]]
+        events.append({"@message": "Error: no", "diagnostic": {"summary": "no", "detail": "far-2 is off", "address": "x_app.a"}})
+        self.assertIn("x_far.e: The error mentions its id.",
+                      self.guessed(*(json.dumps({**each, "@timestamp": "2026-01-01T00:00:00Z"}) for each in events)))
+
+    def test_a_log_without_times_does_not_tell_when_the_step_failed(self):
+        self.assertIn("x_far.c: It may have run at the same time.", self.guessed(
+            "x_app.a: Creating...", self.created("x_slow.d", 3), self.created("x_far.c", 1), "Error: no", "  with x_app.a,"))
 
     def test_a_destroy_is_called_one_and_may_have_failed_for_either_order(self):
         log = ["x_door.b: Destroying... [id=b]", "x_app.a: Destroying... [id=app-1]", "x_door.b: Destruction complete after 5s"]

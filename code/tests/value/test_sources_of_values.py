@@ -99,7 +99,7 @@ class WhatKeepsABlockFromBeingPlanned(Specs):
         self.agree("""
             for_each = toset(local.ids)
                 ->  Its for_each (main.tf:12) takes its keys from local.ids, which holds x_y.new.id.
-                Give the elements fixed keys.
+                Give the elements fixed keys, with a moved block for each that exists.
             for_each = try({ a = x_y.new.id }, {})
                 ->  Its for_each (main.tf:12) takes its keys from x_y.new.id. Read the value without
                 try(), which makes all of it unknown.
@@ -118,7 +118,8 @@ class WhatKeepsABlockFromBeingPlanned(Specs):
         self.agree("""
             depends_on = [x_y.new]
                 ->  Its count (main.tf:13) depends on data.x_y.d.n. That is not read until apply,
-                because data.x_y.d has x_y.new in its depends_on. Remove depends_on from data.x_y.d.
+                because data.x_y.d has x_y.new in its depends_on. Remove depends_on from data.x_y.d
+                if the read works without it. Else pass the values in.
             depends_on = [x_y.off]  ->  nothing
             name = x_y.new.id
                 ->  Its count (main.tf:13) depends on data.x_y.d.n. That is not read until apply,
@@ -201,7 +202,8 @@ class ThroughInstances(Specs):
               line 6, warning:
                 module.a.module.b.x_y.a cannot be planned until x_y.new exists
                 Its for_each (b/main.tf:4) takes its keys from var.v, which holds x_y.new.id
-                -> Give the elements fixed keys, or apply once with -target=x_y.new
+                -> Give the elements fixed keys, with a moved block for each that exists,
+                or apply once with -target=x_y.new
 
             1 finding in 2 resources.""")
 
@@ -217,7 +219,8 @@ class ThroughInstances(Specs):
                   m=block("x_y.b") + block('output "id"', "value = x_y.b.id"))
         finding, = json.loads(self.run_main("review", "-json").out)["findings"]
         self.says(finding["fix"], """
-            Give the elements fixed keys, or apply once with -target=x_y.new
+            Give the elements fixed keys, with a moved block for each that exists,
+            or apply once with -target=x_y.new
                 -target='module.m[0].x_y.b'""")
 
     def test_of_two_sides_that_decide_the_first_is_named(self):
