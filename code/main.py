@@ -25300,10 +25300,10 @@ def owed_outputs(revisions: Revisions, stacks: Collection[ComparedStack],
             later = some(sorted(behind)) if behind else ""
             lacks_module = any(each.kind in (OpenKind.MODULE_TO_FETCH, OpenKind.MODULE_MISSING)
                                for each in stack.not_compared)
-            outputs = sorted(set().union(*seen.values()))
-            noun, verb = ("output", "gets") if len(outputs) == 1 else ("outputs", "each get")
+            read = sorted(set().union(*seen.values()))
+            noun, verb = ("output", "gets") if len(read) == 1 else ("outputs", "each get")
             yield NotCompared(
-                OpenKind.OUTPUT, "", f"Its {noun} {some(outputs)}"
+                OpenKind.OUTPUT, "", f"Its {noun} {some(read)}"
                 f" {'may get' if lacks_module else verb} another value, which may change"
                 f" {some(users)}{later and f', and then {later}'}.",
                 "Plan there after this apply.", stack.name, tuple(sorted(files)))
