@@ -18549,9 +18549,10 @@ class Standing(NamedTuple):
     former: Deps = {}  # the graph of the old revision
 
     def is_untouched(self, waiter: str, needed: str) -> bool:
-        """Return whether a block has no step, and the change takes no wait for another from it."""
+        """Return whether one of two blocks has no step, and the change takes no wait away."""
         has_waited = waiter in self.former and needed in reachable(self.former, waiter)
-        return waiter in self.idle and not has_waited
+        lacks_step = waiter in self.idle or waiter in self.staying and needed in self.idle
+        return lacks_step and not has_waited
 
 
 FIRST_APPLY = Standing()

@@ -18,6 +18,10 @@ class BothSteps(Specs):
         self.assertEqual("hidden-dependency", self.rules(block("x_y.a") + f"«¦{API}{topic}»"))
         self.assertEqual("hidden-dependency", self.rules(f"«¦{API}»" + topic.replace("}", 'kms_key_name = "«a¦b»"\n}')))
 
+    def test_an_update_is_not_too_early_for_what_has_no_step(self):
+        self.assertEqual("", self.rules(API + block("google_pubsub_topic.t", 'name = "t"') + block(
+            "google_pubsub_subscription.s", "topic = google_pubsub_topic.t.id", "ack_deadline_seconds = «10¦20»")))
+
     def test_new_tags_or_labels_need_nothing(self):
         self.assertEqual("", self.rules(f"«¦{API}»" + block("google_pubsub_topic.t", "labels = { a = «1¦2» }")))
 
