@@ -2564,18 +2564,25 @@ def pre_release_of(text: str) -> str:
     return (found[3] or "").removeprefix("-") if found else ""
 
 
-def release_order(text: str) -> tuple[Any, ...]:
-    """Return a key by which 2.0.0-rc.2 comes before 2.0.0-rc.10, and that before 2.0.0."""
+def release_order(text: str, of_provider: bool = False) -> tuple[Any, ...]:
+    """Return a key by which 2.0.0-rc.2 comes before 2.0.0-rc.10, and that before 2.0.0.
+
+    For providers, apparentlymart/go-versions puts the name that ends first before the other, so
+    there rc1 comes before rc.2.
+    """
     name = pre_release_of(text)
-    parts = [(0, int(part), "") if part.isdecimal() else (1, 0, part) for part in name.split(".")]
+    words = name.split(".")
+    parts = [(of_provider and number < len(words), (0, int(word)) if word.isdecimal() else (1, word))
+             for number, word in enumerate(words, 1)]
     return version_numbers(text), not name, parts
 
 
-def meets(constraint: re.Match[str], version: str, least_fixed: int) -> bool:
+def meets(constraint: re.Match[str], version: str, of_provider: bool) -> bool:
     """Return whether a version is on the right side of one bound. "~>" keeps its first numbers."""
     sign = constraint[1] or "="
-    fixed = max(least_fixed, constraint[2].count(".")) if sign == "~>" else 0
-    return (VERSION_TESTS[sign](release_order(version), release_order(constraint[0]))
+    fixed = max(int(of_provider), constraint[2].count(".")) if sign == "~>" else 0
+    own, bound = (release_order(each, of_provider) for each in (version, constraint[0]))
+    return (VERSION_TESTS[sign](own, bound)
             and version_numbers(version)[:fixed] == version_numbers(constraint[0])[:fixed])
 
 
@@ -2594,7 +2601,7 @@ def allows(constraints: str, version: str) -> bool:
     is_exact = any(each[1] in (None, "=") for each in found or ())
     if found is None or pre_release_of(version) and not is_exact:
         return False
-    return all(meets(each, version, 1) for each in found)
+    return all(meets(each, version, of_provider=True) for each in found)
 
 
 def module_allows(constraints: str, version: str) -> bool:
@@ -2609,7 +2616,7 @@ def module_allows(constraints: str, version: str) -> bool:
         if each[1] == "~>" and pre_release_of(each[0]) and not pre_release_of(version):
             return False
     # 3. "~> 5" has no upper bound.
-    return found is not None and all(meets(each, version, 0) for each in found)
+    return found is not None and all(meets(each, version, of_provider=False) for each in found)
 
 
 def below_range(constraints: str) -> str:
@@ -3252,10 +3259,10 @@ CREDENTIALS = lazy_pattern(  # the group of each choice stays, and the rest of i
     rf"""|password(?:\\+":|',)[ \t]*){QUOTED_WORD}"""
     # 2. password: a b in YAML or JSON, password = a b in an INI file, or 'password' => 'a b' in PHP
     rf"""|({SECRET_WORD}(?:["']?[ \t]*:[ \t"']+|[\\"'\]]*(?:[ \t]*(?:=>|:=)\s*|[ \t]+=(?!=)[ \t]*"""
-    rf"""|=[ \t]+)))(?:(?<=[=>\s]){QUOTED_WORD}|[^\n"]+)"""
-    # 3. token=abc in a script or a URL. A password may have spaces, as in Password=a b;
+    rf"""|=[ \t]+|(?<=["'\]])=(?!=))))(?:(?<=[=>\s]){QUOTED_WORD}|[^\n"]+)"""
+    # 3. token=abc in a script or a URL. A password may have spaces, as in Password=a b
     rf"""|((?:{SECRET_WORD}|sig|signature|credential|key)=)"""
-    rf"""(?:(?<=password=)[^&;\n"]+|[^&\s"]+)"""
+    rf"""(?:(?<=password=)[^&\n"]+|[^&\s"]+)"""
     # 4. key = "DB_PASSWORD", value = "abc" in any of these
     rf"""|({SECRET_WORD}[\w-]{{0,60}}[\\"',\s]{{1,80}}value[\\"']*[ \t]*[:=][ \t]*)"""
     rf"(?:{QUOTED_WORD}|\S+)", re.IGNORECASE)
@@ -15713,9 +15720,10 @@ def lone_blocks(was: list[Document], becomes: list[Document]) -> list[str] | Non
     def told(block: Document) -> Document:
         return {name: value for name, value in block.items() if value and is_known(value)}
     gone, came = list(was[:MOST_COMPARED]), []
-    for block in map(told, becomes[:MOST_COMPARED]):
-        twin = next((each for each in gone if all(each.get(name) == block[name] for name in block)),
-                    None)
+    for block in becomes[:MOST_COMPARED]:
+        switched_off = [name for name, value in block.items() if value is False]
+        twin = next((each for each in gone if not any(map(each.get, switched_off))
+                     and all(each.get(name) == block[name] for name in told(block))), None)
         if twin is None:
             came.append(block)
         else:
@@ -18186,7 +18194,7 @@ def reads_of(config: Config, with_guesses: bool) -> set[PathRead]:
 # Finds what may run too early, and all else that "review" says of a configuration as it stands.
 # Other parts use only these names:
 #   a review:      Reviewed, review_config, merged_reviews, standing_in, reviewed_root,
-#                  reading_errors, FIRST_APPLY, overwritten_values, file_and_line
+#                  reading_errors, FIRST_APPLY, owners_by_values, file_and_line
 #   its findings:  LEVELS, alike, finding_from, from_outside
 #   missing order: Survey, gaps, BY_NAME, depends_on, way_to_wait, reference_to, Missing
 #   guesses:       Suspect, Suspicion, Clue, suspects_of, own_name
@@ -18550,9 +18558,10 @@ class Standing(NamedTuple):
 
     def is_untouched(self, waiter: str, needed: str) -> bool:
         """Return whether one of two blocks has no step, and the change takes no wait away."""
-        has_waited = waiter in self.former and needed in reachable(self.former, waiter)
+        has_moved = any(each in self.staying and each not in self.former for each in (waiter, needed))
+        may_have_waited = has_moved or needed in reachable(self.former, waiter)
         lacks_step = waiter in self.idle or waiter in self.staying and needed in self.idle
-        return lacks_step and not has_waited
+        return lacks_step and not may_have_waited
 
 
 FIRST_APPLY = Standing()
@@ -18962,7 +18971,7 @@ def by_cluster(survey: Survey) -> Iterator[Missing]:
         clusters = reachable(survey.deps, provider_node(scope, block)) & {*survey.marked("cluster")}
         own = {pool for pool in pools if survey.uses[pool] & clusters}
         # One pool may be all that it runs on, and some charts have no pods to wait for.
-        has_no_pods = re.search("crd|plugin|raw", found.text("chart"))
+        has_no_pods = re.search(r"\b(crds?|plugin|raw)\b", found.text("chart"))
         if not has_no_pods and own.isdisjoint(reachable(survey.deps, waiter)):
             yield from (Missing(NO_NODES, waiter, pool) for pool in own)
 
@@ -19092,8 +19101,9 @@ RIVALS = [  # from the warnings on the pages of these types in the providers' do
            "* role condition", lists="members=member"),
     Rivals(MERGE, r"(google_\w+)_iam_policy", r"(google_\w+)_iam_(?:policy|binding|member)", "*",
            lists="policy_data=member,members"),
-    Rivals(MERGE, "aws_iam_policy_attachment", "aws_iam_(?:role_|user_|group_)?policy_attachment",
-           "policy_arn", lists="roles=role"),
+    Rivals(MERGE, "aws_iam_policy_attachment", "aws_iam_policy_attachment", "policy_arn"),
+    *(Rivals(MERGE, "aws_iam_policy_attachment", f"aws_iam_{who}_policy_attachment", "policy_arn",
+             lists=f"{who}s={who}") for who in ("role", "user", "group")),
     Rivals(MERGE, "aws_iam_role_policy_attachments_exclusive", "aws_iam_role_policy_attachment",
            "role_name=role", lists="policy_arns=policy_arn"),
     Rivals(MERGE, "aws_iam_group_membership", "aws_iam_group_membership", "group"),
@@ -19105,7 +19115,8 @@ RIVALS = [  # from the warnings on the pages of these types in the providers' do
         ("aws_sqs_queue_policy", "queue_url"), ("aws_sns_topic_policy", "arn"))),
     Rivals(MERGE, "github_repository_collaborators",
            "github_(?:repository_collaborator|team_repository)", "repository"),
-    Rivals(MERGE, "github_team_members", "github_team_membership", "team_id"),
+    Rivals(MERGE, "github_team_members", "github_team_membership", "team_id",
+           lists="members=username"),
     *(Rivals(MOVE_OUT, "aws_security_group", other, "id=security_group_id", way, has)
       for way in ("ingress", "egress") for other, has in (
           ("aws_security_group_rule", f"type={way}"), (f"aws_vpc_security_group_{way}_rule", ""))),
@@ -19180,7 +19191,9 @@ class Claim(NamedTuple):
     def sets(self, name: str) -> bool:
         """Return whether an argument or an inner block is sure to be set, and is not ignored."""
         value = None if name in ignored_arguments(self.found.block.body) else self.value(name)
-        return value.not_null if isinstance(value, Unknown) else value is not None
+        if isinstance(value, Unknown):  # a dynamic block may make none at all
+            return value.not_null and name in self.found.block.body
+        return value is not None
 
 
 def claims_of(survey: Survey, kinds: str, names: Sequence[str]) -> dict[Value, list[Claim]]:
@@ -19215,7 +19228,7 @@ def may_agree(survey: Survey, row: Rivals, one: Claim, other: Claim) -> bool:
     # 2. Values from outside may be equal, although they are made in different ways.
     if all(any(not each.origin.resource for each in unknowns_in(side)) for side in (items, added)):
         return True
-    own = {*map(value_symbol, items)}
+    own = {*map(value_symbol, leaves_of(items))}
     return other.thing(names) in own or all(value_symbol(each) in own for each in added)
 
 
@@ -19277,7 +19290,7 @@ def keys_written_twice(body: Body) -> Iterator[tuple[Path, str, str]]:
     for path, value in pending:  # the list grows in the loop
         if isinstance(value, WrittenBody):
             yield from (((*path, key), key, "") for key, lost in value.overwritten
-                        if str(lost) != str(value[key]))
+                        if lost != value[key] and str(lost) != str(value[key]))
         if isinstance(value, COLLECTIONS):
             steps = value if isinstance(value, dict) else range(len(value))
             pending += [((*path, step), value[step]) for step in steps]
@@ -19296,7 +19309,8 @@ def overwritten_entries(block: Block, name: str, config: Config) -> Iterator[Loc
     """Yield a finding for each key that a block, or a file of variables, has twice in one map."""
     for path, key, text in dict.fromkeys(keys_written_twice(block.body)):
         variable = config.blocks.get(f"var.{path[0]}") if block.kind == "file" else block
-        is_secret = bool(variable and is_set(variable, "sensitive"))
+        is_marked = "sensitive(" in str(written_part(block.body, path)[0])
+        is_secret = is_marked or bool(variable and is_set(variable, "sensitive"))
         shown = shown_text(Sensitive(key) if is_secret else key)
         owner = f"var.{path[0]}" if block.kind == "file" else name
         yield spot_inside(block, path)._replace(near=text), Finding(
@@ -19306,18 +19320,24 @@ def overwritten_entries(block: Block, name: str, config: Config) -> Iterator[Loc
             "Give the new entry a key of its own, or delete the one that is not meant.")
 
 
-def overwritten_values(config: Config) -> Iterator[Located]:
-    """Yield the same for the files that give a stack its values."""
-    files = {each.file.spot.file: each.file for each in config.inputs.variables.values() if each.file}
+def owners_by_values(survey: Survey) -> Iterator[Located]:
+    """Yield the findings on two owners that depend on the values which a stack is given."""
+    yield from rival_resources(survey)
+    config = survey.causes.config
+    inputs = config.inputs
+    files = {each.source: each.file for each in inputs.variables.values() if each.file}
     for name, file in sorted(files.items()):
+        # The file of a Terragrunt unit lies outside the module from which findings name files.
+        is_of_unit = os.path.isabs(file.spot.file)
+        path = os.path.relpath(file.spot.file, inputs.files.directory) if is_of_unit else name
         for spot, finding in overwritten_entries(file, name, config):
-            yield spot._replace(file=name), finding
+            line = place_of(spot._replace(file=name), inputs.sources[name]).line
+            yield Spot(path, -1), finding._replace(line=line)
 
 
 def two_owners(survey: Survey) -> Iterator[Located]:
     """Yield a finding for each thing that is managed twice, and each key that is written twice."""
-    yield from rival_resources(survey)
-    yield from overwritten_values(survey.causes.config)
+    yield from owners_by_values(survey)
     for scope in {scope.config: scope for scope in survey.causes.scopes.values()}.values():
         for block in scope.config.blocks.values():
             yield from overwritten_entries(block, scope.prefix + block.address, scope.config)
@@ -25108,15 +25128,20 @@ class ComparedStack:
                         if computed_state(config) == state:
                             yield f"its own environment {other.name}"
 
-    def overwritten_values(self) -> Iterator[Located]:
-        """Yield each key that the change writes twice in a file of an environment."""
-        own = set(overwritten_values(self.new))  # the review of the stack has those
-        for change in self.forecasts.values():
-            known = {each for _, each in overwritten_values(change.old)} if change.old else set()
-            for spot, finding in overwritten_values(change.config):
-                if finding not in known and (spot, finding) not in own:
+    def two_owners(self) -> Iterator[Located]:
+        """Yield each thing that the change gives two owners with the values of an environment."""
+        for name, change in self.forecasts.items():
+            if change.config is self.new or self.environments[name].is_possible:
+                continue  # the review of the stack itself has the former
+            found = list(owners_by_values(Survey(*shared_graph(change.config))))
+            before = owners_by_values(Survey(*shared_graph(change.old))) if (
+                found and change.old) else ()
+            new = new_findings([each for _, each in found], [each for _, each in before],
+                               change.config)
+            for spot, finding in found:
+                if finding in new:
                     file, line = file_and_line(spot, change.config)
-                    yield Spot(file, -1), finding._replace(line=line)
+                    yield Spot(file, -1), finding._replace(line=line or finding.line)
 
     def shared_states(self) -> list[Located]:
         """Return a finding if the change gives the stack a state that another run has."""
@@ -25138,11 +25163,11 @@ class ComparedStack:
             return Reviewed([], 0, [])
         new = self.new
         losses = [*self.dangers(), *self.shared_states(), *references_lost(self.old, new),
-                  *self.overwritten_values()]
+                  *self.two_owners()]
         result = review_config(new, losses, self.old,
                                standing_in((each.plan for each in self.forecasts.values()),
                                            self.old))
-        findings = result.findings
+        findings = list(dict.fromkeys(result.findings))  # environments may repeat each other
         if findings:
             predecessor = self.loader.predecessor(self.plain)
             findings = [] if is_unreadable(predecessor) else (  # all its problems may be old
@@ -26721,11 +26746,16 @@ class Inquiry:
     def __init__(self, survey: Survey, steps: Iterable[Timed], text: str) -> None:
         self.suspicion = Suspicion(survey)
         self.steps = grouped((each for each in steps if each.action not in READING),
-                             lambda each: without_keys(each.address))
+                             lambda each: self.block_of(each.address))
         self.errors = whole_errors(text)
         self.ids = grouped(re.findall(r"(\S+): [^\n\[]{1,60}\[id=([^\],]+)",
                                       without_colors(event_lines(text) or text)),
-                           lambda each: without_keys(each[0]))
+                           lambda each: self.block_of(each[0]))
+
+    def block_of(self, address: str) -> str:
+        """Return the block of an object, or its module if the files of that are not here."""
+        block = without_keys(address)
+        return next(filter(self.suspicion.survey.found.__contains__, module_paths(block)), block)
 
     def mentions(self, block: str, error: str) -> list[Clue]:
         """Return a clue if an error names an object. The name may be a secret, so it is not told."""
@@ -26737,7 +26767,7 @@ class Inquiry:
 
     def suspects(self, step: Timed, failure: Failure) -> list[Suspect]:
         """Return what a failed step perhaps should have waited for, apart from its sure races."""
-        node = without_keys(step.address)
+        node = self.block_of(step.address)
         if node not in self.suspicion.survey.found:
             return []
         error = next((text for address, text in self.errors if address in (step.address, "")
@@ -27593,6 +27623,9 @@ def is_loss(finding: Finding) -> bool:
     return finding.rule in LOSS_RULES and finding.level == "error"
 
 
+NO_STACK_TOUCHED = "; no stack is touched"
+
+
 class ReviewAnswer(NamedTuple):
     """All that a review has to say. Each format is made from this."""
 
@@ -27647,6 +27680,9 @@ class ReviewAnswer(NamedTuple):
         # This must not read like a pass, so it says in whole sentences what is left.
         sentences = [counted(amount, noun) + what.format("is " if amount == 1 else "are ") + "."
                      for amount, noun, what in facts if amount]
+        if NO_STACK_TOUCHED in scope:
+            scope = scope.replace(NO_STACK_TOUCHED, "")
+            sentences.insert(0, "No stack is touched.")
         return " ".join([f"minigraph has found nothing wrong{scope}, but could not check it all.",
                          *sentences, *([f"-all shows {counted(more, 'note')}."] if more else [])])
 
@@ -30171,7 +30207,7 @@ def cmd_order(context: Setting) -> int:
         if of_destroy(options) or change.is_above and context.arguments:
             raise ConfigError("order -since takes no -destroy, and no address above stacks")
         has_no_files = not any(side.has_files(side.top) for side in (change.old, change.new))
-        if change.is_above or has_no_files:  # a repository may have no stack yet
+        if change.is_above or has_no_files and not change.new.whole.stacks:  # it has none yet
             status = note_on_touched(context, change)
             document = touched_document(change, options["full"])
             context.answer(document, text_of(touched_lines(document)))
@@ -30868,7 +30904,7 @@ def review_changes(context: Setting) -> ReviewAnswer:
     with_all_causes = context.options["format"] in ("json", "markdown")
     scope = "" if list(pairs) == ["."] else f" of {counted(len(pairs), 'touched stack')}"
     return ReviewAnswer(
-        with_problems_between(result, problems), scope if pairs else "; no stack is touched",
+        with_problems_between(result, problems), scope if pairs else NO_STACK_TOUCHED,
         present(not_known=ends),
         [each._replace(stack=name) for name, pair in pairs.items()
          for each in pair.told_changes(with_all_causes)],
@@ -31636,7 +31672,8 @@ def asked_place(command: str, directory: str, argument: str, options: Document,
             raise MinigraphError(f'"{argument}" is not a directory', "To draw only what one"
                                  f" resource needs, add {shell_word(f'-focus={argument}')}.")
         return directory, [argument]
-    if command == "order" and argument.strip("./") and is_address_in(directory, argument):
+    takes_address = command == "order" and not (options["since"] and stacks_below(directory))
+    if takes_address and argument.strip("./") and is_address_in(directory, argument):
         view.note(f"For the order inside {argument}, use {shell_word(f'-chdir={path}')}.\n\n")
         return directory, [argument]
 

@@ -79,6 +79,20 @@ class ADirectoryAsTheArgument(Specs):
         self.assertIn("wave 1: x_y.a", self.done("order", "./a"))
 
 
+class SinceInADirectory(Committed):
+
+    def setUp(self):
+        super().setUp()
+        self.commit({"a/main.tf": block("x_y.a"), "b/main.tf": block("x_y.b"), "docs/a.md": "a"})
+        self.files({"a/main.tf": block("x_y.a") + block("x_y.new")})
+
+    def test_the_name_of_a_stack_is_its_directory_since_no_address_is_taken_there(self):
+        self.assertIn("wave 1: x_y.new", self.done("order", "-since=HEAD", "a"))
+
+    def test_one_without_stacks_is_an_error_if_the_repository_has_some(self):
+        self.assertIn("No configuration files", self.run_main("order", "-since=HEAD", "docs").err)
+
+
 class OneMistakeIsOneError(Committed):
 
     def test_an_undeclared_name_is_told_once_and_many_names_share_an_error(self):

@@ -29,6 +29,11 @@ class BothSteps(Specs):
         self.assertEqual("hidden-dependency",
                          self.rules(API + block("google_pubsub_topic.t", "«depends_on = [google_project_service.s]¦»")))
 
+    def test_also_if_the_block_is_renamed(self):
+        self.assertEqual("hidden-dependency", self.rules(
+            API + block("google_pubsub_topic.«a¦b»", "«depends_on = [google_project_service.s]¦»")
+            + "«¦" + block("moved", "from = google_pubsub_topic.a", "to = google_pubsub_topic.b") + "»"))
+
 
 class InADestroy(Specs):
 
@@ -38,7 +43,7 @@ class InADestroy(Specs):
 
     def test_a_release_needs_the_nodes_of_the_cluster_that_its_provider_works_in(self):
         text = (block("aws_eks_cluster.c") + block("aws_eks_node_group.n", "cluster_name = aws_eks_cluster.c.name")
-                + block("aws_eks_cluster.other") + block("helm_release.r"))
+                + block("aws_eks_cluster.other") + block("helm_release.r", 'chart = "drawio"'))
         for cluster, is_named in (("c", True), ("other", False)):
             told = self.reviewed(text + block('provider "helm"', f"host = aws_eks_cluster.{cluster}.endpoint"))
             self.assertEqual(is_named, "helm_release.r can run before aws_eks_node_group.n" in told)
@@ -136,3 +141,4 @@ class Advice(Specs):
         lone = '[..., {"device_name":"/dev/sdg"}]'
         self.assertEqual(["[...]", lone], main.shown_values([old], [same, other]))
         self.assertEqual([lone, "[...]"], main.shown_values([old, {**old, **other}], [same]))
+        self.assertNotIn("[...]", main.shown_values([{**old, "keep": True}], [{**same, "keep": False}, other]))

@@ -109,6 +109,11 @@ class FromALog(Specs):
         log += ["Error: no", "  with x_app.a,", "  on main.tf line 3:", '   3: a = "far-1"', "", "far-2 is off"]
         self.says(self.guessed(*log), "x_far.e: The error mentions its id. It had just ended. -> depends_on = [x_far.e]")
 
+    def test_an_object_in_a_missing_module_speaks_for_that_module(self):
+        self.STACK += block('module "far"', 'source = "a/b/c"')
+        self.assertIn("module.far: The error mentions its id.", self.guessed(
+            self.created("module.far.x_y.a", 1, "far-2"), "x_app.a: Creating...", "Error: far-2 is off"))
+
     def test_so_does_that_in_a_json_log(self):
         events = [{"@message": line} for line in [*self.created("x_far.e", 1, "far-2").split("\n"), "x_app.a: Creating..."]]
         events.append({"@message": "Error: no", "diagnostic": {"summary": "no", "detail": "far-2 is off", "address": "x_app.a"}})

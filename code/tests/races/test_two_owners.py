@@ -91,6 +91,26 @@ class Resources(Owners):
         self.assertEqual("two-owners", self.rules(self.MEMBER + f"«¦{binding}»"))
         self.assertEqual("", self.rules(self.MEMBER + binding + f"«¦{block('x_y.a')}»"))
 
+    def test_also_if_only_the_values_of_one_environment_bring_it(self):
+        stack = block('variable "r"') + grant("binding", "b", 'members = ["b"]')
+        stack += grant("member", "m", 'member = "a"', role="var.r")
+        texts = {"main.tf": stack, "dev.tfvars": 'r = "editor"'}
+        self.assertEqual("two-owners", self.rules({**texts, "prod.tfvars": 'r = "«editor¦viewer»"'}))
+        self.assertEqual("", self.rules({**texts, "main.tf": stack + f"«¦{block('x_y.a')}»", "prod.tfvars": 'r = "viewer"'}))
+
+    def test_a_dynamic_block_that_may_make_none_is_no_rival(self):
+        self.assertEqual("", self.rivals(
+            block('variable "on"') + block("aws_security_group.g", block('dynamic "ingress"', "for_each = var.on ? [1] : []"))
+            + block("aws_vpc_security_group_ingress_rule.r", "count = var.on ? 0 : 1",
+                    "security_group_id = aws_security_group.g.id")))
+
+    def test_a_list_of_users_or_of_blocks_may_have_the_other_too(self):
+        for text in (block("aws_iam_policy_attachment.a", 'policy_arn = "p"', 'users = ["NAME"]')
+                     + block("aws_iam_user_policy_attachment.b", 'policy_arn = "p"', 'user = "bob"'),
+                     block("github_team_members.a", "team_id = 1", 'members { username = "NAME" }')
+                     + block("github_team_membership.b", "team_id = 1", 'username = "bob"')):
+            self.assertEqual([False, True], [bool(self.rivals(text.replace("NAME", name))) for name in ("bob", "ann")])
+
 
 class Keys(Owners):
 
@@ -100,6 +120,8 @@ class Keys(Owners):
             [{ x = { "a" = 1, a = 3 } }]  ->  local.m "a"
             merge({ a = 1, a = 3 }, {})  ->  local.m "a"
             { a = 1, a = "1" }  ->  none
+            { a = { b = 1, c = 2 }, a = { c = 2, b = 1 } }  ->  none
+            sensitive({ a = 1, a = 2 })  ->  local.m (sensitive value)
             merge({ a = 1 }, { a = 3 })  ->  none""", lambda code: self.rivals(block("locals", f"m = {code}")) or "none")
 
     def test_inside_a_call_it_has_the_line_of_the_later_entry(self):
@@ -111,6 +133,12 @@ class Keys(Owners):
         found, = self.answer({**stack, "prod.tfvars": "m = {\n  a = 1\n«¦  a = 2\n»}"})["findings"]
         self.assertEqual(("two-owners", "prod.tfvars", 3), (found["rule"], found["file"][-11:], found["line"]))
         self.assertEqual("", self.rules({**stack, "prod.tfvars": "m = {\n  a = 1\n  a = «2¦3»\n}"}))
+
+    def test_in_the_inputs_of_a_unit_it_has_that_file(self):
+        self.files({"m/main.tf": block('variable "m"') + block("x_y.a"),
+                    "u/terragrunt.hcl": 'terraform { source = "../m" }\ninputs = { m = {\na = 1\na = 2\n} }'})
+        found, = json.loads(self.run_main("review", "-json").out)["findings"]
+        self.assertEqual(("u/terragrunt.hcl", 4), (found["file"][-16:], found["line"]))
 
     def test_the_key_of_a_sensitive_variable_is_not_shown(self):
         self.files({"terraform.tfvars": "m = { canary = 1, canary = 2 }"})

@@ -411,6 +411,7 @@ class Constraints(Specs):
             >= 1.0 takes 3.0.0-rc1  ->  neither
             3.0.0-rc1 takes 3.0.0-rc1  ->  modules providers
             >= 3.0.0-rc.2 takes 3.0.0-rc.10  ->  modules
+            3.0.0-rc1, >= 3.0.0-rc.2 takes 3.0.0-rc1  ->  modules
             >= 3.0.0-rc1 takes 3.1.0-rc1  ->  neither
             != 3.0.0 takes 3.0.0-rc1  ->  modules
             ~> 3.0.0-rc1 takes 3.0.0  ->  providers

@@ -78,7 +78,8 @@ class WhatAWordAnnounces(Edited):
         for line in ("password = X y", "password =X", "password= X", "password\t= X", "password : X", "PASSWORD := X",
                      "password => X", "password=>X", "'password' => 'y X',", '"password" => "y X"', ":password => 'X'",
                      "$config['password'] = 'X';", 'db.password = y X', "api_key = X", '"password" : "X"', "password = 'y X'",
-                     "Server=a;Password=y X;", "'password' =>\n  'X'", 'password = "y \\" X"', "key=>X", "token==X"):
+                     "Server=a;Password=y X;", "'password' =>\n  'X'", 'password = "y \\" X"', "key=>X", "token==X",
+                     "$c['password']='X';", 'env["API_TOKEN"]="X"', '"password"="X"', "password=a;X"):
             text = f"[db]\n{line}\n".replace("X", "canary«1¦2»")
             self.assertNotIn("canary", self.printed({**self.READER, "a.ini": text}), line)
 
