@@ -19331,7 +19331,7 @@ def owners_by_values(survey: Survey) -> Iterator[Located]:
         is_of_unit = os.path.isabs(file.spot.file)
         path = os.path.relpath(file.spot.file, inputs.files.directory) if is_of_unit else name
         for spot, finding in overwritten_entries(file, name, config):
-            line = place_of(spot._replace(file=name), inputs.sources[name]).line
+            line = place_of(spot._replace(file=name), inputs.sources.get(name, "")).line
             yield Spot(path, -1), finding._replace(line=line)
 
 
@@ -19533,7 +19533,8 @@ def way_to_wait(survey: Survey, waiter: Found, needs: Sequence[str]) -> str:
     if not replaced:
         return depends_on(waiter.block, needs)
     return (f"A depends_on on the module would delay its data sources, and so could replace"
-            f" {replaced}. Let it wait for {some([*dict.fromkeys(needs)])} through a variable")
+            f" {replaced}. Instead, pass a value of {some([*dict.fromkeys(needs)])} to the resource"
+            " that needs it")
 
 
 def hidden_dependencies(survey: Survey) -> Iterator[Located]:
@@ -19955,9 +19956,9 @@ def file_and_line(spot: Spot, config: Config) -> tuple[str, int]:
     """Return the file and the line of a spot. It is 0 in a plan's JSON, or if a block is gone."""
     if spot.at < 0:
         return spot.file, 0
-    text = config.sources.get(spot.file, config.inputs.sources.get(spot.file))
-    return (os.path.basename(spot.file), 0) if text is None else (
-        spot.file, place_of(spot, text).line)
+    if spot.file not in config.sources:
+        return os.path.basename(spot.file), 0
+    return spot.file, place_of(spot, config.sources[spot.file]).line
 
 
 class IgnoreComment(NamedTuple):
@@ -26748,7 +26749,7 @@ class Inquiry:
         self.steps = grouped((each for each in steps if each.action not in READING),
                              lambda each: self.block_of(each.address))
         self.errors = whole_errors(text)
-        self.ids = grouped(re.findall(r"(\S+): [^\n\[]{1,60}\[id=([^\],]+)",
+        self.ids = grouped(re.findall(r"(?<!\S)(\S+): [^\n\[]{1,60}\[id=([^\],]+)",
                                       without_colors(event_lines(text) or text)),
                            lambda each: self.block_of(each[0]))
 

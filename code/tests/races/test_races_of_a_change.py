@@ -76,7 +76,7 @@ class Advice(Specs):
     def test_a_module_gets_no_depends_on_that_would_replace_something_in_it(self):
         root = block("aws_s3_bucket.s", 'bucket = "src"') + block('module "m"', 'source = "./m"')
         inner = block('data "x_y" "me"') + block("aws_s3_bucket_versioning.v", 'bucket = "src"')
-        for line, advice in (("bucket = data.x_y.me.id", "replace module.m.aws_s3_bucket.b. Let it wait for aws_s3_bucket.s"),
+        for line, advice in (("bucket = data.x_y.me.id", "replace module.m.aws_s3_bucket.b. Instead, pass a value of"),
                              ("tags = data.x_y.me.tags", "-> depends_on = [aws_s3_bucket.s]")):
             self.root(root, m=inner + block("aws_s3_bucket.b", line))
             self.assertIn(advice, self.told("review"))
