@@ -10804,7 +10804,10 @@ def dependent_chains(deps: Deps, weigh: Estimate) -> dict[str, float]:
     return chains
 
 
-def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = 10, *,
+USUAL_WORKERS = 10  # the default of -parallelism
+
+
+def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = USUAL_WORKERS, *,
          prepare: Callable[[str], bool] = lambda node: True,
          finish: Callable[[str, Any, BaseException | None], None] = lambda *_: None,
          tick: Callable[[], None] = lambda: None,
@@ -13604,6 +13607,11 @@ def way_to_rename(change: Planned) -> str:
     return f"use {prefixes[0]} instead of the name" if prefixes else "change the name too"
 
 
+def way_to_free_name(change: Planned, asking: Sequence[str]) -> str:
+    """Return both ways out if create_before_destroy makes two objects with one name."""
+    return f"Either {way_to_rename(change)}, or remove create_before_destroy from {some(asking)}."
+
+
 def who_asks(config: PlannedConfig, block: str) -> list[str]:
     """Return the blocks whose create_before_destroy applies to ``block``, itself first."""
     users = sorted(reachable(invert(config.deps), block) - {block})
@@ -13627,8 +13635,7 @@ def name_taken(review: PlanReview) -> Iterator[Finding]:
                 result = "Destroying the old one then deletes the new file."
             elif is_unique:
                 result = "That fails, because the name has to be unique."
-            fix = (f"Either {way_to_rename(change)}, or remove create_before_destroy from"
-                   f" {some(asking or [change.block])}.")
+            fix = way_to_free_name(change, asking or [change.block])
             if users := [user.name for user in review.users(change, Action.NO_OP)]:
                 fix += f" A new name also changes {some(users)}, so read the forecast again."
             yield Finding(
@@ -15958,8 +15965,7 @@ def order_asked(change: Planned, planned: PlannedConfig, config: Config) -> list
         return []
     advice = f"-> Remove create_before_destroy from {some(asking)}."
     if name:
-        advice = (f"-> Two objects cannot both be named {name}. Either {way_to_rename(change)}, or"
-                  f" remove create_before_destroy from {some(asking)}.")
+        advice = f"-> Two objects cannot both be named {name}. {way_to_free_name(change, asking)}"
     return [f"{change.address} is created before the old one is destroyed, because {asking[0]} needs"
             f" it and asks for create_before_destroy ({config.line_of(block.spot)}).", advice]
 
@@ -26540,7 +26546,6 @@ def seconds_number(time: float | None) -> Decimal | None:
 # --- what an edge costs ---------------------------------------------------------------
 # module.wiki has depends_on = [module.base]  ->  "Without it, the apply would take 22s"
 
-USUAL_WORKERS = 10  # the default of -parallelism
 MOST_PRICED = 10  # how many links of a chain are tried without their depends_on
 
 
@@ -26556,14 +26561,14 @@ class EdgeCost(NamedTuple):
     keep: str  # why one of our rules asks for the edge, or ""
 
 
-def entries_between(planned: PlannedConfig, waiter: str, needed: str,
+def entries_between(planned: PlannedConfig, users: Deps, waiter: str, needed: str,
                     logged: Collection[str]) -> list[Edge]:
     """Return the entries of depends_on on the ways between two blocks that pass no other step."""
     def around(deps: Deps, start: str) -> set[str]:
         def is_passed(node: str) -> bool:
             return without_keys(node) in (waiter, needed) or without_keys(node) not in logged
         return {start, *filter(is_passed, reachable(deps, start, through=is_passed))}
-    after, before = around(planned.deps, waiter), around(invert(planned.deps), needed)
+    after, before = around(planned.deps, waiter), around(users, needed)
     return sorted(edge for edge in planned.causes.explicit if edge[0] in after and edge[1] in before)
 
 
@@ -26595,16 +26600,21 @@ def edge_costs(timings: Timings, planned: PlannedConfig, tool: Tool) -> list[Edg
     def predicted(deps: Deps) -> float:
         needs = believed_needs(logged_needs(steps, deps, tool), steps)
         return predicted_times(needs, seconds, [workers])[workers]
+    with_all_edges = cache(lambda: predicted(planned.deps))
+    users = invert(planned.deps)
     found: dict[tuple[Edge, ...], EdgeCost] = {}
     for earlier, later in zip(timings.chain, timings.chain[1:]):
         ends = [without_keys(steps[name].address) for name in (later, earlier)]
         waiter, needed = ends[::-1] if steps[earlier].action == "delete" else ends
         has_explicit = planned.causes.explicit and waiter != needed and len(found) < MOST_PRICED
-        entries = tuple(entries_between(planned, waiter, needed, logged)) if has_explicit else ()
-        freed = without_entries(planned.deps, entries)
-        if not entries or entries in found or needed in reachable(freed, waiter):
+        entries = tuple(entries_between(planned, users, waiter, needed, logged)
+                        if has_explicit else ())
+        if not entries or entries in found:
             continue
-        released = reachable(invert(planned.deps), needed) - reachable(invert(freed), needed)
+        freed = without_entries(planned.deps, entries)
+        if needed in reachable(freed, waiter):
+            continue
+        released = reachable(users, needed) - reachable(invert(freed), needed)
         calls = [node.removesuffix(CALL) for node, _ in entries if node.endswith(CALL)]
         places = [f"{node.removesuffix(CALL)}: "
                   + cause_text(planned.causes[node, need], planned.causes.config)
@@ -26612,9 +26622,9 @@ def edge_costs(timings: Timings, planned: PlannedConfig, tool: Tool) -> list[Edg
         holders = {node for node, _ in entries}
         found[entries] = EdgeCost(
             later, earlier, places,
-            timings.total - max(0.0, predicted(planned.deps) - predicted(freed)), workers,
+            timings.total - max(0.0, with_all_edges() - predicted(freed)), workers,
             sorted(node for node in released & logged if is_part(node, calls)),
-            rule_for_entries(planned, freed, holders | reachable(invert(planned.deps), *holders)))
+            rule_for_entries(planned, freed, holders | reachable(users, *holders)))
     return list(found.values())
 
 
@@ -30532,7 +30542,7 @@ def carry_out(context: Setting, operation: str) -> int:
         run = Apply(plan, file, context.runtime(stop), view.emit, stop, backup_path(context))
         run.status = view.draw_status
         try:
-            run.run(context.options["parallelism"] or 10)
+            run.run(context.options["parallelism"] or USUAL_WORKERS)
         finally:
             view.end_status()
         if view.steps:
@@ -31732,7 +31742,9 @@ def choices_after(words: list[str], last: str) -> Iterable[str]:
 
 
 def completions(line: str, argv: Sequence[str]) -> list[str]:
-    """Return what Tab offers at the end of a line, for "complete -C" of bash and zsh."""
+    """Return what Tab offers at the cursor, for "complete -C" of bash and zsh."""
+    cursor = os.environ.get("COMP_POINT", "")
+    line = line[:int(cursor)] if cursor.isdecimal() else line
     *words, last = re.split(r"\s+", line.lstrip())[1:] or [""]
     found = sorted({each for each in choices_after(words, last) if each.startswith(last)})
     # Bash passes the word that it will replace, and that begins after the last "=".
@@ -31740,11 +31752,18 @@ def completions(line: str, argv: Sequence[str]) -> list[str]:
     return [each[len(last) - len(own):] for each in found]
 
 
+def use_rows_of_work_tree(command: str, options: Document, directory: str) -> None:
+    """Add a team's rows to the table of types. A comparison of commits takes them from those."""
+    names_commits = command == "diff" or re.search(r"\.\.[^.]", options.get("since") or "")
+    if "var" in options and not names_commits and found_above(os.path.abspath(directory),
+                                                              OWN_SETTINGS):
+        use_team_rows(Snapshot(directory).own_settings.rows)
+
+
 def run_command(argv: Sequence[str]) -> int:
     """Run the command in ``argv`` and return its exit status. Show errors that the user can fix."""
     if line := os.environ.get("COMP_LINE"):  # a shell asks what Tab should offer
-        end = os.environ.get("COMP_POINT", "")
-        View().write(text_of(completions(line[:int(end)] if end.isdecimal() else line, argv)))
+        View().write(text_of(completions(line, argv)))
         return 0
     words = list(argv)
     directory = ""
@@ -31789,11 +31808,7 @@ def run_command(argv: Sequence[str]) -> int:
         if "DIR" in COMMANDS[name].arguments and arguments:
             directory, arguments = asked_place(name, directory, arguments[0], options, view)
         view.doing(f"Reading {directory or os.getcwd()}")
-        # The settings of two commits come from those, when they are compared.
-        names_commits = name == "diff" or re.search(r"\.\.[^.]", options.get("since") or "")
-        if "var" in options and not names_commits and found_above(os.path.abspath(directory),
-                                                                  OWN_SETTINGS):
-            use_team_rows(Snapshot(directory).own_settings.rows)
+        use_rows_of_work_tree(name, options, directory)
         with ExitStack() as opened:
             return COMMANDS[name].run(Setting(options, arguments, directory, view, opened, {}))
     except RecursionError:
