@@ -9292,7 +9292,7 @@ def check_arguments(type_name: str, args: Attributes) -> list[Problem]:
 
 DIRECT = "minigraph_dependencies"  # a state file with this key records only direct dependencies
 TERRAFORM_VERSION = "1.11.4"  # state files and JSON output have the format of this release
-VERSION = "1.6.0"  # minigraph's own version, also used in the package metadata
+VERSION = "1.7.0"  # minigraph's own version, also used in the package metadata
 
 
 class Instance(NamedTuple):
@@ -10820,52 +10820,53 @@ def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = USUAL_WORKE
     false, the node has no work. If ``prepare`` or ``visit`` raises an error, the node fails:
     everything that needs it is skipped, and the rest goes on.
 
-    Only ``visit`` runs in a worker thread; ``instant`` nodes skip the thread to save 50 us each.
-    ``weigh`` estimates durations, so that the longest chain starts first. ``tick`` is called
-    regularly. No node starts once ``stopped`` returns true. The walk takes O((V + E) log V) time.
+    Only ``visit`` runs in the pool. ``instant`` nodes skip it, because a hand-over costs more than
+    their work. ``weigh`` estimates durations, so that the longest chain starts first. ``tick`` is
+    called regularly. No node starts once ``stopped`` returns true. For a given number of workers,
+    the walk takes O((V + E) log V) time.
     """
     if parallelism < 1:
         raise ValueError("parallelism must be at least 1")
-    import queue
-    from threading import Thread  # concurrent.futures would take longer to import than a short run
+    # The pool takes long to import, and most commands walk nothing.
+    from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
     walked = Walk(deps, weigh)
-    ended: queue.SimpleQueue[tuple[str, Any, BaseException | None]] = queue.SimpleQueue()
+    running: dict[Future[Any], str] = {}  # in the order of their starts
+    ended: list[Future[Any]] = []  # those of them that are done, the next one to finish last
 
-    def work(node: str) -> None:
+    def visited_here(node: str) -> Future[Any]:
+        future: Future[Any] = Future()
         try:
-            ended.put((node, visit(node), None))
-        except BaseException as error:  # catch bugs too; the caller of ``walk`` re-raises them
-            ended.put((node, None, error))
+            future.set_result(visit(node))
+        except BaseException as error:  # a worker catches bugs too, and our caller raises them again
+            future.set_exception(error)
+        return future
 
-    workers = {}
-    try:
-        while walked.running or (walked.ready and not stopped()):
+    with ThreadPoolExecutor(parallelism) as pool:
+        while running or (walked.ready and not stopped()):
             tick()
-            if walked.ready and len(walked.running) < parallelism and not stopped():
+            # 1. A ready node is submitted as soon as a worker is free.
+            if walked.ready and len(running) < parallelism and not stopped():
                 node = walked.start()
                 try:
-                    to_do = prepare(node)
+                    has_work = prepare(node)
                 except Exception as error:
                     walked.end(node, error)
                     continue
-                if not to_do:
-                    walked.end(node)
-                elif instant(node):
-                    work(node)
+                if has_work:
+                    running[visited_here(node) if instant(node) else pool.submit(visit, node)] = node
                 else:
-                    workers[node] = Thread(target=work, args=[node])
-                    workers[node].start()
-                continue
-            try:
-                node, made, failure = ended.get(timeout=TURN)
-            except queue.Empty:
-                continue
-            workers.pop(node, None)
-            finish(node, made, failure)
-            walked.end(node, failure)
-    finally:
-        for worker in workers.values():
-            worker.join()
+                    walked.end(node)
+            # 2. A node that has ended releases its dependents, unless it has failed.
+            elif ended:
+                future = ended.pop()
+                node = running.pop(future)
+                failure = future.exception()
+                finish(node, None if failure else future.result(), failure)
+                walked.end(node, failure)
+            # 3. Otherwise the loop waits for whichever finishes first.
+            else:
+                done, _ = wait(running, TURN, return_when=FIRST_COMPLETED)
+                ended = [future for future in reversed(running) if future in done]
     walked.close()
     return walked
 
