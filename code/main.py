@@ -508,6 +508,9 @@ END_MARK = lazy_pattern(
     r'["(\[{)\]}\n,=:]|<<-?(?=[^\W\d])|#[^\n]*|//[^\n]*|/\*.*?(?:\*/|\Z)|\Z', re.DOTALL)
 
 
+INVALID_EXPRESSION = "Invalid expression"  # the summary of each error in the syntax of one
+
+
 class SyntaxProblem(Exception):
     """A syntax error. ``position`` is its offset in the text being parsed."""
 
@@ -865,7 +868,7 @@ class Parser:
             advice = f" {ESCAPE_ADVICE}"
         detail = f'"{self.token}" is not expected here.{advice}' if self.token else (
             "A value is missing at the end of the expression.")
-        return SyntaxProblem(self.start, "Invalid expression", detail)
+        return SyntaxProblem(self.start, INVALID_EXPRESSION, detail)
 
     def node(self, start: int, kind: str, value: Any, *parts: Expression) -> Expression:
         """Return a node that reaches from ``start`` to the last token that was read."""
@@ -2385,11 +2388,11 @@ def bare_references(block: Block, path: Path, value: Value, config: Config) -> l
         try:
             tree = Parser(text, 0, len(text)).whole()
             if explicit and tree.kind not in ("reference", "splat"):
-                raise SyntaxProblem(0, "Invalid expression")
+                raise SyntaxProblem(0, INVALID_EXPRESSION)
             found += [Use(reference, block, (*path, number), explicit)
                       for reference in references_in(tree)]
         except SyntaxProblem:
-            config.report(spot, "Invalid expression",
+            config.report(spot, INVALID_EXPRESSION,
                           f"{path[-1]} must be a list of addresses, such as [aws_vpc.main].")
     return found
 
@@ -9093,6 +9096,39 @@ def destinations(config: Config, objects: Collection[Address],
 # A finding in a downloaded module is shown at the call, where the user can do something about it.
 
 
+SUBJECT = "\0"  # in the claim of a Message, this marks the place of its subject
+
+
+class Message(str):
+    """The words of a finding, which keep their parts, so that no report has to cut them up.
+
+    It is a text, because programs unpack a Finding, which therefore cannot get more fields.
+    """
+
+    claim: str  # what happens, as one sentence without its full stop
+    rest: str  # the sentences that follow
+    subject: str  # what stands in place of SUBJECT. A report may put "3 routes" there instead
+
+    def __new__(cls, claim: str, *sentences: str, subject: str = SUBJECT) -> "Message":
+        rest = " ".join(filter(None, sentences))
+        message = super().__new__(cls, f"{claim.replace(SUBJECT, subject)}.{rest and ' '}{rest}")
+        message.claim = claim
+        message.rest = rest
+        message.subject = subject
+        return message
+
+    def __getnewargs_ex__(self) -> tuple[tuple[str, str], dict[str, str]]:
+        return (self.claim, self.rest), {"subject": self.subject}
+
+    def headline(self, subject: str = "") -> str:
+        """Return the claim, about its own subject or about another."""
+        return self.claim.replace(SUBJECT, subject or self.subject)
+
+    def followed_by(self, sentence: str) -> "Message":
+        """Return the message with one more sentence, which may be empty."""
+        return Message(self.claim, self.rest, sentence, subject=self.subject)
+
+
 class Finding(NamedTuple):
     """Something that will or may go wrong."""
 
@@ -9104,6 +9140,16 @@ class Finding(NamedTuple):
     fix: str
     file: str = ""
     line: int = 0
+
+    @property
+    def parts(self) -> Message:
+        """The parts of the message. A plain text, as another program may give, is all claim."""
+        is_plain = not isinstance(self.message, Message)
+        return Message(self.message.removesuffix(".")) if is_plain else cast(Message, self.message)
+
+    def followed_by(self, sentence: str) -> "Finding":
+        """Return the finding with one more sentence in its message."""
+        return self._replace(message=self.parts.followed_by(sentence))
 
 
 Located = tuple[Spot, Finding]
@@ -9547,8 +9593,8 @@ def resource_document(state: State, address: str) -> Document:
 
 
 SCALAR_TEXT: dict[type, Callable[[Any], str]] = {
-    str: encode_basestring, int: str, Decimal: number_text, type(None): lambda _: "null",
-    bool: lambda value: "true" if value else "false"}
+    str: encode_basestring, Message: encode_basestring, int: str, Decimal: number_text,
+    type(None): lambda _: "null", bool: lambda value: "true" if value else "false"}
 
 
 def json_text(value: Value, pad: str = "") -> str:
@@ -11878,8 +11924,8 @@ class Apply:
 # === PLANS ============================================================================
 # Reads a plan in any of its forms, orders its steps, and finds its dangers and its causes.
 # Other parts use only these names:
-#   the record:    Action, Tool, Planned, Difference, PlanSource, RealPlan, AskedChange, MAY_HAPPEN,
-#                  MAY_EXIST, BLOCK_DELETED, OWN_ACTIONS, ADDED_TAGS, as_planned, notes_on,
+#   the record:    Action, Tool, Planned, Difference, PlanSource, RealPlan, AskedChange, Doubt,
+#                  BLOCK_DELETED, OWN_ACTIONS, ADDED_TAGS, as_planned, notes_on,
 #                  CUT_SHORT, INCOMPLETE
 #   making one:    failure_text, read_real_plan, own_record, destroying_all, completed_text,
 #                  with_state_from_files, planned_inputs, tool_of, ANY_TOOL
@@ -12029,7 +12075,11 @@ class Invocation(NamedTuple):
     is_before: bool
 
 
-MAY_HAPPEN, MAY_EXIST = "only a real plan can tell", "the files do not tell whether it exists"
+class Doubt(Enum):
+    """Why a forecast is not sure of a change."""
+
+    MAY_HAPPEN = auto()  # only a real plan can tell whether it does
+    MAY_EXIST = auto()  # it happens if the object exists, and the files do not tell that
 
 
 @cached_for_one_command
@@ -12060,7 +12110,7 @@ class Planned(NamedTuple):
     reason: str = ""  # the "action_reason" field in the plan's JSON
     forced: tuple[Path, ...] = ()  # the paths whose change forces a replacement
     marks: tuple[Path, ...] = ()  # the paths of the values that must not be shown
-    doubt: str = ""  # why a forecast is not sure of this change: MAY_HAPPEN or MAY_EXIST
+    doubt: Doubt | None = None
     differences: Sequence[Difference] = ()  # what a forecast has found, the weightiest first
     spelled: str = ""  # what the plan calls the action, for a note if it is UNDECIDED
     obstacle: Origin | None = None  # what has kept a forecast from deciding
@@ -12152,8 +12202,8 @@ def as_planned(value: Value) -> Value:
     return list(map(as_planned, value)) if isinstance(value, list) else value
 
 
-CUT_SHORT = "Planning stopped early with an error, so some changes may be missing."
-INCOMPLETE = 'The plan is incomplete: its changes do not add up to a "Plan:" line.'
+CUT_SHORT = Message("Planning stopped early with an error, so some changes may be missing")
+INCOMPLETE = Message('The plan is incomplete: its changes do not add up to a "Plan:" line')
 FLAG_UNKNOWN = ('The output of "show -json" does not say which removed objects had'
                 " create_before_destroy; this order assumes that none had it.")
 TEXT_LACKS = ("The text of a plan has neither the state nor the variables, so these come from the"
@@ -12169,7 +12219,7 @@ LOCALS_UNKNOWN = (
 
 def failure_text(source: PlanSource) -> str:
     """Return the sentences for a plan that has an error."""
-    return f"{CUT_SHORT} The error is: {source.error}" if source.error else CUT_SHORT
+    return CUT_SHORT.followed_by(source.error and f"The error is: {source.error}")
 
 
 def notes_on(plan: RealPlan, of_order: bool = True, of_failure: bool = True) -> list[str]:
@@ -13490,7 +13540,7 @@ def one_a_block(findings: Iterable[Finding]) -> list[Finding]:
     for first, *others in groups.values():
         if others:
             more = "another instance" if len(others) == 1 else f"{len(others)} other instances"
-            first = first._replace(message=f"{first.message} The same holds for {more}.")
+            first = first.followed_by(f"The same holds for {more}.")
         found.append(first)
     return found
 
@@ -13526,8 +13576,8 @@ def lost_with_provider(review: PlanReview) -> Iterator[Finding]:
             if lost:
                 yield Finding(
                     "lost-with-provider", "error", change.name, lost[0],
-                    f"{node} gets its settings from {change.name}. Once that resource is"
-                    f" destroyed, the provider can no longer manage {some(lost)}.",
+                    Message(f"{node} gets its settings from {change.name}", "Once that resource is"
+                            f" destroyed, the provider can no longer manage {some(lost)}."),
                     f"Apply twice. First take what {node} manages out of the state, with removed"
                     " blocks that have destroy = false, since deleting it may lose data. Then"
                     f" change {change.name}, and put the blocks back.")
@@ -13554,8 +13604,8 @@ def removed_too_early(review: PlanReview) -> Iterator[Finding]:
         if users and change.address not in review.renamed:
             yield Finding(
                 "removed-too-early", "warning", change.name, users[0],
-                f"{change.name} is destroyed before the update that makes {some(users)} stop"
-                " using it. Most clouds refuse to destroy an object that is in use.",
+                Message(f"{change.name} is destroyed before the update that makes {some(users)} stop"
+                        " using it", "Most clouds refuse to destroy an object that is in use."),
                 f'Apply twice: first keep {change.block} and add "lifecycle {{'
                 f' create_before_destroy = true }}" to it, then remove {change.name}.')
 
@@ -13574,12 +13624,11 @@ def gone_while_used(review: PlanReview) -> Iterator[Finding]:
         names = silent + [user.name for user in users if user.action is Action.UPDATE]
         after = reachable(needed_by, destroy_node(change.name))
         steps = len(after & reachable(graph.deps, change.name) & graph.steps.keys())
-        message = f"{change.name} is gone while in use by {some(names)}: it is destroyed first"
-        message += f" and recreated {steps} other steps later" if steps > 1 else ", then recreated"
-        if silent:
-            message += f". The plan's text does not mention {some(silent)}"
+        claim = f"{change.name} is gone while in use by {some(names)}: it is destroyed first"
+        claim += f" and recreated {steps} other steps later" if steps > 1 else ", then recreated"
+        unseen = f"The plan's text does not mention {some(silent)}." if silent else ""
         found.append((not silent, -steps, Finding(
-            "gone-while-used", "warning", change.name, names[0], f"{message}.",
+            "gone-while-used", "warning", change.name, names[0], Message(claim, unseen),
             create_first(review, change))))
     return (finding for _, _, finding in sorted(found))
 
@@ -13642,8 +13691,8 @@ def name_taken(review: PlanReview) -> Iterator[Finding]:
             yield Finding(
                 "name-taken", "warning" if because or is_file or is_unique else "note",
                 change.name, change.name,
-                f'The new {change.name} is created while the old one is still named {name}'
-                f"{because}. {result}", fix)
+                Message(f"The new {change.name} is created while the old one is still named {name}"
+                        f"{because}", result), fix)
 
 
 def order_lost(review: PlanReview) -> Iterator[Finding]:
@@ -13658,8 +13707,9 @@ def order_lost(review: PlanReview) -> Iterator[Finding]:
         if users:
             yield Finding(
                 "order-lost", "warning", change.name, users[0],
-                f"{change.name} can be destroyed before {some(users)}. In the state, dependents"
-                f" of {change.name} still refer to its old address, {change.previous}.",
+                Message(f"{change.name} can be destroyed before {some(users)}",
+                        f"In the state, dependents of {change.name} still refer to its old address,"
+                        f" {change.previous}."),
                 "Apply twice: first only the moved block, then the other changes.")
 
 
@@ -13681,7 +13731,7 @@ def prevented_changes(plan: RealPlan, config: PlannedConfig) -> Iterator[Finding
             verb = "destroyed" if change.action is Action.DELETE else "replaced"
             way = way_to_keep(change).capitalize() if change.reason in HAPPENED else "Undo the edit"
             yield Finding("prevent-destroy", "error", change.name, "",
-                          f"{change.name} would be {verb}, so prevent_destroy stops the plan.",
+                          Message(f"{change.name} would be {verb}, so prevent_destroy stops the plan"),
                           f"{way}, or take prevent_destroy out of the block if you mean it.")
 
 
@@ -14068,7 +14118,7 @@ class Losses:
         intended = list(removed_blocks(root.config))
         self.gone = {address: self.before[address] for address, change in self.changes.items()
                      if change.action is Action.DELETE and change.before
-                     and change.doubt != MAY_HAPPEN
+                     and change.doubt is not Doubt.MAY_HAPPEN
                      and not is_part(address.block, intended)}
         self.replaced = {address: change for address, change in self.changes.items()
                          if change.action.replaces and change.before and not change.doubt}
@@ -14117,15 +14167,15 @@ class Losses:
         ignored = ignored_arguments(body.block.body) if body and "drifts" in row else ()
         return holds_data(address.kind, arguments, ignored)
 
-    def finding(self, rule: str, lost: Sequence[Address], other: Address, told: str, fix: str,
+    def finding(self, rule: str, lost: Sequence[Address], other: Address, told: Message, fix: str,
                 place: Address) -> Located:
         """Return a finding about some objects. It is an error if any of them holds data."""
         holders = [each for each in lost
                    if (each in self.gone or each in self.replaced) and self.is_holder(each)]
         for loss, group in grouped(holders, lambda each: loss_kind(each.kind)).items():
-            told += " " + loss.sentence.format(some([*map(str, group)], 3))
-        if all(self.changes[each].doubt == MAY_EXIST for each in lost):
-            told += " That holds only where it exists, which the files do not tell."
+            told = told.followed_by(loss.sentence.format(some([*map(str, group)], 3)))
+        if all(self.changes[each].doubt is Doubt.MAY_EXIST for each in lost):
+            told = told.followed_by("That holds only where it exists, which the files do not tell.")
         names = (str(each).replace("[*]", "") for each in (lost[0], other))
         return nearest_spot(self.root, place, self.old), Finding(
             rule, "error" if holders else "warning", next(names), next(names), told, fix)
@@ -14145,8 +14195,9 @@ class Losses:
                          " pair")
             target = self.renamed[lost[0]]
             yield self.finding(
-                "renamed", lost, target, f"{old} is destroyed, and {new} is created."
-                f" If that is a rename, a moved block in this file keeps {what}.",
+                "renamed", lost, target,
+                Message(f"{old} is destroyed, and {new} is created",
+                        f"If that is a rename, a moved block in this file keeps {what}."),
                 f"moved {{\n  from = {old}\n  to   = {new}\n}}", target.part(0, len(move.home) + 1))
 
     def findings(self, imports: Sequence[Block], late: Mapping[str, str]) -> Iterator[Located]:
@@ -14169,7 +14220,8 @@ class Losses:
             told.update(lost)
             steps = [f"{new} gets the values of {old}" for old, new in shifts]
             yield self.finding(
-                "index-shift", lost or [shifts[0][0]], shifts[0][1], f"{what}. {some(steps, 2)}.",
+                "index-shift", lost or [shifts[0][0]], shifts[0][1],
+                Message(what, f"{some(steps, 2)}."),
                 "Take the edit back. First change count to for_each, with a moved block for each"
                 " index. Then edit the list.", row[0])
         groups: dict[tuple[str, str], list[Address]] = {}
@@ -14180,7 +14232,7 @@ class Losses:
             if each not in told and self.is_holder(each):
                 groups.setdefault((each.block, how), []).append(each)
         for (_, how), lost in groups.items():
-            yield self.finding("data-loss", lost, Address(), f"{lost[0]} {how}.",
+            yield self.finding("data-loss", lost, Address(), Message(f"{lost[0]} {how}"),
                                self.advice(lost, imports, late), lost[0])
 
     def other_source(self, address: Address) -> str:
@@ -15994,8 +16046,9 @@ def late_reads(way: WayBack) -> Iterator[Finding]:
                 where = without_keys(entry.module.address_of(entry.use.block))
                 yield Finding(
                     "late-read", "warning", address, data,
-                    f"{address} is replaced only because the plan cannot read {data} yet. The"
-                    f" depends_on in {where} delays reading it until other changes are done.",
+                    Message(f"{address} is replaced only because the plan cannot read {data} yet",
+                            f"The depends_on in {where} delays reading it until other changes are"
+                            " done."),
                     way_to_read_early(where))
 
 
@@ -16161,8 +16214,8 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term, edits: list[E
 #   the forecast:  Forecast, FORECAST_SOURCE, lock_file_of, LOCK_FILE
 #   what it reads: reads_of, note_mentions
 #   what is open:  blind_spots, other_majors, gets_values_from_outside, behind_switches,
-#                  missing_releases, unknown_losses, NotCompared, OpenKind, PLAN_SETTLES,
-#                  GET_SETTLES, possible_losses, feeding_calls, WantedInput, inputs_behind,
+#                  missing_releases, unknown_losses, NotCompared, OpenKind, Remedy,
+#                  possible_losses, feeding_calls, WantedInput, inputs_behind,
 #                  remote_calls
 
 
@@ -17205,7 +17258,7 @@ class Forecast:
         found = self.new.remembered(f"the change of {address}", self.decided, address)
         if isinstance(found, Planned):
             return found
-        return Planned(address, Action.UNDECIDED, doubt=MAY_HAPPEN, obstacle=found.origin)
+        return Planned(address, Action.UNDECIDED, doubt=Doubt.MAY_HAPPEN, obstacle=found.origin)
 
     def certainty(self, nodes: Iterable[str], *actions: Action) -> int:
         """Return how sure it is that an object of these blocks gets one of the actions."""
@@ -17232,7 +17285,7 @@ class Forecast:
             change = self.created(address, body)
         # Under a count or for_each that is not known, a sure change needs the object to exist.
         if open_switches(body) and change.action is not Action.NO_OP and not change.doubt:
-            return change._replace(doubt=MAY_EXIST)
+            return change._replace(doubt=Doubt.MAY_EXIST)
         return change
 
     def is_imported(self, address: Address) -> bool:
@@ -17252,7 +17305,7 @@ class Forecast:
             return Planned(address, Action.NO_OP)
         # 3. If only one side knows the keys of the block, this may be one of its old objects.
         may_be_old = (address.block, SOME_KEY not in address.keys) in self.old_keys
-        return Planned(address, Action.CREATE, doubt=MAY_HAPPEN if may_be_old else "")
+        return Planned(address, Action.CREATE, doubt=Doubt.MAY_HAPPEN if may_be_old else None)
 
     def compared(self, address: Address, former: Term, body: Term) -> Planned:
         """Return what happens to an object that both revisions have."""
@@ -17272,9 +17325,9 @@ class Forecast:
                           for each in unknowns_in(becomes))
         is_sure = weight == REPLACES or weight == DIFFERS and not is_restless
         change = Planned(address, Action.UPDATE, differences=found,
-                         doubt="" if is_sure else MAY_HAPPEN)
+                         doubt=None if is_sure else Doubt.MAY_HAPPEN)
         if address.block in self.assumed_replaced:
-            return change._replace(action=Action.DELETE_THEN_CREATE, doubt=MAY_HAPPEN)
+            return change._replace(action=Action.DELETE_THEN_CREATE, doubt=Doubt.MAY_HAPPEN)
         if weight < MAY_REPLACE:
             return change
         forced = [each.path for each in found if each.weight == weight]
@@ -17296,7 +17349,7 @@ class Forecast:
         if level == SAME:
             return Planned(address, Action.NO_OP)
         return Planned(address, Action.READ, reason="read_because_dependency_pending",
-                       doubt="" if level == DIFFERS else MAY_HAPPEN)
+                       doubt=None if level == DIFFERS else Doubt.MAY_HAPPEN)
 
     def triggers(self, body: Term, former: Term) -> Iterator[Difference]:
         """Yield what each entry of replace_triggered_by does."""
@@ -17366,12 +17419,12 @@ class Forecast:
             lifecycle = settings_of(body.block.body, "lifecycle") if body else {}
             is_forgotten = is_part(end.block, forgotten) or lifecycle.get("destroy") is False
             # 2. Under a count or for_each that was not known, there may be no such object.
-            doubt = MAY_EXIST if open_switches(former) else ""
+            doubt = Doubt.MAY_EXIST if open_switches(former) else None
             # 3. A missing module may have held nothing but what is taken out of it, and Terragrunt
             #    may still generate a block in a way that we cannot compute.
             was_generated = former.block.spot.file in self.old.inputs.generated
             if end.block in emptied or was_generated and self.new.config.incomplete:
-                doubt = MAY_HAPPEN
+                doubt = Doubt.MAY_HAPPEN
             change = Planned(end, Action.FORGET if is_forgotten else Action.DELETE, doubt=doubt,
                              reason="" if body else BLOCK_DELETED)
             yield self.with_attributes(change, former, None)
@@ -17383,9 +17436,11 @@ class Forecast:
             return
         then, now = ([key_sources(each) for each in open_switches(side)] for side in (former, body))
         if len(then) != len(now) or not all(map(operator.le, then, now)):
-            yield self.with_attributes(Planned(kept, Action.DELETE, doubt=MAY_HAPPEN), former, None)
+            change = Planned(kept, Action.DELETE, doubt=Doubt.MAY_HAPPEN)
+            yield self.with_attributes(change, former, None)
         elif then != now and self.change(kept).action is Action.NO_OP:
-            yield self.with_attributes(Planned(kept, Action.CREATE, doubt=MAY_HAPPEN), None, body)
+            change = Planned(kept, Action.CREATE, doubt=Doubt.MAY_HAPPEN)
+            yield self.with_attributes(change, None, body)
 
     def try_edited_values(self) -> None:
         """Compute the edited values that no argument needs, as their errors stop a plan too."""
@@ -17488,11 +17543,6 @@ def attributes_of(body: Term, names: Iterable[str], with_arguments: bool) -> Doc
 # --- what a forecast leaves open ------------------------------------------------------
 # module "db" gets another version  ->  NotCompared(OpenKind.MODULE_TO_FETCH, "module.db", ...)
 
-PLAN_SETTLES = 'Make a real plan, and pass it to "minigraph review -plan".'
-GET_SETTLES = "Add the option -get, which fetches modules with tofu or terraform."
-ROW_SETTLES = ('Describe the type under "types" in .minigraph.hcl. Or make a real plan, and pass it'
-               ' to "minigraph review -plan".')
-LOCK_SETTLES = "Its releases differ in that. Commit .terraform.lock.hcl."
 OTHER_RELEASE = "Its source or version has changed, and the files of both are not here."
 
 
@@ -17519,6 +17569,16 @@ class OpenKind(Enum):
     PARTIAL_PLAN = "partial-plan"
 
 
+class Remedy(Enum):
+    """The usual ways to settle an open part. Code decides by the member, and never by its words."""
+
+    PLAN = 'Make a real plan, and pass it to "minigraph review -plan".'
+    GET = "Add the option -get, which fetches modules with tofu or terraform."
+    ROW = ('Describe the type under "types" in .minigraph.hcl. Or make a real plan, and pass it to'
+           ' "minigraph review -plan".')
+    LOCK = "Its releases differ in that. Commit .terraform.lock.hcl."
+
+
 class WantedInput(NamedTuple):
     """A value that a run gets from outside, and that an environment of the settings can give."""
 
@@ -17532,10 +17592,15 @@ class NotCompared(NamedTuple):
     kind: OpenKind
     address: str  # an object, a module or a file, or "" for the whole stack
     reason: str
-    fix: str = PLAN_SETTLES
+    fix: Remedy | str = Remedy.PLAN  # a text is advice that fits only this part
     stack: str = "."
     files: tuple[str, ...] = ()  # the changed files that it leaves open, if not all of its run
     wanted: tuple[WantedInput, ...] = ()  # what would settle it, if the settings declared it
+
+    @property
+    def advice(self) -> str:
+        """The words for what settles it."""
+        return self.fix.value if isinstance(self.fix, Remedy) else self.fix
 
 
 def blind_spots(forecast: Forecast, plan: RealPlan) -> Iterator[NotCompared]:
@@ -17625,7 +17690,7 @@ def unintended_losses(plan: RealPlan, config: Config) -> list[Planned]:
     """Return the changes that surely destroy an object, without a removed block that says so."""
     intended = list(removed_blocks(config))
     return [change for change in plan.changes if change.action.destroys and not change.is_data
-            and change.doubt != MAY_HAPPEN and not is_part(change.block, intended)]
+            and change.doubt is not Doubt.MAY_HAPPEN and not is_part(change.block, intended)]
 
 
 def unknown_losses(plan: RealPlan, config: Config) -> Iterator[NotCompared]:
@@ -17679,7 +17744,7 @@ def lack_of_module(forecast: Forecast, call: str, reason: str) -> NotCompared:
     """Return that one side lacks a module, with the way to bring it."""
     sides = forecast.old.config, forecast.new.config
     if any(call in missing_releases(config) for config in sides):
-        return NotCompared(OpenKind.MODULE_TO_FETCH, call, reason, GET_SETTLES)
+        return NotCompared(OpenKind.MODULE_TO_FETCH, call, reason, Remedy.GET)
     if any(config.unfetched for config in sides):
         return NotCompared(OpenKind.SUBMODULE, call, reason,
                            'Fetch it with "git submodule update --init".')
@@ -17724,7 +17789,7 @@ def open_change(forecast: Forecast, change: Planned) -> NotCompared | None:
     if change.action is Action.UPDATE and not has_rules(change.kind):
         return NotCompared(OpenKind.UNKNOWN_TYPE, block,
                            f"minigraph does not know whether a change of {some(names)} replaces"
-                           " this type.", ROW_SETTLES)
+                           " this type.", Remedy.ROW)
     return None
 
 
@@ -17942,7 +18007,7 @@ class DoubtRoots(ValueRoots):
         former = self.forecast.objects.get(change.previous or change.address)
         if change.obstacle:
             return self.trace_values([Unknown(None, change.obstacle)])
-        if change.doubt == MAY_EXIST or not change.differences:
+        if change.doubt is Doubt.MAY_EXIST or not change.differences:
             return self.trace_values([open_switches(side) for side in (body, former) if side])
         earlier = []
         for each in change.differences:
@@ -17972,16 +18037,16 @@ class DoubtRoots(ValueRoots):
 
     def open_part(self, block: str) -> NotCompared:
         """Return why the block may be destroyed, with the cheapest thing that settles that."""
-        def part(root: str, fix: str = PLAN_SETTLES) -> NotCompared:
+        def part(root: str, fix: Remedy | str = Remedy.PLAN) -> NotCompared:
             return NotCompared(OpenKind.POSSIBLE_LOSS, block,
                                f"It may be destroyed. That depends on {root}.", fix)
         # 1. A module is the cheapest to bring.
         if self.calls:
-            return part(f"the outputs of {self.calls[0]}, whose files are not here", GET_SETTLES)
+            return part(f"the outputs of {self.calls[0]}, whose files are not here", Remedy.GET)
         # 2. The settings come next. If all inputs are secrets, the environment has to give them.
         for first in self.inputs:
-            fix = (f"Set {name_in_environment(first)} in the environment of the check. "
-                   + PLAN_SETTLES.replace("Make", "Or make"))
+            fix = (f"Set {name_in_environment(first)} in the environment of the check. Or make a"
+                   ' real plan, and pass it to "minigraph review -plan".')
             return part(first.origin.told, fix)._replace(wanted=self.wanted)
         # 3. Only a real plan knows the state, the cloud and what a provider decides.
         for root in sorted(self.telling, key=lambda each: (each.origin.name not in self.one_sided,
@@ -17993,12 +18058,12 @@ class DoubtRoots(ValueRoots):
             for name in filter(None, map(rules.unseen_argument, change.forced)):
                 return part(f"{name}, which {change.kind} does not have in the releases that"
                             f" minigraph has read ({' to '.join(rules.row['version'])})",
-                            ROW_SETTLES)
+                            Remedy.ROW)
             names = some(change.forcing_arguments or [change.differences[0].path[0]])
             by_release = rules.row.get("by release", ())
             is_by_release = any(is_part(dotted_names(path), by_release) for path in change.forced)
             return part(f"whether the provider of {change.kind} can change {names} in place",
-                        LOCK_SETTLES if is_by_release else PLAN_SETTLES)
+                        Remedy.LOCK if is_by_release else Remedy.PLAN)
         return part(next((each.origin.told for each in self.unknowns.values()),
                          "objects that only the state has"))
 
@@ -18203,7 +18268,8 @@ def reads_of(config: Config, with_guesses: bool) -> set[PathRead]:
 #   a review:      Reviewed, review_config, merged_reviews, standing_in, reviewed_root,
 #                  reading_errors, FIRST_APPLY, owners_by_values, file_and_line
 #   its findings:  LEVELS, alike, finding_from, from_outside
-#   missing order: Survey, gaps, BY_NAME, depends_on, way_to_wait, reference_to, Missing
+#   missing order: Survey, gaps, BY_NAME, depends_on, way_to_wait, reference_to, Missing,
+#                  race_message
 #   guesses:       Suspect, Suspicion, Clue, suspects_of, own_name
 
 
@@ -19285,8 +19351,8 @@ def rivals_finding(row: Rivals, one: Claim, other: Claim) -> Located:
              for spot in (each.found.block.spot, *(call.spot for call in each.module.calls_around()))]
     return own_spot(spots), Finding(
         "two-owners", "warning", other.found.node, one.found.node,
-        f"{other.address} and {what} manage the same thing. Each takes away what the other has set,"
-        " so the last one to run wins.",
+        Message(f"{other.address} and {what} manage the same thing",
+                "Each takes away what the other has set, so the last one to run wins."),
         row.advice.format(one=one.address, other=other.address, inline=row.inline, drop=drop,
                           word=shell_word(other.address)))
 
@@ -19322,8 +19388,8 @@ def overwritten_entries(block: Block, name: str, config: Config) -> Iterator[Loc
         owner = f"var.{path[0]}" if block.kind == "file" else name
         yield spot_inside(block, path)._replace(near=text), Finding(
             "two-owners", "warning", owner, shown,
-            f"The key {shown} is written twice in one map of {owner}. The later entry wins, and no"
-            " plan shows that there was an earlier one.",
+            Message(f"The key {shown} is written twice in one map of {owner}",
+                    "The later entry wins, and no plan shows that there was an earlier one."),
             "Give the new entry a key of its own, or delete the one that is not meant.")
 
 
@@ -19544,6 +19610,11 @@ def way_to_wait(survey: Survey, waiter: Found, needs: Sequence[str]) -> str:
             " that needs it")
 
 
+def race_message(waiter: str, needed: str, row: Hidden) -> Message:
+    """Return the words for a missing dependency."""
+    return Message(f"{SUBJECT} can run before {needed}", row.wrong, subject=waiter)
+
+
 def hidden_dependencies(survey: Survey) -> Iterator[Located]:
     """Yield a finding for each missing dependency, using module-relative addresses."""
     found = gaps(survey)
@@ -19556,7 +19627,7 @@ def hidden_dependencies(survey: Survey) -> Iterator[Located]:
         waiter, needed = (name[len(scope.prefix):] for name in (pair.waiter, pair.needed))
         yield block.spot, Finding(
             "hidden-dependency", gap.level, block.address, gap.needed.block.address,
-            f"{waiter} can run before {needed}. {pair.row.wrong}",
+            race_message(waiter, needed, pair.row),
             reference_to(gap) or way_to_wait(survey, gap.waiter, entries))
 
 
@@ -19580,7 +19651,7 @@ def loops(survey: Survey) -> Iterator[Located]:
         cause = survey.causes[loop[0], loop[1]]
         yield cause.spot or Spot(""), Finding(
             "loop", "error", loop[0], loop[1],
-            f"Each of these waits for the next one, so none can be first: {' -> '.join(loop)}.",
+            Message(f"Each of these waits for the next one, so none can be first: {' -> '.join(loop)}"),
             'Remove one of these references. Run "minigraph validate" to see where they are.')
 
 
@@ -19595,8 +19666,8 @@ def refused_moves(survey: Survey) -> Iterator[Located]:
                 if {Move(move.home, *ends), Move(move.home, *ends[::-1])} & moves.keys():
                     yield block.spot, Finding(
                         "loop", "error", str(move.old), str(move.new),
-                        f"This moved block has to run both before and after the one between {one}"
-                        f" and {other}, so no plan can be made.",
+                        Message("This moved block has to run both before and after the one between"
+                                f" {one} and {other}, so no plan can be made"),
                         "Remove it, or write both of its addresses inside the same module.")
                     break
         old, new = (".".join([*move.home, str(side)]) for side in (move.old, move.new))
@@ -19607,8 +19678,9 @@ def refused_moves(survey: Survey) -> Iterator[Located]:
         if source and is_sure and not gets_key and not is_downloaded(source.spot):
             yield block.spot, Finding(
                 "still-declared", "error", old, new,
-                f"This block says that {old} has moved, but it is still declared, so no plan can"
-                " be made.", f"Remove the block of {old}, or give it another name if it is meant"
+                Message(f"This block says that {old} has moved, but it is still declared, so no plan"
+                        " can be made"),
+                f"Remove the block of {old}, or give it another name if it is meant"
                 " to be a new one. Remove the moved block only if nothing has moved.")
         deps.setdefault(old, set()).add(new)
         deps.setdefault(new, set())
@@ -19616,7 +19688,7 @@ def refused_moves(survey: Survey) -> Iterator[Located]:
     for loop in find_cycles(deps):
         yield spots[loop[0]], Finding(
             "loop", "error", loop[0], loop[1],
-            f"These moved blocks form a loop, so no plan can be made: {' -> '.join(loop)}.",
+            Message(f"These moved blocks form a loop, so no plan can be made: {' -> '.join(loop)}"),
             "Remove the moved block that no longer applies.")
 
 
@@ -19641,8 +19713,8 @@ def written_twice(survey: Survey) -> Iterator[Located]:
         path = [node, *(shortest_path(deps, others[0], target, needed_by) if others else [target])]
         yield block.spot, Finding(
             "redundant-depends-on", "note", node, target,
-            f"{node} waits for {target} even without this entry in depends_on, through this"
-            f" path: {' -> '.join(path)}.",
+            Message(f"{node} waits for {target} even without this entry in depends_on, through this"
+                    f" path: {' -> '.join(path)}"),
             f"Remove {target[len(scope.prefix):]} from depends_on.")
 
 
@@ -19661,8 +19733,9 @@ def delayed_reads(survey: Survey) -> Iterator[Located]:
             if unknown:
                 yield block.spot, Finding(
                     "delayed-read", "note", node, prefix + needs[0],
-                    f"A plan that changes {needs[0]} cannot read {late[0]}, because of depends_on."
-                    f" So the plan cannot show which values {some(unknown, 3)} will get.",
+                    Message(f"A plan that changes {needs[0]} cannot read {late[0]}, because of"
+                            " depends_on",
+                            f"So the plan cannot show which values {some(unknown, 3)} will get."),
                     way_to_read_early(node))
 
 
@@ -19690,9 +19763,9 @@ def unknown_instances(survey: Survey) -> Iterator[Located]:
         for node, (switch, value) in blocked_terms(older).items():
             if node not in blocked:
                 spot, finding = blocked_finding(node, switch, value)
-                yield spot, finding._replace(level="note", message=finding.message + (
-                    " This holds only for older versions, such as Terraform 1.11, in which && and"
-                    " || need both sides."))
+                yield spot, finding._replace(level="note").followed_by(
+                    "This holds only for older versions, such as Terraform 1.11, in which && and"
+                    " || need both sides.")
 
 
 def blocked_finding(node: str, switch: Term, value: Unknown) -> Located:
@@ -19732,7 +19805,7 @@ def blocked_finding(node: str, switch: Term, value: Unknown) -> Located:
     targets = " ".join(f"-target={shell_word(name)}" for name in awaited_objects(value))
     return own_spot([*spots, switch.spot, *(call.spot for call in calls)]), Finding(
         "unknown-until-apply", "warning", node, without_keys(origin.resource),
-        f"{node} cannot be planned until {origin.resource} exists. {told}.",
+        Message(f"{node} cannot be planned until {origin.resource} exists", f"{told}."),
         f"{advice}, or apply once with {targets}")
 
 
@@ -19750,8 +19823,8 @@ def early_manifests(survey: Survey) -> Iterator[Located]:
         if cluster:
             yield own_spot([block.spot, *spots]), Finding(
                 "unknown-until-apply", "warning", node, cluster,
-                f"{node} cannot be planned until {cluster} exists. Its provider asks the cluster"
-                " for the manifest's schema during the plan.",
+                Message(f"{node} cannot be planned until {cluster} exists",
+                        "Its provider asks the cluster for the manifest's schema during the plan."),
                 f"Move the manifest to a later stack, or apply once with -target={cluster}")
 
 
@@ -20048,8 +20121,8 @@ def review_config(config: Config, losses: Sequence[Located] = (),
                              - {(each.file, each.line) for each in used if each}):
         if not os.path.dirname(file):  # modules get this check when they are reviewed themselves
             found.append(Finding(
-                "unused-ignore", "warning", "", "", "minigraph:ignore has no finding to silence.",
-                "Remove this comment.", file, line))
+                "unused-ignore", "warning", "", "",
+                Message("minigraph:ignore has no finding to silence"), "Remove this comment.", file, line))
     return Reviewed(found, len(survey.uses), reading_errors(config),
                     len(causes.missing), sum(map(is_data, survey.uses)))
 
@@ -20057,7 +20130,7 @@ def review_config(config: Config, losses: Sequence[Located] = (),
 def finding_from(item: Diagnostic, rule: str) -> Finding:
     """Return an error as a finding, because JSON and SARIF have to show it too."""
     place = item.place or Place(".", 0)
-    return Finding(rule, item.severity, item.address, "", f"{item.summary}.",
+    return Finding(rule, item.severity, item.address, "", Message(item.summary),
                    item.detail.rpartition("\n")[2], place.file, place.line)
 
 
@@ -20074,8 +20147,8 @@ def alike(findings: Iterable[Finding]) -> list[list[Finding]]:
     blocks = grouped(findings, operator.attrgetter("file", "line", "level", "address", "fix"))
     groups: dict[tuple[str, ...], list[Finding]] = {}
     for (file, _, level, address, fix), found in blocks.items():
-        lacks = [item.message if item.rule == "invalid"
-                 else f"{item.needs} {item.message.partition('. ')[2]}" for item in found]
+        lacks = [item.message if item.rule == "invalid" else f"{item.needs} {item.parts.rest}"
+                 for item in found]
         own = "" if found[0].rule in ("hidden-dependency", "invalid") else f"{address} {fix}"
         module = os.path.dirname(file)
         groups.setdefault((module, level, found[0].rule, own, *sorted(lacks)), []).extend(found)
@@ -20102,8 +20175,7 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
     for key, finding in findings.items():  # each stack that uses a module has objects of its own
         stacks = [*dict.fromkeys(finders[key])]
         if finding.rule in LOSS_RULES and len(stacks) > 1:
-            findings[key] = finding._replace(
-                message=f"{finding.message} This is in {some(stacks, 3)}.")
+            findings[key] = finding.followed_by(f"This is in {some(stacks, 3)}.")
     order = sorted(findings.values(),
                    key=lambda item: (LEVELS.index(item.level), item.file, item.line, item))
     return Reviewed(order, sum(each.checked for each in modules.values()),
@@ -22386,7 +22458,7 @@ def references_lost(old: Config, new: Config) -> Iterator[Located]:
             if is_its_name and not is_label and need not in reachable(deps, node):
                 yield block.spot, Finding(
                     "hidden-dependency", "warning", block.address, call.address,
-                    f"{block.address} can run before {call.address}. {BY_NAME.wrong}",
+                    race_message(block.address, call.address, BY_NAME),
                     depends_on(block, [call.address]))
 
 
@@ -22432,7 +22504,7 @@ def validation_errors(config: Config) -> list[Diagnostic]:
 def syntax_errors(config: Config) -> list[Diagnostic]:
     """Return the expressions of a stack that cannot be parsed."""
     return [each for scope in scopes_in(config) for each in scope.config.problems
-            if each.summary == "Invalid expression"]
+            if each.summary is INVALID_EXPRESSION]
 
 
 def is_unreadable(config: Config) -> bool:
@@ -24525,7 +24597,7 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
                       for each in touches)
     # 1. Nothing is sure if a run may not exist, or may have other files or objects than we think.
     if run.is_possible or other_tool or lacks_files or loader.observer.is_second_on_state(run.pair):
-        plan = plan._replace(changes=[each._replace(doubt=MAY_HAPPEN) for each in plan.changes])
+        plan = plan._replace(changes=[each._replace(doubt=Doubt.MAY_HAPPEN) for each in plan.changes])
     # 2. Whichever state it is, a block that is deleted loses its objects. The rest is a "may".
     elif run.environment.is_guess or run.pair.is_guess:
         is_own_state = run.pair.former == loader.revisions.in_old(run.pair.stack) or (
@@ -24533,7 +24605,7 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
             not in loader.revisions.new.whole.stacks)
         plan = plan._replace(changes=[
             each if new.sources and is_own_state and each.reason == BLOCK_DELETED
-            else each._replace(doubt=MAY_HAPPEN) for each in plan.changes])
+            else each._replace(doubt=Doubt.MAY_HAPPEN) for each in plan.changes])
     # 3. Nothing is sure in or behind a module whose old release is not known.
     if untold := loader.untold_releases(run.environment, sides):
         plan = with_doubts_behind(plan, forecast, [each.address for each in untold])
@@ -24550,7 +24622,7 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
                   *other_state(sides), *other_majors(old, new)]
         # If a real plan is needed anyway, that shows what is behind the switches too.
         needs_plan = not run.is_possible and any(
-            each.fix == PLAN_SETTLES and not each.wanted for each in losses)
+            each.fix is Remedy.PLAN and not each.wanted for each in losses)
         if gets_values_from_outside(old) and not needs_plan:
             parts += behind_switches(forecast, plan)
     change = AskedChange(plan, planned_configuration(new, plan.tool), old)
@@ -24587,7 +24659,7 @@ def with_doubts_behind(plan: RealPlan, forecast: Forecast, calls: Sequence[str])
         deps, _ = shared_graph(side.config)
         inside = [node for node in deps if "" in calls or is_part(node, calls)]
         behind.update(inside, reachable(invert(deps), *inside))
-    return plan._replace(changes=[each._replace(doubt=MAY_HAPPEN) if each.block in behind else each
+    return plan._replace(changes=[each._replace(doubt=Doubt.MAY_HAPPEN) if each.block in behind else each
                                   for each in plan.changes])
 
 
@@ -24631,7 +24703,7 @@ def hidden_reads(loader: SideLoader, run: Run, sides: Sides,
         is_by_function = {*unseen} <= {each.file for each in hidden if each.access is Access.UNSEEN}
         yield NotCompared(OpenKind.MODULE_TO_FETCH if is_for_module else OpenKind.UNSEEN_READ, "",
                           f"It may read {some([*map(new.name, unseen)], 2)} in a way that minigraph"
-                          " cannot follow.", GET_SETTLES if is_for_module else PLAN_SETTLES,
+                          " cannot follow.", Remedy.GET if is_for_module else Remedy.PLAN,
                           files=tuple(unseen),
                           wanted=inputs_behind(paths, sides.new) if is_by_function else ())
     if alternatives:
@@ -24776,7 +24848,7 @@ def obstacle_of(loader: SideLoader, plain: Sides, base: EnvironmentPair) -> NotC
             what = "It is removed, and its" if loader.pair.is_removed else "Its"
             if unit.release:
                 return NotCompared(OpenKind.MODULE_TO_FETCH, "", f"{what} module is not here.",
-                                   GET_SETTLES)
+                                   Remedy.GET)
             return NotCompared(OpenKind.MODULE_MISSING, "", f"{what} module is not here.",
                                'Run "terragrunt plan", and pass that to "minigraph review -plan".',
                                wanted=inputs_behind([unit.setting("terraform", "source"),
@@ -24784,7 +24856,7 @@ def obstacle_of(loader: SideLoader, plain: Sides, base: EnvironmentPair) -> NotC
         # 2. A file that cannot be read may hold any block.
         if is_unreadable(config) or unit and any(file.settings.problem for file in unit.files):
             return NotCompared(OpenKind.UNREADABLE, "", f"The {side} revision has a file that"
-                               " cannot be read.", MEND_FIRST if side == "new" else PLAN_SETTLES)
+                               " cannot be read.", MEND_FIRST if side == "new" else Remedy.PLAN)
     # 3. The change mends an expression that the real tools refuse, so that was never applied.
     if new_errors(syntax_errors(plain.old), syntax_errors(plain.new)):
         return NotCompared(OpenKind.UNREADABLE, "", "The old revision has an expression that"
@@ -24847,7 +24919,7 @@ def beside_possible_files(plain: Outcome, others: list[Outcome], part: NotCompar
         return plain
     shared = {each.block for plan in plans for each in plan.changes if each.action.destroys}
     before = plain.change.plan.changes
-    changes = [each._replace(doubt=MAY_HAPPEN) if each.action.destroys and each.block not in shared
+    changes = [each._replace(doubt=Doubt.MAY_HAPPEN) if each.action.destroys and each.block not in shared
                else each for each in before]
     if all(one is other for one, other in zip(before, changes)):
         return plain
@@ -25060,12 +25132,8 @@ class ComparedStack:
         parts += [(part, each.touches) for each in self.outcomes for part in each.not_compared]
         files: dict[NotCompared, set[str]] = {}
         for part, touches in parts:
-            if part.kind is OpenKind.MODULE_TO_FETCH and loader.downloads:  # that has been tried
-                if part.address in loader.failures:
-                    continue
-                part = part._replace(kind=OpenKind.MODULE_MISSING, fix=PLAN_SETTLES)
-            elif part.fix == GET_SETTLES and loader.downloads:
-                part = part._replace(fix=PLAN_SETTLES)
+            if part.kind is OpenKind.MODULE_TO_FETCH and part.address in loader.failures:
+                continue  # the failure says more
             files.setdefault(part._replace(stack=self.name, files=()), set()).update(
                 part.files or files_behind(touches))
         return [part._replace(files=tuple(sorted(found))) for part, found in files.items()]
@@ -25116,9 +25184,8 @@ class ComparedStack:
 
         def run_told(names: list[str]) -> str:
             told = where + (f" with {some([*dict.fromkeys(names)], 3)}" if names else "")
-            return told and f" This is{told}."
-        return [(spot, each._replace(message=each.message + run_told(names)))
-                for spot, each, names in found.values()]
+            return told and f"This is{told}."
+        return [(spot, each.followed_by(run_told(names))) for spot, each, names in found.values()]
 
     def rival_environments(self) -> Iterator[str]:
         """Yield each environment whose inputs choose the state that the change gives another."""
@@ -25160,8 +25227,9 @@ class ComparedStack:
         blocks = [each for each in self.new.of_kind("terraform")
                   if each.body.keys() & {"backend", "cloud"}]
         return [(blocks[-1].spot if blocks else Spot(UNIT), Finding(
-            "shared-state", "error", "", "", f"{self.name} has the same state as"
-            f" {some(others, 3)}. Each apply would destroy or replace what the other has made.",
+            "shared-state", "error", "", "",
+            Message(f"{self.name} has the same state as {some(others, 3)}",
+                    "Each apply would destroy or replace what the other has made."),
             "Give it a state of its own, with another key or path in its backend."))]
 
     @cached_property
@@ -25193,7 +25261,10 @@ def import_blocks(tree: Snapshot) -> list[tuple[str, Block]]:
 
 
 def advised_parts(stacks: Collection[ComparedStack]) -> Iterator[NotCompared]:
-    """Yield what is open in some stacks. Those that lack the same inputs share their advice."""
+    """Yield what is open in some stacks, each with the advice that is left to follow.
+
+    Stacks that lack the same inputs share their advice.
+    """
     def wanted_by(stack: ComparedStack) -> list[WantedInput]:
         return [each for part in stack.not_compared for each in part.wanted]
 
@@ -25210,6 +25281,10 @@ def advised_parts(stacks: Collection[ComparedStack]) -> Iterator[NotCompared]:
         fixes.update(dict.fromkeys(alike, fix))
     for stack in stacks:
         for part in stack.not_compared:
+            if stack.loader.downloads and part.fix is Remedy.GET:  # that has been tried
+                is_module = part.kind is OpenKind.MODULE_TO_FETCH
+                part = part._replace(kind=OpenKind.MODULE_MISSING if is_module else part.kind,
+                                     fix=Remedy.PLAN)
             yield part._replace(fix=fixes[stack], wanted=()) if part.wanted else part
 
 
@@ -25351,75 +25426,113 @@ def readers_by_name(side: Snapshot, stacks: tuple[str, ...]) -> Deps:
             for stack in stacks}
 
 
-def names_taken_from(start: str, texts: dict[str, str]) -> set[str] | None:
-    """Return the entries that some texts take from an object, or None if they may use all of it.
+ANY_STEP = None  # in the path to a part of an object, a key that is not written out
+HOLDING_OUTPUTS = ("outputs", "values", "nonsensitive_values")
 
-    ``start`` is a pattern for the object. A local that is nothing but the object stands for it too.
+
+class BlockUses:
+    """Finds the parts of one block that the expressions of a module use.
+
+    For data.terraform_remote_state.net.outputs["id"], that is the path ("outputs", "id").
     """
-    found = set()
-    starts = [start]
-    seen = set()
-    for pattern in starts:  # the list grows in the loop
-        use = re.compile(rf"(?<![\w.])(?:{pattern})(?![\w-])"
-                         r'(?:\.([\w-]+)|\["([\w-]+)"\]|(?:,\s*"([\w-]+)"\s*,))?')
-        for name, text in texts.items():
-            for match in use.finditer(text):
-                is_looked_up = text[:match.start()].rstrip().endswith("lookup(")
-                if entry := match[1] or match[2] or is_looked_up and match[3]:
-                    found.add(entry)
-                elif not name.startswith("local.") or text.strip("${} \n") != match[0]:
-                    return None
-                elif name not in seen:
-                    seen.add(name)
-                    starts.append(re.escape(name))
-    return found
+
+    def __init__(self, address: str, local_values: Mapping[str, Value]) -> None:
+        self.names = tuple(address.split("."))
+        self.aliases: dict[str, Path] = {}  # the locals that are nothing but a part of the block
+        trees = {name: tree_of(written) for name, written in local_values.items()}
+        while found := {name: path for name, tree in trees.items() if name not in self.aliases
+                        and (path := self.path_of(tree, {})) is not None}:
+            self.aliases.update(found)
+
+    def path_of(self, node: Expression, bound: Mapping[str, Path | None]) -> Path | None:
+        """Return the part of the block that an expression is, or None if it is something else.
+
+        ``bound`` says the same for each loop variable, and under "" for the element of a splat.
+        """
+        start: Path | None = None
+        steps: Path = ()
+        if node.kind == "element":
+            start = bound[""]
+        elif node.kind == "index":
+            whole, key = node.parts
+            start = self.path_of(whole, bound)
+            steps = (key.value if key.kind == "literal" else ANY_STEP,)
+        elif node.kind == "reference":
+            names = node.value.whole
+            if names[0] in bound:
+                start, steps = bound[names[0]], names[1:]
+            elif node.value.target in self.aliases:
+                start, steps = self.aliases[node.value.target], names[2:]
+            elif names[:len(self.names)] == self.names[:len(names)]:
+                start, steps = (), names[len(self.names):]
+        return None if start is None else (*start, *steps)
+
+    def paths_in(self, tree: Expression) -> Iterator[Path]:
+        """Yield each part of the block that a tree uses as a whole."""
+        pending: list[tuple[Expression, Mapping[str, Path | None]]] = [(tree, {})]
+        for node, bound in pending:  # the list grows in the loop
+            parts = list(node.parts)
+            if node.kind == "written":
+                parts = [*map(tree_of, [*node.value, *as_map(node.value).values()])]
+            first = self.path_of(parts[0], bound) if parts else None
+            is_lookup = node.kind == "call" and node.value == "lookup" and len(parts) > 1
+            if (path := self.path_of(node, bound)) is not None:
+                yield path
+                parts = []
+                while node.kind == "index":  # a key may use the block again
+                    node, key = node.parts
+                    parts.append(key)
+            elif is_lookup and first is not None and parts[1].kind == "literal":
+                yield (*first, parts[1].value)
+                del parts[0]
+            elif node.kind in ("for", "splat"):
+                # A loop over the instances of the block uses only what it takes from each.
+                element = (ANY_STEP,) if first == () else None
+                if element is None:
+                    pending.append((parts[0], bound))
+                names = {node.value.key: None, node.value.value: element} if (
+                    node.kind == "for") else {"": element}
+                bound = {**bound, **names}
+                del parts[0]
+            pending += [(part, bound) for part in parts]
 
 
-def without_loops_over(block: str, text: str) -> str:
-    """Return a text in which the name of a block stands for each element of a loop over it."""
-    loop = re.compile(rf"\bfor\s+(?:[\w-]+\s*,\s*)?([\w-]+)\s+in\s+{re.escape(block)}\s*:")
-    for element in loop.findall(text) if block in text else ():
-        text = re.sub(rf"(?<![\w.-]){re.escape(element)}(?![\w-])", block, loop.sub("", text))
-    return text
+def output_on(path: Path) -> str:
+    """Return the one output that a part of a reading block is in, or "" if it may have any."""
+    for rest in (path, path[1:]):  # the block may have instances
+        if len(rest) > 1 and rest[0] in HOLDING_OUTPUTS and isinstance(rest[1], str):
+            return rest[1]
+    return ""
 
 
-def all_written(value: Value) -> str:
-    """Return all texts in a body, also the keys of objects, which may be expressions too."""
-    items = [value]
-    for item in items:  # the list grows in the loop
-        items += [*item, *as_map(item).values()] if isinstance(item, COLLECTIONS) else []
-    return "\n".join(item for item in items if isinstance(item, str) and "{" in item)
+def reaches_other_dependencies(tree: Expression) -> bool:
+    """Return whether a file of Terragrunt takes the dependencies of another file."""
+    return any(node.kind == "reference" and "dependency" in node.value.whole[1:]
+               or node.kind == "index" and node.parts[1].value == "dependency"
+               for node in nodes_in(tree))
 
 
 def outputs_read(side: Snapshot, reader: str, blocks: set[str], outputs: set[str]) -> set[str]:
     """Return the outputs that a stack takes from some blocks, or all ``outputs`` if it may."""
     unit = side.units.get(reader)
-    # 1. A file that we cannot read may use any.
     modules = side.modules_in(side.config_of(reader))
-    if any(config.incomplete for config in modules) or unit and unit.unread:
+    files = [*unit.files, *unit.included.values(), *unit.read.values()] if unit else []
+    of_unit = tree_of([file.body for file in files])
+    # 1. What we cannot read or follow may use any.
+    is_unread = any(config.incomplete for config in modules) or unit and unit.unread
+    if is_unread or reaches_other_dependencies(of_unit):
         return outputs
-    groups = [{address: all_written(block.body)
-               for address, block in [*config.blocks.items(),
-                                      *((f"#{at}", each) for at, each in enumerate(config.others))]}
-              for config in modules]
-    if unit:
-        files = [*unit.files, *unit.included.values(), *unit.read.values()]
-        written = all_written([file.body for file in files])
-        groups.append({UNIT: written})
-        if re.search(r"\.dependency\b|(?<![\w-])dependency(?![\w-]|\.\w)", written):
-            return outputs  # it reaches its dependencies in a way that we do not follow
+    # 2. The references tell the rest. One that does not lead into one output may use any too.
     found: set[str] = set()
-    for block in blocks:
-        way = r"(?:\[[^\[\]]*\]|\.\d+)?\.(?:outputs|values|nonsensitive_values)\b"
-        for written_texts in groups:
-            texts = {name: without_loops_over(block, text) for name, text in written_texts.items()}
-            # 2. Whoever uses the block in another way, or takes all outputs, can see each of them.
-            takes_all = re.search(rf"{re.escape(block)}(?![\w-]|{way})", "\n".join(texts.values()))
-            names = names_taken_from(re.escape(block) + way, texts)
-            if takes_all or names is None:
-                return outputs
-            found |= names
-    return found
+    for address in blocks:
+        found.update(map(output_on, BlockUses(address, {}).paths_in(of_unit)))
+        for config in (each for each in modules if address in each.blocks):
+            uses = BlockUses(address, {each.address: each.body[each.name]
+                                       for each in config.of_kind("local")})
+            bodies = [each.body for each in [*config.blocks.values(), *config.others]
+                      if each.address not in uses.aliases]
+            found.update(map(output_on, uses.paths_in(tree_of(bodies))))
+    return outputs if "" in found else found
 
 
 # --- the ledger -----------------------------------------------------------------------
@@ -27635,14 +27748,18 @@ def is_loss(finding: Finding) -> bool:
     return finding.rule in LOSS_RULES and finding.level == "error"
 
 
-NO_STACK_TOUCHED = "; no stack is touched"
+class ReviewScope(NamedTuple):
+    """Which stacks a review is about."""
+
+    stacks: int | None = None  # None if it is only about what was named
+    without_files: int = 0  # how many more run a module that is not here
 
 
 class ReviewAnswer(NamedTuple):
     """All that a review has to say. Each format is made from this."""
 
     result: Reviewed
-    scope: str = ""  # what follows the number of resources, such as " of 3 stacks"
+    scope: ReviewScope = ReviewScope()
     facts: Document = {}  # further keys of the JSON
     changes: list[ToldChange] | None = None  # None if the review is not about a change
     not_compared: Sequence[NotCompared] = ()
@@ -27666,17 +27783,28 @@ class ReviewAnswer(NamedTuple):
         """What is deleted or replaced, or may be."""
         return [each for each in self.changes or () if each.destroys and not each.stays_behind]
 
+    def scope_text(self) -> str:
+        """Return what was checked, in words such as " in 12 resources of 3 stacks"."""
+        result = self.result
+        levels = []
+        if result.checked or self.changes is None:
+            levels.append(counted(result.checked - result.data_sources, "resource"))
+        if result.data_sources:
+            levels[0] += f" and {counted(result.data_sources, 'data source')}"
+        if self.scope.stacks:
+            levels.append(counted(self.scope.stacks,
+                                  "stack" if self.changes is None else "touched stack"))
+        text = f" in {' of '.join(levels)}" if levels else ""
+        if self.scope.without_files:
+            text += f"; {counted(self.scope.without_files, 'stack')} without files to check"
+        return text
+
     def summary(self, whole: bool) -> str:
         """Return the line that sums the review up."""
         result = self.result
         number = len(alike(with_renames_joined(self.shown(whole), whole)))
-        scope = self.scope
-        if result.checked or self.changes is None:
-            if result.data_sources:
-                scope = f" and {counted(result.data_sources, 'data source')}{scope}"
-            scope = f" in {counted(result.checked - result.data_sources, 'resource')}{scope}"
-        elif scope.startswith(" of "):
-            scope = f" in {scope.removeprefix(' of ')}"
+        scope = self.scope_text()
+        is_untouched = self.scope.stacks == 0
         more = len(alike(with_renames_joined(result.findings, whole))) - number
         behind = [each for each in self.changes or () if each.stays_behind]
         facts = [(len([each for each in self.destroyed if each.sure]), "object", " {}destroyed"),
@@ -27686,14 +27814,14 @@ class ReviewAnswer(NamedTuple):
                  (len(self.not_compared), "part", " of the change {}not compared")]
         if number or self.verdict.is_complete:
             text = (counted(number, "finding") if number else "No findings") + scope
+            text += "; no stack is touched" if is_untouched else ""
             text += f"; -all has {more} more" if more else ""
             return "; ".join([text, *(counted(amount, noun) + what.format("")
                                       for amount, noun, what in facts if amount)]) + "."
         # This must not read like a pass, so it says in whole sentences what is left.
         sentences = [counted(amount, noun) + what.format("is " if amount == 1 else "are ") + "."
                      for amount, noun, what in facts if amount]
-        if NO_STACK_TOUCHED in scope:
-            scope = scope.replace(NO_STACK_TOUCHED, "")
+        if is_untouched:
             sentences.insert(0, "No stack is touched.")
         return " ".join([f"minigraph has found nothing wrong{scope}, but could not check it all.",
                          *sentences, *([f"-all shows {counted(more, 'note')}."] if more else [])])
@@ -27726,7 +27854,7 @@ def forecast_document(changes: list[ToldChange], not_compared: Sequence[NotCompa
     return {"complete": verdict_on(changes, not_compared).is_complete,
             "changes": [each._asdict() for each in changes],
             "not_compared": [{"stack": each.stack, "address": each.address, "reason": each.reason,
-                              "fix": each.fix, "kind": each.kind.value} for each in not_compared],
+                              "fix": each.advice, "kind": each.kind.value} for each in not_compared],
             **present(destroyed=list(deleted.values()))}
 
 
@@ -27889,11 +28017,11 @@ def with_renames_joined(findings: Iterable[Finding], whole: bool) -> list[Findin
         first = group[0]
         if len(group) > MOST_MOVES_SHOWN:
             sentence = loss_kind(read_address(first.address).kind).sentence
-            data = f" {sentence.format('each of them')}" if is_loss(first) else ""
+            data = sentence.format("each of them") if is_loss(first) else ""
             group = [first._replace(
-                message=f"{len(group)} objects like {first.address} are destroyed, and others like"
-                f" {first.needs} are created. If those are renames, moved blocks in this file keep"
-                f" them.{data}",
+                message=Message(f"{len(group)} objects like {first.address} are destroyed, and others"
+                                f" like {first.needs} are created",
+                                "If those are renames, moved blocks in this file keep them.", data),
                 fix=f"{first.fix}\n... and {len(group) - 1} more blocks, which -all shows")]
         found += group
     return found
@@ -27917,7 +28045,7 @@ def place_of_finding(finding: Finding) -> str:
 def finding_in_short(finding: Finding) -> str:
     """Return the first sentence of a finding, with its level and its place."""
     place = finding.file and f" ({place_of_finding(finding)})"
-    return f"{finding.level}: {finding.message.partition('. ')[0].rstrip('.')}{place}"
+    return f"{finding.level}: {finding.parts.headline()}{place}"
 
 
 def others_title(others: list[str]) -> str:
@@ -27956,7 +28084,7 @@ def alike_left_out(items: Sequence[NotCompared], whole: bool) -> list[NotCompare
 def left_out_lines(items: Sequence[NotCompared], whole: bool = True) -> list[str]:
     """Return the lines that list what was not compared. Those with the same remedy share it."""
     lines = []
-    by_fix = grouped(alike_left_out(items, whole), lambda item: item.fix)
+    by_fix = grouped(alike_left_out(items, whole), lambda item: item.advice)
     for fix, group in by_fix.items():
         lines += cut_short([*map(left_out_text, group)], max(2, MOST_OPEN_LINES // len(by_fix)),
                            whole)
@@ -28013,15 +28141,15 @@ def findings_lines(findings: Iterable[Finding], whole: bool) -> list[str]:
 
 def said_of(group: list[Finding]) -> list[str]:
     """Merge the messages of similar findings, such as "3 routes can run before ..."."""
-    pairs, _, wrongs = zip(*(finding.message.partition(". ") for finding in group))
     waiters = {finding.address for finding in group}
-    if len(waiters) > 1 and group[0].rule == "hidden-dependency":  # they lack the same one
+    subject = ""
+    if len(waiters) > 1:
         kinds = {re.sub(r"\A[^_]*_", "", finding.address.rpartition(".")[0]) for finding in group}
         noun = kinds.pop().replace("_", " ") if len(kinds) == 1 else "resource"
-        noun = re.sub("(?<=[^aeiou])y$", "ie", noun)
-        many = counted(len(waiters), noun)
-        pairs = tuple(f"{many} {pair.partition(' ')[2]}" for pair in pairs)
-    return [line for sentence in dict.fromkeys(pairs + wrongs)
+        subject = counted(len(waiters), re.sub("(?<=[^aeiou])y$", "ie", noun))
+    sentences = [*(each.parts.headline(subject) for each in group),
+                 *(each.parts.rest for each in group)]
+    return [line for sentence in dict.fromkeys(sentences)
             for line in sentence.rstrip(".").splitlines()]
 
 
@@ -28205,7 +28333,7 @@ def change_markdown(group: list[ToldChange]) -> str:
 
 def left_out_markdown(item: NotCompared) -> str:
     """Return an item of a list. A block to paste stands below it."""
-    advice, _, block = item.fix.partition("\n")
+    advice, _, block = item.advice.partition("\n")
     text = f"- {markdown_text(f'{left_out_text(item)} {advice}')}\n"
     return text + (block and "\n" + in_backticks(block, 3, "\n") + "\n\n")
 
@@ -29954,7 +30082,7 @@ def forecast_here(context: Setting) -> AskedChange:
     left_out = ledger.not_compared
     notes += [f"Not compared: {left_out_text(each)}" for each in left_out]
     if any(each.kind is OpenKind.MODULE_TO_FETCH for each in left_out):
-        notes.append(GET_SETTLES)
+        notes.append(Remedy.GET.value)
     plan, planned, old = pair.forecasts.get(name) or (
         RealPlan([], FORECAST_SOURCE), planned_configuration(pair.new), None)
     if any(each.doubt for each in plan.changes):
@@ -30756,7 +30884,7 @@ def plan_failures(plan: RealPlan, loops: list[Diagnostic],
     """Report that the real tool could not finish a plan. The cause may be among the ``others``."""
     for loop in loops:
         edges, _, advice = loop.detail.partition("\n\n")
-        yield Finding("loop", "error", loop.address, "", f"{loop.summary}. {edges}", advice)
+        yield Finding("loop", "error", loop.address, "", Message(loop.summary, edges), advice)
     if plan.source.is_cut_off:
         yield Finding("failed-plan", "error", "", "", INCOMPLETE, "Pass its whole text.")
     if plan.source.has_errored:
@@ -30769,8 +30897,8 @@ def plan_failures(plan: RealPlan, loops: list[Diagnostic],
         elif causes:
             cause = causes[0]
             yield Finding("failed-plan", "error", cause.address, cause.needs,
-                          f"{CUT_SHORT} The likely cause is that {cause.address} cannot be"
-                          f" planned until {cause.needs} exists.", cause.fix)
+                          CUT_SHORT.followed_by(f"The likely cause is that {cause.address} cannot be"
+                                                f" planned until {cause.needs} exists."), cause.fix)
         else:
             yield Finding("failed-plan", "error", "", "", CUT_SHORT,
                           "The file does not hold the error. Plan again to see it.")
@@ -30821,9 +30949,7 @@ def review_files(context: Setting) -> ReviewAnswer:
             raise ConfigError(f"No configuration files in {directory}", what_is_here(directory))
     result = merged_reviews((directory, review_config(load())) for directory, load in asked.stacks)
     number = len(asked.stacks)
-    scope = f" of {number} stacks" if number > max(1, len(context.arguments)) else ""
-    if asked.absent:
-        scope += f"; {counted(asked.absent, 'stack')} without files to check"
+    scope = ReviewScope(number if number > max(1, len(context.arguments)) else None, asked.absent)
     return ReviewAnswer(with_problems_between(result, asked.problems), scope, asked.facts,
                         unchecked=result.missing + asked.absent if context.options["strict"] else 0)
 
@@ -30914,10 +31040,9 @@ def review_changes(context: Setting) -> ReviewAnswer:
                  if change.is_above and each["address"] in rank]
     result = merged_reviews((pair.directory, pair.review) for pair in pairs.values())
     with_all_causes = context.options["format"] in ("json", "markdown")
-    scope = "" if list(pairs) == ["."] else f" of {counted(len(pairs), 'touched stack')}"
+    scope = ReviewScope(None if list(pairs) == ["."] else len(pairs))
     return ReviewAnswer(
-        with_problems_between(result, problems), scope if pairs else NO_STACK_TOUCHED,
-        present(not_known=ends),
+        with_problems_between(result, problems), scope, present(not_known=ends),
         [each._replace(stack=name) for name, pair in pairs.items()
          for each in pair.told_changes(with_all_causes)],
         left_out, {name: pair.ways for name, pair in pairs.items()},

@@ -1,9 +1,12 @@
 """The report on a change is read in ten seconds, and its causes are those that force."""
 from __future__ import annotations
 
+import copy
 import json
 import os
+import pickle
 import re
+from unittest import mock
 
 import main
 from native import Committed, block
@@ -288,3 +291,28 @@ class ThePageOfAForecast(Report):
             self.files({"main.tf": new})
             return len(self.done("graph", "-since=HEAD", "-format=html"))
         self.assertLess(size(100), 4.4 * size(25))
+
+
+class AFindingKeepsThePartsOfItsWords(Specs):
+    TWO = block("aws_iam_role.r") + block("aws_iam_role_policy.p", "role = aws_iam_role.r.id") + "".join(
+        block(f"aws_eks_cluster.{name}", "role_arn = aws_iam_role.r.arn") for name in "ab")
+
+    def test_so_it_can_be_reworded_in_one_place(self):
+        def reworded(waiter, needed, row):
+            return main.Message(f"Nothing makes {main.SUBJECT} wait for {needed}", row.wrong, subject=waiter)
+        self.root(self.TWO)
+        with mock.patch.object(main, "race_message", reworded):
+            self.assertIn("    Nothing makes 2 eks clusters wait for aws_iam_role_policy.p\n", self.told("review"))
+            self.assertIn('"Nothing makes aws_eks_cluster.a wait for aws_iam_role_policy.p. ', self.told("review", "-json"))
+
+    def test_a_full_stop_in_a_name_does_not_end_its_first_sentence(self):
+        self.root(block("locals", 'm = { "Mr. X" = 1, "Mr. X" = 2 }'))
+        self.assertIn('    The key "Mr. X" is written twice in one map of local.m\n', self.told("review"))
+
+    def test_programs_get_a_text_that_they_can_copy_and_store(self):
+        finding = main.Finding("r", "note", "a", "b", main.Message(f"{main.SUBJECT} is late", "Very.", subject="a"), "")
+        for each in (finding, copy.deepcopy(finding), pickle.loads(pickle.dumps(finding))):
+            self.assertEqual(("a is late. Very.", "x is late"), (each[4], each.parts.headline("x")))
+
+    def test_a_plain_text_from_another_program_is_shown_whole(self):
+        self.assertEqual(["It is late. Very"], main.said_of([main.Finding("r", "note", "a", "b", "It is late. Very.", "")]))

@@ -81,6 +81,14 @@ class AnOutputMayChangeAStack(Doubts):
             STATE[*].outputs.motto  ->  open
             STATE.0.outputs.motto  ->  open
             STATE["outputs"].motto  ->  open
+            STATE["outputs"].zone  ->  settled
+            STATE[*].outputs.zone  ->  settled
+            STATE[local.base.zone].outputs.zone  ->  settled
+            STATE[local.base.motto].outputs.zone  ->  open
+            "not STATE, but ${STATE.outputs.zone}"  ->  settled
+            [for data in [] : data.motto]  ->  settled
+            [for each in STATE : [for each in [] : each.motto]]  ->  settled
+            [for each in STATE.outputs : each.outputs.zone]  ->  open
             STATE.motto  ->  open
             { (STATE.outputs.motto) = 1 }  ->  open
             10-STATE.outputs.motto  ->  open
