@@ -52,9 +52,10 @@ Contents (search for the name of a section; each uses only what stands above it,
            order · suspects · reviewing directories
   STACKS   Terragrunt units · files in git · fetching modules · where a state is kept · the settings
            of a repository · snapshots · the order of many stacks · two revisions · the files that
-           differ · binding files of variables to a stack · the environments of a stack · the runs
-           of a change · the runs that a change touches · one run in two revisions · one stack in
-           two revisions · what is open between stacks · the ledger · comparing two snapshots
+           differ · binding files of variables to a stack · a run and its state · the environments
+           of a stack · the runs of a change · the runs that a change touches · one run in two
+           revisions · one stack in two revisions · what is open between stacks · the ledger ·
+           comparing two snapshots
   LOGS     the log of an apply · what decided how long an apply took · what an edge costs · what a
            failed apply left
   SHOW     states and plans as JSON · values as text · plans and states as text · errors and
@@ -84,7 +85,7 @@ import time
 from collections import Counter
 from contextlib import ExitStack, suppress
 from decimal import Context, Decimal, DecimalException
-from enum import Enum, auto
+from enum import Enum, IntEnum, auto
 from functools import cache, cached_property, lru_cache, partial, reduce
 from heapq import heapify, heappop, heappush
 from itertools import accumulate, filterfalse, groupby, islice, product, takewhile
@@ -13731,7 +13732,8 @@ def prevented_changes(plan: RealPlan, config: PlannedConfig) -> Iterator[Finding
             verb = "destroyed" if change.action is Action.DELETE else "replaced"
             way = way_to_keep(change).capitalize() if change.reason in HAPPENED else "Undo the edit"
             yield Finding("prevent-destroy", "error", change.name, "",
-                          Message(f"{change.name} would be {verb}, so prevent_destroy stops the plan"),
+                          Message(f"{change.name} would be {verb}, so prevent_destroy stops the"
+                                  " plan"),
                           f"{way}, or take prevent_destroy out of the block if you mean it.")
 
 
@@ -17993,7 +17995,7 @@ class DoubtRoots(ValueRoots):
         super().__init__(changes, forecast.new.config)
         self.forecast = forecast
         self.undecided: list[Planned] = []  # the changes for which a rule says "maybe"
-        self.one_sided: set[str] = set()  # the roots that only the old or the new value has
+        self.compared: list[Difference] = []  # the differences that have unknown values
         pending = [block]
         reached = {block}
         for each in islice(pending, MOST_TRACED_VALUES):  # the list grows in the loop
@@ -18021,11 +18023,19 @@ class DoubtRoots(ValueRoots):
                 self.undecided.append(change)
             else:
                 earlier += self.trace_values([each.becomes, each.was])
-                sides = ValueRoots(), ValueRoots()
-                for side, value in zip(sides, (each.was, each.becomes)):
-                    side.trace_values(value)
-                self.one_sided |= sides[0].unknowns.keys() ^ sides[1].unknowns.keys()
+                self.compared.append(each)
         return earlier
+
+    def likeliest_root(self) -> Unknown:
+        """Return the root that best explains the doubt: one that only the old or new value has."""
+        one_sided: set[str] = set()
+        for each in self.compared if len(self.telling) > 1 else ():
+            old, new = ValueRoots(), ValueRoots()
+            old.trace_values(each.was)
+            new.trace_values(each.becomes)
+            one_sided |= old.unknowns.keys() ^ new.unknowns.keys()
+        return min(self.telling, key=lambda each: (each.origin.name not in one_sided,
+                                                   outside_kind(each) in INPUT_KINDS))
 
     @property
     def calls(self) -> list[str]:
@@ -18049,9 +18059,8 @@ class DoubtRoots(ValueRoots):
                    ' real plan, and pass it to "minigraph review -plan".')
             return part(first.origin.told, fix)._replace(wanted=self.wanted)
         # 3. Only a real plan knows the state, the cloud and what a provider decides.
-        for root in sorted(self.telling, key=lambda each: (each.origin.name not in self.one_sided,
-                                                           outside_kind(each) in INPUT_KINDS)):
-            return part(root.origin.told)
+        if self.telling:
+            return part(self.likeliest_root().origin.told)
         for change in self.undecided:
             releases = self.forecast.releases_of(change.kind)
             rules = ArgumentRules(change.kind, set(), {}, releases)
@@ -19651,7 +19660,8 @@ def loops(survey: Survey) -> Iterator[Located]:
         cause = survey.causes[loop[0], loop[1]]
         yield cause.spot or Spot(""), Finding(
             "loop", "error", loop[0], loop[1],
-            Message(f"Each of these waits for the next one, so none can be first: {' -> '.join(loop)}"),
+            Message("Each of these waits for the next one, so none can be first:"
+                    f" {' -> '.join(loop)}"),
             'Remove one of these references. Run "minigraph validate" to see where they are.')
 
 
@@ -20122,7 +20132,8 @@ def review_config(config: Config, losses: Sequence[Located] = (),
         if not os.path.dirname(file):  # modules get this check when they are reviewed themselves
             found.append(Finding(
                 "unused-ignore", "warning", "", "",
-                Message("minigraph:ignore has no finding to silence"), "Remove this comment.", file, line))
+                Message("minigraph:ignore has no finding to silence"),
+                "Remove this comment.", file, line))
     return Reviewed(found, len(survey.uses), reading_errors(config),
                     len(causes.missing), sum(map(is_data, survey.uses)))
 
@@ -20191,9 +20202,10 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
 #   fetching:      Downloads, release_text
 #   environments:  OWN_SETTINGS, NO_ENVIRONMENT, UsedEnvironment, InputsUsed
 #   their order:   StackOrder, stacks_below, stack_order, problems_between, EXCLUDED
-#   a change:      comparison_of, Comparison, ComparedStack, order_change, OrderChange, Told,
-#                  new_findings, new_errors, new_problems_between
-#   its ledger:    Ledger, FileAccount, Account, inputs_used
+#   a change:      revisions_of, Revisions, listed_runs, observed_runs, comparison_of, Comparison,
+#                  own_stack, ComparedStack, order_change, OrderChange, Told, new_findings,
+#                  new_errors, new_problems_between
+#   its ledger:    FileAccount, Account, inputs_used
 
 
 # --- Terragrunt units -----------------------------------------------------------------
@@ -21444,77 +21456,184 @@ def end_with_children(process: Any) -> None:
 
 
 # --- where a state is kept ------------------------------------------------------------
-# backend "s3" { bucket = "b", key = "vpc" }  ->  Backend(("s3", "b", "vpc"), "env:/")
+# backend "s3" { bucket = "b", key = "vpc" }  ->  StateName("s3", ("b",), "vpc", "env:/*/vpc", ...)
 
-# A state is identified by its backend type and location: ("s3", "my-bucket", "vpc.tfstate").
-# An unknown piece of a name is written as WILDCARD.
-StateName = tuple[str, ...]
-# For each backend type, the arguments that identify a state.
-STATE_NAMES = {
-    "azurerm": ("storage_account_name", "container_name", "key"),
-    "consul": ("path",),
-    "cos": ("bucket", "prefix", "key"),
-    "gcs": ("bucket", "prefix"),
-    "http": ("address",),
-    "kubernetes": ("namespace", "secret_suffix"),
-    "local": ("path",),
-    "oss": ("bucket", "prefix", "key"),
-    "pg": ("conn_str", "schema_name"),
-    "remote": ("organization", "workspaces"),
-    "s3": ("bucket", "key")}
 READERS = ("data.terraform_remote_state.", "data.tfe_outputs.")
+WORKSPACE = "\1"  # in the name of a state, this stands for the name of any workspace
 
 
-def state_name(kind: Value, settings: Value, directory: str) -> StateName:
-    """Return which state a backend or data source uses."""
-    kind = name_pattern(kind)
-    found = {**as_map(unmarked(settings))}
-    spaces = settings_of(found, "workspaces")
-    found["workspaces"] = spaces.get("name") or name_pattern(spaces.get("prefix")).rstrip(
-        WILDCARD) + WILDCARD
-    if kind == "local" and isinstance(settings, dict):
-        path = name_pattern(found.get("path") or "terraform.tfstate")
-        found["path"] = path if path.startswith(WILDCARD) else path_in(directory, path)
-    kind = "remote" if kind == "cloud" else kind
-    return (kind, *(name_pattern(found.get(name)).rstrip("/")
-                    for name in STATE_NAMES.get(kind, ("",))))
+class BackendRow(NamedTuple):
+    """How one type of backend names its states. Each word, and each {WORD}, is an argument."""
+
+    place: str  # the bucket, the organization or the like
+    name: str  # the name of a state in there
+    in_workspace: str = ""  # its name in a workspace, if a reader or a writer can spell that out
+    # What chooses the server or the cluster, or else tells two states of one name apart. These may
+    # be left out. A "|" joins two names of one argument.
+    server: str = ""
+    defaults: Mapping[str, str] = {}
+
+    @property
+    def naming(self) -> list[str]:
+        """The arguments of the place and of the name. The last one tells the most."""
+        return self.place.split() + re.findall(r"\{(.*?)\}", self.name)
 
 
-class Backend(NamedTuple):
-    """Where a stack may keep its state."""
+# These follow internal/backend/remote-state of OpenTofu, and for oci the manual of Terraform.
+BACKENDS = {
+    "azurerm": BackendRow("storage_account_name container_name", "{key}", "{key}env:{workspace}"),
+    "consul": BackendRow("", "{path}", "{path}-env:{workspace}", "address datacenter"),
+    "cos": BackendRow("bucket", "{prefix}/{key}", "{prefix}/{workspace}/{key}",
+                      defaults={"prefix": "", "key": "terraform.tfstate"}),
+    "gcs": BackendRow("bucket", "{prefix}", server="storage_custom_endpoint",
+                      defaults={"prefix": ""}),
+    "http": BackendRow("", "{address}"),
+    "kubernetes": BackendRow(
+        "namespace", "{secret_suffix}", defaults={"namespace": "default"},
+        server="host config_context config_context_cluster config_path|config_paths"),
+    "local": BackendRow("", "{path}", "{workspace_dir}/{workspace}/terraform.tfstate"),
+    "oci": BackendRow("namespace bucket", "{key}", "{workspace_key_prefix}/{workspace}/{key}",
+                      defaults={"key": "terraform.tfstate",
+                                "workspace_key_prefix": "tf-state-env"}),
+    "oss": BackendRow("bucket", "{prefix}/{key}", "{prefix}/{workspace}/{key}",
+                      defaults={"prefix": "env:", "key": "terraform.tfstate"}),
+    "pg": BackendRow("conn_str", "{schema_name}", server="table_name",
+                     defaults={"schema_name": "terraform_remote_state", "table_name": "states"}),
+    "remote": BackendRow("organization", "{workspaces.name}", "{workspaces.prefix}{workspace}",
+                         "hostname workspaces.tags", {"hostname": "app.terraform.io"}),
+    "s3": BackendRow("bucket", "{key}", "{workspace_key_prefix}/{workspace}/{key}",
+                     "endpoint|endpoints.s3", {"workspace_key_prefix": "env:"})}
+UNKNOWN_BACKEND = BackendRow("", "{}")
 
-    state: StateName
-    workspaces: str = ""  # how the names of its other workspaces begin, such as "env:/"
-    tags: str = ""  # the tags by which a cloud block chooses its workspaces
+
+class StateTold(Enum):
+    """How far the files tell which state is meant, and so what it means if two are equal."""
+
+    WHOLLY = auto()  # they are one state
+    LIKELY = auto()  # they are, unless a default is overridden or an unknown part differs
+    HARDLY = auto()  # it means nothing, as the pipeline has to give a part of the name
+
+
+class StateName(NamedTuple):
+    """The state that a backend keeps or a data source reads. An unknown piece is a WILDCARD."""
+
+    kind: str
+    place: tuple[str, ...]
+    name: str  # in the default workspace
+    spelling: str  # the name in any other, with WORKSPACE in it, or ""
+    server: tuple[str, ...]  # a text for each such argument of its row, or "" if that is left out
+    told: StateTold
+    unknown_parts: str  # a symbol of what we cannot compute, so that only equal parts are equal
+    workspace: str = ""
+
+    @property
+    def names(self) -> set[str]:
+        """Its name, and the way in which its workspace spells that."""
+        is_spelled = self.spelling and self.workspace not in ("", "default")
+        spelled = self.spelling.replace(WORKSPACE, self.workspace)
+        return {self.name, spelled} if is_spelled else {self.name}
 
     def keeps(self, read: StateName) -> bool:
-        """Return whether the files say that a state is kept here."""
-        own = self.state[-1]
-        name = read[-1]
-        if self.workspaces and name.startswith(self.workspaces):
-            name = name[len(self.workspaces):].partition("/")[2] if self.state[0] == "s3" else ""
-        return name in (own, "") and WILDCARD not in name and self.is_near(read)
+        """Return whether the files say that a state is this one, in any of its workspaces."""
+        has_name = self.name in read.names and WILDCARD not in self.name
+        is_workspace = WILDCARD not in self.spelling and self.spelling in spellings_of(read.name)
+        is_elsewhere = any(map(differ, self.server, read.server))
+        return (has_name or is_workspace) and self.is_near(read) and not is_elsewhere
 
     def may_keep(self, read: StateName) -> bool:
-        """Return whether a state could be kept here, depending on what is not known."""
-        return WILDCARD in (read[0], self.state[0]) or (
-            self.is_near(read) and may_be_same(self.state[-1], read[-1]))
+        """Return whether a state could be this one. One server can have several names."""
+        return WILDCARD in (read.kind, self.kind) or self.is_near(read) and (
+            self.spelling in spellings_of(read.name)
+            or any(may_be_same(self.name, name) for name in read.names))
 
     def is_near(self, read: StateName) -> bool:
         """Return whether a state can be of this type and in this bucket or organization."""
-        return read[0] == self.state[0] and all(map(may_be_same, self.state[:-1], read))
+        return read.kind == self.kind and all(map(may_be_same, self.place, read.place))
 
 
-def backend_from(kind: Value, settings: Value, directory: str) -> Backend:
-    """Return the backend that a block with these settings configures."""
-    spaces = settings_of(as_map(settings), "workspaces")
-    prefix = spaces.get("prefix")
-    if kind == "s3":
-        prefix = f"{as_map(settings).get('workspace_key_prefix', 'env:')}/"
-    if kind == "local" and isinstance(folder := as_map(settings).get("workspace_dir"), str):
-        prefix = f"{path_in(directory, folder)}/"
-    return Backend(state_name(kind, settings, directory), prefix if isinstance(prefix, str) else "",
-                   str(spaces.get("tags", "")))
+@cached_for_one_command
+def spellings_of(name: str) -> list[str]:
+    """Return each way in which the name of a state can have that of a workspace in it."""
+    return [name[:start] + WORKSPACE + name[piece.end():] for piece in re.finditer("[^/]+", name)
+            for start in range(piece.start(), piece.end())]
+
+
+def with_local_paths(settings: Document, directory: str) -> Document:
+    """Return the paths of a local backend, which begin at the directory of the stack."""
+    paths = {name: comparable_text(settings.get(name)) for name in ("path", "workspace_dir")}
+    paths["path"] = paths["path"] or "terraform.tfstate"
+    # A state outside of the stack is the same after a move, whatever becomes of its workspaces.
+    if not paths["path"].startswith(("..", "/")):
+        paths["workspace_dir"] = paths["workspace_dir"] or "terraform.tfstate.d"
+    return {name: path if re.match(SYMBOL, path) else path_in(directory, path)
+            for name, path in paths.items() if path}
+
+
+class BackendSettings(NamedTuple):
+    """The arguments of one backend, with the row of its type."""
+
+    row: BackendRow
+    given: Document
+
+    def value(self, name: str) -> Value:
+        """Return an argument, which may be in an inner block, or None if it is left out."""
+        block, _, inner = name.rpartition(".")
+        whole = unmarked(self.given.get(block))
+        if isinstance(whole, Unknown):
+            return whole
+        return (settings_of(self.given, block) if block else self.given).get(inner)
+
+    def pattern(self, name: str) -> str:
+        """Return an argument as a piece of a name. A pipeline may give one that names the state."""
+        if name == "workspace":
+            return WORKSPACE
+        value = self.value(name)
+        if value is None and name not in self.row.naming:
+            value = self.row.defaults.get(name)
+        return "" if value == "" and name in self.row.defaults else name_pattern(value).rstrip("/")
+
+    def filled(self, form: str) -> str:
+        """Return a name such as "{prefix}/{key}" with the values of its arguments."""
+        pieces = (re.sub(r"\{(.*?)\}", lambda found: self.pattern(found[1]), each)
+                  for each in form.split("/"))
+        return "/".join(filter(None, pieces))
+
+    def server_text(self, names: str) -> str:
+        """Return an argument that chooses the server, or "" if it has no value."""
+        found = next(filter(None, map(self.value, names.split("|"))), self.row.defaults.get(names))
+        return comparable_text(found) or (value_symbol(found) if found else "")
+
+
+def state_name(kind: Value, settings: Value, directory: str) -> StateName:
+    """Return which state a backend or a data source with these settings uses."""
+    kind = "remote" if kind == "cloud" else name_pattern(kind)
+    row = BACKENDS.get(kind, UNKNOWN_BACKEND)
+    settings = unmarked(settings)
+    if kind == "local" and isinstance(settings, dict):
+        settings = with_local_paths(settings, directory)
+    backend = BackendSettings(row, as_map(settings))
+    place = tuple(map(backend.pattern, row.place.split()))
+    name = backend.filled(row.name)
+    spelling = backend.filled(row.in_workspace)
+    server = tuple(map(backend.server_text, row.server.split()))
+    lacking = {each for each in row.naming if backend.value(each) is None}
+    texts = [*(comparable_text(backend.value(each)) for each in row.naming), *server]
+    unknown: list[Value] = [text for text in texts if re.search(SYMBOL, text)]
+    # 1. A backend may name only its workspaces, as "remote" does with a prefix.
+    if name == WILDCARD and spelling and WILDCARD not in spelling and kind != "local":
+        name = spelling.replace(WORKSPACE, WILDCARD)
+        lacking.discard(row.naming[-1])
+    # 2. If we cannot tell the arguments apart, any of them may name the state.
+    if settings and (row is UNKNOWN_BACKEND or isinstance(settings, Unknown)):
+        unknown = [settings]
+        lacking = set()
+    if lacking - row.defaults.keys():
+        told = StateTold.HARDLY
+    elif unknown or WILDCARD in "".join([*place, name]):
+        told = StateTold.LIKELY
+    else:
+        told = StateTold.WHOLLY
+    return StateName(kind, place, name, spelling, server, told, value_symbol(unknown))
 
 
 def states_read(module: ModuleInstance, block: Block, directory: str) -> Iterator[Need]:
@@ -21534,7 +21653,10 @@ def states_read(module: ModuleInstance, block: Block, directory: str) -> Iterato
             state = state_name("remote", settings, directory)
         else:
             state = state_name(body.get("backend"), body.get("config", {}), directory)
-            path = ("config", STATE_NAMES.get(state[0], ("",))[-1])
+            if body.get("workspace"):
+                state = state._replace(workspace=name_pattern(body["workspace"]))
+            argument = BACKENDS.get(state.kind, UNKNOWN_BACKEND).naming[-1]
+            path = ("config", argument.partition(".")[0])
         value = written_part(body, path)[0]
         text = as_map(value).get("name", value)
         if not isinstance(text, str):
@@ -21586,6 +21708,12 @@ class Environment(NamedTuple):
     ruled_out: frozenset[str] = frozenset()  # without a workspace, those that it is not
     env: tuple[tuple[str, str], ...] = ()  # variables of the environment, sorted by their names
     is_any: bool = False  # whether it stands for all of them, so that no input is known
+    block: str = ""  # the name of the block of the settings that declares it, if one does
+
+    @property
+    def inputs(self) -> Environment:
+        """The same without its names, so that it is equal to any other that gives the same."""
+        return self._replace(name="", block="")
 
     @property
     def last_file(self) -> str:
@@ -21741,7 +21869,7 @@ class RepositorySettings:
         return Environment(
             block.labels[0],
             tuple(os.path.relpath(os.path.join(self.root, each), stack) for each in files),
-            workspace, env=tuple(sorted(env.items())))
+            workspace, env=tuple(sorted(env.items())), block=block.labels[0])
 
     def check_against(self, disk: Disk, stacks: Collection[str], paths: Collection[str]) -> None:
         """Report each pattern that matches none of the stacks, or none of the paths."""
@@ -21782,11 +21910,7 @@ EXAMPLES = lazy_pattern(r"(^|/)(examples?|tests)(/|$)")  # the same without the 
 # of a LIBRARY of modules, a provider block makes it a stack too.
 NO_STACK = lazy_pattern(r"(modules?|(^|/)test)(/|$)")
 LIBRARY = lazy_pattern(r"(modules|(^|/)module)(/|$)")
-ELSEWHERE = "These stacks read a state that no stack here writes, so edges may be missing"
-UNDETERMINED = "These stacks have a dependency that cannot be determined from the files"
-LIKELY = "These edges are likely, but the files do not prove them"
 EXCLUDED = "These stacks are left out, because Terragrunt excludes them"
-DANGLING = "These stacks name a dependency that is no unit here"
 
 
 def load_stack(directory: str, options: VariableOptions = (), unit: Unit | None = None) -> Config:
@@ -22020,11 +22144,21 @@ class Snapshot:
              fetched: Mapping[Release, Fetched] | None = None,
              with_references: bool = True, applied: AppliedReleases | None = None) -> Config:
         """Return a stack with its inputs. ``newer`` is the revision of it on which init has run."""
-        options = [("var-file", name) for name in environment.var_files] + self.options_for(stack)
-        disk = MountedDisk(self.disk) if fetched else self.disk
         unit = self.unit_for(stack, environment)
         if unit and fetched:
             unit = unit.with_fetched(fetched)
+        inputs = self.inputs_in(stack, environment, unit,
+                                MountedDisk(self.disk) if fetched else self.disk)
+        inputs.fetched = fetched or {}
+        inputs.applied = applied or {}
+        if newer and isinstance(self.disk, GitDisk):  # both revisions see the same .terraform
+            inputs.installed = newer.inputs.releases
+        return stack_with(unit and unit.module or stack, inputs, unit, with_references)
+
+    def inputs_in(self, stack: str, environment: Environment, unit: Unit | None,
+                  disk: Disk) -> Inputs:
+        """Return what a stack gets in an environment."""
+        options = [("var-file", name) for name in environment.var_files] + self.options_for(stack)
         inputs = unit.inputs(options) if unit else (
             Inputs(stack, self.root, disk).add_usual(options, dict(environment.env)))
         inputs.workspace = environment.workspace or inputs.workspace
@@ -22032,18 +22166,12 @@ class Snapshot:
             inputs.give_up("depends on how the stack is run", None)
             inputs.workspace = ""
         inputs.ruled_out = environment.ruled_out
-        inputs.fetched = fetched or {}
-        inputs.applied = applied or {}
-        if newer and isinstance(self.disk, GitDisk):  # both revisions see the same .terraform
-            inputs.installed = newer.inputs.releases
-        return stack_with(unit and unit.module or stack, inputs, unit, with_references)
+        return inputs
 
     def given_inputs(self, stack: str, *var_files: str) -> Inputs:
         """Return what a stack gets from its unit, its files and the command line."""
-        options = [("var-file", name) for name in var_files] + self.options_for(stack)
-        unit = self.unit_in(stack)
-        return unit.inputs(options) if unit else (
-            Inputs(stack, self.root, self.disk).add_usual(options))
+        environment = Environment(var_files=var_files)
+        return self.inputs_in(stack, environment, self.unit_in(stack), self.disk)
 
 
 class StackLayout(NamedTuple):
@@ -22138,6 +22266,23 @@ def add_stacks(tree: Snapshot, layout: StackLayout, plain: list[str], patterns: 
 # app reads the state of vpc  ->  StackOrder({"app": {"vpc"}, "vpc": set()}, causes, ...)
 
 
+class EdgeDoubt(Enum):
+    """Why a dependency between stacks is not sure. Answers list it under these words."""
+
+    ELSEWHERE = "These stacks read a state that no stack here writes, so edges may be missing"
+    UNDETERMINED = "These stacks have a dependency that cannot be determined from the files"
+    LIKELY = "These edges are likely, but the files do not prove them"
+    DANGLING = "These stacks name a dependency that is no unit here"
+
+
+class Targets(NamedTuple):
+    """The stacks that a dependency leads to."""
+
+    doubt: EdgeDoubt | None
+    found: list[str]  # those that get an edge
+    possible: list[str] = []  # with a doubt, all that it might lead to
+
+
 class Wiring:
     """Finds where the stacks of a snapshot keep their states, and which of them need each other."""
 
@@ -22170,44 +22315,52 @@ class Wiring:
         return ModuleInstance(config, self.inputs_of(stack, config))
 
     @cached_property
-    def backends(self) -> list[tuple[str, Backend]]:
-        """Each place where a stack may keep its state, with the name of the stack."""
-        return [(self.tree.name(stack), backend) for stack in self.tree.stacks
-                for backend in self.backends_of(stack, stack)]
+    def states(self) -> list[tuple[str, StateName]]:
+        """Each state that a stack may keep, with the name of the stack."""
+        return [(self.tree.name(stack), state) for stack in self.tree.stacks
+                for state in self.states_by_file(stack, stack).values()]
 
-    def backends_of(self, stack: str, home: str) -> list[Backend]:
-        """Return where a stack keeps its state: one place for each file of backend settings.
-
-        The path of a local state begins at ``home``.
-        """
-        return list(self.backends_by_file(stack, home).values())
-
-    @cached_for_one_command
-    def backends_by_file(self, stack: str, home: str) -> dict[str, Backend]:
-        """Map each file of backend settings to its state. Without any, "" stands for the block."""
-        unit = self.tree.unit_in(stack)
+    def backend_of(self, stack: str, environment: Environment) -> tuple[Value, Value]:
+        """Return the type and the settings of a stack's backend in an environment."""
+        unit = self.tree.unit_for(stack, environment)
         config = self.tree.config_of(stack)
         if unit and (kind := unit.setting("remote_state", "backend")):
-            return {"": backend_from(kind, unit.setting("remote_state", "config"), home)}
+            return kind, unit.setting("remote_state", "config")
         block = backend_block(config)
         if not block:
             may_generate = unit and (unit.unread or not unit.module
                                      or None in unit.generated.values())
-            is_open = config.incomplete or may_generate
-            return {"": backend_from(UNKNOWN if is_open else "local", {}, home)}
-        settings = block.body
-        if templates_of(("backend",), settings):
-            settings = as_map(value_or_unknown(
-                "the backend", partial(self.root_of(stack, config).evaluate, settings)))
-        own = backend_from(block.labels[0], settings, home)
+            return UNKNOWN if config.incomplete or may_generate else "local", {}
+        if not templates_of(("backend",), block.body):
+            return block.labels[0], block.body
+
+        def computed() -> Value:
+            root = self.root_of(stack, config) if environment == NO_ENVIRONMENT else ModuleInstance(
+                config, self.tree.inputs_in(stack, environment, unit, self.tree.disk))
+            return root.evaluate(block.body)
+        return block.labels[0], value_or_unknown("the backend", computed)
+
+    @cached_for_one_command
+    def states_by_file(self, stack: str, home: str,
+                       environment: Environment = NO_ENVIRONMENT) -> dict[str, StateName]:
+        """Map each file of backend settings to its state. Without any, "" stands for the block.
+
+        The path of a local state begins at ``home``.
+        """
+        kind, settings = self.backend_of(stack, environment)
+        own = state_name(kind, settings, home)
+        unit = self.tree.unit_in(stack)
+        takes_files = backend_block(self.tree.config_of(stack)) and not (
+            unit and unit.setting("remote_state", "backend"))
         endings = ".tfbackend", ".hcl", ".conf", ".config", ".tfvars"
         found = {}
-        for name in variable_files(self.tree.disk, stack, endings):
+        for name in variable_files(self.tree.disk, stack, endings) if takes_files else ():
             # That a file is for the backend is a guess from its name, or from a gap in the block.
             # It counts only if it sets a part of the state's name.
-            if "backend" in name or WILDCARD in own.state and not name.endswith(".tfvars"):
+            has_gap = WILDCARD in (*own.place, own.name) and own.kind in BACKENDS
+            if "backend" in name or has_gap and not name.endswith(".tfvars"):
                 body = read_settings(self.tree.disk, os.path.join(stack, name)).body
-                found[name] = backend_from(block.labels[0], {**settings, **body}, home)
+                found[name] = state_name(kind, {**as_map(settings), **body}, home)
         return {name: each for name, each in found.items() if each != own} or {"": own}
 
     def needs(self, stack: str, with_any_inputs: bool = False) -> Iterator[Need]:
@@ -22248,48 +22401,44 @@ class Wiring:
                         yield from states_read(module, block, stack)
 
     @cached_property
-    def backends_by_name(self) -> dict[str, list[tuple[str, Backend]]]:
-        """The ``backends`` by the name of their state. Those that may keep any stand under ""."""
-        found = grouped(self.backends, lambda each: each[1].state[-1])
-        for name, backend in self.backends:
-            if backend.workspaces and backend.state[0] != "s3":
-                found.setdefault("", []).append((name, backend))
+    def states_by_name(self) -> dict[str, list[tuple[str, StateName]]]:
+        """The ``states`` by their name and by their spelling, so that few have to be tried."""
+        found: dict[str, list[tuple[str, StateName]]] = {}
+        for stack, state in self.states:
+            for name in (state.name, state.spelling):
+                found.setdefault(name, []).append((stack, state))
         return found
 
-    def candidates_for(self, state: StateName) -> list[tuple[str, Backend]]:
-        """Return the backends whose name ends that of a state, so that few have to be tried."""
-        names = state[-1].split("/")
-        ends = ["/".join(names[at:]) for at in range(len(names))]
-        return [each for end in dict.fromkeys([*ends, ""])
-                for each in self.backends_by_name.get(end, ())]
-
-    def keepers(self, node: str, state: StateName) -> tuple[str, list[str], list[str]]:
-        """Return (why it is not sure, the stacks that keep a state, those that might keep it)."""
-        found = {name: backend.state for name, backend in self.candidates_for(state)
-                 if backend.keeps(state)}
-        if len(found) == 1 or len(set(found.values())) == 1 and (
-                WILDCARD not in "".join(next(iter(found.values())))):
-            return "", list(found), []
-        found = found or {name: backend.state for name, backend in self.backends
-                          if backend.may_keep(state) and name != node}
-        wanted = telling_words(state[-1])
-        fitting = [name for name, kept in found.items() if wanted and telling_words(kept[-1]) and (
-            WILDCARD not in kept[-1] or telling_words(kept[-1]) <= wanted)]
-        fitting = fitting or [name for name in found
-                              if wanted and telling_words(os.path.basename(name)) == wanted]
+    def keepers(self, node: str, read: StateName) -> Targets:
+        """Return the stacks that keep the state which another one reads."""
+        # 1. The files name one stack, or several that have the very same state.
+        found = {stack: state for name in [*sorted(read.names), *spellings_of(read.name)]
+                 for stack, state in self.states_by_name.get(name, ()) if state.keeps(read)}
+        states = {(each.place, each.name, each.server, each.told) for each in found.values()}
+        if len(found) == 1 or len(states) == 1 and states.pop()[-1] is StateTold.WHOLLY:
+            return Targets(None, list(found))
+        # 2. Of those that might keep it, only one has fitting words in its state or its directory.
+        found = found or {stack: state for stack, state in self.states
+                          if state.may_keep(read) and stack != node}
+        wanted = telling_words(read.name)
+        fitting = [stack for stack, kept in found.items() if wanted and telling_words(kept.name)
+                   and (WILDCARD not in kept.name or telling_words(kept.name) <= wanted)]
+        fitting = fitting or [stack for stack in found
+                              if wanted and telling_words(os.path.basename(stack)) == wanted]
         if len(fitting) == 1:
-            return LIKELY, fitting, list(found)
-        return UNDETERMINED if found else ELSEWHERE, [], list(found)
+            return Targets(EdgeDoubt.LIKELY, fitting, list(found))
+        return Targets(EdgeDoubt.UNDETERMINED if found else EdgeDoubt.ELSEWHERE, [], list(found))
 
-    def targets(self, node: str, need: Need) -> tuple[str, list[str], list[str]]:
-        """Return (why it is not sure, the stacks that a dependency names, those that it might)."""
+    def targets(self, node: str, need: Need) -> Targets:
+        """Return the stacks that a dependency leads to."""
         target = need.target
-        if isinstance(target, tuple):
+        if isinstance(target, StateName):
             return self.keepers(node, target)
         if not isinstance(target, str):
             end = name_pattern(target).rpartition(WILDCARD)[2].rpartition("./")[2].rstrip("/.")
-            return UNDETERMINED, [], [self.tree.name(stack) for stack in self.tree.stacks
-                                      if stack.endswith(end) or end.endswith(".hcl")]
+            return Targets(EdgeDoubt.UNDETERMINED, [], [
+                self.tree.name(stack) for stack in self.tree.stacks
+                if stack.endswith(end) or end.endswith(".hcl")])
         found = [target] if target in self.tree.stacks else [
             stack for stack in self.tree.stacks if is_inside(stack, os.path.join(target, GENERATED))
             or stack == os.path.realpath(target)]
@@ -22298,7 +22447,7 @@ class Wiring:
             self.tree.files.problems.append(Diagnostic(
                 "Dependency not found", f"{node} depends on {need.cause.text}, but there is no"
                 f" {UNIT} there. Correct the path.", need.cause.spot, severity="warning"))
-        return "" if found else DANGLING, list(map(self.tree.name, found)), []
+        return Targets(None if found else EdgeDoubt.DANGLING, list(map(self.tree.name, found)))
 
 
 @cached_for_one_command
@@ -22343,14 +22492,14 @@ def stack_order(below: Snapshot) -> StackOrder:
         node = below.name(stack)
         for need in wiring_of(below).needs(stack):
             doubt, found, possible = wiring_of(below).targets(node, need)
-            doubt = doubt or ("" if need.is_sure else LIKELY)
+            doubt = doubt or (None if need.is_sure else EdgeDoubt.LIKELY)
             for name in sorted(set(found) - {node}):  # a stack may read its own state
                 if name not in deps[node] or not doubt and (node, name) in causes.likely:
                     causes.between_stacks[node, name] = need.cause
                     (causes.likely.add if doubt else causes.likely.discard)((node, name))
                 deps[node].add(name)
             if doubt:
-                causes.open.append(OpenEnd(node, doubt, cause_text(need.cause, below.files),
+                causes.open.append(OpenEnd(node, doubt.value, cause_text(need.cause, below.files),
                                            frozenset(possible + found) - {node}, tuple(found)))
     for node, name in loop_edges(deps) & causes.likely:  # a guess never makes a loop
         deps[node].remove(name)
@@ -22621,6 +22770,11 @@ def is_anything_nearby(read: PathRead) -> bool:
     return is_handed and read.path.endswith(f"/./{WILDCARD}")
 
 
+def fixed_part(pattern: str) -> str:
+    """Return the directory before the first unknown piece of a path, or all of a known one."""
+    return os.path.dirname(pattern.partition(WILDCARD)[0]) if WILDCARD in pattern else pattern
+
+
 def fits_pattern(read: PathRead, path: str) -> bool:
     """Return whether a pattern names a file, or a directory above it."""
     pattern, access = read
@@ -22628,7 +22782,7 @@ def fits_pattern(read: PathRead, path: str) -> bool:
         return False
     if access is Access.LISTING:
         return may_be_same(pattern, path)
-    fixed = os.path.dirname(pattern.partition(WILDCARD)[0]) if WILDCARD in pattern else pattern
+    fixed = fixed_part(pattern)
     ending = pattern.rpartition(WILDCARD)[2]
     # 1. An unknown piece does not lead into the folder of a tool, such as that of the workflows.
     if HOUSEKEEPING.search(path[len(fixed):]) and not HOUSEKEEPING.search(pattern[len(fixed):]):
@@ -22656,6 +22810,12 @@ class Revisions:
     def in_new(self, side: Snapshot, path: str) -> str:
         """Return what a path of either side is in the new snapshot."""
         return rerooted(path, side.root, self.new.root)
+
+    @cached_property
+    def is_above(self) -> bool:
+        """Whether questions are about the stacks below the top."""
+        return (self.new.is_above or not self.new.stacks and self.old.is_above) and (
+            not self.old.is_stack)
 
     def files_of(self, side: Snapshot) -> list[str]:
         """Return the files and the links below the top of one side, if it is not in git."""
@@ -22761,7 +22921,7 @@ class Revisions:
     def fitting(self, side: Snapshot, read: PathRead) -> list[Touch]:
         """Return the changed files that a pattern may stand for."""
         pattern, access = read
-        fixed = os.path.dirname(pattern.partition(WILDCARD)[0]) if WILDCARD in pattern else pattern
+        fixed = fixed_part(pattern)
         rest = pattern[len(fixed):]
         found: list[Touch] = []
         if fixed and not re.search(rf"[/{WILDCARD}]\.\.([/{WILDCARD}]|\Z)", rest):
@@ -23299,6 +23459,108 @@ def combined_bindings(bindings: list[Binding]) -> list[list[VariableFile]]:
     return found
 
 
+# --- a run and its state --------------------------------------------------------------
+# RunSide(main, "/repo/app", prod.tfvars).states  ->  {"": StateName("s3", ("b",), "prod/app", ...)}
+#
+# A run is one stack with its inputs and its state. An old run and a new one are a pair if they have
+# the same state. Where the backends do not tell, directories and the names of environments do.
+
+
+class Sureness(IntEnum):
+    """How sure it is that a run is made, and that its old side is what its state holds."""
+
+    # It is declared or inferred. What its forecast is sure of will happen.
+    KNOWN = auto()
+    # It is made, but perhaps on another state than its old side had. A deleted block loses its
+    # objects on any state. All other changes are uncertain.
+    GUESSED = auto()
+    # There is only a sign that it is made. It adds nothing but the destructions that no other run
+    # shows, and those are uncertain. It has no findings, and it closes no changed file.
+    POSSIBLE = auto()
+    # There is not even a sign. It is dropped unless it alone reads a changed data file, and then
+    # it counts as POSSIBLE.
+    UNLIKELY = auto()
+
+
+class RunSide(NamedTuple):
+    """A run in one revision. Without an environment, it stands for its whole stack."""
+
+    tree: Snapshot
+    stack: str
+    environment: Environment = NO_ENVIRONMENT
+
+    @property
+    def unit(self) -> Unit | None:
+        """The unit of Terragrunt as it is in this environment, if the stack is one."""
+        return self.tree.unit_for(self.stack, self.environment)
+
+    @property
+    def states(self) -> dict[str, StateName]:
+        """Its state, named alike in both revisions, under the file of backend settings or "".
+
+        There are several if the stack has several such files, and none is named like its variables.
+        """
+        home = os.path.relpath(self.stack, self.tree.root)
+        found = wiring_of(self.tree).states_by_file(self.stack, home, self.environment.inputs)
+        words = path_words(self.environment.last_file) - PLAIN_WORDS
+        own = [file for file in found if words and words <= path_words(file)]
+        workspace = "" if self.environment.workspace == "default" else self.environment.workspace
+        return {file: found[file]._replace(workspace=workspace)
+                for file in (own if len(own) == 1 else found)}
+
+    @property
+    def uses_workspaces(self) -> bool:
+        """Whether there is a sign that its stack has a state for each of several workspaces."""
+        return ".workspace" in self.tree.config_of(self.stack).own_text or any(
+            "workspace" in block.body for block in self.tree.own_settings.blocks_for(self.stack))
+
+    @property
+    def with_any_inputs(self) -> RunSide:
+        """The same stack with inputs that may be anything."""
+        return self._replace(environment=ANY_ENVIRONMENT)
+
+    def shares_state(self, other: RunSide) -> bool:
+        """Return whether two sides have a state in common, or one that is made of equal parts."""
+        return not {*self.states.values()}.isdisjoint(other.states.values())
+
+
+Holders = Mapping[StateName, Collection[RunSide]]  # the runs of one revision, by their states
+
+
+def holders_of(sides: Iterable[RunSide]) -> dict[StateName, list[RunSide]]:
+    """Return some runs by their states. One that the pipeline has to name is left out."""
+    found: dict[StateName, list[RunSide]] = {}
+    for side in sides:
+        for state in dict.fromkeys(side.states.values()):
+            if state.told is not StateTold.HARDLY:
+                found.setdefault(state, []).append(side)
+    return found
+
+
+def old_side_by_state(new: RunSide, namesake: RunSide | None,
+                      holders: Holders) -> tuple[RunSide, Sureness] | None:
+    """Return the old run that had the state of a new one, unless that is its ``namesake``.
+
+    This pairs stacks and environments alike. The namesake has the same directory or the same name.
+    """
+    if namesake and new.shares_state(namesake):
+        return None
+    for state in new.states.values():
+        # If several had it, the pipeline must be telling their states apart.
+        if len(holders.get(state, ())) == 1:
+            old, = holders[state]
+            # A run that gets another backend may be meant to take its own state along.
+            is_sure = state.told is StateTold.WHOLLY and not namesake
+            return old, Sureness.KNOWN if is_sure else Sureness.GUESSED
+    return None
+
+
+def perhaps_same_state(other: str, address: str = "") -> NotCompared:
+    """Return that a run was compared with an old one which may have had another state."""
+    return NotCompared(OpenKind.STATE, address, f"It was compared with {other}, but the files do"
+                       " not tell whether it has the same state.")
+
+
 # --- the environments of a stack ------------------------------------------------------
 # the settings, the bound files and the workspaces of both revisions  ->  [EnvironmentPair(...)]
 
@@ -23309,10 +23571,8 @@ class EnvironmentPair(NamedTuple):
     name: str
     old: Environment | None
     new: Environment | None
-    is_guess: bool = False  # whether it is in doubt that the old side is what its state holds
+    sureness: Sureness = Sureness.KNOWN
     doubt: NotCompared | None = None  # what is not compared although it is
-    is_declared: bool = False  # whether it comes from the settings
-    is_possible: bool = False  # whether there is only a sign that the stack is run like this
 
     @property
     def latest(self) -> Environment:
@@ -23320,10 +23580,23 @@ class EnvironmentPair(NamedTuple):
         return self.new or self.old or NO_ENVIRONMENT
 
     @property
+    def is_declared(self) -> bool:
+        """Whether it comes from the settings."""
+        return bool(self.latest.block)
+
+    @property
+    def has_same_inputs(self) -> bool:
+        """Whether both revisions have it, with the same files, workspace and variables."""
+        return bool(self.old and self.new and self.old.inputs == self.new.inputs)
+
+    @property
     def is_declared_anew(self) -> bool:
         """Whether its settings have changed in a way that matters."""
-        return self.is_declared and (not (self.old and self.new) or bool(self.doubt)
-                                     or self.old[1:] != self.new[1:])
+        return self.is_declared and (bool(self.doubt) or not self.has_same_inputs)
+
+    def at_most(self, sureness: Sureness) -> EnvironmentPair:
+        """Return the same pair, unless it is surer than this."""
+        return self._replace(sureness=max(self.sureness, sureness))
 
 
 AS_IT_IS = EnvironmentPair("", NO_ENVIRONMENT, NO_ENVIRONMENT)
@@ -23424,11 +23697,47 @@ class StackEnvironments:
     @cached_property
     def pairs(self) -> list[EnvironmentPair]:
         """The declared and the inferred environments."""
-        found = [each._replace(is_declared=True) for each in self.declared_pairs()]
-        taken = {each.latest[1:] for each in found}
+        declared = self.declared_pairs()
+        taken = {each.latest.inputs for each in declared}
         inferred = with_moved_files([*map(self.inferred_pair, self.bindings)])
-        inferred = self.with_split_files(inferred)
-        return found + [each for each in inferred if each.latest[1:] not in taken]
+        inferred = [each for each in self.with_split_files(inferred)
+                    if each.latest.inputs not in taken]
+        return self.paired_by_state(declared) + self.paired_by_state(inferred)
+
+    def paired_by_state(self, pairs: list[EnvironmentPair]) -> list[EnvironmentPair]:
+        """Return some environments, each with the old one that had its state.
+
+        So prod.tfvars goes on as live.tfvars if both give the backend the key "prod", or if each is
+        the only file of a stack whose backend has one key.
+        """
+        may_have_moved = [each for each in pairs if each.new and (
+            not each.old or self.paths_in(each) & self.binder.changed)]
+        if not (self.former and may_have_moved and any(each.old for each in pairs)):
+            return pairs
+        olds = {each.name: RunSide(self.binder.old, self.former, each.old)
+                for each in pairs if each.old}
+        news = {each.name: RunSide(self.binder.new, self.stack, each.new)
+                for each in pairs if each.new}
+        # A state that several new environments have tells nothing about one of them.
+        now = holders_of(news.values())
+        holders = {state: sides for state, sides in holders_of(olds.values()).items()
+                   if len(now.get(state, ())) == 1}
+        names = {side: name for name, side in olds.items()}
+        found = {each.name: each for each in pairs}
+        for pair in may_have_moved:
+            new = news[pair.name]
+            if not (match := old_side_by_state(new, olds.get(pair.name), holders)):
+                continue
+            old, sureness = match
+            # Without a backend of its own, or with workspaces, the pipeline may go by the name.
+            if new.uses_workspaces and not new.environment.workspace or not (
+                    new.unit or backend_block(new.tree.config_of(new.stack))):
+                sureness = Sureness.GUESSED
+            doubt = None if sureness is Sureness.KNOWN else perhaps_same_state(names[old], pair.name)
+            found[pair.name] = EnvironmentPair(pair.name, old.environment, pair.new, sureness, doubt)
+            if names[old] not in news:
+                found.pop(names[old], None)
+        return list(found.values())
 
     def has_given_keys(self, pair: EnvironmentPair, name: str) -> bool:
         """Return whether an environment has lost a variable that a new file sets as it did."""
@@ -23452,7 +23761,7 @@ class StackEnvironments:
             for each in givers:
                 layered = each.latest._replace(var_files=(name, *each.latest.var_files))
                 found[each.name] = each._replace(new=layered) if is_layer else (
-                    each._replace(is_guess=True))
+                    each.at_most(Sureness.GUESSED))
             if is_layer:
                 del found[name]
         return list(found.values())
@@ -23467,7 +23776,8 @@ class StackEnvironments:
         is_settled = self.now and self.had_files
         if self.pairs and self.former and not is_settled and self.can_do_without_files():
             bare = Environment(var_files=(NO_FILE,))
-            found = [*found, EnvironmentPair("", bare, bare, is_possible=self.had_files)]
+            sureness = Sureness.POSSIBLE if self.had_files else Sureness.KNOWN
+            found = [*found, EnvironmentPair("", bare, bare, sureness)]
         # New settings end such doubts at once, or else their author would never see a green check.
         taken = {frozenset(each.latest.var_files) for each in found}
         return found + [each for each in self.possible_pairs() if not self.now
@@ -23499,7 +23809,7 @@ class StackEnvironments:
             whole = Environment(" + ".join(names), names)
             old, new = self.in_old(whole), self.in_new(whole)
             if NO_FILE not in (*old.var_files, *new.var_files) or not self.pairs:
-                yield EnvironmentPair(whole.name, old, new, is_possible=True)
+                yield EnvironmentPair(whole.name, old, new, Sureness.POSSIBLE)
 
     def declared(self, side: Snapshot, place: str) -> list[Environment]:
         """Return the environments that the settings of one side give the stack."""
@@ -23570,7 +23880,7 @@ class StackEnvironments:
             elif self.then or not self.former:
                 pairs.append(EnvironmentPair(new.name, None, new))
             else:
-                pairs.append(EnvironmentPair(new.name, before, new, is_guess=True))
+                pairs.append(EnvironmentPair(new.name, before, new, Sureness.GUESSED))
         return pairs
 
     def sides_of(self, binding: Binding) -> list[Environment | None]:
@@ -23601,25 +23911,23 @@ class StackEnvironments:
         name = binding.name
         old, new = self.presence[name]
         came = [other for other, (before, _) in self.presence.items() if self.former and not before]
-        is_guess = not binding.is_likely
-        doubt = None
         # 1. Where its file comes or goes, the stack may have been run with the rest, or may be now.
         rest = [file for file in binding.files if file.name != name]
         needed = self.binder.required(self.stack, self.former) & variables_of(binding.files)
         if self.former and not (old and new) and rest and needed <= variables_of(rest):
             whole = Environment(name, tuple(file.name for file in binding.files))
-            return EnvironmentPair(name, self.in_old(whole), self.in_new(whole), True, doubt)
+            return EnvironmentPair(name, self.in_old(whole), self.in_new(whole), Sureness.GUESSED)
         # 2. A file that goes while another comes may have been renamed.
         if came and not new:
-            doubt = not_renamed(name, came[0])
-            is_guess = True
+            return EnvironmentPair(name, old, new, Sureness.GUESSED, not_renamed(name, came[0]))
         # 3. A first file takes over what was there, but nothing tells that it has the same state.
         if self.former and not self.had_files:
-            return EnvironmentPair(name, NO_ENVIRONMENT, new, True, doubt)
+            return EnvironmentPair(name, NO_ENVIRONMENT, new, Sureness.GUESSED)
         # 4. In the same way, the stack without files may take over from one that goes.
-        if old and not new and not came and self.goes_on_without(binding):
-            return EnvironmentPair(name, old, Environment(name, (NO_FILE,)), True, doubt)
-        return EnvironmentPair(name, old, new, is_guess, doubt)
+        if old and not new and self.goes_on_without(binding):
+            return EnvironmentPair(name, old, Environment(name, (NO_FILE,)), Sureness.GUESSED)
+        return EnvironmentPair(name, old, new,
+                               Sureness.KNOWN if binding.is_likely else Sureness.GUESSED)
 
     def goes_on_without(self, binding: Binding) -> bool:
         """Return whether a stack stays with no environment, or now always reads what one set."""
@@ -23758,21 +24066,18 @@ def in_workspaces(pair: EnvironmentPair, old: Config, new: Config,
     found = [within(f"workspace {key}", workspace=key) for key in sorted(free)]
     if own:
         found = [within(f"workspace {own}", workspace=own),
-                 *(each._replace(is_guess=True) for each in found)]
+                 *(each.at_most(Sureness.GUESSED) for each in found)]
     # non-prod.tfvars has the word prod too, so only the whole name rules the fallback out.
     is_sure_of_own = own and own in re.split(r"[/.]", pair.name)
     if keys and not (is_sure_of_own or then.required or now.required):
         other = within("any other workspace", ruled_out=frozenset(keys))
-        found.append(other._replace(is_possible=True))
+        found.append(other.at_most(Sureness.POSSIBLE))
     return found or [pair]
 
 
 # --- the runs of a change -------------------------------------------------------------
 # stacks/prod is gone, and the new envs/prod has its backend
 #   ->  [StackPair("/repo/envs/prod", former="/repo/stacks/prod")]
-#
-# A run is one stack with its inputs and its state. An old stack and a new one are a pair if they
-# have the same state. Where the backends do not tell, their directories do.
 
 MOST_LIKENESSES = 20  # how many removed stacks a new directory is compared with, word by word
 
@@ -23783,66 +24088,97 @@ class StackPair(NamedTuple):
     stack: str
     former: str  # its old directory, or "" if it is new
     is_removed: bool = False
-    is_possible: bool = False  # whether there is only a sign that it is applied on its own
-    has_sign: bool = True  # False if only a data file that it alone reads could be that sign
-    is_guess: bool = False  # whether it is in doubt that it has the state of the former one
+    sureness: Sureness = Sureness.KNOWN
     model: str = ""  # the old directory that a new stack was made from, though not its state
+
+    @property
+    def is_possible(self) -> bool:
+        """Whether it may not be applied on its own at all."""
+        return self.sureness >= Sureness.POSSIBLE
 
 
 class Run(NamedTuple):
     """A stack in one of its environments, before and after a change."""
 
+    revisions: Revisions
     pair: StackPair
     environment: EnvironmentPair
 
     @property
+    def old(self) -> RunSide | None:
+        """The run with its inputs and its state before the change, or None if it is new."""
+        if not (self.pair.former and self.environment.old):
+            return None
+        return RunSide(self.revisions.old, self.pair.former, self.environment.old)
+
+    @property
+    def new(self) -> RunSide | None:
+        """The same after the change, or None if it is gone."""
+        if self.pair.is_removed or not self.environment.new:
+            return None
+        return RunSide(self.revisions.new, self.pair.stack, self.environment.new)
+
+    @property
+    def latest(self) -> RunSide:
+        """The new side, or the old one if the run is gone."""
+        return self.new or self.old or RunSide(self.revisions.old, self.pair.former)
+
+    @property
+    def sureness(self) -> Sureness:
+        """That of its stack or that of its environment, whichever is less."""
+        return max(self.pair.sureness, self.environment.sureness)
+
+    @property
     def is_possible(self) -> bool:
-        """Whether it is neither declared nor inferred. Then it adds only what it may destroy."""
-        return self.pair.is_possible or self.environment.is_possible
+        """Whether it may not be made at all."""
+        return self.sureness >= Sureness.POSSIBLE
 
+    @property
+    def is_in_place(self) -> bool:
+        """Whether its old side has the same directory."""
+        return self.pair.former == self.revisions.in_old(self.pair.stack)
 
-def backends_in(side: Snapshot, stack: str) -> dict[str, Backend]:
-    """Map each file of backend settings to its state, named alike in both revisions."""
-    return wiring_of(side).backends_by_file(stack, os.path.relpath(stack, side.root))
-
-
-def is_told(backend: Backend) -> bool:
-    """Return whether the files tell which state a backend has."""
-    return WILDCARD not in "".join(backend.state)
-
-
-@cached_for_one_command
-def state_holders(side: Snapshot) -> dict[Backend, list[tuple[str, str]]]:
-    """Map each known state of a repository to its stacks, each with its file of settings."""
-    found: dict[Backend, list[tuple[str, str]]] = {}
-    for stack in sorted(side.whole.layout.stacks):
-        for file, backend in backends_in(side.whole, stack).items():
-            if is_told(backend):
-                found.setdefault(backend, []).append((stack, file))
-
-    def files_in(stack: str) -> set[str]:
-        return {os.path.join(stack, name) for name in configuration_files(stack, side.disk)}
-    # A directory that only lends its files to the others through links has no state of its own.
-    for holders in (each for each in found.values() if len(each) > 1):
-        lent = {side.disk.real(path) for stack, _ in holders for path in files_in(stack)
-                if side.disk.is_link(path)}
-        holders[:] = [(stack, file) for stack, file in holders if not lent
-                      or side.unit_in(stack) or has_own_inputs(side.whole, stack)
-                      or not files_in(stack) <= lent]
-    return found
-
-
-def uses_workspaces(side: Snapshot, stack: str) -> bool:
-    """Return whether there is a sign that a stack has a state for each of several workspaces."""
-    settings = side.own_settings
-    return ".workspace" in side.config_of(stack).own_text or any(
-        "workspace" in block.body for block in settings.blocks_for(stack))
+    @property
+    def has_other_sides(self) -> bool:
+        """Whether it comes, goes or moves, so that one side cannot clear it."""
+        return self.pair.is_removed or not (self.is_in_place and self.environment.has_same_inputs)
 
 
 def has_own_inputs(side: Snapshot, place: str) -> bool:
     """Return whether a directory has a file of variables or a state, as only a stack needs."""
     return bool(side.layout.variable_files.get(place)) or (
         side.disk.exists(os.path.join(place, "terraform.tfstate")))
+
+
+@cached_for_one_command
+def lent_files(side: Snapshot) -> dict[str, list[str]]:
+    """Return the configuration files that other directories link to, by their directory."""
+    links = (os.path.join(place, name) for place, names in side.whole.listed.items()
+             for name in names if MODULE_FILE.search(name))
+    targets = {link: side.disk.real(link) for link in links if side.disk.is_link(link)}
+    return grouped({target for link, target in targets.items()
+                    if os.path.dirname(target) != os.path.dirname(link)}, os.path.dirname)
+
+
+def may_only_lend(side: Snapshot, stack: str) -> bool:
+    """Return whether others link to a directory's files, and it has no inputs to be applied with."""
+    return stack in lent_files(side) and not (
+        side.unit_in(stack) or side.is_declared(stack) or has_own_inputs(side.whole, stack))
+
+
+def lends_all_files(side: Snapshot, stack: str) -> bool:
+    """Return whether others link to each configuration file of a directory."""
+    return len(lent_files(side).get(stack, ())) >= len(configuration_files(stack, side.disk))
+
+
+@cached_for_one_command
+def stack_holders(side: Snapshot) -> Holders:
+    """Return the stacks of a whole repository by their states."""
+    found = holders_of(RunSide(side.whole, stack) for stack in sorted(side.whole.layout.stacks))
+    # With common/backend.tf and a link to it in prod, the state is that of prod alone.
+    return {state: [each for each in sides if len(sides) == 1 or not (
+        may_only_lend(side, each.stack) and lends_all_files(side, each.stack))]
+        for state, sides in found.items()}
 
 
 class StackPairing:
@@ -23919,31 +24255,32 @@ class StackPairing:
 
     def by_state(self, stack: str) -> StackPair | None:
         """Pair a stack with the old one that had its state, if that was in another directory."""
-        states = [each for each in backends_in(self.new, stack).values() if is_told(each)]
+        new = RunSide(self.new, stack)
         former = self.in_place(stack)
-        if former and not {*states}.isdisjoint(backends_in(self.old, former).values()):
+        namesake = RunSide(self.old, former) if former else None
+        if namesake and new.shares_state(namesake):
+            return None  # which spares a look at all the old stacks
+        if not (match := old_side_by_state(new, namesake, stack_holders(self.old))):
             return None
-        for state in states:
-            holders = {holder for holder, _ in state_holders(self.old).get(state, ())}
-            # If several stacks had it, the pipeline must be telling their states apart.
-            if len(holders) == 1:
-                holder, = holders
-                # A stack that gets another backend may be meant to take its own state along.
-                is_guess = bool(former) or uses_workspaces(self.new, stack) and (
-                    self.revisions.in_new(self.old, holder) in self.new.whole.stacks)
-                return StackPair(stack, holder, is_guess=is_guess)
-        return None
+        old, sureness = match
+        # A copy may be run in other workspaces than its original.
+        is_copy = self.revisions.in_new(self.old, old.stack) in self.new.whole.stacks
+        if is_copy and new.uses_workspaces:
+            sureness = Sureness.GUESSED
+        return StackPair(stack, old.stack, sureness=sureness)
 
     def by_likeness(self, stack: str) -> StackPair:
         """Pair a new directory with the removed one that it looks like, if the backends agree."""
         model = self.models.get(stack, "")
-        then = wiring_of(self.old).backends_of(model, "") if model else []
-        alike = [each for each in wiring_of(self.new).backends_of(stack, "") if each in then]
+        then = wiring_of(self.old).states_by_file(model, "").values() if model else ()
+        alike = [each for each in wiring_of(self.new).states_by_file(stack, "").values()
+                 if each in then]
         # A local state moves with its directory, but only if it lies in there.
-        alike = [each for each in alike if not each.state[-1].startswith("..")]
+        alike = [each for each in alike if not each.name.startswith("..")]
         if not alike:
             return StackPair(stack, "", model=model)
-        return StackPair(stack, model, is_guess=not all(map(is_told, alike)))
+        is_sure = all(each.told is StateTold.WHOLLY for each in alike)
+        return StackPair(stack, model, sureness=Sureness.KNOWN if is_sure else Sureness.GUESSED)
 
     def paired(self, stack: str) -> StackPair:
         """Return a new stack with the old one that has its objects."""
@@ -23952,33 +24289,20 @@ class StackPairing:
         found = self.by_state(stack) if may_have_moved else None
         return found or (StackPair(stack, former) if former else self.by_likeness(stack))
 
-    @cached_property
-    def lent(self) -> set[str]:
-        """The configuration files that are the targets of links in other directories."""
-        targets = {link: self.new.disk.real(link) for link in self.revisions.links}
-        return {target for link, target in targets.items()
-                if MODULE_FILE.search(link) and os.path.dirname(target) != os.path.dirname(link)}
-
-    @cached_property
-    def lenders(self) -> set[str]:
-        """The directories of those files."""
-        return set(map(os.path.dirname, self.lent))
-
     def only_lends_files(self, stack: str) -> bool:
         """Return whether others link to a stack's files, and nothing shows that it is applied."""
-        if stack not in self.lenders or self.new.unit_in(stack) or self.new.is_declared(stack):
+        if stack == self.new.top or not may_only_lend(self.new, stack):
             return False
-        has_backend = backend_block(self.new.config_in(stack)) and any(
-            state_holders(self.new).get(each) == [(stack, file)]
-            for file, each in backends_in(self.new, stack).items())
-        return not (has_backend or has_own_inputs(self.new, stack) or stack == self.new.top)
+        own = RunSide(self.new.whole, stack)
+        return not (backend_block(self.new.config_in(stack)) and any(
+            stack_holders(self.new).get(state) == [own] and state.told is StateTold.WHOLLY
+            for state in own.states.values()))
 
     def is_whole_stack(self, lender: str) -> bool:
         """Return whether a directory that lends files has more than those, or a provider."""
-        names = configuration_files(lender, self.new.disk)
         config = self.new.config_in(lender)
-        return (any(os.path.join(lender, name) not in self.lent for name in names)
-                or bool(backend_block(config)) or any(config.of_kind("provider"))
+        return (not lends_all_files(self.new, lender) or bool(backend_block(config))
+                or any(config.of_kind("provider"))
                 or self.new.disk.exists(os.path.join(lender, LOCK_FILE)))
 
     def shows_use(self, place: str) -> bool:
@@ -24005,9 +24329,9 @@ class StackPairing:
                 continue
             is_hidden = SAMPLES.search(new.name(place)) and not EXAMPLES.search(new.name(place))
             if self.shows_use(place) or is_hidden and place not in new.layout.called:
-                yield StackPair(place, self.in_place(place), is_possible=True)
+                yield StackPair(place, self.in_place(place), sureness=Sureness.POSSIBLE)
             elif self.revisions.has_new_data and place not in new.layout.called:
-                yield StackPair(place, self.in_place(place), is_possible=True, has_sign=False)
+                yield StackPair(place, self.in_place(place), sureness=Sureness.UNLIKELY)
 
     @cached_property
     def pairs(self) -> list[StackPair]:
@@ -24018,7 +24342,7 @@ class StackPairing:
         found = [self.paired(stack) for stack in sorted({*new.layout.stacks, *emptied})]
         # 1. A stack whose state has moved to a new directory begins anew.
         taken = {each.former for each in found
-                 if each.former != in_old(each.stack) and not each.is_guess}
+                 if each.former != in_old(each.stack) and each.sureness is Sureness.KNOWN}
         found = [each._replace(former="", model=each.former)
                  if each.former == in_old(each.stack) and each.former in taken
                  and self.has_left_its_state(each) else each for each in found]
@@ -24026,7 +24350,8 @@ class StackPairing:
         found = [each for each in found if not new.is_skipped(each.stack)
                  or each.former and not self.old.is_skipped(each.former)]
         # 3. What only lends its files is no stack, but may be applied if there is a sign of that.
-        found = [each._replace(is_possible=self.only_lends_files(each.stack)) for each in found]
+        found = [each._replace(sureness=Sureness.POSSIBLE) if self.only_lends_files(each.stack)
+                 else each for each in found]
         found = [each for each in found if not each.is_possible or self.is_whole_stack(each.stack)]
         formers = {each.former for each in found}
         found += [StackPair(stack, in_old(stack), is_removed=True) for stack in self.removed
@@ -24036,22 +24361,42 @@ class StackPairing:
 
     def has_left_its_state(self, pair: StackPair) -> bool:
         """Return whether a stack has none of the states that its directory had."""
-        then = backends_in(self.old, pair.former).values()
-        return {*then}.isdisjoint(backends_in(self.new, pair.stack).values())
+        return not RunSide(self.new, pair.stack).shares_state(RunSide(self.old, pair.former))
 
 
 def newly_shared_states(revisions: Revisions, pair: StackPair) -> Iterator[str]:
     """Yield each run that has one state with a run of a stack, and did not before the change."""
-    old = revisions.old
-    new = revisions.new
-    then = backends_in(old, pair.former) if pair.former == revisions.in_old(pair.stack) else {}
-    for file, backend in backends_in(new, pair.stack).items():
-        if then.get(file) == backend or not is_told(backend) or uses_workspaces(new, pair.stack):
-            continue
-        if len(state_holders(old).get(backend, ())) < 2:
-            yield from (new.name(path_in(stack, name))
-                        for stack, name in state_holders(new).get(backend, ())
-                        if (stack, name) != (pair.stack, file))
+    def places(side: Snapshot, state: StateName) -> list[str]:
+        return [path_in(holder.stack, file) for holder in stack_holders(side).get(state, ())
+                for file, each in holder.states.items() if each == state]
+    new = RunSide(revisions.new, pair.stack)
+    is_in_place = pair.former == revisions.in_old(pair.stack)
+    then = RunSide(revisions.old, pair.former).states if is_in_place else {}
+    for file, state in new.states.items():
+        is_new = then.get(file) != state and state.told is StateTold.WHOLLY
+        if is_new and not new.uses_workspaces and len(places(revisions.old, state)) < 2:
+            yield from (revisions.new.name(place) for place in places(revisions.new, state)
+                        if place != path_in(pair.stack, file))
+
+
+class RunListing:
+    """The runs of two revisions, each old one paired with the new one that has its objects."""
+
+    def __init__(self, revisions: Revisions) -> None:
+        self.revisions = revisions
+        self.binder = Binder(revisions)
+        self.pairing = StackPairing(revisions, self.binder)
+        self.runs = [run for pair in (self.pairing.pairs if revisions.changed else ())
+                     for run in self.runs_of(pair)]
+
+    @cached_for_one_command
+    def environments(self, pair: StackPair) -> StackEnvironments:
+        """Return the environments of a stack."""
+        return StackEnvironments(self.binder, pair.stack, pair.former)
+
+    def runs_of(self, pair: StackPair) -> list[Run]:
+        """Return all ways in which a stack may be run."""
+        return [Run(self.revisions, pair, each) for each in self.environments(pair).every]
 
 
 # --- the runs that a change touches ---------------------------------------------------
@@ -24089,28 +24434,23 @@ def is_alternative(pattern: str, read: str, other: str) -> bool:
 class Observer:
     """Finds the changed files that each run reads."""
 
-    def __init__(self, revisions: Revisions, binder: Binder, runs: Sequence[Run]) -> None:
-        self.revisions = revisions
-        self.binder = binder
-        self.runs = runs
+    def __init__(self, listing: RunListing) -> None:
+        self.listing = listing
+        self.revisions = listing.revisions
+        self.binder = listing.binder
+        self.runs = listing.runs
+        self.touched = self.touched_runs()
 
-    def side_of(self, run: Run) -> tuple[Snapshot, str, Environment]:
-        """Return the side on which a run is observed: the new one, unless it is gone from there."""
-        if run.environment.new and not run.pair.is_removed:
-            return self.revisions.new, run.pair.stack, run.environment.new
-        return self.revisions.old, run.pair.former, run.environment.old or NO_ENVIRONMENT
-
-    def reads_in(self, side: Snapshot, stack: str, environment: Environment,
-                 config: Config, with_guesses: bool = True) -> set[PathRead]:
+    def reads_in(self, side: RunSide, config: Config, with_guesses: bool = True) -> set[PathRead]:
         """Return all that a loaded stack reads, with its unit and its backend."""
-        unit = side.unit_for(stack, environment)
+        tree, stack, _ = side
         found = reads_of(config, with_guesses and self.revisions.has_new_data)
-        if unit:
-            found = found | unit_reads(unit, self.revisions.has_new_data)
-        if self.revisions.nearby.get(self.revisions.in_new(side, stack)):
+        if side.unit:
+            found = found | unit_reads(side.unit, self.revisions.has_new_data)
+        if self.revisions.nearby.get(self.revisions.in_new(tree, stack)):
             found = found | {PathRead(os.path.join(stack, name), Access.OWN_FILE)
-                             for name in backends_in(side, stack) if name}
-        return found.union(*(self.named_in(side, each) for each in found
+                             for name in RunSide(tree, stack).states if name}
+        return found.union(*(self.named_in(tree, each) for each in found
                              if each.access is Access.HANDED and WILDCARD not in each.path))
 
     @cached_for_one_command
@@ -24124,44 +24464,48 @@ class Observer:
         return set()
 
     @cached_for_one_command
-    def observed(self, side: Snapshot, stack: str, environment: Environment) -> set[PathRead]:
-        """Return what a stack reads in an environment. One that cannot be loaded may read more."""
+    def observed(self, side: RunSide) -> set[PathRead]:
+        """Return what one side of a run reads. One that cannot be loaded may read more."""
         try:
-            config = side.load(stack, environment, with_references=False)
-            return self.reads_in(side, stack, environment, config)
+            config = side.tree.load(side.stack, side.environment, with_references=False)
+            return self.reads_in(side, config)
         except ConfigError:  # comparing it will show the error
-            if environment.is_any:
-                return {PathRead(stack, Access.ROOT), PathRead(WILDCARD, Access.UNSEEN_MODULE)}
-            return self.observed(side, stack, ANY_ENVIRONMENT) | chosen_reads(stack, environment)
+            if side.environment.is_any:
+                return {PathRead(side.stack, Access.ROOT), PathRead(WILDCARD, Access.UNSEEN_MODULE)}
+            return self.observed(side.with_any_inputs) | chosen_reads(side.stack, side.environment)
 
-    def may_concern(self, run: Run) -> bool:
+    def changed_among(self, side: RunSide, reads: Iterable[PathRead]) -> list[Touch]:
+        """Return the changed files among some reads of one side."""
+        return self.revisions.touches(side.tree, side.stack, reads)
+
+    def may_concern(self, side: RunSide) -> bool:
         """Return False for a run that cannot read a changed file. This only spares work.
 
         It observes a stack once, with all inputs unknown, instead of once in each environment.
         """
-        side, stack, environment = self.side_of(run)
         # With unknown inputs, a guess about a path could miss. A unit has its inputs anyway.
-        if self.revisions.has_new_data or side.unit_in(stack) or not environment.var_files:
+        if self.revisions.has_new_data or side.unit or not side.environment.var_files:
             return True
-        if self.revisions.touches(side, stack, chosen_reads(stack, environment)):
+        if self.changed_among(side, chosen_reads(side.stack, side.environment)):
             return True
-        return self.may_concern_stack(side, stack)
+        return self.may_concern_stack(side.with_any_inputs)
 
     @cached_for_one_command
-    def may_concern_stack(self, side: Snapshot, stack: str) -> bool:
-        """Return whether a stack may read a changed file with some inputs."""
-        reads = self.observed(side, stack, ANY_ENVIRONMENT)
+    def may_concern_stack(self, side: RunSide) -> bool:
+        """Return whether a stack whose inputs are all unknown may read a changed file."""
+        reads = self.observed(side)
         if any(each.access is Access.UNSEEN_MODULE for each in reads):
             return True
         # An unknown piece may turn out to be any text, so all files fit, as they do for fileset().
         wide = {PathRead(each.path + ending, Access.LISTING) for each in reads
                 if not each.access.is_seen for ending in ("", f"/{WILDCARD}")}
-        return bool(self.revisions.touches(side, stack, reads | wide))
+        return bool(self.changed_among(side, reads | wide))
 
     @cached_property
     def chosen(self) -> set[str]:
         """The files of variables that some run is given."""
-        return {read.path for run in self.runs for side in run.environment[1:3] if side
+        return {read.path for run in self.runs
+                for side in (run.environment.old, run.environment.new) if side
                 for read in chosen_reads(run.pair.stack, side)}
 
     @cached_property
@@ -24182,10 +24526,9 @@ class Observer:
                 key in declared for key in self.binder.changed_keys(touch.file))
         return True
 
-    def touches_among(self, run: Run,
-                      sides: Iterable[tuple[Snapshot, str, set[PathRead]]]) -> list[Touch]:
+    def touches_among(self, run: Run, reads: Mapping[RunSide, set[PathRead]]) -> list[Touch]:
         """Return the changed files that matter to a run, given what its sides have read."""
-        found = [each for side in sides for each in self.revisions.touches(*side)]
+        found = [each for side in reads for each in self.changed_among(side, reads[side])]
         stack = run.pair.stack
         found += [Touch(self.above[place], Access.ABOVE) for place in directories_above(stack)
                   if place in self.above]
@@ -24194,52 +24537,45 @@ class Observer:
             found.append(Touch(settings, Access.OWN_FILE))
         return surest_first(each for each in found if self.matters(run, each))
 
-    def has_other_sides(self, run: Run) -> bool:
-        """Return whether a run comes, goes or moves, so that one side cannot clear it."""
-        _, old, new, *_ = run.environment
-        is_in_place = run.pair.former == self.revisions.in_old(run.pair.stack)
-        return run.pair.is_removed or not is_in_place or not (old and new) or old[1:] != new[1:]
-
     def first_touches(self, run: Run) -> list[Touch]:
-        """Return the changed files that a run reads on the side on which it is observed."""
-        side, stack, environment = self.side_of(run)
-        is_looked_at = self.has_other_sides(run) or self.may_concern(run)
-        reads = self.observed(side, stack, environment) if is_looked_at else set()
-        found = self.touches_among(run, [(side, stack, reads)])
-        if self.has_other_sides(run) and run.pair.former and run.environment.old:
-            old = self.revisions.old, run.pair.former
-            reads = self.observed(*old, run.environment.old)
-            found = surest_first(found + self.touches_among(run, [(*old, reads)]))
-        return found
+        """Return the changed files that a run reads on its latest side, or on both if need be."""
+        sides = [side for side in (run.new, run.old) if side]
+        if not run.has_other_sides:
+            sides = [side for side in sides[:1] if self.may_concern(side)]
+        return self.touches_among(run, {side: self.observed(side) for side in sides})
 
     def chosen_by_values(self, runs: list[Run], found: Mapping[Run, list[Touch]]) -> set[str]:
         """Return the changed files that a stack reads only because of the values that it gets."""
         files = {each.file for run in runs for each in found[run] if each.access is Access.FUNCTION}
-        side, stack, _ = self.side_of(runs[0])
-        if not files or side.unit_in(stack):
+        side = runs[0].latest
+        if not files or side.unit:
             return files
-        always = self.revisions.touches(side, stack, self.observed(side, stack, ANY_ENVIRONMENT))
+        always = self.changed_among(side, self.observed(side.with_any_inputs))
         return files - {each.file for each in always if each.access is Access.FUNCTION}
 
     def with_other_values(self, runs: list[Run], chosen: set[str]) -> Iterator[Touch]:
-        """Yield the changed files that a stack would read if it got other values from outside."""
-        side, stack, _ = self.side_of(runs[0])
-        unit = side.unit_in(stack)
-        if runs[0].pair.is_removed or side.is_declared(stack) or (
-                not unit.environment.assumed if unit
-                else not any(side.config_in(stack).of_kind("variable"))):
+        """Yield the changed files that a stack would read if it got other values from outside.
+
+        A stack reads "${var.env}.yaml", and env is "dev" by default. If prod.yaml changes, no run
+        that we know reads it, but that file shows that the pipeline sets env to "prod" too.
+        """
+        side = runs[0].latest
+        unit = side.tree.unit_in(side.stack)
+        has_defaults = unit.environment.assumed if unit else (
+            any(side.tree.config_in(side.stack).of_kind("variable")))
+        if runs[0].pair.is_removed or side.tree.is_declared(side.stack) or not has_defaults:
             return
-        reads = set().union(*(self.observed(*self.side_of(run)) for run in runs))
-        own = {each.file for each in self.revisions.touches(side, stack, reads)
+        reads = set().union(*(self.observed(run.latest) for run in runs))
+        own = {each.file for each in self.changed_among(side, reads)
                if each.access.is_seen or each.access.is_hidden}
         exact = [os.path.normpath(each.path) for each in reads if WILDCARD not in each.path
                  and each.access in (Access.INCLUDE, Access.FUNCTION, Access.UNSEEN)]
         has_files = any(run.environment.latest.last_file for run in runs if not run.is_possible)
-        for read in self.observed(side, stack, ANY_ENVIRONMENT) - reads:
+        for read in self.observed(side.with_any_inputs) - reads:
             is_function = read.access is Access.FUNCTION
             if not (is_function or read.access is Access.UNSEEN):
                 continue
-            for touch in self.revisions.touches(side, stack, [read]):
+            for touch in self.changed_among(side, [read]):
                 if touch.file in own:
                     continue
                 # 1. A block that is switched off here reads it. The forecast looks behind that.
@@ -24251,14 +24587,13 @@ class Observer:
                         is_alternative(read.path, path, touch.file) for path in exact):
                     yield Touch(touch.file, Access.ALTERNATIVE)
 
-    @cached_property
-    def touched(self) -> dict[Run, list[Touch]]:
-        """The runs that are not cleared, each with its changed files. The surest comes first."""
+    def touched_runs(self) -> dict[Run, list[Touch]]:
+        """Return the runs that are not cleared, each with its changed files, the surest first."""
         found = {run: self.first_touches(run) for run in self.runs}
         read_by_any = {each.file for run, touches in found.items() for each in touches
-                       if each.access.is_seen and run.pair.has_sign}
+                       if each.access.is_seen and run.sureness is not Sureness.UNLIKELY}
         for run in self.runs:
-            if not run.pair.has_sign and all(
+            if run.sureness is Sureness.UNLIKELY and all(
                     each.file in read_by_any or each.access not in (Access.FUNCTION, Access.LISTING)
                     for each in found[run]):
                 del found[run]
@@ -24268,8 +24603,20 @@ class Observer:
             more = list(self.with_other_values(runs, chosen))
             for run in runs if more else ():
                 found[run] = surest_first(found[run] + more)
-        return {run: touches for run, touches in found.items()
-                if touches or self.has_other_sides(run)}
+        return {run: touches for run, touches in found.items() if touches or run.has_other_sides}
+
+    @cached_property
+    def touched_stacks(self) -> dict[str, Touch]:
+        """Maps each stack that the change touches to the surest of its changed files."""
+        runs = [(run, touches) for run, touches in self.touched.items()
+                if touches and not (run.pair.is_removed or run.pair.is_possible)]
+        found: dict[str, Touch] = {}
+        for run, (touch, *_) in sorted(runs, key=lambda each: (each[0].is_possible,
+                                                               each[1][0].access.value)):
+            is_guess = run.is_possible and touch.access is Access.VARIABLES
+            found.setdefault(run.pair.stack,
+                             touch._replace(access=Access.ABOVE) if is_guess else touch)
+        return found
 
     @cached_property
     def takers(self) -> Counter[str]:
@@ -24461,7 +24808,7 @@ class SideLoader:
         def releases(calls: Collection[str]) -> list[tuple[str, Release]]:
             return [(call, release) for side in sides
                     for call, release in missing_releases(side).items() if call in calls]
-        changes = outcome.change.plan.changes if outcome.change and self.downloads else []
+        changes = outcome.changes if self.downloads else []
         if not changes:
             return False
         calls = {each.block for each in changes
@@ -24474,21 +24821,30 @@ class SideLoader:
         return (self.fetch(releases(calls - later)) or self.fetch(releases(calls))
                 or self.fetch(releases(outcome.feeders), is_needed=False))
 
+    def run_in(self, environment: EnvironmentPair) -> Run:
+        """Return the run of this stack in an environment."""
+        return Run(self.revisions, self.pair, environment)
+
     def touches(self, environment: EnvironmentPair, sides: Sides) -> list[Touch]:
-        """Return the changed files that either side of a run reads."""
+        """Return the changed files that either side of a run reads.
+
+        The observer has seen only one side, without workspaces and fetched modules.
+        """
         observer = self.observer
-        run = Run(self.pair, environment)
-        places = zip((self.revisions.new, self.revisions.old), (self.pair.stack, self.pair.former),
-                     (environment.new, environment.old), sides[::-1])
-        reads: list[tuple[Snapshot, str, set[PathRead]]] = []
-        for side, stack, inputs, config in places:
+        run = self.run_in(environment)
+        reads: dict[RunSide, set[PathRead]] = {}
+        with_guesses = True
+        if run.new:
+            reads[run.new] = observer.reads_in(run.new, sides.new)
             # If a guess fits on the old side alone, its argument has changed, and that we do see.
-            with_guesses = not reads or any(each.access.is_hidden
-                                            for each in self.revisions.touches(*reads[0]))
-            if inputs and config is not self.nothing:
-                reads.insert(0, (side, stack,
-                                 observer.reads_in(side, stack, inputs, config, with_guesses)))
-        return observer.touches_among(run, without_one_sided(reads, sides))
+            with_guesses = any(each.access.is_hidden
+                               for each in observer.changed_among(run.new, reads[run.new]))
+        if run.old:
+            reads[run.old] = observer.reads_in(run.old, sides.old, with_guesses)
+        if run.old and run.new:
+            both = [reads[run.old], reads[run.new]]
+            reads[run.old], reads[run.new] = without_one_sided(both, sides)
+        return observer.touches_among(run, reads)
 
     def forecast(self, sides: Sides, touches: Sequence[Touch]) -> Forecast:
         """Return the forecast for two sides, which has not compared anything yet."""
@@ -24524,26 +24880,23 @@ class SideLoader:
         return errors
 
 
-def without_one_sided(reads: list[tuple[Snapshot, str, set[PathRead]]],
-                      sides: Sides) -> list[tuple[Snapshot, str, set[PathRead]]]:
+def without_one_sided(reads: list[set[PathRead]], sides: Sides) -> list[set[PathRead]]:
     """Return the reads of both sides, with a mere mention for a hidden file that only one names.
 
-    Then the argument that names it has changed too, and the forecast does see that.
+    Say that a change renames a.zip to b.zip, and edits the data source that reads it. We cannot see
+    into either file, but we need not: the argument has changed, and the forecast does see that.
     """
     def as_written(read: PathRead, config: Config) -> str:
         return os.path.relpath(read.path, config.inputs.files.directory)
 
     def named(found: set[PathRead]) -> set[PathRead]:
         return {each for each in found if each.access.is_hidden and WILDCARD not in each.path}
-    if len(reads) < 2:
-        return reads
     old, new = ({as_written(each, config) for each in named(found)}
-                for (_, _, found), config in zip(reads, sides))
+                for found, config in zip(reads, sides))
     result = []
-    for (side, stack, found), config in zip(reads, sides):
+    for found, config in zip(reads, sides):
         lone = {each for each in named(found) if as_written(each, config) not in old & new}
-        mentions = {each._replace(access=Access.MENTION) for each in lone}
-        result.append((side, stack, found - lone | mentions))
+        result.append(found - lone | {each._replace(access=Access.MENTION) for each in lone})
     return result
 
 
@@ -24558,6 +24911,11 @@ class Outcome(NamedTuple):
     errors: Sequence[Diagnostic] = ()  # those that the change brings in its inputs
     feeders: frozenset[str] = frozenset()  # the missing modules whose outputs would end a doubt
 
+    @property
+    def changes(self) -> list[Planned]:
+        """What its forecast does to each object, if it has one."""
+        return self.change.plan.changes if self.change else []
+
 
 def compared_runs(loader: SideLoader, run: Run, touches: list[Touch],
                   plain: Sides, inferred: Collection[str]) -> Iterator[Outcome]:
@@ -24570,8 +24928,8 @@ def compared_runs(loader: SideLoader, run: Run, touches: list[Touch],
         for each in in_workspaces(environment, *sides, inferred):
             own = sides if each is environment else loader.sides(each)
             found = surest_first(loader.touches(each, own) + beside)
-            if found or each is environment or loader.observer.has_other_sides(Run(run.pair, each)):
-                outcome = compare_run(loader, Run(run.pair, each), own, found)
+            if found or each is environment or loader.run_in(each).has_other_sides:
+                outcome = compare_run(loader, loader.run_in(each), own, found)
                 while loader.fetch_for(outcome, own):
                     own = loader.sides(each)
                     found = surest_first(loader.touches(each, own) + beside)
@@ -24587,47 +24945,69 @@ def compared_runs(loader: SideLoader, run: Run, touches: list[Touch],
 
 def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]) -> Outcome:
     """Make the forecast of one run, and list what it leaves open."""
-    old, new = sides
+    # 1. The forecast takes it for granted that the old side is what the state holds.
     forecast = loader.forecast(sides, touches)
     plan = forecast.plan()
     losses = list(possible_losses(forecast, plan))
     feeders = feeding_calls(forecast, plan) if loader.downloads else set()
+    # 2. So its changes are no surer than the run, and than the files that were compared.
     other_tool = list(files_of_opentofu(loader, sides, touches))
-    lacks_files = any(each.is_on_the_way and loader.revisions.lacks_submodule(each.file)
-                      for each in touches)
-    # 1. Nothing is sure if a run may not exist, or may have other files or objects than we think.
-    if run.is_possible or other_tool or lacks_files or loader.observer.is_second_on_state(run.pair):
-        plan = plan._replace(changes=[each._replace(doubt=Doubt.MAY_HAPPEN) for each in plan.changes])
-    # 2. Whichever state it is, a block that is deleted loses its objects. The rest is a "may".
-    elif run.environment.is_guess or run.pair.is_guess:
-        is_own_state = run.pair.former == loader.revisions.in_old(run.pair.stack) or (
-            loader.revisions.in_new(loader.revisions.old, run.pair.former)
-            not in loader.revisions.new.whole.stacks)
-        plan = plan._replace(changes=[
-            each if new.sources and is_own_state and each.reason == BLOCK_DELETED
-            else each._replace(doubt=Doubt.MAY_HAPPEN) for each in plan.changes])
-    # 3. Nothing is sure in or behind a module whose old release is not known.
-    if untold := loader.untold_releases(run.environment, sides):
-        plan = with_doubts_behind(plan, forecast, [each.address for each in untold])
-    # 4. A module's callers choose its values, so the blocks that are off by default count too.
-    if is_for_callers(old) and any(repetition_of(block) for scope in scopes_in(old)
-                                   for block in scope.config.blocks.values()):
-        plan = plan if run.is_possible else plan._replace(dormant=dormant_changes(forecast, plan))
+    untold = loader.untold_releases(run.environment, sides)
+    if other_tool or has_other_objects(loader, run, touches):
+        plan = with_doubts(plan, lambda change: True)
+    plan = as_sure_as(run, plan)
+    plan = with_doubts_behind(plan, forecast, [each.address for each in untold])
+    # 3. A module's callers choose its values, so the blocks that are off by default count too.
+    if not run.is_possible and is_for_callers(sides.old) and has_switches(sides.old):
+        plan = plan._replace(dormant=dormant_changes(forecast, plan))
+    # 4. All that we could not tell on the way is open.
     parts = [*filter(None, [run.environment.doubt]), *unreadable_inputs(sides, touches),
              *other_tool, *untold, *blind_spots(forecast, plan), *losses]
     if run.is_possible and forecast.old_errors:  # it was never run like this, so it may fail
         parts = [each for each in parts if each.kind is not OpenKind.INVALID]
-    if old.sources and new.sources:  # else all its objects come or stay behind, whatever it reads
+    # 5. A run that comes or goes has no more to tell: all its objects come, or stay behind.
+    outputs: frozenset[str] = frozenset()
+    if sides.old.sources and sides.new.sources:
         parts += [*hidden_reads(loader, run, sides, touches), *unknown_settings(loader, run),
-                  *other_state(sides), *other_majors(old, new)]
+                  *other_state(run), *other_majors(*sides)]
         # If a real plan is needed anyway, that shows what is behind the switches too.
         needs_plan = not run.is_possible and any(
             each.fix is Remedy.PLAN and not each.wanted for each in losses)
-        if gets_values_from_outside(old) and not needs_plan:
+        if gets_values_from_outside(sides.old) and not needs_plan:
             parts += behind_switches(forecast, plan)
-    change = AskedChange(plan, planned_configuration(new, plan.tool), old)
-    outputs = frozenset(changed_outputs(forecast, plan) if old.sources and new.sources else ())
+        outputs = frozenset(changed_outputs(forecast, plan))
+    change = AskedChange(plan, planned_configuration(sides.new, plan.tool), sides.old)
     return Outcome(run, touches, parts, change, outputs, feeders=frozenset(feeders))
+
+
+def with_doubts(plan: RealPlan, is_unsure: Callable[[Planned], bool]) -> RealPlan:
+    """Return a plan in which some changes only may happen."""
+    return plan._replace(changes=[each._replace(doubt=Doubt.MAY_HAPPEN) if is_unsure(each) else each
+                                  for each in plan.changes])
+
+
+def as_sure_as(run: Run, plan: RealPlan) -> RealPlan:
+    """Return a forecast that claims no more than the Sureness of its run allows."""
+    if run.sureness is Sureness.KNOWN:
+        return plan
+    # A copy lacks a block of its original, but on a state of its own it never had those objects.
+    revisions = run.revisions
+    is_copy = not run.is_in_place and (
+        revisions.in_new(revisions.old, run.pair.former) in revisions.new.whole.stacks)
+    loses_deleted = run.sureness is Sureness.GUESSED and run.new and not is_copy
+    return with_doubts(plan, lambda change: not (loses_deleted and change.reason == BLOCK_DELETED))
+
+
+def has_other_objects(loader: SideLoader, run: Run, touches: Sequence[Touch]) -> bool:
+    """Return whether a run lacks the files of a submodule, or another may use its state first."""
+    return loader.observer.is_second_on_state(run.pair) or any(
+        each.is_on_the_way and loader.revisions.lacks_submodule(each.file) for each in touches)
+
+
+def has_switches(config: Config) -> bool:
+    """Return whether a stack has a block with count, for_each or enabled."""
+    return any(repetition_of(block) for scope in scopes_in(config)
+               for block in scope.config.blocks.values())
 
 
 def is_for_callers(config: Config) -> bool:
@@ -24653,14 +25033,15 @@ def unreadable_inputs(sides: Sides, touches: Sequence[Touch]) -> Iterator[NotCom
 
 def with_doubts_behind(plan: RealPlan, forecast: Forecast, calls: Sequence[str]) -> RealPlan:
     """Return a plan in which all that comes from some calls is a "may". "" is the root module."""
+    if not calls:
+        return plan
     calls = [*calls, *(moved_block(call, forecast.moves) for call in calls if call)]
     behind: set[str] = set()
     for side in (forecast.old, forecast.new):
         deps, _ = shared_graph(side.config)
         inside = [node for node in deps if "" in calls or is_part(node, calls)]
         behind.update(inside, reachable(invert(deps), *inside))
-    return plan._replace(changes=[each._replace(doubt=Doubt.MAY_HAPPEN) if each.block in behind else each
-                                  for each in plan.changes])
+    return with_doubts(plan, lambda change: change.block in behind)
 
 
 def files_of_opentofu(loader: SideLoader, sides: Sides,
@@ -24712,13 +25093,13 @@ def hidden_reads(loader: SideLoader, run: Run, sides: Sides,
 
 def other_values_part(observer: Observer, run: Run, files: list[str]) -> NotCompared:
     """Return that a run would read some changed files if it got other values from outside."""
-    side, stack, environment = observer.side_of(run)
+    side, stack, _ = run.latest
     unit = side.unit_in(stack)
     defaults = unit.environment.assumed if unit else {
         f"TF_VAR_{block.name}": constant_value(block.body.get("default"))
         for block in side.config_in(stack).of_kind("variable")}
     # Where a default stands in the path of a file that is read, the others have another value.
-    paths = sorted(side.name(each.path) for each in observer.observed(side, stack, environment))
+    paths = sorted(side.name(each.path) for each in observer.observed(run.latest))
     wanted = []
     for name, default in defaults.items():
         patterns = ["([^/]+)".join(map(re.escape, path.split(default)))
@@ -24758,19 +25139,11 @@ OTHER_BACKEND = NotCompared(OpenKind.STATE, "", "Its backend has changed, so it 
                             " state.", 'Take the state along with "terraform init -migrate-state".')
 
 
-def computed_state(config: Config) -> Backend | None:
-    """Return the state of a run whose inputs choose it, as OpenTofu allows, or else None."""
-    block = backend_block(config)
-    if not (block and templates_of(("backend",), block.body)):
-        return None
-    settings = value_or_unknown("the backend", partial(root_instance(config).evaluate, block.body))
-    return backend_from(block.labels[0], settings, "")
-
-
-def other_state(sides: Sides) -> Iterator[NotCompared]:
-    """Yield that a run's own inputs give its backend another state."""
-    old, new = map(computed_state, sides)
-    if old and new and old != new:
+def other_state(run: Run) -> Iterator[NotCompared]:
+    """Yield that the inputs of a run give it another state, as key = var.key lets them."""
+    # A stack that has moved was paired by its state, or has taken a local one along.
+    if run.old and run.new and not run.new.shares_state(run.old) and (
+            run.is_in_place or all(each.kind != "local" for each in run.new.states.values())):
         yield OTHER_BACKEND
 
 
@@ -24874,11 +25247,10 @@ def open_in_stack(loader: SideLoader, plain: Sides) -> Iterator[NotCompared]:
     new = loader.revisions.new
     stack, former, *_ = loader.pair
     # 1. The two sides may have different states.
-    if loader.pair.is_guess:
-        yield NotCompared(OpenKind.STATE, "", f"It was compared with {old.name(former)}, but the"
-                          " files do not tell whether it has the same state.")
+    if loader.pair.sureness is Sureness.GUESSED:
+        yield perhaps_same_state(old.name(former))
     if plain.old.sources and plain.new.sources and former == loader.revisions.in_old(stack):
-        then, now = backends_in(old, former), backends_in(new, stack)
+        then, now = RunSide(old, former).states, RunSide(new, stack).states
         if any(now[file] != state if file in now else state not in now.values()
                for file, state in then.items()):
             yield OTHER_BACKEND
@@ -24918,14 +25290,12 @@ def beside_possible_files(plain: Outcome, others: list[Outcome], part: NotCompar
     if not (plain.change and plans):
         return plain
     shared = {each.block for plan in plans for each in plan.changes if each.action.destroys}
-    before = plain.change.plan.changes
-    changes = [each._replace(doubt=Doubt.MAY_HAPPEN) if each.action.destroys and each.block not in shared
-               else each for each in before]
-    if all(one is other for one, other in zip(before, changes)):
+    plan = with_doubts(plain.change.plan,
+                       lambda change: change.action.destroys and change.block not in shared)
+    if all(map(operator.is_, plain.changes, plan.changes)):
         return plain
-    return plain._replace(
-        change=plain.change._replace(plan=plain.change.plan._replace(changes=changes)),
-        not_compared=[part, *plain.not_compared])
+    return plain._replace(change=plain.change._replace(plan=plan),
+                          not_compared=[part, *plain.not_compared])
 
 
 def without_settled_doubts(outcome: Outcome) -> Outcome:
@@ -24955,41 +25325,52 @@ def shown_by_layers(run: Run, outcomes: list[Outcome]) -> set[tuple[str, Action]
             for each in other.change.plan.changes}
 
 
-def merged_outcomes(outcomes: Iterable[Outcome], new: Snapshot,
-                    listed: StackEnvironments) -> list[Outcome]:
-    """Return the outcomes of a stack. A run that is not named or only possible adds only news."""
-    shown: set[tuple[str, Action]] = set()
-    sure: set[tuple[str, Action]] = set()
+def with_reason_for_doubt(outcome: Outcome, every: Sequence[EnvironmentPair]) -> Outcome:
+    """Return an outcome that says why its run is not sure, if that leaves a destruction in doubt."""
+    run = outcome.run
+    environment = run.environment
+    is_guessed = environment.sureness is Sureness.GUESSED and not environment.doubt
+    # The run for any value of get_env() has no such part, as each of its losses names that value.
+    is_unexplained = (run.is_possible or is_guessed) and not environment.latest.is_any
+    if not (is_unexplained and environment.new and any(
+            each.action.destroys and each.doubt for each in outcome.changes)):
+        return outcome
+    return outcome._replace(not_compared=[possible_run_part(run, every), *outcome.not_compared])
+
+
+def merged_outcomes(outcomes: Iterable[Outcome], listed: StackEnvironments) -> list[Outcome]:
+    """Return the outcomes of a stack, where one that is unnamed or unsure repeats nothing."""
     ordered = sorted(outcomes, key=lambda each: each.run.is_possible)
     every = ways_to_run(ordered, listed)
+    # 1. A stack may never be run with its defaults, if files that override them lie nearby.
     if len(ordered) > 1 and ordered[0].run.environment == AS_IT_IS:
-        part = possible_run_part(ordered[0].run, new, every)
+        part = possible_run_part(ordered[0].run, every)
         ordered[0] = beside_possible_files(ordered[0], ordered[1:], part)
-    for number, outcome in enumerate(ordered):
+    shown: set[tuple[str, Action]] = set()  # what the runs so far do, by object and by block
+    sure: set[tuple[str, Action]] = set()
+    merged: list[Outcome] = []
+    for outcome in ordered:
         run = outcome.run
-        # New settings end such doubts at once, or else their author would never see a green check.
+        # 2. New settings end doubts about inputs at once, or their author would never see a pass.
         if listed.now and not run.environment.is_declared:
             outcome = without_settled_doubts(outcome)
+        # 3. If prod.tfvars replaces a bucket, it is no news that another run might do so too.
         if run.is_possible:
             outcome = only_news(outcome, shown_by_layers(run, ordered) or shown)
-        elif number and not run.environment.name:
+        elif merged and not run.environment.name:
             outcome = only_news(outcome, sure)
-        changes = outcome.change.plan.changes if outcome.change else []
-        is_unproven = run.is_possible or run.environment.is_guess and not run.environment.doubt
-        if is_unproven and not run.environment.latest.is_any and run.environment.new and any(
-                each.action.destroys and each.doubt for each in changes):
-            part = possible_run_part(run, new, every)
-            outcome = outcome._replace(not_compared=[part, *outcome.not_compared])
-        for each in changes:
+        # 4. What is left of a run that is not sure needs its reason.
+        merged.append(with_reason_for_doubt(outcome, every))
+        for each in outcome.changes:
             keys = {(each.block, each.action), (each.name, each.action)}
             shown |= keys
             sure |= set() if each.doubt else keys
-        ordered[number] = outcome
-    return ordered
+    return merged
 
 
-def possible_run_part(run: Run, new: Snapshot, every: Sequence[EnvironmentPair]) -> NotCompared:
+def possible_run_part(run: Run, every: Sequence[EnvironmentPair]) -> NotCompared:
     """Return why a run that would destroy something is only possible, and what ends the doubt."""
+    new = run.revisions.new
     settings = new.own_settings
     stack = run.pair.stack
     latest = run.environment.latest
@@ -24999,7 +25380,7 @@ def possible_run_part(run: Run, new: Snapshot, every: Sequence[EnvironmentPair])
         return NotCompared(OpenKind.POSSIBLE_RUN, "", "It may be applied on its own, and then this"
                            " change destroys something there.",
                            f'If it is not, add "{settings.name_of(stack)}" to skip. {fix}')
-    if run.environment.is_guess and (run.environment.is_declared or run.environment.old != latest):
+    if not run.is_possible and (run.environment.is_declared or run.environment.old != latest):
         return NotCompared(OpenKind.STATE, "", "It gets other files of variables. If it keeps its"
                            " state, this change destroys something.")
     how = f"with {some([*map(new.name, files)])}" if files else "without a file of variables"
@@ -25013,7 +25394,7 @@ def to_declare(stack: str, every: Sequence[EnvironmentPair],
                wanted: Sequence[WantedInput] = ()) -> tuple[Environment, ...]:
     """Return the ways in which a stack may be run, with full paths and with some more inputs."""
     known = [each.new._replace(
-        name=each.new.name if each.is_declared else "",
+        name=each.new.block,
         var_files=tuple(path_in(stack, name) for name in each.new.var_files if name != NO_FILE))
         for each in every if each.new and not (each.new.ruled_out or each.new.is_any)]
     values: dict[str, dict[str, None]] = {}
@@ -25041,8 +25422,8 @@ def with_any_environment(loader: SideLoader, runs: Mapping[Run, list[Touch]],
     if not (names and loader.pair.former) or loader.pair.is_removed or listed.then or listed.now:
         return runs
     other = EnvironmentPair(f"another value of {some(sorted(names), 2)}", ANY_ENVIRONMENT,
-                            ANY_ENVIRONMENT, is_possible=True)
-    return {**runs, Run(loader.pair, other): []}
+                            ANY_ENVIRONMENT, Sureness.POSSIBLE)
+    return {**runs, loader.run_in(other): []}
 
 
 def compared_stack(loader: SideLoader, runs: Mapping[Run, list[Touch]],
@@ -25063,8 +25444,7 @@ def compared_stack(loader: SideLoader, runs: Mapping[Run, list[Touch]],
             known = len(loader.fetched)
             every = (each for run, touches in with_any_environment(loader, runs, listed).items()
                      for each in compared_runs(loader, run, touches, plain, listed.presence))
-            outcomes += merged_outcomes(islice(every, MAX_ENVIRONMENTS), loader.revisions.new,
-                                        listed)
+            outcomes += merged_outcomes(islice(every, MAX_ENVIRONMENTS), listed)
             if next(every, None):
                 raise LimitReached("Too many environments", f"The limit is {MAX_ENVIRONMENTS}.")
             if len(loader.fetched) > known:  # the findings may be in the files of those modules
@@ -25159,7 +25539,7 @@ class ComparedStack:
         return [UsedEnvironment(self.name, name, [
             self.snapshot.name(path_in(self.pair.stack, file))
             for file in each.latest.var_files if file != NO_FILE], each.latest.workspace,
-            not (each.is_guess or each.is_possible))
+            each.sureness is Sureness.KNOWN)
             for name, each in self.environments.items() if name]
 
     def imports_elsewhere(self) -> list[Block]:
@@ -25189,24 +25569,25 @@ class ComparedStack:
 
     def rival_environments(self) -> Iterator[str]:
         """Yield each environment whose inputs choose the state that the change gives another."""
-        for name, change in self.forecasts.items():
-            state = computed_state(change.config)
-            own = self.environments[name]
-            is_new = state and not (change.old and computed_state(change.old) == state)
-            if not (state and is_new and is_told(state)) or own.is_possible or own.is_guess:
+        for own in self.environments.values():
+            run = self.loader.run_in(own)
+            state = run.new and run.new.states.get("")
+            if not (run.new and state and state.told is StateTold.WHOLLY) or state.workspace:
+                continue
+            is_new = not (run.old and run.new.shares_state(run.old))
+            # If all inputs give the same state, the pipeline must be telling the runs apart.
+            if not is_new or own.sureness is not Sureness.KNOWN or (
+                    run.new.shares_state(run.new.with_any_inputs)):
                 continue
             for other in self.listed.pairs:
-                if other.new and other.new[1:] != own.latest[1:] and not (
-                        other.new.workspace or own.latest.workspace):
-                    with suppress(ConfigError):  # that environment cannot be run
-                        config = self.snapshot.load(self.pair.stack, other.new, None, None, False)
-                        if computed_state(config) == state:
-                            yield f"its own environment {other.name}"
+                side = self.loader.run_in(other).new
+                if side and other.latest.inputs != own.latest.inputs and side.shares_state(run.new):
+                    yield f"its own environment {other.name}"
 
     def two_owners(self) -> Iterator[Located]:
         """Yield each thing that the change gives two owners with the values of an environment."""
         for name, change in self.forecasts.items():
-            if change.config is self.new or self.environments[name].is_possible:
+            if change.config is self.new or self.environments[name].sureness >= Sureness.POSSIBLE:
                 continue  # the review of the stack itself has the former
             found = list(owners_by_values(Survey(*shared_graph(change.config))))
             before = owners_by_values(Survey(*shared_graph(change.old))) if (
@@ -25318,7 +25699,7 @@ def lacking_variables(stacks: Collection[ComparedStack], binder: Binder) -> Iter
     for stack, outcome, old, new in runs:
         run = outcome.run
         lacking = variables_without_value(new) - variables_without_value(old)
-        if not lacking or run.is_possible or run.environment.is_guess:
+        if not lacking or run.is_possible or run.environment.sureness is Sureness.GUESSED:
             continue
         # A value may come from outside, unless the old run needed none from there, or other runs
         # get this one from their files.
@@ -25336,38 +25717,42 @@ def lacking_variables(stacks: Collection[ComparedStack], binder: Binder) -> Iter
 
 def may_be_written_by(new: Snapshot, stack: str, need: Need) -> bool:
     """Return whether a state that we could not match may be that of a stack after all."""
-    if not isinstance(need.target, tuple):
+    read = need.target
+    if not isinstance(read, StateName):
         return False
-    name = need.target[-1]
-    for backend in wiring_of(new).backends_of(stack, stack):
-        own = backend.state[-1]
+    for own in wiring_of(new).states_by_file(stack, stack).values():
         # 1. A pipeline may give a local state any path, or put a backend into a stack without one.
-        if backend.state[0] == "local" and (is_inside(own, stack) or is_inside(name, stack)):
+        if own.kind == "local" and (is_inside(own.name, stack) or is_inside(read.name, stack)):
             return True
-        # 2. Most backends make the name of a workspace's state by adding to their own.
-        if backend.may_keep(need.target) or backend.is_near(need.target) and (
-                name.startswith(own) or f"/{own}" in name and WILDCARD in name):
+        # 2. It may also give the workspaces another prefix, so any longer name may be one of them.
+        is_longer = read.name.startswith(own.name) or (
+            f"/{own.name}" in read.name and WILDCARD in read.name)
+        if own.may_keep(read) or own.is_near(read) and is_longer:
             return True
     return False
+
+
+@cached_for_one_command
+def reads_between(side: Snapshot, reader: str) -> list[tuple[Need, Targets]]:
+    """Return each dependency that a stack may have, with the stacks that it leads to."""
+    wiring = wiring_of(side)
+    # The values that we have for a reader are only those of one of its runs.
+    needs = [*wiring.needs(reader), *wiring.needs(reader, with_any_inputs=True)]
+    return [(need, wiring.targets(side.name(reader), need)) for need in needs
+            if need.cause.argument]  # one without stands for a file with errors
 
 
 def readers_of(new: Snapshot, stacks: Mapping[str, str],
                readers: Iterable[str]) -> dict[str, dict[str, set[str]]]:
     """Map the name of each of some stacks to those that may read its state, with their blocks."""
-    wiring = wiring_of(new)
     found: dict[str, dict[str, set[str]]] = {}
     for reader in readers:
-        node = new.name(reader)
-        # The values that we have for a reader are only those of one of its runs.
-        for need in [*wiring.needs(reader), *wiring.needs(reader, with_any_inputs=True)]:
-            if not need.cause.argument:  # it stands for a file with errors
-                continue
-            doubt, sure, possible = wiring.targets(node, need)
-            names = {name for name in (*sure, *possible) if name in stacks}
-            if doubt:
+        for need, targets in reads_between(new, reader):
+            names = {name for name in (*targets.found, *targets.possible) if name in stacks}
+            if targets.doubt:
                 names |= {name for name, stack in stacks.items()
                           if may_be_written_by(new, stack, need)}
-            for name in names - {node}:
+            for name in names - {new.name(reader)}:
                 found.setdefault(name, {}).setdefault(reader, set()).add(
                     need.cause.argument.rpartition(".")[0])
     return found
@@ -25574,6 +25959,18 @@ class Account(Enum):
     OPEN = "open"
 
 
+class FileKind(Enum):
+    """What a changed file is for. That decides which evidence can close it."""
+
+    SUBMODULE = auto()  # one of whose two commits is not here
+    STATE_SETTINGS = auto()  # it names a state that a run had, or another
+    VARIABLES = auto()
+    LINKED_MODULE = auto()  # a link to a directory with configuration
+    CONFIGURATION = auto()  # Terraform or Terragrunt reads it by itself
+    OF_DRIVER = auto()  # a tool that drives Terraform does
+    DATA = auto()  # any other, such as a script or a document
+
+
 class FileAccount(NamedTuple):
     """A changed file with its account."""
 
@@ -25611,35 +26008,58 @@ class Bookkeeper:
 
     def doubt_about(self, path: str) -> NotCompared | None:
         """Return why a file stays open, apart from what the runs that read it leave open."""
-        name = self.new.name(path)
-        readers = self.readers.get(path, [])
-        sure = {access for run, access in readers if not run.is_possible} - {Access.LISTING}
-        # 1. We have only one side of a submodule, or none.
+        reads = {access for run, access in self.readers.get(path, ()) if not run.is_possible}
+        reads.discard(Access.LISTING)  # that shows the name of a file, and not what is in it
+        kind = self.kind_of(path, reads)
+        # 1. A run reads the whole file.
+        if kind is not FileKind.SUBMODULE and reads - {Access.VARIABLES}:
+            return None
+        # 2. Each changed key of a file of variables is for a run, or for nothing at all.
+        if kind is FileKind.VARIABLES and not self.open_keys(path):
+            return None
+        # 3. It is in a module that can have no objects yet.
+        if kind is FileKind.CONFIGURATION and self.is_new_module(os.path.dirname(path)):
+            return None
+        # 4. Only an expression could read it, and all runs were observed.
+        if kind is FileKind.DATA:
+            return None
+        return self.why_open(path, kind)
+
+    def kind_of(self, path: str, reads: AbstractSet[Access]) -> FileKind:
+        """Return what a changed file is for. ``reads`` has the ways in which runs surely read it."""
         if self.revisions.lacks_submodule(path):
+            return FileKind.SUBMODULE
+        if reads - {Access.VARIABLES}:
+            return FileKind.DATA if is_data_file(path) else FileKind.CONFIGURATION
+        if not reads and self.may_move_a_state(path):
+            return FileKind.STATE_SETTINGS
+        if reads or CHOSEN_FILES.search(path) or self.looks_like_variables(path):
+            return FileKind.VARIABLES
+        if self.is_link_to_module(path):
+            return FileKind.LINKED_MODULE
+        if not (is_data_file(path) or path.endswith(".lock.hcl")):
+            return FileKind.CONFIGURATION
+        return FileKind.OF_DRIVER if self.driver_of(path) else FileKind.DATA
+
+    def why_open(self, path: str, kind: FileKind) -> NotCompared:
+        """Return what to say of a file that nothing has closed."""
+        name = self.new.name(path)
+        if kind is FileKind.SUBMODULE:
             return NotCompared(OpenKind.SUBMODULE, name, "The old or the new commit of this"
                                " submodule is not here.", 'Fetch it with "git submodule update'
                                ' --init", without a depth.')
-        # 2. A run reads the whole file.
-        if sure - {Access.VARIABLES}:
-            return None
-        if not sure and self.may_move_a_state(path):
+        is_for_backend = kind is FileKind.VARIABLES and "backend" in name
+        if kind is FileKind.STATE_SETTINGS or is_for_backend and self.may_move_a_state(path):
             return NotCompared(OpenKind.STATE, name, "It may set up a backend.", BY_HAND)
-        # 3. A file of variables is accounted for key by key.
-        if sure or CHOSEN_FILES.search(path) or self.looks_like_variables(path):
-            return self.doubt_about_keys(path)
-        # 4. A file that only Terraform or Terragrunt would read is for something that we missed.
-        is_module = MODULE_FILE.search(path) or self.is_link_to_module(path)
-        if is_module or not (is_data_file(path) or path.endswith(".lock.hcl")):
-            place = path if self.is_link_to_module(path) else os.path.dirname(path)
-            return None if place != path and self.is_new_module(place) else NotCompared(
-                OpenKind.UNUSED_FILE, self.new.name(place), NO_KNOWN_USER,
-                "Ask there, or above the stacks that use it. If nothing applies it, add it to skip"
-                f" in {OWN_SETTINGS}, which holds from the next change on.")
-        # 5. So is a file of a tool that drives Terraform.
-        if driver := self.driver_of(path):
+        if kind is FileKind.VARIABLES:
+            return self.why_keys_are_open(path)
+        if kind is FileKind.OF_DRIVER and (driver := self.driver_of(path)):
             return NotCompared(OpenKind.OTHER_TOOL, name, f"It is for {driver.name}, and minigraph"
                                " does not read such files.")
-        return None
+        place = path if kind is FileKind.LINKED_MODULE else os.path.dirname(path)
+        return NotCompared(OpenKind.UNUSED_FILE, self.new.name(place), NO_KNOWN_USER,
+                           "Ask there, or above the stacks that use it. If nothing applies it, add"
+                           f" it to skip in {OWN_SETTINGS}, which holds from the next change on.")
 
     def is_new_module(self, place: str) -> bool:
         """Return whether a directory is new and has no backend, so that it can have no objects."""
@@ -25668,7 +26088,8 @@ class Bookkeeper:
 
     def may_move_a_state(self, path: str) -> bool:
         """Return whether a changed file of settings names a state that a run had, or another."""
-        names = {name for each in STATE_NAMES.values() for name in each}
+        names = {word.partition(".")[0] for row in BACKENDS.values()
+                 for word in [*row.naming, *row.server.replace("|", " ").split()]}
         if not (STATE_SETTINGS.search(path) and self.binder.changed_keys(path) & names):
             return False
         old, new = ({key: value for key, value in side.body.items() if key in names}
@@ -25731,38 +26152,44 @@ class Bookkeeper:
         return sorted({path, *(each for each in near if self.binder.keys_in(each) & keys
                                and each not in self.binder.claimed)})
 
-    def doubt_about_keys(self, path: str) -> NotCompared | None:
-        """Return the changed keys of a file of variables that no compared run declares, or None."""
-        new = self.new
-        readers = self.readers.get(path, [])
-        users = {run.pair for run, _ in readers if not run.is_possible}
+    def users_of(self, path: str) -> set[StackPair]:
+        """Return the stacks that are sure to be run with a file."""
+        return {run.pair for run, _ in self.readers.get(path, ()) if not run.is_possible}
+
+    @cached_for_one_command
+    def open_keys(self, path: str) -> set[str]:
+        """Return the changed keys of a file of variables that no compared run declares."""
+        users = self.users_of(path)
         keys = set(self.binder.changed_keys(path))
         for pair in users:
-            keys = {key for key in keys if key not in self.binder.declared(pair.stack, pair.former)}
+            keys -= self.binder.declared(pair.stack, pair.former).keys()
         if keys:
             keys -= self.keys_used_elsewhere(path)
-        name = new.name(path)
-        if keys and "backend" in name and self.may_move_a_state(path):
-            return NotCompared(OpenKind.STATE, name, "It may set up a backend.", BY_HAND)
+        is_named_backend = "backend" in self.new.name(path)
+        if keys and is_named_backend and self.may_move_a_state(path):
+            return keys
         # To take out what nothing declares is tidying up, and so is the rest of a backend's file.
         kept = self.binder.versions(path)[1].body
-        is_for_backend = "backend" in name and not users
-        keys = {key for key in keys if not key or key in self.declarers
-                or key in kept and not is_for_backend}
-        if not keys:
-            return None
+        is_for_backend = is_named_backend and not users
+        return {key for key in keys
+                if not key or key in self.declarers or key in kept and not is_for_backend}
+
+    def why_keys_are_open(self, path: str) -> NotCompared:
+        """Return what to say of a file of variables that has ``open_keys``."""
+        new = self.new
+        keys = self.open_keys(path)
         stacks = self.declaring(path, keys - {""}) or sorted(
             {stack for key in keys - {""} for stack in self.declarers.get(key, ())
              if stack in new.stacks})
         reason = NO_KNOWN_USER
-        if users or not stacks and "" not in keys:
+        if self.users_of(path) or not stacks and "" not in keys:
             reason = (f"It changes {some(sorted(keys), 3)}, which no stack that is known to use it"
                       " declares.")
         fix = "If that is a slip of the pen, mend it. Otherwise check by hand what reads it."
         if stacks and new.disk.exists(path):
             fix = blocks_to_paste(new.own_settings, stacks,
                                   [Environment(var_files=(each,)) for each in self.rivals_of(path)])
-        return NotCompared(OpenKind.UNUSED_FILE, name, reason, fix)
+        return NotCompared(OpenKind.UNUSED_FILE, new.name(path), reason, fix)
 
     def is_marked(self, driver: Driver, path: str) -> bool:
         """Return whether a tool's marker stands in a directory above a path, in the repository."""
@@ -25825,13 +26252,7 @@ def may_hold_variables(disk: Disk, path: str) -> bool:
 
 
 # --- comparing two snapshots ----------------------------------------------------------
-# comparison_of(main, the work tree).stacks  ->  {"/repo/live/shop": ComparedStack(...)}
-#
-# The method:
-# 1. List the runs of both revisions, and pair them by their state.
-# 2. Observe what each run reads. It is cleared if none of that has changed.
-# 3. Make a forecast for each of the others.
-# 4. Account for every changed file.
+# comparison_of(Revisions(main, the work tree)).stacks  ->  {"/repo/live/shop": ComparedStack(...)}
 
 
 class InputsUsed(NamedTuple):
@@ -25881,102 +26302,88 @@ def use_rows_of_both(old: Mapping[str, TypeRow], new: Mapping[str, TypeRow]) -> 
     use_team_rows(rows)
 
 
-def comparison_of(old: Snapshot, new: Snapshot, downloads: Downloads | None) -> Comparison:
-    """Return the comparison of two snapshots, under the settings of both."""
+def revisions_of(old: Snapshot, new: Snapshot) -> Revisions:
+    """Return two snapshots under the settings of both."""
     # A change cannot weaken its own check, so only what both sides skip is skipped.
     binding = [old.own_settings, new.own_settings]
     old, new = (Snapshot(side.directory, side.options, side.disk, side.root, binding)
                 for side in (old, new))
     new.check_settings()
     use_rows_of_both(old.own_settings.rows, new.own_settings.rows)
-    return Comparison(Revisions(old, new), downloads)
+    return Revisions(old, new)
 
 
-class Comparison:
-    """Takes the four steps for two revisions, each when its result is first asked for."""
+class Comparison(NamedTuple):
+    """All that the check has found out about a change."""
 
-    def __init__(self, revisions: Revisions, downloads: Downloads | None) -> None:
-        self.revisions = revisions
-        self.old = revisions.old
-        self.new = revisions.new
-        self.downloads = downloads
-        self.binder = Binder(revisions)
-        self.pairing = StackPairing(revisions, self.binder)
-
-    @cached_for_one_command
-    def environments(self, pair: StackPair) -> StackEnvironments:
-        """Return the environments of a stack."""
-        return StackEnvironments(self.binder, pair.stack, pair.former)
-
-    @cached_property
-    def observer(self) -> Observer:
-        """What observes the runs of both revisions."""
-        pairs = self.pairing.pairs if self.revisions.changed else []
-        return Observer(self.revisions, self.binder, [
-            Run(pair, each) for pair in pairs for each in self.environments(pair).every])
-
-    @cached_property
-    def touched(self) -> dict[str, Touch]:
-        """Maps each stack that the change touches to the surest of its changed files."""
-        runs = [(run, touches) for run, touches in self.observer.touched.items()
-                if touches and not (run.pair.is_removed or run.pair.is_possible)]
-        found: dict[str, Touch] = {}
-        for run, (touch, *_) in sorted(runs, key=lambda each: (each[0].is_possible,
-                                                               each[1][0].access.value)):
-            is_guess = run.is_possible and touch.access is Access.VARIABLES
-            found.setdefault(run.pair.stack,
-                             touch._replace(access=Access.ABOVE) if is_guess else touch)
-        return found
-
-    def compared(self, pair: StackPair, runs: Iterable[Run]) -> ComparedStack:
-        """Compare some runs of a stack."""
-        touches = {run: self.observer.touched.get(run, []) for run in runs}
-        return compared_stack(SideLoader(self.observer, pair, self.downloads), touches,
-                              self.environments(pair))
-
-    @cached_property
-    def all_stacks(self) -> dict[str, ComparedStack]:
-        """The stacks with a run that is not cleared, by their directory."""
-        by_pair = grouped(self.observer.touched, lambda run: run.pair)
-        return {pair.stack: self.compared(pair, runs) for pair, runs in by_pair.items()}
-
-    @property
-    def stacks(self) -> dict[str, ComparedStack]:
-        """The same without the possible stacks that add nothing."""
-        return {place: each for place, each in self.all_stacks.items()
-                if each.forecasts or not each.pair.is_possible}
-
-    @cached_property
-    def is_above(self) -> bool:
-        """Whether questions are about the stacks below the top."""
-        return (self.new.is_above or not self.new.stacks and self.old.is_above) and (
-            not self.old.is_stack)
-
-    @cached_property
-    def own_stack(self) -> ComparedStack:
-        """The directory in which we ask, even if nothing has touched it."""
-        top = self.new.top
-        if top in self.all_stacks:
-            return self.all_stacks[top]
-        pair = self.pairing.paired(top)
-        return self.compared(pair, [Run(pair, each) for each in self.environments(pair).every
-                                    if not each.is_possible])
-
-    def ledger(self, left_to_others: Collection[str] = (), with_own: bool = False) -> Ledger:
-        """Return the account of each changed file, except those that are left to others.
-
-        ``with_own`` adds what is open in the directory in which we ask, even if it is not touched.
-        """
-        own = {self.new.top: self.own_stack} if with_own else {}
-        stacks = {**self.all_stacks, **own}.values()
-        readers = (each.stack for each in self.pairing.pairs if not each.is_removed)
-        parts = [*advised_parts(stacks),
-                 *lacking_variables(stacks, self.binder),
-                 *owed_outputs(self.revisions, stacks, readers)]
-        return Bookkeeper(self.revisions, self.binder, stacks).ledger(parts, left_to_others)
+    observer: Observer
+    stacks: dict[str, ComparedStack]  # by directory, without the possible ones that add nothing
+    ledger: Ledger
 
 
-def inputs_used(change: Comparison, ledger: Ledger) -> InputsUsed:
+def comparison_of(revisions: Revisions, downloads: Downloads | None,
+                  left_to_others: Collection[str] = (), with_own: bool = False) -> Comparison:
+    """Compare two revisions. The ledger lacks the changed files that are left to others.
+
+    ``with_own`` adds what is open in the directory in which we ask, even if it is not touched.
+    """
+    # 1. List the runs of both revisions, and pair them by their state.
+    listing = listed_runs(revisions)
+    # 2. Observe what each run reads. It is cleared if none of that has changed.
+    observer = observed_runs(listing)
+    # 3. Make a forecast for each of the others.
+    stacks = compared_stacks(observer, downloads)
+    # 4. Account for every changed file.
+    own = {revisions.new.top: own_stack(revisions, downloads)} if with_own else {}
+    ledger = ledger_of(listing, {**stacks, **own}.values(), left_to_others)
+    return Comparison(observer, {place: each for place, each in stacks.items()
+                                 if each.forecasts or not each.pair.is_possible}, ledger)
+
+
+# Some questions need only the first steps, and a hook asks twice, so each step is taken only once.
+listed_runs = cached_for_one_command(RunListing)
+observed_runs = cached_for_one_command(Observer)
+
+
+def stack_compared(observer: Observer, pair: StackPair, runs: Iterable[Run],
+                   downloads: Downloads | None) -> ComparedStack:
+    """Compare some runs of a stack."""
+    touches = {run: observer.touched.get(run, []) for run in runs}
+    return compared_stack(SideLoader(observer, pair, downloads), touches,
+                          observer.listing.environments(pair))
+
+
+@cached_for_one_command
+def compared_stacks(observer: Observer, downloads: Downloads | None) -> dict[str, ComparedStack]:
+    """Return the stacks with a run that is not cleared, by their directory."""
+    return {pair.stack: stack_compared(observer, pair, runs, downloads)
+            for pair, runs in grouped(observer.touched, lambda run: run.pair).items()}
+
+
+@cached_for_one_command
+def own_stack(revisions: Revisions, downloads: Downloads | None) -> ComparedStack:
+    """Return the directory in which we ask, even if nothing has touched it."""
+    listing = listed_runs(revisions)
+    observer = observed_runs(listing)
+    top = revisions.new.top
+    if touched := compared_stacks(observer, downloads).get(top):
+        return touched
+    pair = listing.pairing.paired(top)
+    runs = [run for run in listing.runs_of(pair) if not run.is_possible]
+    return stack_compared(observer, pair, runs, downloads)
+
+
+def ledger_of(listing: RunListing, stacks: Collection[ComparedStack],
+              left_to_others: Collection[str]) -> Ledger:
+    """Return the account of each changed file, with all that is open in and between some stacks."""
+    readers = (each.stack for each in listing.pairing.pairs if not each.is_removed)
+    parts = [*advised_parts(stacks),
+             *lacking_variables(stacks, listing.binder),
+             *owed_outputs(listing.revisions, stacks, readers)]
+    return Bookkeeper(listing.revisions, listing.binder, stacks).ledger(parts, left_to_others)
+
+
+def inputs_used(change: Comparison) -> InputsUsed:
     """Return what a comparison went by, besides the files of the stacks."""
     stacks = change.stacks.values()
     narrowed = {old for stack in stacks for applied in stack.loader.applied.values()
@@ -25984,20 +26391,22 @@ def inputs_used(change: Comparison, ledger: Ledger) -> InputsUsed:
     resolved = {package_and_folder(release)[0]: each.resolved for stack in stacks
                 for release, each in stack.loader.fetched.items()
                 if each.resolved and release not in narrowed}
-    name_of = change.new.name
-    skipped = sorted(filter(change.new.is_skipped, change.revisions.changed))
+    revisions = change.observer.revisions
+    name_of = revisions.new.name
+    skipped = sorted(filter(revisions.new.is_skipped, revisions.changed))
     return InputsUsed([each for stack in stacks for each in stack.used()], resolved,
                       [*map(name_of, skipped)],
-                      [each._replace(file=name_of(each.file)) for each in ledger.files])
+                      [each._replace(file=name_of(each.file)) for each in change.ledger.files])
 
 
-def new_problems_between(change: Comparison) -> list[Diagnostic]:
+def new_problems_between(change: Revisions) -> list[Diagnostic]:
     """Return the problems between the stacks that the old revision did not have."""
-    if not (change.observer.touched and problems_between(stack_order(change.new))):
+    listing = listed_runs(change)
+    if not (observed_runs(listing).touched and problems_between(stack_order(change.new))):
         return []
     then = stack_order(change.old)
     names = {change.old.name(each.former or each.model): change.new.name(each.stack)
-             for each in change.pairing.pairs if each.former or each.model}
+             for each in listing.pairing.pairs if each.former or each.model}
     known = {(names.get(node, node), names.get(need, need)) for node, need in loop_edges(then.deps)}
     return new_errors(problems_between(stack_order(change.new), known),
                       problems_between(then, loop_edges(then.deps)))
@@ -26140,9 +26549,11 @@ def with_action_steps(text: str) -> str:
                   text)
 
 
-def events_in(text: str) -> Iterator[tuple[str, Document]]:
-    """Yield each object of a -json log, with what stands before it in its line."""
+@cached_for_one_command  # the steps, the plan and the errors of a log all come from these
+def events_in(text: str) -> list[tuple[str, Document]]:
+    """Return each object of a -json log, with what stands before it in its line."""
     decode = json.JSONDecoder(strict=False).raw_decode
+    events = []
     starts = [found.start() for found in re.finditer(r'\{\s*\\{0,7}"@', text)]
     for start, end in zip(starts, [*starts[1:], len(text)]):
         before = text[max(0, start - REACH):start].rpartition("\n")[2].rpartition("}")[2]
@@ -26150,9 +26561,11 @@ def events_in(text: str) -> Iterator[tuple[str, Document]]:
         for _ in range(MAX_ESCAPING):
             event = unescaped(event) if re.match(r"\{\s*\\", event) else event
         with suppress(ValueError, RecursionError):  # an event may be cut off
-            yield before, decode(event)[0]
+            events.append((before, decode(event)[0]))
+    return events
 
 
+@cached_for_one_command
 def event_lines(text: str) -> str:
     """Convert a -json log to plain text lines, keeping any prefix before each JSON object."""
     lines = []
@@ -28019,8 +28432,8 @@ def with_renames_joined(findings: Iterable[Finding], whole: bool) -> list[Findin
             sentence = loss_kind(read_address(first.address).kind).sentence
             data = sentence.format("each of them") if is_loss(first) else ""
             group = [first._replace(
-                message=Message(f"{len(group)} objects like {first.address} are destroyed, and others"
-                                f" like {first.needs} are created",
+                message=Message(f"{len(group)} objects like {first.address} are destroyed, and"
+                                f" others like {first.needs} are created",
                                 "If those are renames, moved blocks in this file keep them.", data),
                 fix=f"{first.fix}\n... and {len(group) - 1} more blocks, which -all shows")]
         found += group
@@ -29516,9 +29929,8 @@ class Setting(NamedTuple):
             self.opened.enter_context(self.kept["downloads"].opened)
         return self.kept.get("downloads")
 
-    def comparison(self, old: str, new: str = WORK_TREE,
-                   options: VariableOptions = ()) -> Comparison:
-        """Return the comparison of two revisions. ``options`` come before those of the user.
+    def revisions(self, old: str, new: str = WORK_TREE, options: VariableOptions = ()) -> Revisions:
+        """Return two revisions of the directory. ``options`` come before those of the user.
 
         If ``old`` is a range such as main..topic, its end takes the place of the work tree.
         """
@@ -29537,8 +29949,8 @@ class Setting(NamedTuple):
                 disks.append(self.kept[disk])
             before, after = (self.opened.enter_context(
                 Snapshot(self.directory, [*options, *self.variables], disk)) for disk in disks)
-            self.kept[key] = comparison_of(before, after, self.downloads)
-        return cast(Comparison, self.kept[key])
+            self.kept[key] = revisions_of(before, after)
+        return cast(Revisions, self.kept[key])
 
     def answer(self, document: Value, text: str) -> None:
         """Print an answer: ``document`` with -json, otherwise ``text``."""
@@ -30030,7 +30442,8 @@ def read_planned(context: Setting) -> AskedChange:
     name = context.options["plan"]
     since = context.options["since"]
     old = None
-    fetched = context.comparison(since).own_stack.loader.fetched if context.downloads else {}
+    downloads = context.downloads
+    fetched = own_stack(context.revisions(since), downloads).loader.fetched if downloads else {}
     if is_own_plan(context.path(name)):
         own = load_plan(context, name)
         plan = own_record(own)
@@ -30040,17 +30453,17 @@ def read_planned(context: Setting) -> AskedChange:
         if plan.source.has_state:  # it has its variables too
             plan, config = with_configuration(context, plan, fetched)
         elif fetched:
-            here = context.comparison(since).new
+            here = context.revisions(since).new
             config = here.load(here.top, fetched=fetched)
         else:
             config = configuration(in_module(context))
     if since:
         files = {each.source for each in config.inputs.variables.values() if each.file}
-        change = context.comparison(since, WORK_TREE, [
+        change = context.revisions(since, WORK_TREE, [
             ("var-file", each) for each in sorted(files)
             if VARIABLE_FILE.fullmatch(each) and not READ_ALWAYS.fullmatch(each)])
-        old = change.old.load(change.pairing.paired(change.new.top).former or change.old.top,
-                              NO_ENVIRONMENT, config, fetched)
+        former = listed_runs(change).pairing.paired(change.new.top).former
+        old = change.old.load(former or change.old.top, NO_ENVIRONMENT, config, fetched)
     if not plan.source.has_unchanged:
         plan = completed_text(plan, config, old)
     return AskedChange(plan, planned_configuration(config, plan.tool), old)
@@ -30059,11 +30472,11 @@ def read_planned(context: Setting) -> AskedChange:
 def forecast_here(context: Setting) -> AskedChange:
     """Return the forecast for a single stack. Of several, take the one with the most changes."""
     since = context.options["since"]
-    change = context.comparison(since)
+    change = context.revisions(since)
     if change.is_above:
         raise ConfigError("This question needs a single stack", "Choose one with -chdir."
                           f' "minigraph order -since={since}" lists those that the change touches.')
-    pair = change.own_stack
+    pair = own_stack(change, context.downloads)
     if not (pair.old.sources or pair.new.sources or pair.not_compared):
         raise ConfigError("No configuration files", what_is_here(change.new.top))
     errors = pair.errors + pair.own_errors
@@ -30076,10 +30489,10 @@ def forecast_here(context: Setting) -> AskedChange:
     notes = [f"This is a forecast, if {since} is what was applied."]
     if name or len(sizes) > 1:
         notes.append(f"It is for {name or 'the default values'}. Choose a file with -var-file.")
-    ledger = change.ledger(with_own=True)
-    notes += [f"Compared with {line}" for line in used_items(inputs_used(change, ledger)._replace(
+    comparison = comparison_of(change, context.downloads, with_own=True)
+    notes += [f"Compared with {line}" for line in used_items(inputs_used(comparison)._replace(
         environments=[each for each in pair.used() if each.name == name]))]
-    left_out = ledger.not_compared
+    left_out = comparison.ledger.not_compared
     notes += [f"Not compared: {left_out_text(each)}" for each in left_out]
     if any(each.kind is OpenKind.MODULE_TO_FETCH for each in left_out):
         notes.append(Remedy.GET.value)
@@ -30298,35 +30711,37 @@ def show_place(context: Setting, drawn: Drawn, found: list[list[str]], name: str
     context.answer({"places": asked, **drawn.facts}, text_of(lines))
 
 
-def touched_document(change: Comparison, full: bool = True) -> Document:
+def touched_document(change: Revisions, full: bool = True) -> Document:
     """Return the touched stacks in waves, and apart from them the dependent and removed ones."""
     new = change.new
     below = stack_order(new)
     deps = contract(below.deps, below.deps.keys() - set(() if full else below.notes[EXCLUDED]))
-    touched = {new.name(stack): stack for stack in change.touched}
+    listing = listed_runs(change)
+    touches = observed_runs(listing).touched_stacks
+    touched = {new.name(stack): stack for stack in touches}
     # A stack that the change has emptied, or has moved to what is skipped, is in no order.
     deps.update((name, set()) for name in touched.keys() - below.deps.keys())
     found = order_answer(Drawn(deciding_edges(deps, touched.keys()))).document()["waves"]
 
     def entry(name: str, wave: int) -> Document:
-        touch = change.touched[touched[name]]
+        touch = touches[touched[name]]
         return {"stack": name, "wave": wave, "file": new.name(touch.file),
                 "reason": touch.reason(touched[name]), "sure": touch.is_sure}
     return {
         "waves": found,
         "touched": [entry(name, number) for number, wave in enumerate(found, 1) for name in wave],
         "dependents": sorted(reachable(invert(deps), *touched) - touched.keys()),
-        "removed": sorted(map(new.name, change.pairing.removed)), **open_facts(below.causes),
+        "removed": sorted(map(new.name, listing.pairing.removed)), **open_facts(below.causes),
         **present(excluded=below.notes[EXCLUDED])}
 
 
-def note_on_touched(context: Setting, change: Comparison) -> int:
+def note_on_touched(context: Setting, change: Revisions) -> int:
     """Print the new problems and the notes on the touched stacks, and return the exit status."""
     below = stack_order(change.new)
-    names = set(map(change.new.name, change.touched))
+    names = set(map(change.new.name, observed_runs(listed_runs(change)).touched_stacks))
     errors = [item for item in placed(below.files.problems, below.files.sources)
               if item.spot and ".hcl" not in item.spot.file
-              and path_in(change.new.top, item.spot.file) in change.revisions.changed]
+              and path_in(change.new.top, item.spot.file) in change.changed]
     found = new_problems_between(change)
     if errors:
         found += new_errors(errors, stack_order(change.old).files.problems)
@@ -30343,7 +30758,7 @@ def cmd_order(context: Setting) -> int:
     options = context.options
     touched: Document = {}
     if options["since"] and not options["plan"]:
-        change = context.comparison(options["since"])
+        change = context.revisions(options["since"])
         if of_destroy(options) or change.is_above and context.arguments:
             raise ConfigError("order -since takes no -destroy, and no address above stacks")
         has_no_files = not any(side.has_files(side.top) for side in (change.old, change.new))
@@ -30960,8 +31375,8 @@ def with_problems_between(result: Reviewed, problems: list[Diagnostic]) -> Revie
         *result.findings, *(finding_from(each, "between-stacks") for each in problems)])
 
 
-def asked_comparisons(context: Setting) -> list[Comparison]:
-    """Return a comparison for each directory that ``review -since`` is asked about.
+def asked_revisions(context: Setting) -> list[Revisions]:
+    """Return the revisions of each directory that ``review -since`` is asked about.
 
     pre-commit names neither deleted files nor the stacks that use a changed module. So a hook
     compares all stacks, and of the files that it is given only those that none of them uses.
@@ -30972,8 +31387,9 @@ def asked_comparisons(context: Setting) -> list[Comparison]:
     if since == "HEAD" and os.environ.get("PRE_COMMIT_FROM_REF"):  # pre-commit checks a range
         new = os.environ.get("PRE_COMMIT_TO_REF") or "HEAD"
         since = f"{os.environ['PRE_COMMIT_FROM_REF']}...{new}"
-    found = [context.comparison(since, new)] if is_hook or not context.arguments else []
-    files = found[0].ledger().files if found and context.arguments else []
+    found = [context.revisions(since, new)] if is_hook or not context.arguments else []
+    files = comparison_of(found[0], context.downloads).ledger.files if (
+        found and context.arguments) else []
     unused = {each.file for each in files if each.account is Account.OPEN and not each.runs}
     here = Snapshot(context.directory)
     for name in context.arguments:
@@ -30982,22 +31398,22 @@ def asked_comparisons(context: Setting) -> list[Comparison]:
             continue
         while not (os.path.isdir(path) or here.has_files(place) or is_inside(here.top, place)):
             place = os.path.dirname(place)  # as for env/prod.tfvars
-        found.append(context._replace(directory=here.shown(place)).comparison(since, new))
+        found.append(context._replace(directory=here.shown(place)).revisions(since, new))
         if not (os.path.exists(path) or found[-1].old.disk.exists(path)):
             raise MinigraphError(f"{name} does not exist", "Name an existing directory or file.")
     return list({each.new.top: each for each in found}.values())
 
 
-def used_by_all(ledgers: Mapping[Comparison, Ledger], here: Snapshot) -> InputsUsed:
+def used_by_all(comparisons: Iterable[Comparison], here: Snapshot) -> InputsUsed:
     """Return what several comparisons went by, with the paths seen from where we ask."""
     environments = []
     resolved: dict[Release, str] = {}
     skipped: list[str] = []
     files: dict[str, FileAccount] = {}
-    for change, ledger in ledgers.items():
-        def from_here(name: str, top: str = change.new.top) -> str:
+    for change in comparisons:
+        def from_here(name: str, top: str = change.observer.revisions.new.top) -> str:
             return here.name(path_in(top, name))
-        used = inputs_used(change, ledger)
+        used = inputs_used(change)
         environments += [each._replace(stack=from_here(each.stack),
                                        var_files=[*map(from_here, each.var_files)])
                          for each in used.environments]
@@ -31013,28 +31429,29 @@ def used_by_all(ledgers: Mapping[Comparison, Ledger], here: Snapshot) -> InputsU
 
 def review_changes(context: Setting) -> ReviewAnswer:
     """Review what has changed since a revision, in the stacks that the change touches."""
-    comparisons = asked_comparisons(context)
+    asked = asked_revisions(context)
     here = Snapshot(context.directory)
     pairs = {}
-    ledgers = {}
+    comparisons = []
     left_out = []
     problems = []
     ends = []
-    for change in comparisons:
+    for change in asked:
         top = change.new.top
-        if not (change.new.stacks or change.new.layout.directories or change.revisions.changed
+        if not (change.new.stacks or change.new.layout.directories or change.changed
                 or os.environ.get("PRE_COMMIT")):
             raise ConfigError("No configuration files", what_is_here(top))
+        others = {each.new.top for each in asked} - {top}
+        compared = comparison_of(change, context.downloads, {
+            path for path in change.changed
+            if os.path.dirname(path) in others or context.arguments and not is_inside(path, top)})
+        comparisons.append(compared)
         document = touched_document(change)
         rank = {each["stack"]: each["wave"] for each in document["touched"]}
-        for pair in sorted(change.stacks.values(), key=lambda each: rank.get(each.name, math.inf)):
+        for pair in sorted(compared.stacks.values(), key=lambda each: rank.get(each.name, math.inf)):
             pairs[here.name(pair.pair.stack)] = pair
-        others = {each.new.top for each in comparisons} - {top}
-        ledgers[change] = change.ledger({
-            path for path in change.revisions.changed
-            if os.path.dirname(path) in others or context.arguments and not is_inside(path, top)})
         left_out += [each._replace(stack=here.name(path_in(top, each.stack)))
-                     for each in ledgers[change].not_compared]
+                     for each in compared.ledger.not_compared]
         problems += new_problems_between(change)
         ends += [each for each in document.get("not_known", ())
                  if change.is_above and each["address"] in rank]
@@ -31046,7 +31463,7 @@ def review_changes(context: Setting) -> ReviewAnswer:
         [each._replace(stack=name) for name, pair in pairs.items()
          for each in pair.told_changes(with_all_causes)],
         left_out, {name: pair.ways for name, pair in pairs.items()},
-        used=used_by_all(ledgers, here))
+        used=used_by_all(comparisons, here))
 
 
 def cmd_review(context: Setting) -> int:
@@ -31126,7 +31543,8 @@ def findings_of_diff(pairs: Iterable[ComparedStack]) -> list[Finding]:
     return [each for each in merged.findings if each.level != "note" and each.rule != "invalid"]
 
 
-def diff_between_stacks(change: Comparison, whole: bool) -> DiffAnswer:
+def diff_between_stacks(change: Revisions, stacks: Iterable[ComparedStack],
+                        whole: bool) -> DiffAnswer:
     """Return which edges between stacks come and go, and which stacks a change touches."""
     before, after = orders = stack_order(change.old), stack_order(change.new)
     then, now = ({edge: Told(*edge, cause_text(cause, side.files))
@@ -31137,7 +31555,7 @@ def diff_between_stacks(change: Comparison, whole: bool) -> DiffAnswer:
     touched = touched_document(change)
     lines = edge_changes(order) or ["The edges between the stacks are the same.", ""]
     # The report names the removed stacks that have objects.
-    told = {pair.name for pair in change.stacks.values() if pair.pair.is_removed and pair.changes}
+    told = {pair.name for pair in stacks if pair.pair.is_removed and pair.changes}
     listed = {**touched, "removed": [name for name in touched["removed"] if name not in told]}
     if touched["touched"] or listed["removed"] or not told:
         lines += cut_short(touched_lines(listed), MOST_CHANGE_LINES, whole)
@@ -31146,16 +31564,17 @@ def diff_between_stacks(change: Comparison, whole: bool) -> DiffAnswer:
                       lines if lines[-1] else lines[:-1], [])
 
 
-def whole_diff(change: Comparison, since: str, whole: bool) -> DiffAnswer:
+def whole_diff(revisions: Revisions, downloads: Downloads | None, since: str,
+               whole: bool) -> DiffAnswer:
     """Return the report on a change, the order at the top, and that inside each stack below it."""
-    own = None if change.is_above else change.own_stack
+    own = None if revisions.is_above else own_stack(revisions, downloads)
     if own and not (own.old.sources or own.new.sources or own.not_compared):
-        raise ConfigError("No configuration files", what_is_here(change.new.top))
-    ledger = change.ledger(with_own=bool(own))
-    left_out = ledger.not_compared
+        raise ConfigError("No configuration files", what_is_here(revisions.new.top))
+    change = comparison_of(revisions, downloads, with_own=bool(own))
+    left_out = change.ledger.not_compared
     by_stack = grouped(left_out, lambda each: each.stack)
     document, order, errors = stack_diff(own, whole, by_stack.get(".", [])) if own else (
-        diff_between_stacks(change, whole))
+        diff_between_stacks(revisions, change.stacks.values(), whole))
     inside = {}
     for pair in change.stacks.values():
         if pair is not own:
@@ -31173,7 +31592,7 @@ def whole_diff(change: Comparison, since: str, whole: bool) -> DiffAnswer:
     findings = findings_of_diff(change.stacks.values())
     report = report_lines(findings, changes, left_out, whole, partial(forecast_heading, since))
     report += [] if changes or left_out or not (own or change.stacks) else ["No object changes."]
-    used = inputs_used(change, ledger)
+    used = inputs_used(change)
     lines = [*verdict_on(changes, left_out, findings).lines, *report, *order,
              *["", *used_lines(used, whole)][:-1]]
     return DiffAnswer({**document, **forecast_document(changes, left_out),
@@ -31186,11 +31605,11 @@ def cmd_diff(context: Setting) -> int:
     if len(names) == 2 and all(os.path.isdir(context.path(name)) for name in names):
         before, after = (Snapshot(path, context.variables, root=path)
                          for path in map(context.path, names))
-        change = comparison_of(before, after, context.downloads)
+        change = revisions_of(before, after)
     else:
-        change = context.comparison(old, new[0] if new else WORK_TREE)
+        change = context.revisions(old, new[0] if new else WORK_TREE)
         old, _ = range_ends(old)
-    document, lines, errors = whole_diff(change, old, context.options["all"])
+    document, lines, errors = whole_diff(change, context.downloads, old, context.options["all"])
     status = note_on_touched(context, change) if change.is_above else 0
     context.view.diagnostics(list(dict.fromkeys(errors)))
     context.answer(document, text_of(lines))

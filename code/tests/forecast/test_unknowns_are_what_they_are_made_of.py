@@ -51,6 +51,12 @@ class EqualMeansMadeOfEqualParts(Specs):
         self.assertEqual([], faults[:1])
         self.assertGreater(idle, 100)
 
+    def test_a_row_is_made_of_the_unknown_key_that_chooses_it(self):
+        table = block("locals", 't = { a = { name = "p" }, b = { name = "q" } }')
+        for chosen in ("local.t[var.«s¦x»]", "local.t[var.«s¦x»].name", "lookup(local.t, var.«s¦x»).name"):
+            user = block("terraform_data.a", f"triggers_replace = {chosen}")
+            self.assertEqual("replace? a", self.forecast(OPEN + table + user))
+
     def test_a_part_that_may_fail_counts_for_try_although_its_value_is_dropped(self):
         for code in ('try(merge(var.m["«a¦b»"], { name = var.s }), { name = "other" }).name',
                      'keys(try({ a = regex("^«a¦b»", var.s) }, {}))'):

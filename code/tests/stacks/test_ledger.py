@@ -32,6 +32,15 @@ class EachFileHasAnAccount(Checked):
         self.says(self.accounts({"drafts/main.tf": STACK + "# «a¦b»", ".minigraph.hcl": 'skip = ["drafts"]'}), """
             drafts/main.tf skipped""")
 
+    def test_a_skipped_file_that_a_run_reads_needs_evidence_like_any_other(self):
+        settings = 'skip = ["vars"]\n' + block('environment "e"', 'stacks = ["app"]', 'var_files = ["vars/e.tfvars"]')
+        self.says(self.accounts({"vars/e.tfvars": "cidr = «1¦2»\ncdir = «1¦2»", ".minigraph.hcl": settings}), """
+            vars/e.tfvars open""")
+
+    def test_to_list_a_file_is_not_to_read_it(self):
+        self.says(self.accounts({"app/more.tf": block("x_y.b", 'for_each = fileset("${path.module}/units", "*/*.tf")'),
+                                 "app/units/modules/main.tf": STACK + "# «a¦b»"}), "app/units/modules/main.tf open")
+
     def test_what_a_run_leaves_open_opens_only_the_files_behind_it(self):
         self.says(self.accounts({"app/more.tf": block("data.local_file.a", 'filename = "a.txt"') + "# «a¦b»",
                                  "app/a.txt": "«a¦b»"}), "app/a.txt open; app/more.tf compared")

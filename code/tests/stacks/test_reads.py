@@ -129,6 +129,12 @@ class WhatCannotBeFollowedIsAPattern(Checked):
             .github/workflows/a.yaml  ->  nothing
             README.md  ->  nothing""", lambda name: self.with_edit_of(name, network("file(var.x)")))
 
+    def test_a_run_that_was_too_much_work_to_observe_may_read_anything(self):
+        many = block("locals", 'many = [for a in range(900) : [for b in range(900) : "${a}${b}"]]')
+        reader = block("x_y.a", 'v = [local.many, file("a.txt")]')
+        with mock.patch.object(main, "MAX_STEPS", 100):
+            self.assertIn("unseen-read app", self.outcome({"app/main.tf": many + reader, "data/a.yaml": "«a¦b»"}))
+
     def test_a_key_for_a_cloud_or_a_machine_raises_no_doubt(self):
         for text in (block('provider "x"', "credentials = file(var.x)"),
                      block("x_y.b", block("connection", "private_key = file(var.x)"))):
@@ -141,6 +147,12 @@ class WhatCannotBeFollowedIsAPattern(Checked):
 
 
 class TheFilterOnlySparesWork(Checked):
+
+    def test_it_lets_a_run_through_whose_module_is_chosen_by_its_variables(self):
+        self.assertIn("replace app prod.tfvars", self.outcome({
+            "app/main.tf": block('variable "kind"') + block('module "m"', 'source = "../modules/${var.kind}"'),
+            "app/prod.tfvars": 'kind = "a"', "modules/a/main.tf": block('module "n"', 'source = "../../lib/modules/n"'),
+            "lib/modules/n/main.tf": network("«1¦2»")}))
 
     def test_the_answer_is_the_same_without_it(self):
         topics = [each for each in ROUND if "submodule" not in each.name]

@@ -256,7 +256,7 @@ class WhichInputsItTries(Edited):
             {"main.tf": DATABASES, "prod.tfvars": 'names = ["p"]', "terraform.tfvars": 'names = [«"t"¦»]'}))
 
     def test_a_new_file_creates_and_a_deleted_one_destroys_unless_it_was_only_renamed(self):
-        self.assertEqual('create each["a"], delete? each["b"]', self.forecast(
+        self.assertEqual('create? each["a"], delete? each["b"]', self.forecast(
             {"main.tf": DATABASES, "a.tfvars": '«¦names = ["a"]»', "b.tfvars": '«names = ["b"]¦»'}))
 
     def test_a_block_that_is_off_counts_in_a_module_but_not_in_a_stack(self):

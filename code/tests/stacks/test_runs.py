@@ -1,6 +1,8 @@
 """Which runs two revisions have, and which old run has the objects of a new one. «OLD¦NEW» marks an edit."""
 from __future__ import annotations
 
+import re
+
 from native import block
 from tables import Checked
 
@@ -32,6 +34,14 @@ class AStackFollowsItsState(Checked):
     def test_and_a_new_stack_in_its_old_directory_begins_anew(self):
         self.says(self.outcome({"prod/main.tf": backend("«k¦new»") + network("«1¦2»"),
                                 "legacy/main.tf": f"«¦{backend('k')}{network(1)}»"}), "create prod")
+
+    def test_where_the_backends_do_not_tell_a_directory_needs_most_of_the_words_of_a_removed_one(self):
+        def moved(kept):
+            words = [f"«old{at}¦»" for at in range(40 - kept)] + [f"kept{at}" for at in range(kept)]
+            old = block("terraform", block('backend "s3"')) + network(1) + f"# {' '.join(words)}\n"
+            return self.outcome({"a/main.tf": "«" + old.replace("«", "").replace("¦»", "") + "¦»",
+                                 "b/main.tf": "«¦" + re.sub("«.*?»", "", old) + "»"})
+        self.assertEqual(["state b", "create b; delete a"], [moved(20), moved(10)])
 
     def test_a_local_path_counts_from_the_directory_of_the_stack(self):
         text = block("terraform", block('backend "local"', 'path = "../a.tfstate"')) + network(1)

@@ -103,6 +103,46 @@ class TheKeeperOfAState(Between):
             """, cause)
 
 
+class AReaderFindsItsWriter(Between):
+
+    def edge(self, row):
+        """Answer a row of the form TYPE | what net writes | what app reads | more lines of the reader."""
+        kind, written, read, *more = row.split(" | ")
+        return self.edges({"app/main.tf": reader(f"{{ {read} }}", *more, kind=f'"{kind}"'),
+                           "net/main.tf": backend(*written.split("; "), kind=kind)})
+
+    def test_in_each_way_that_a_backend_spells_a_workspace(self):
+        self.agree("""
+            azurerm | key = "n" | key = "nenv:prod"  ->  app>net
+            azurerm | key = "n" | key = "nenv:${var.x}"  ->  app>net
+            azurerm | key = "n" | key = "n-prod"  ->  no stack here writes
+            consul | path = "a/n" | path = "a/n-env:prod"  ->  app>net
+            cos | prefix = "p"; key = "n" | prefix = "p/prod", key = "n"  ->  app>net
+            oss | prefix = "p"; key = "n" | prefix = "p/prod", key = "n"  ->  app>net
+            oss | prefix = "p"; key = "n" | prefix = "q/prod", key = "n"  ->  no stack here writes
+            oci | key = "n" | key = "tf-state-env/prod/n"  ->  app>net
+            s3 | key = "n"; workspace_key_prefix = "" | key = "prod/n"  ->  app>net
+            s3 | key = "n" | key = "env:/prod/more/n"  ->  no stack here writes
+            local | path = "s" | path = "../net/terraform.tfstate.d/prod/terraform.tfstate"  ->  app>net
+            local | workspace_dir = "../w" | path = "../w/prod/terraform.tfstate"  ->  app>net
+            remote | workspaces { prefix = "n-" } | workspaces = { name = "n-prod" }  ->  app>net
+            remote | workspaces { prefix = "n-" } | workspaces = { prefix = "n-" }  ->  app>net""", self.edge)
+
+    def test_also_if_it_is_the_writer_that_spells_it_out(self):
+        self.agree("""
+            s3 | key = "env:/prod/n" | key = "n" | workspace = "prod"  ->  app>net
+            s3 | key = "env:/prod/n" | key = "n" | workspace = "test"  ->  no stack here writes
+            s3 | key = "env:/default/n" | key = "n" | workspace = "default"  ->  no stack here writes
+            s3 | key = "env:/prod/n" | key = "n" | workspace = var.x  ->  app>net, likely
+            remote | workspaces { name = "n-a" } | workspaces = { prefix = "n-" } | workspace = "a"  ->  app>net""", self.edge)
+
+    def test_but_not_for_sure_on_another_server(self):
+        self.agree("""
+            consul | path = "n"; address = "a" | path = "n", address = "a"  ->  app>net
+            consul | path = "n"; address = "a" | path = "n"  ->  app>net
+            consul | path = "n"; address = "a" | path = "n", address = "b"  ->  app>net, likely""", self.edge)
+
+
 class VariablesOfManyStacks(Between):
 
     def keeper(self, texts, *words, default=()):

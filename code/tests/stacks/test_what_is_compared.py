@@ -96,8 +96,7 @@ class FilesOfVariables(Specs):
         self.says(self.by_file({"a.tfvars": '«¦cidr = "b"»'}), "replace? with a.tfvars; state")
         self.says(self.by_file({"a.tfvars": 'cidr = "a"', "b.tfvars": '«¦cidr = "b"»'}), """
             create with b.tfvars""")
-        self.assertIn("state a.tfvars",
-                      self.by_file({"a.tfvars": '«cidr = "a"¦»', "b.tfvars": '«¦cidr = "a"»'}))
+        self.says(self.by_file({"a.tfvars": '«cidr = "a"¦»', "b.tfvars": '«¦cidr = "a"»'}), "state b.tfvars")
 
     def test_one_that_only_moves_to_another_folder_is_the_same_environment(self):
         self.says(self.by_file({"env/live.tfvars": '«cidr = "a"¦»', "vars/live.tfvars": '«¦cidr = "b"»'}), """

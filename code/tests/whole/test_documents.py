@@ -284,7 +284,7 @@ def code_spans(path: Path) -> list[str]:
 
 
 class Additions(unittest.TestCase):
-    """The blocks of the guide are all that a new resource type and a new rule of `review` take."""
+    """The blocks of the guide are all that a new resource type, a new backend and a new rule of `review` take."""
 
     grown: str
 
@@ -314,6 +314,17 @@ class Additions(unittest.TestCase):
             self.assertIn("Resources: 2 added", self.said(name, "apply"))
             self.assertIn("No changes.", self.said(name, "plan"))
             self.assertIn("Resources: 2 destroyed", self.said(name, "destroy"))
+
+    def test_the_new_backend_joins_a_reader_to_its_writer(self) -> None:
+        with support.temporary_directory() as name:
+            settings = '{\nrepo = "r"\nsubpath = "net"\n}\n'
+            for stack, text in (("net", f'terraform {{\nbackend "artifactory" {settings}}}\nresource "x_y" "a" {{}}\n'),
+                                ("app", 'data "terraform_remote_state" "n" {\nbackend = "artifactory"\n'
+                                        f"config = {settings}}}\n")):
+                os.mkdir(os.path.join(name, stack))
+                support.write(name, f"{stack}/main.tf", text)
+            self.assertEqual("app needs net: data.terraform_remote_state.n.subpath = net (app/main.tf:5)\n",
+                             self.said(name, "why", "app", "net"))
 
     def test_the_new_rule_finds_its_pair(self) -> None:
         with support.temporary_directory() as name:
