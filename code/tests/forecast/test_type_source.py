@@ -143,6 +143,51 @@ class TheSDK(Source):
             '"terraform_labels": {Computed: true}, "effective_labels": {Computed: true, ForceNew: true},')))
 
 
+class Spellings(Source):
+
+    def kind(self, field: str, code: str, helpers: str = "") -> str:
+        """Return the word in "loose" of an argument whose DiffSuppressFunc or StateFunc has this body."""
+        head = "v any) string" if field == "StateFunc" else "k, old, new string, d *schema.ResourceData) bool"
+        row = self.row(sdk(f'"a": {{Required: true, ForceNew: true, {field}: func({head} {{ {code} }}}},') + helpers)
+        return row.removeprefix("always a | loose ")
+
+    def test_a_comparison_of_two_spellings_hides_nothing_else(self) -> None:
+        for code in ('return strings.TrimSuffix(old, "/") == strings.TrimSuffix(new, "/")',
+                     'return strings.HasPrefix(k, "a") && (old == strings.TrimRight(new, ".") || strings.EqualFold(new, old))',
+                     'if k == "b" { return false }; if strings.ReplaceAll(old, " ", "") == new { return true }; return false',
+                     "return old == new"):
+            with self.subTest(code):
+                self.assertEqual("a=spelling", self.kind("DiffSuppressFunc", code))
+
+    def test_any_other_way_to_be_the_same_leaves_the_argument_loose(self) -> None:
+        for code in ('return strings.TrimRight(old, "0.") == strings.TrimRight(new, "0.")',
+                     'return strings.TrimPrefix(old, "/") == new',
+                     'return strings.ReplaceAll(old, "-", "") == new',
+                     'return old == new || d.Get("b") == "x"',
+                     'if d.Get("b") == "x" { return true }; return old == new',
+                     'if k == "b" { new = other.Name(new) }; return old == new',
+                     'if k == "b" { new = old }; return old == new',
+                     'new = other.Name(new); { new := old; old = new }; return old == new',
+                     "other.Change(&old); return old == new",
+                     "return old[:3] == new[:3]", "return old == old", "return old != new", "return true"):
+            with self.subTest(code):
+                self.assertEqual("a", self.kind("DiffSuppressFunc", code))
+
+    def test_a_stored_value_is_followed_through_helpers_and_a_switch_over_its_type(self) -> None:
+        code = """var text string
+            switch v := v.(type) {
+            case *string: text = aws.ToString(v)
+            case string: text = v
+            default: return ""
+            }
+            return tidy(text)"""
+        tidy = 'func tidy(s string) string { if s == "." { return %s }; return strings.TrimSuffix(s, "%s") }'
+        self.assertEqual("a=spelling", self.kind("StateFunc", code, tidy % ("s", ".")))
+        self.assertEqual("a", self.kind("StateFunc", code, tidy % ("s", ".com")))
+        self.assertEqual("a", self.kind("StateFunc", code, tidy % ('"root"', ".")))
+        self.assertEqual("a", self.kind("StateFunc", code, "func tidy(s string) string { return tidy(s) }"))
+
+
 class TheFramework(Source):
 
     def test_plan_modifiers_count_and_a_computed_value_is_unknown_unless_one_keeps_it(self):

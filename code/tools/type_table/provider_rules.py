@@ -14,6 +14,7 @@ from typing import Any, NamedTuple, Optional
 from go_source import Revision
 from go_syntax import Node, parsed
 from go_values import WITHOUT_RULES, Closure, Machine, Opaque, Scope, Struct, is_plain
+from spelling import Proof
 
 NO_PROVIDER_CODE = re.compile(r"(\A|/)(vendor|tools?|scripts|examples|migration|acceptance|testdata|generate|sweep\w*)(/|\Z)")
 # What a function for DiffSuppressFunc or StateFunc ignores, by its name. "" is what minigraph never counts as sure anyway.
@@ -177,7 +178,9 @@ class Reader:
         texts = {node[1] for node in nodes_in(function.node) if node[0] == "value"} - {".", " ", 1}
         if called - {""} and called <= TIDYING and not texts:
             return ""
-        return "presence" if texts and texts <= {"", "0", "1"} and called <= TIDYING | {"Id"} else "any"
+        if texts and texts <= {"", "0", "1"} and called <= TIDYING | {"Id"}:
+            return "presence"
+        return "spelling" if Proof(self.machine, function).holds() else "any"
 
     def hashed_by(self, function: Any) -> Optional[tuple[str, ...]]:
         """Return the keys that the hash of a set surely reads, or None if it is the usual one, which reads all."""
