@@ -224,15 +224,19 @@ class Releases(Source):
 
 class OneProvider(Source):
 
-    def written(self, *words):
-        """Run a copy of the tool on a main.py with two rows, and return its status, its errors and the new rows."""
+    def written(self, *words, **lists):
+        """Run a copy of the tool on a main.py with two rows, and return its status, its errors and the new rows.
+
+        ``lists`` has other texts for the files beside the tool.
+        """
         shutil.copytree(write.HERE, self.path("code/tools/type_table"), dirs_exist_ok=True)
+        self.files({f"code/tools/type_table/{name}.txt": text for name, text in lists.items()})
         head = (CODE / "main.py").read_text().partition('\nTYPE_TABLE = r"""\n')[0]
         self.files({"code/main.py": head + '\nTYPE_TABLE = r"""\ngithub_a | data\nhelm_old\n"""\n'})
         done = subprocess.run([sys.executable, self.path("code/tools/type_table/write.py"), self.path("clones"), *words],
                               capture_output=True, text=True, check=False)
         table = Path(self.path("code/main.py")).read_text().partition('\nTYPE_TABLE = r"""\n')[2]
-        return done.returncode, done.stderr, [line for line in table.splitlines() if line.startswith(("github", "helm"))]
+        return done.returncode, done.stderr, [line for line in table.splitlines() if line.startswith(("github", "helm", *words))]
 
     def clone(self):
         """Make a clone of the provider helm, and return where it is."""
@@ -258,6 +262,41 @@ class OneProvider(Source):
         checksum = subprocess.check_output(["git", "-C", place, "rev-parse", "HEAD:shared/a.go"], text=True).strip()
         Path(place, "objects", checksum[:2], checksum[2:]).unlink()
         self.assertIn("the clone lacks shared/a.go", self.written("helm")[1])
+
+    def test_a_type_without_rules_gets_a_row_only_if_it_is_labelled(self) -> None:
+        entries = "".join(f'"vault_{name}": box(), ' for name in ("plain", "read", "store", "unseen"))
+        text = sdk('"a": common.Name(true),').replace('"acme_box": box()', entries).replace("acme_box", "vault_lookup")
+        self.commit({"acme/box.go": HEAD + text, "shared/a.go": SHARED})
+        self.git("tag v1.0.0")
+        shutil.copytree(self.path(".git"), self.path("clones/terraform-provider-vault"))
+        _, errors, lines = self.written("vault", used_types="vault_read", harmless_types="vault: gone plain read",
+                                        corrections="# Why.\nvault_store | data key")
+        self.assertEqual(["vault_gone | unrated", "vault_plain | unrated", "vault_read | always a | arguments a",
+                          "vault_store | unrated | data key"], [line for line in lines if line.startswith("vault_")])
+        self.assertTrue(errors.endswith("gives them no data:\n    vault_unseen\n"), errors)
+
+    def test_the_types_of_a_provider_without_rules_are_those_in_the_docs_of_all_its_owners(self) -> None:
+        for owner, name in (("gavinbunney", "one"), ("alekc", "two")):
+            self.commit({f"docs/resources/{name}.md": f'resource "kubectl_{name}" "a" {{}}',
+                         "docs/resources/misnamed.md": 'resource "kubectl_one" "a" {}'})
+            self.git("tag -f v1.0.0")
+            shutil.copytree(self.path(".git"), self.path(f"clones/{owner}+terraform-provider-kubectl"))
+        _, errors, lines = self.written("kubectl", harmless_types="kubectl: one")
+        self.assertEqual(["kubectl_one | unrated"], [line for line in lines if line.startswith("kubectl")])
+        self.assertTrue(errors.endswith("gives them no data:\n    kubectl_two\n"), errors)
+
+    def test_a_type_with_both_labels_is_refused(self) -> None:
+        self.clone()
+        status, errors, lines = self.written("helm", harmless_types="helm: box", corrections="# Why.\nhelm_box | data")
+        self.assertEqual((1, ["github_a | data", "helm_old"]), (status, lines))
+        self.assertIn("helm_box is in harmless_types.txt", errors)
+
+
+class HarmlessTypes(Source):
+
+    def test_a_line_has_the_start_of_the_names_and_their_ends(self) -> None:
+        self.assertEqual({"a_b_c", "a_b_d", "a_e"}, rows.harmless_in("# Why: so.\na_b: c\n    d\n\na: e\n"))
+        self.assertRaises(ValueError, rows.harmless_in, "a_b_c a_b_d")
 
 
 class Corrections(Source):

@@ -50,6 +50,9 @@ class Rules(NamedTuple):
     is_whole: bool  # False if a rule may have escaped us
 
 
+UNREAD = Rules({}, {}, False, False)  # those of a type that is only known to be there
+
+
 def nodes_in(tree: Any) -> Iterator[Node]:
     """Yield all nodes of a tree."""
     pending = [tree]
@@ -73,6 +76,11 @@ def registrations_in(text: str) -> list[tuple[Node, Node]]:
         elif node[0] == "assign" and node[2][0][0] == "index":
             found.append((node[2][0][2], node[3][0]))
     return found
+
+
+def is_of_sdk(definition: Struct) -> bool:
+    """Return whether a definition is a resource of the SDK, which has its functions in fields."""
+    return any(str(key).startswith("Create") for key in definition)
 
 
 class Reader:
@@ -113,8 +121,8 @@ class Reader:
         name = answer.get("TypeName") or self.method(owner, "ResourceType")
         return f"{self.provider}_{name.removeprefix(self.provider + '_')}" if isinstance(name, str) else ""
 
-    def rules(self, makers: list[partial[Any]]) -> Optional[Rules]:
-        """Return the rules of the first definition that is a resource."""
+    def resource(self, makers: list[partial[Any]]) -> Optional[Struct]:
+        """Return the first definition that is a resource."""
         for make in makers:
             self.machine.globals.clear()  # the code of one type may change a schema that it shares
             self.machine.calls.clear()
@@ -125,16 +133,21 @@ class Reader:
             found = self.machine.call(found, Opaque()) if isinstance(found, Closure) else found
             found = found[0] if isinstance(found, tuple) and isinstance(found[0], Struct) else found
             found = found.get("Resource", found) if isinstance(found, Struct) else None
-            if not isinstance(found, Struct):
-                continue
-            if any(str(key).startswith("Create") for key in found):
-                return self.sdk_rules(self.schema_in(found), found.get("CustomizeDiff"))
-            if isinstance(self.machine.member(found, "Create"), Closure):
-                if not isinstance(self.machine.member(found, "Arguments"), Closure):
-                    return self.framework_rules(found)
-                custom = self.method(found, "CustomizeDiff")  # Azure wraps the SDK in types of its own
-                return self.sdk_rules(self.method(found, "Arguments"), custom.get("Func") if isinstance(custom, Struct) else None)
+            if isinstance(found, Struct) and (is_of_sdk(found) or isinstance(self.machine.member(found, "Create"), Closure)):
+                return found
         return None
+
+    def rules(self, makers: list[partial[Any]]) -> Optional[Rules]:
+        """Return the rules of the first definition that is a resource."""
+        found = self.resource(makers)
+        if found is None:
+            return None
+        if is_of_sdk(found):
+            return self.sdk_rules(self.schema_in(found), found.get("CustomizeDiff"))
+        if not isinstance(self.machine.member(found, "Arguments"), Closure):
+            return self.framework_rules(found)
+        custom = self.method(found, "CustomizeDiff")  # Azure wraps the SDK in types of its own
+        return self.sdk_rules(self.method(found, "Arguments"), custom.get("Func") if isinstance(custom, Struct) else None)
 
     def schema_in(self, resource: Struct) -> Any:
         return self.machine.call(resource["SchemaFunc"]) if "SchemaFunc" in resource else resource.get("Schema")
@@ -362,7 +375,10 @@ def has_match(pattern: re.Pattern[str], text: str) -> bool:
 
 def rules_by_release(revisions: Iterable[Revision], provider: str,
                      is_wanted: Callable[[str], bool]) -> Iterator[dict[str, Rules]]:
-    """Yield the rules of the wanted types in each release. A type is read again only if its source differs."""
+    """Yield the rules of the types in each release, or UNREAD for those that are not wanted.
+
+    A type is read again only if its source differs.
+    """
     known: dict[str, tuple[Any, dict[Any, Any], Optional[Rules]]] = {}
     for revision in revisions:
         reader = Reader(revision, provider)
@@ -374,6 +390,10 @@ def rules_by_release(revisions: Iterable[Revision], provider: str,
                 reader.machine.used = used = {}
                 rules = reader.rules(makers)
                 known[name] = written, used, rules
+            elif not is_wanted(name) and not rules and before != written:
+                reader.machine.used = {}
+                rules = None if reader.resource(makers) is None else UNREAD
+                known[name] = written, {}, rules
             if rules:
                 found[name] = rules
         yield found

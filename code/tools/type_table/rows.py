@@ -137,6 +137,17 @@ def corrections_in(text: str) -> Iterator[tuple[str, list[list[str]]]]:
                 yield name, [field.split() for field in fields]
 
 
+def harmless_in(text: str) -> set[str]:
+    """Return the types in a list whose lines are like "aws_iam: group role". A line goes on over indented ones."""
+    found: set[str] = set()
+    for line in filter(str.strip, re.sub(r"\n +", " ", re.sub("#.*", "", text)).splitlines()):
+        start, colon, ends = line.partition(":")
+        if not colon or not re.fullmatch(r"\w+", start) or not re.fullmatch(r"[\w ]+", ends):
+            raise ValueError(f"This line is not like 'aws_iam: group role': {line[:60]}")
+        found.update(f"{start}_{end}" for end in ends.split())
+    return found
+
+
 def correct(row: Row, fields: list[list[str]]) -> None:
     """Change a row. "no FIELD WORDS" takes words out, and a word for a path takes the place of another for it."""
     def path_of(word: str) -> str:

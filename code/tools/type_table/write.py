@@ -4,6 +4,9 @@
 CLONES is a folder with a clone of each provider that is to be read, with its tags. The rows of the other providers
 stay as they are. Every minor release of the present and the previous major one is read. That takes seconds for a small
 provider, and a quarter of an hour for all.
+
+A type whose rules are not read gets a row only if corrections.txt says what is lost with it, or harmless_types.txt that
+nothing is. The types that neither file has are printed.
 """
 from __future__ import annotations
 
@@ -11,7 +14,9 @@ import argparse
 import pickle
 import re
 import shlex
+import subprocess
 import sys
+import textwrap
 from collections.abc import Container
 from concurrent.futures import ProcessPoolExecutor
 from contextlib import closing
@@ -22,7 +27,7 @@ from typing import Optional
 
 from go_source import Repository, Revision
 from provider_rules import Rules, rules_by_release
-from rows import Row, correct, corrections_in, line_of, row_of, shortened
+from rows import Row, correct, corrections_in, harmless_in, line_of, row_of, shortened
 
 HERE = Path(__file__).parent
 MAIN = HERE.parents[1] / "main.py"
@@ -32,10 +37,16 @@ OWNERS = {
     "kubernetes": "hashicorp", "digitalocean": "digitalocean", "github": "integrations", "hcloud": "hetznercloud",
     "fastly": "fastly", "helm": "hashicorp", "postgresql": "cyrilgdn", "auth0": "auth0", "keycloak": "keycloak",
     "pagerduty": "PagerDuty", "snowflake": "snowflakedb", "tfe": "hashicorp", "vault": "hashicorp"}
+# Of these providers only the names of the types are read.
+OWNERS_WITHOUT_RULES = {"docker": ["kreuzwerker"], "ec": ["elastic"], "elasticstack": ["elastic"], "grafana": ["grafana"],
+                        "kubectl": ["gavinbunney", "alekc"], "linode": ["linode"]}
+PROVIDERS = [*OWNERS, *OWNERS_WITHOUT_RULES]
 SUFFIXES = {"aws": "-index",  # a third party's copy of the source, by release; the original is too large to clone
             "google": "-beta"}  # it has the same types, with more arguments
 WHOLE = ("azuread", "cloudflare", "digitalocean", "fastly", "github", "hcloud", "helm", "kubernetes", "postgresql")
 MAJORS = {"fastly": 5}  # it has had so many major releases in three years, and lock files still have the first
+DOCS = ("docs/resources/", "website/docs/r/")  # a page for each type
+LOSS_FIELDS = ("data", "spared", "drifts")  # a correction with only these needs no rules
 Releases = list[tuple[str, dict[str, Rules]]]
 
 
@@ -49,19 +60,40 @@ def chosen_tags(tags: list[str], majors: int = 2) -> list[str]:
     return ["v" + ".".join(map(str, each)) for each in sorted({*firsts.values(), versions[-1]})]
 
 
-def repository_of(provider: str) -> tuple[str, str]:
-    """Return the owner and the name of a provider's repository on GitHub."""
-    return OWNERS[provider], f"terraform-provider-{provider}{SUFFIXES.get(provider, '')}"
+def owners_of(provider: str) -> list[str]:
+    """Return who has a provider of this name on GitHub."""
+    return OWNERS_WITHOUT_RULES.get(provider) or [OWNERS[provider]]
 
 
-def clone_of(provider: str, clones: Path) -> Path:
+def clone_of(provider: str, owner: str, clones: Path) -> Path:
     """Return where a provider's clone is, or stop with the command that makes it."""
-    owner, name = repository_of(provider)
-    for place in (clones / f"{owner}+{name}" / "repo", clones / f"{owner}+{name}", clones / name):
+    name = f"terraform-provider-{provider}{SUFFIXES.get(provider, '')}"
+    usual = clones / (name if len(owners_of(provider)) == 1 else f"{owner}+{name}")
+    for place in (clones / f"{owner}+{name}" / "repo", clones / f"{owner}+{name}", usual):
         if (place / ".git").exists() or (place / "HEAD").exists():
             return place
     sys.exit(f"There is no clone of {provider} in {clones}. This makes one:\n"
-             f"    git clone --bare https://github.com/{owner}/{name} {shlex.quote(str(clones / name))}")
+             f"    git clone --bare https://github.com/{owner}/{name} {shlex.quote(str(usual))}")
+
+
+def tags_of(provider: str, repository: Repository) -> list[str]:
+    """Return the releases of a provider that are read, or stop if there is none."""
+    tags = chosen_tags(repository.git("tag").split(), MAJORS.get(provider, 2))
+    return tags or sys.exit(f"The clone {repository.command[-1]} has no tag such as v1.2.0. Run git fetch --tags there.")
+
+
+def documented_types(provider: str, clone: Path) -> set[str]:
+    """Return the types that have a page in some release. A few pages are misnamed, so a title or an example must agree."""
+    found: set[str] = set()
+    with closing(Repository(clone)) as repository:
+        for tag in tags_of(provider, repository):
+            pages = repository.git("ls-tree", "--name-only", tag, *DOCS).splitlines()
+            names = {f"{provider}_{Path(page).name.partition('.')[0].removeprefix(f'{provider}_')}" for page in pages}
+            if names - found:
+                search = ["grep", "-ohE", f'(resource "|^# |page_title: "){provider}_[a-z0-9_]+', tag, "--", *DOCS]
+                text = subprocess.run([*repository.command, *search], capture_output=True, text=True, check=False).stdout
+                found |= names.intersection(re.findall(r"\w+", text))
+    return found
 
 
 def releases_of(provider: str, clone: Path, used: set[str], cache: Optional[Path]) -> Releases:
@@ -70,9 +102,7 @@ def releases_of(provider: str, clone: Path, used: set[str], cache: Optional[Path
     saved = cache and cache / f"{provider}.pickle"
     sys.setrecursionlimit(5000)
     with closing(Repository(clone)) as repository:
-        tags = chosen_tags(repository.git("tag").split(), MAJORS.get(provider, 2))
-        if not tags:
-            sys.exit(f"The clone {clone} has no tag such as v1.2.0. Run git fetch --tags there.")
+        tags = tags_of(provider, repository)
         if saved and saved.exists():
             read_types, read_tags, found = pickle.loads(saved.read_bytes())
             if read_tags == tags and (provider in WHOLE or wanted <= read_types):
@@ -101,6 +131,13 @@ def rows_of(provider: str, releases: Releases, used: set[str]) -> dict[str, Row]
     return {provider: {"version": [releases[0][0], releases[-1][0]]}, **rows}
 
 
+def report_unlabelled(provider: str, names: set[str]) -> None:
+    """Print the types of which no file says whether something is lost with them."""
+    if names:
+        print(f"{provider}: these types are not in harmless_types.txt, and corrections.txt gives them no data:",
+              textwrap.indent(textwrap.fill(" ".join(sorted(names)), 120), "    "), sep="\n", file=sys.stderr)
+
+
 def with_table(source: str, rows: dict[str, Row], unread: Container[str] = ()) -> str:
     """Return main.py with another table, in which the rows of the unread providers stay.
 
@@ -120,30 +157,42 @@ def with_table(source: str, rows: dict[str, Row], unread: Container[str] = ()) -
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("clones", type=Path, metavar="CLONES")
-    parser.add_argument("providers", nargs="*", metavar="PROVIDER", help=f"any of {', '.join(OWNERS)} (default: all)")
+    parser.add_argument("providers", nargs="*", metavar="PROVIDER", help=f"any of {', '.join(PROVIDERS)} (default: all)")
     parser.add_argument("--cache", type=Path, metavar="FOLDER", help="keep what was read there, to try corrections quickly")
     options = parser.parse_args()
-    providers = options.providers or list(OWNERS)
-    if strangers := sorted(set(providers) - OWNERS.keys()):
+    providers = options.providers or PROVIDERS
+    if strangers := sorted(set(providers) - set(PROVIDERS)):
         parser.error(f"{strangers[0]} is not among the providers that are read; add it to OWNERS")
-    clones = [clone_of(provider, options.clones) for provider in providers]
+    clones = {provider: [clone_of(provider, owner, options.clones) for owner in owners_of(provider)] for provider in providers}
     unread = OWNERS.keys() - providers
     corrections = list(corrections_in((HERE / "corrections.txt").read_text()))
     listed = re.sub("#.*", "", (HERE / "used_types.txt").read_text()).split()
-    used = {*listed, *(name for name, _ in corrections)}
+    used = {*listed, *(name for name, fields in corrections if any(field[0] not in LOSS_FIELDS for field in fields))}
+    harmless = harmless_in((HERE / "harmless_types.txt").read_text())
+    holders = {name for name, fields in corrections if any(field[0] == "data" for field in fields)}
+    if both := sorted(harmless & holders):
+        sys.exit(f"{both[0]} is in harmless_types.txt, but corrections.txt gives it data. Take it out of one of them.")
     if options.cache:
         options.cache.mkdir(exist_ok=True)
     rows: dict[str, Row] = {}
+    types = {provider: {name for clone in clones[provider] for name in documented_types(provider, clone)}
+             for provider in providers}
+    with_rules = [provider for provider in providers if provider in OWNERS]
     with ProcessPoolExecutor() as pool:
         read = partial(releases_of, used=used, cache=options.cache)
-        for provider, releases in zip(providers, pool.map(read, providers, clones)):
+        for provider, releases in zip(with_rules, pool.map(read, with_rules, [clones[each][0] for each in with_rules])):
             rows.update(rows_of(provider, releases, used))
+            types[provider].update(name for _, found in releases for name in found)
     for name, fields in corrections:
         is_type = "_" in name and "*" not in name and not name.startswith("data.")
         correct(rows.setdefault(name, {"unrated": []} if is_type else {}), fields)
     for name in sorted(set(listed) - rows.keys()):
         if provider_of(name) not in unread:
             print(f"No release has {name}.", file=sys.stderr)
+    for name in harmless:
+        rows.setdefault(name, {"unrated": []})
+    for provider in providers:
+        report_unlabelled(provider, types[provider] - harmless - holders)
     MAIN.write_text(with_table(MAIN.read_text(), rows, unread))
 
 
