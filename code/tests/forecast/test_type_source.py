@@ -298,6 +298,11 @@ class HarmlessTypes(Source):
         self.assertEqual({"a_b_c", "a_b_d", "a_e"}, rows.harmless_in("# Why: so.\na_b: c\n    d\n\na: e\n"))
         self.assertRaises(ValueError, rows.harmless_in, "a_b_c a_b_d")
 
+    def test_the_table_has_all_of_them_and_none_holds_data(self) -> None:
+        names = rows.harmless_in((write.HERE / "harmless_types.txt").read_text())
+        self.assertLessEqual({"aws_api_gateway_integration_response", "azurerm_container_registry_task"}, names)
+        self.assertEqual([], sorted(name for name in names if main.may_hold_data(name) or "data" in main.type_row(name)))
+
 
 class Corrections(Source):
 
