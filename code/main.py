@@ -5982,7 +5982,8 @@ def given_value(given: Given, variable: Block) -> Value:
 #   caseless    case and spaces do not count, as in "West Europe" and "westeurope"
 #   loose       the provider ignores some differences, so none is sure. With PATH=KIND, only these:
 #               "name" for all before the last slash, "presence" for whether it is set at all,
-#               "cidr" for the notation of a network, and "document" for defaults in a JSON text
+#               "cidr" for the notation of a network, "document" for defaults in a JSON text, and
+#               "spelling" for case, spaces and a last dot or slash
 #   members     PATH=KEY,KEY: the provider reads these keys of a document, and may drop any other
 #   synonyms    PATH=VALUE,VALUE: these mean the same
 #   includes    PATH=ARGUMENT: the provider adds the value of that argument to this list
@@ -16362,6 +16363,8 @@ def loose_level(kind: str, was: Value, becomes: Value) -> int:
         with suppress(ValueError):
             is_same = ipaddress.ip_interface(was) == ipaddress.ip_interface(becomes)
             return SAME if is_same else DIFFERS
+    if kind == "spelling":  # ``how_texts_differ`` allows for that, but not for "*" written as \052
+        return MAY_DIFFER if "\\" in "".join(map(comparable_text, leaves_of(sides))) else DIFFERS
     return DIFFERS if kind in ("cidr", "document") else MAY_DIFFER
 
 
@@ -21690,7 +21693,7 @@ TEAM_FIELDS = {  # the form of each word in a field, and an example
                     (ROW_PATH, " name disk.size")),
     "refreshes": (ROW_PATH + r"(=[\w,]+)?", " version=content"),
     "arguments": (rf"({ROW_PATH}=)?[\w,-]+", " name,disk disk=size,kind"),
-    "loose": (ROW_PATH + "(=(name|presence|cidr|document))?", " image network=name"),
+    "loose": (ROW_PATH + "(=(name|presence|cidr|document|spelling))?", " image network=name"),
     "defaults": (ROW_PATH + r"=\S*", " zone=north"),
     "across": (ROW_PATH + r"=[\w,-]+", " tier=premium"),
     **dict.fromkeys(("when", "unless"), (ROW_PATH + r"=\w+(:\S+)?", " size=locked"))}
@@ -26266,8 +26269,8 @@ class InputsUsed(NamedTuple):
 
 def stricter_part(name: str, row: TypeRow) -> TypeRow:
     """Return what counts of a row that a change brings. The rows from before it are in use."""
-    # 1. Of a type about which nothing was known, the row answers what the check asked.
-    if is_one_type(name) and written_row(name) is None and not (
+    # 1. Of a type without rules or data, the row answers what the check asked.
+    if is_one_type(name) and not has_rules(name) and not (
             type_row(name).keys() & {"data", *RULE_FIELDS}):
         return row
     # 2. Otherwise it can say that there is data or a secret, and that an argument always replaces.
@@ -32433,49 +32436,135 @@ alicloud_ecs_disk | unrated | data
 alicloud_oss_bucket | unrated | data
 auth0 | version 1.0.0 1.55.0
 auth0_action | kept runtime | secret secrets secrets_wo | arguments code,dependencies,deploy,modules,name,runtime,secrets,secrets_wo,secrets_wo_version,supported_triggers dependencies=name,version modules=module_id,module_version_id secrets=name,value secrets_wo=name,value supported_triggers=id,version
+auth0_action_module | unrated
+auth0_attack_protection | unrated
 auth0_branding | kept colors favicon_url font@-1.18 logo_url | arguments colors,favicon_url,font,logo_url,universal_login colors=page_background,primary font=url universal_login=body
+auth0_branding_phone_notification_template | unrated
 auth0_branding_theme | kept identifiers | arguments borders,colors,display_name,fonts,identifiers,page_background,widget borders=button_border_radius,button_border_weight,buttons_style,input_border_radius,input_border_weight,inputs_style,show_widget_shadow,widget_border_weight,widget_corner_radius colors=base_focus_color,base_hover_color,body_text,captcha_widget_theme,error,header,icons,input_background,input_border,input_filled_text,input_labels_placeholders,links_focused_components,primary_button,primary_button_label,secondary_button_border,secondary_button_label,success,widget_background,widget_border fonts=body_text,buttons_text,font_url,input_labels,links,links_style,reference_text_size,subtitle,title identifiers=login_display,otp_autocomplete,phone_display page_background=background_color,background_image_url,page_layout widget=header_text_alignment,logo_height,logo_position,logo_url,social_buttons_layout
 auth0_client | always jwt_configuration.secret_encoded | sometimes addons.samlp.mappings client_metadata | kept async_approval_notification_channels@-1.41 callbacks@1.36- custom_login_page_on default_organization express_configuration grant_types is_first_party is_token_endpoint_ip_header_trusted jwt_configuration jwt_configuration.secret_encoded mobile my_organization_configuration native_social_login oidc_backchannel_logout_urls@1.19- oidc_conformant oidc_logout@1.10-1.39 organization_require_behavior@1.36- organization_usage@1.36- redirection_policy refresh_token third_party_security_mode | secret addons | arguments addons,allowed_clients,allowed_logout_urls,allowed_origins,app_type,async_approval_notification_channels,callbacks,client_aliases,client_metadata,compliance_level,cross_origin_auth,cross_origin_loc,custom_login_page,custom_login_page_on,default_organization,description,encryption_key,express_configuration,fedcm_login,form_template,grant_types,identity_assertion_authorization_grant,initiate_login_uri,is_first_party,is_token_endpoint_ip_header_trusted,jwt_configuration,logo_uri,mobile,my_organization_configuration,name,native_social_login,oidc_backchannel_logout_urls,oidc_conformant,oidc_logout,organization_discovery_methods,organization_require_behavior,organization_usage,redirection_policy,refresh_token,require_proof_of_possession,require_pushed_authorization_requests,resource_server_identifier,session_transfer,skip_non_verifiable_callback_uri_confirmation_prompt,sso,sso_disabled,third_party_security_mode,token_exchange,token_quota,web_origins addons=aws,azure_blob,azure_sb,box,cloudbees,concur,dropbox,echosign,egnyte,firebase,layer,mscrm,newrelic,office365,rms,salesforce,salesforce_api,salesforce_sandbox_api,samlp,sap_api,sentry,sharepoint,slack,springcm,sso_integration,wams,wsfed,zendesk,zoom default_organization=disable,flows,organization_id express_configuration=admin_login_domain,connection_profile_id,enable_client,enable_organization,initiate_login_uri_template,linked_clients,okta_oin_client_id,user_attribute_profile_id fedcm_login=google identity_assertion_authorization_grant=active jwt_configuration=alg,lifetime_in_seconds,scopes,secret_encoded mobile=android,ios my_organization_configuration=allowed_strategies,connection_deletion_behavior,connection_profile_id,invitation_landing_client_id,user_attribute_profile_id native_social_login=apple,facebook,google oidc_logout=backchannel_logout_initiators,backchannel_logout_session_metadata,backchannel_logout_urls refresh_token=expiration_type,idle_token_lifetime,infinite_idle_token_lifetime,infinite_token_lifetime,leeway,policies,rotation_type,token_lifetime session_transfer=allow_refresh_token,allowed_authentication_methods,can_create_session_transfer_token,delegation,enforce_cascade_revocation,enforce_device_binding,enforce_online_refresh_tokens token_exchange=allow_any_profile_of_type token_quota=client_credentials
+auth0_client_cimd | unrated
 auth0_client_credentials | always client_id private_key_jwt.credentials.algorithm@-1.47 private_key_jwt.credentials.credential_type@-1.47 private_key_jwt.credentials.name@-1.47 private_key_jwt.credentials.parse_expiry_from_cert@-1.47 private_key_jwt.credentials.pem@-1.47 self_signed_tls_client_auth.credentials.credential_type self_signed_tls_client_auth.credentials.pem signed_request_object.credentials.algorithm signed_request_object.credentials.credential_type signed_request_object.credentials.name signed_request_object.credentials.parse_expiry_from_cert signed_request_object.credentials.pem tls_client_auth.credentials.credential_type tls_client_auth.credentials.pem tls_client_auth.credentials.subject_dn | kept authentication_method@1.7- client_secret self_signed_tls_client_auth.credentials.credential_type@1.55- tls_client_auth.credentials.subject_dn | defaults private_key_jwt.credentials.algorithm=RS256 signed_request_object.credentials.algorithm=RS256 | sets private_key_jwt.credentials@1.47- | hashed private_key_jwt.credentials=algorithm,credential_type,expires_at,name,pem@1.47- token_vault_privileged_access.credentials=algorithm,credential_type,expires_at,name,pem | secret client_secret client_secret_wo | arguments authentication_method,client_id,client_secret,client_secret_wo,client_secret_wo_version,private_key_jwt,self_signed_tls_client_auth,signed_request_object,tls_client_auth,token_vault_privileged_access private_key_jwt=credentials self_signed_tls_client_auth=credentials signed_request_object=credentials,required tls_client_auth=credentials token_vault_privileged_access=credentials,grants,ip_allowlist
 auth0_client_grant | always audience client_id default_for subject_type | kept subject_type@1.29- | arguments allow_all_scopes,allow_any_organization,audience,authorization_details_types,client_id,default_for,organization_usage,scopes,subject_type
 auth0_connection | always name strategy | sometimes options.configuration | kept authentication connected_accounts cross_app_access_requesting_app display_name@1.7- is_domain_connection options realms | secret options | arguments authentication,connected_accounts,cross_app_access_requesting_app,cross_app_access_resource_app,display_name,is_domain_connection,metadata,name,options,realms,show_as_button,strategy authentication=active connected_accounts=active cross_app_access_requesting_app=active cross_app_access_resource_app=status options=access_token_url,adfs_server,allowed_audiences,api_enable_groups,api_enable_users,app_id,attribute_map,attributes,auth_params,authentication_methods,authorization_endpoint,brute_force_protection,client_id,client_secret,community_base_url,configuration,connection_settings,consumer_key,consumer_secret,custom_headers,custom_password_hash,custom_scripts,debug,decryption_key,destination_url,digest_algorithm,disable_cache,disable_self_service_change_password,disable_sign_out,disable_signup,discovery_url,domain,domain_aliases,dpop_signing_alg,email,enable_script_context,enabled_database_customization,entity_id,fed_metadata_xml,federated_connections_access_tokens,fields_map,forward_request_info,from,gateway_authentication,gateway_url,global_token_revocation_jwt_iss,global_token_revocation_jwt_sub,icon_url,id_token_session_expiry_supported,id_token_signed_response_algs,identity_api,idp_initiated,import_mode,ips,issuer,jwks_uri,key_id,map_user_id_to_id,max_groups_to_retrieve,messaging_service_sid,metadata_url,metadata_xml,mfa,name,non_persistent_attrs,oidc_metadata,passkey_options,password_complexity_options,password_dictionary,password_history,password_no_personal_info,password_options,password_policy,ping_federate_base_url,pkce_enabled,precedence,protocol_binding,provider,realm_fallback,recipient_url,request_template,request_token_url,requires_username,scopes,scripts,send_back_channel_nonce,session_key,set_user_root_attributes,should_trust_email_verified_connection,sign_in_endpoint,sign_out_endpoint,sign_saml_request,signature_algorithm,signature_method,signing_cert,signing_key,strategy_version,subject,syntax,team_id,template,tenant_domain,token_endpoint,token_endpoint_auth_method,token_endpoint_auth_signing_alg,token_endpoint_jwtca_aud_format,totp,twilio_sid,twilio_token,type,upstream_params,use_cert_auth,use_kerberos,use_oauth_spec_scope,use_wsfed,user_authorization_url,user_id_attribute,userinfo_endpoint,validation,waad_common_endpoint,waad_protocol | data
 auth0_connection_client | always client_id connection_id | arguments client_id,connection_id
 auth0_connection_clients | always connection_id | arguments connection_id,enabled_clients
+auth0_connection_directory | unrated
+auth0_connection_directory_synchronized_groups | unrated
+auth0_connection_keys | unrated
+auth0_connection_profile | unrated
+auth0_connection_scim_configuration | unrated
+auth0_connection_scim_token | unrated
 auth0_custom_domain | always domain type | kept tls_policy | arguments custom_client_ip_header,domain,domain_metadata,relying_party_identifier,tls_policy,type
+auth0_custom_domain_default | unrated
+auth0_custom_domain_verification | unrated
 auth0_email_provider | kept settings | secret credentials | arguments credentials,default_from_address,enabled,name,settings credentials=access_key_id,api_key,azure_cs_connection_string,domain,ms365_client_id,ms365_client_secret,ms365_tenant_id,region,secret_access_key,smtp_host,smtp_pass,smtp_port,smtp_user settings=headers,message
+auth0_email_template | unrated
+auth0_event_stream | unrated
+auth0_flow | unrated
+auth0_flow_vault_connection | unrated
+auth0_form | unrated
+auth0_guardian | unrated
+auth0_hook | unrated
 auth0_log_stream | always sink.aws_account_id sink.aws_region sink.azure_region sink.azure_resource_group sink.azure_subscription_id type | kept filters@1.24- status | secret sink | arguments filters,is_priority,name,pii_config,sink,start_from,status,type pii_config=algorithm,log_fields,method sink=aws_account_id,aws_partner_event_source,aws_region,azure_partner_topic,azure_region,azure_resource_group,azure_subscription_id,datadog_api_key,datadog_api_key_wo,datadog_api_key_wo_version,datadog_region,http_authorization,http_content_format,http_content_type,http_custom_headers,http_endpoint,mixpanel_project_id,mixpanel_region,mixpanel_service_account_password,mixpanel_service_account_username,segment_write_key,splunk_domain,splunk_port,splunk_secure,splunk_token,sumo_source_address
+auth0_network_acl | unrated
+auth0_organization | unrated | data
+auth0_organization_client | unrated
+auth0_organization_client_grant | unrated
+auth0_organization_clients | unrated
+auth0_organization_connection | unrated
+auth0_organization_connections | unrated
+auth0_organization_discovery_domain | unrated
+auth0_organization_discovery_domains | unrated
+auth0_organization_member | unrated
+auth0_organization_member_role | unrated
+auth0_organization_member_roles | unrated
+auth0_organization_members | unrated
+auth0_pages | unrated
+auth0_phone_notification_template | unrated
+auth0_phone_provider | unrated
 auth0_prompt | kept identifier_first universal_login_experience webauthn_platform_first_factor | arguments identifier_first,universal_login_experience,webauthn_platform_first_factor
 auth0_prompt_custom_text | arguments body,language,prompt
+auth0_prompt_partials | unrated
+auth0_prompt_screen_partial | unrated
+auth0_prompt_screen_partials | unrated
+auth0_prompt_screen_renderer | unrated
+auth0_rate_limit_policy | unrated
+auth0_resource_server | unrated
+auth0_resource_server_scope | unrated
+auth0_resource_server_scopes | unrated
+auth0_risk_assessments | unrated
+auth0_risk_assessments_new_device | unrated
 auth0_role | always owner_id type | kept owner_id type | arguments description,name,owner_id,type
+auth0_role_permission | unrated
+auth0_role_permissions | unrated
+auth0_rule | unrated
+auth0_rule_config | unrated
+auth0_self_service_profile | unrated
+auth0_self_service_profile_custom_text | unrated
+auth0_supplemental_signals | unrated
 auth0_tenant | kept acr_values_supported allow_organization_name_in_authentication_api allowed_logout_urls client_id_metadata_document_supported customize_mfa_in_postlogin_action default_audience default_directory default_redirection_uri@-1.52 disable_acr_values_supported dynamic_client_registration_security_mode enabled_locales ephemeral_session_lifetime@1.49- flags friendly_name idle_ephemeral_session_lifetime@1.49- idle_session_lifetime@1.49- mtls oidc_logout phone_consolidated_experience picture_url pushed_authorization_requests_supported resource_parameter_profile sandbox_version session_cookie session_lifetime@1.49- sessions support_email support_url | defaults ephemeral_session_lifetime=1@-1.46 ephemeral_session_lifetime=?@1.46-1.49 idle_ephemeral_session_lifetime=1@-1.46 idle_ephemeral_session_lifetime=?@1.46-1.49 idle_session_lifetime=72@-1.1 idle_session_lifetime=?@1.1-1.49 session_lifetime=168@-1.1 session_lifetime=?@1.1-1.49 | arguments acr_values_supported,allow_organization_name_in_authentication_api,allowed_logout_urls,client_id_metadata_document_supported,country_codes,customize_mfa_in_postlogin_action,default_audience,default_directory,default_redirection_uri,default_token_quota,disable_acr_values_supported,dynamic_client_registration_security_mode,enabled_locales,ephemeral_session_lifetime,error_page,flags,friendly_name,idle_ephemeral_session_lifetime,idle_session_lifetime,mtls,oidc_logout,phone_consolidated_experience,picture_url,pushed_authorization_requests_supported,resource_parameter_profile,sandbox_version,session_cookie,session_lifetime,sessions,skip_non_verifiable_callback_uri_confirmation_prompt,support_email,support_url country_codes=list,mode default_token_quota=clients,organizations error_page=html,show_log_link,url flags=allow_legacy_delegation_grant_types,allow_legacy_ro_grant_types,allow_legacy_tokeninfo_endpoint,dashboard_insights_view,dashboard_log_streams_next,disable_clickjack_protection_headers,disable_fields_map_fix,disable_management_api_sms_obfuscation,enable_adfs_waad_email_verification,enable_apis_section,enable_client_connections,enable_custom_domain_in_emails,enable_dynamic_client_registration,enable_idtoken_api2,enable_legacy_logs_search_v2,enable_legacy_profile,enable_pipeline2,enable_public_signup_user_exists_error,enable_sso,mfa_show_factor_list_on_enrollment,no_disclose_enterprise_connections,remove_alg_from_jwks,require_pushed_authorization_requests,revoke_refresh_token_grant,use_scope_descriptions_for_consent mtls=disable,enable_endpoint_aliases oidc_logout=rp_logout_end_session_endpoint_discovery session_cookie=mode sessions=oidc_logout_prompt_enabled
+auth0_token_exchange_profile | unrated
+auth0_trigger_action | unrated
 auth0_trigger_actions | always trigger | arguments actions,trigger actions=display_name,id
+auth0_user | unrated
+auth0_user_attribute_profile | unrated
+auth0_user_permission | unrated
+auth0_user_permissions | unrated
+auth0_user_role | unrated
+auth0_user_roles | unrated
 aws | version 6.0.0 6.58.0 | since 5.0.0 | always region | kept region | inherits region
 aws_* | json access_policy archive_policy assume_role_policy container_definitions definition delivery_destination_policy delivery_policy filter_policy inline_policy lifecycle_policy pipeline_definition policy redrive_allow_policy redrive_policy replay_policy repository_policy resource_policy session_policy | computed dns_name endpoint private_dns private_ip public_dns public_ip
 aws_accessanalyzer_analyzer | always analyzer_name configuration type | counted configuration configuration.internal_access configuration.internal_access.analysis_rule configuration.internal_access.analysis_rule.inclusion configuration.unused_access configuration.unused_access.analysis_rule configuration.unused_access.analysis_rule.exclusion | defaults type=ACCOUNT | arguments analyzer_name,configuration,tags,type configuration=internal_access,unused_access | tagged
 aws_accessanalyzer_archive_rule | always analyzer_name rule_name | arguments analyzer_name,filter,rule_name filter=contains,criteria,eq,exists,neq
 aws_account_alternate_contact | always account_id alternate_contact_type | arguments account_id,alternate_contact_type,email_address,name,phone_number,title
+aws_account_primary_contact | unrated
+aws_account_region | unrated
 aws_acm_certificate | always certificate_authority_arn domain_name key_algorithm subject_alternative_names validation_method validation_option | sometimes certificate_body@6.51- | counted validation_option | refreshes domain_name=certificate_body,subject_alternative_names pending_renewal=early_renewal_duration subject_alternative_names=certificate_body,domain_name | kept domain_name key_algorithm options subject_alternative_names validation_method | sets subject_alternative_names validation_option | includes subject_alternative_names=domain_name | secret private_key | arguments certificate_authority_arn,certificate_body,certificate_chain,domain_name,early_renewal_duration,key_algorithm,options,private_key,private_key_wo,private_key_wo_version,subject_alternative_names,tags,validation_method,validation_option options=certificate_transparency_logging_preference,export validation_option=domain_name,validation_domain | tagged
 aws_acm_certificate_validation | always certificate_arn validation_record_fqdns | sets validation_record_fqdns | arguments certificate_arn,validation_record_fqdns
 aws_acmpca_certificate | always api_passthrough certificate_authority_arn certificate_signing_request signing_algorithm template_arn validity | counted validity | loose api_passthrough | arguments api_passthrough,certificate_authority_arn,certificate_signing_request,signing_algorithm,template_arn,validity validity=type,value
 aws_acmpca_certificate_authority | always certificate_authority_configuration key_storage_security_standard type | counted certificate_authority_configuration.subject | kept key_storage_security_standard usage_mode | defaults enabled=true permanent_deletion_time_in_days=30 type=SUBORDINATE | arguments certificate_authority_configuration,enabled,key_storage_security_standard,permanent_deletion_time_in_days,revocation_configuration,tags,type,usage_mode certificate_authority_configuration=key_algorithm,signing_algorithm,subject revocation_configuration=crl_configuration,ocsp_configuration | tagged | data key
 aws_acmpca_certificate_authority_certificate | always certificate certificate_authority_arn certificate_chain | arguments certificate,certificate_authority_arn,certificate_chain
+aws_acmpca_permission | unrated
+aws_acmpca_policy | unrated
 aws_alb | always customer_owned_ipv4_pool internal load_balancer_type name name_prefix | sometimes secondary_ips_auto_assigned_per_subnet security_groups subnet_mapping subnets | when secondary_ips_auto_assigned_per_subnet=load_balancer_type:network security_groups=load_balancer_type:network subnet_mapping=load_balancer_type:network subnets=load_balancer_type:network | refreshes security_groups=secondary_ips_auto_assigned_per_subnet subnet_mapping=load_balancer_type,subnets subnets=load_balancer_type,subnet_mapping | kept enable_prefix_for_ipv6_source_nat enforce_security_group_inbound_rules_on_private_link_traffic internal ip_address_type name name_prefix secondary_ips_auto_assigned_per_subnet security_groups subnet_mapping subnets | defaults client_keep_alive=3600 desync_mitigation_mode=defensive dns_record_client_routing_policy=any_availability_zone enable_http2=true idle_timeout=60 load_balancer_type=application xff_header_processing_mode=append | sets security_groups subnet_mapping subnets | arguments access_logs,client_keep_alive,connection_logs,customer_owned_ipv4_pool,desync_mitigation_mode,dns_record_client_routing_policy,drop_invalid_header_fields,enable_cross_zone_load_balancing,enable_deletion_protection,enable_http2,enable_prefix_for_ipv6_source_nat,enable_tls_version_and_cipher_suite_headers,enable_waf_fail_open,enable_xff_client_port,enable_zonal_shift,enforce_security_group_inbound_rules_on_private_link_traffic,health_check_logs,idle_timeout,internal,ip_address_type,ipam_pools,load_balancer_type,minimum_load_balancer_capacity,name,name_prefix,preserve_host_header,secondary_ips_auto_assigned_per_subnet,security_groups,subnet_mapping,subnets,tags,xff_header_processing_mode access_logs=bucket,enabled,prefix connection_logs=bucket,enabled,prefix health_check_logs=bucket,enabled,prefix ipam_pools=ipv4_ipam_pool_id minimum_load_balancer_capacity=capacity_units subnet_mapping=allocation_id,ipv6_address,private_ipv4_address,subnet_id | tagged | unique
 aws_alb_listener | always load_balancer_arn | kept mutual_authentication protocol routing_http_request_x_amzn_mtls_clientcert_header_name routing_http_request_x_amzn_mtls_clientcert_issuer_header_name routing_http_request_x_amzn_mtls_clientcert_leaf_header_name routing_http_request_x_amzn_mtls_clientcert_serial_number_header_name routing_http_request_x_amzn_mtls_clientcert_subject_header_name routing_http_request_x_amzn_mtls_clientcert_validity_header_name routing_http_request_x_amzn_tls_cipher_suite_header_name routing_http_request_x_amzn_tls_version_header_name routing_http_response_access_control_allow_credentials_header_value routing_http_response_access_control_allow_headers_header_value routing_http_response_access_control_allow_methods_header_value routing_http_response_access_control_allow_origin_header_value routing_http_response_access_control_expose_headers_header_value routing_http_response_access_control_max_age_header_value routing_http_response_content_security_policy_header_value routing_http_response_server_enabled routing_http_response_strict_transport_security_header_value routing_http_response_x_content_type_options_header_value routing_http_response_x_frame_options_header_value ssl_policy tcp_idle_timeout_seconds | secret default_action | arguments alpn_policy,certificate_arn,default_action,load_balancer_arn,mutual_authentication,port,protocol,routing_http_request_x_amzn_mtls_clientcert_header_name,routing_http_request_x_amzn_mtls_clientcert_issuer_header_name,routing_http_request_x_amzn_mtls_clientcert_leaf_header_name,routing_http_request_x_amzn_mtls_clientcert_serial_number_header_name,routing_http_request_x_amzn_mtls_clientcert_subject_header_name,routing_http_request_x_amzn_mtls_clientcert_validity_header_name,routing_http_request_x_amzn_tls_cipher_suite_header_name,routing_http_request_x_amzn_tls_version_header_name,routing_http_response_access_control_allow_credentials_header_value,routing_http_response_access_control_allow_headers_header_value,routing_http_response_access_control_allow_methods_header_value,routing_http_response_access_control_allow_origin_header_value,routing_http_response_access_control_expose_headers_header_value,routing_http_response_access_control_max_age_header_value,routing_http_response_content_security_policy_header_value,routing_http_response_server_enabled,routing_http_response_strict_transport_security_header_value,routing_http_response_x_content_type_options_header_value,routing_http_response_x_frame_options_header_value,ssl_policy,tags,tcp_idle_timeout_seconds default_action=authenticate_cognito,authenticate_oidc,fixed_response,forward,jwt_validation,order,redirect,target_group_arn,type mutual_authentication=advertise_trust_store_ca_names,ignore_client_certificate_expiry,mode,trust_store_arn | tagged
+aws_alb_listener_certificate | unrated
 aws_alb_listener_rule | always listener_arn | kept priority | secret action | arguments action,condition,listener_arn,priority,tags,transform action=authenticate_cognito,authenticate_oidc,fixed_response,forward,jwt_validation,order,redirect,target_group_arn,type condition=host_header,http_header,http_request_method,path_pattern,query_string,source_ip transform=host_header_rewrite_config,type,url_rewrite_config | tagged
 aws_alb_target_group | always ip_address_type name name_prefix port protocol protocol_version target_control_port target_type vpc_id | unless port=target_type:lambda protocol=target_type:lambda vpc_id=target_type:lambda | kept connection_termination health_check ip_address_type load_balancing_algorithm_type load_balancing_anomaly_mitigation load_balancing_cross_zone_enabled name name_prefix preserve_client_ip protocol_version stickiness target_failover target_group_health target_health_state | defaults deregistration_delay=300 target_type=instance | loose protocol_version | arguments connection_termination,deregistration_delay,health_check,ip_address_type,lambda_multi_value_headers_enabled,load_balancing_algorithm_type,load_balancing_anomaly_mitigation,load_balancing_cross_zone_enabled,name,name_prefix,port,preserve_client_ip,protocol,protocol_version,proxy_protocol_v2,slow_start,stickiness,tags,target_control_port,target_failover,target_group_health,target_health_state,target_type,vpc_id health_check=enabled,healthy_threshold,interval,matcher,path,port,protocol,timeout,unhealthy_threshold stickiness=cookie_duration,cookie_name,enabled,type target_failover=on_deregistration,on_unhealthy target_group_health=dns_failover,unhealthy_state_routing target_health_state=enable_unhealthy_connection_termination,unhealthy_draining_interval | tagged | unique
 aws_alb_target_group_attachment | always availability_zone port quic_server_id target_group_arn target_id | arguments availability_zone,port,quic_server_id,target_group_arn,target_id
+aws_ami | unrated | data
+aws_ami_copy | unrated | data
+aws_ami_from_instance | unrated | data
+aws_ami_launch_permission | unrated
 aws_amplify_app | always auto_branch_creation_config.enable_performance_mode | sometimes description iam_service_role_arn | kept auto_branch_creation_config build_spec cache_config custom_headers job_config | defaults platform=? | secret access_token auto_branch_creation_config basic_auth_credentials oauth_token | arguments access_token,auto_branch_creation_config,auto_branch_creation_patterns,basic_auth_credentials,build_spec,cache_config,compute_role_arn,custom_headers,custom_rule,description,enable_auto_branch_creation,enable_basic_auth,enable_branch_auto_build,enable_branch_auto_deletion,environment_variables,iam_service_role_arn,job_config,name,oauth_token,platform,repository,tags auto_branch_creation_config=basic_auth_credentials,build_spec,enable_auto_build,enable_basic_auth,enable_performance_mode,enable_pull_request_preview,environment_variables,framework,pull_request_environment_name,stage cache_config=type custom_rule=condition,source,status,target job_config=build_compute_type | tagged
 aws_amplify_branch | always app_id branch_name | kept display_name | defaults enable_auto_build=true | secret basic_auth_credentials | arguments app_id,backend_environment_arn,basic_auth_credentials,branch_name,description,display_name,enable_auto_build,enable_basic_auth,enable_notification,enable_performance_mode,enable_pull_request_preview,enable_skew_protection,environment_variables,framework,pull_request_environment_name,stage,tags,ttl | tagged
+aws_amplify_domain_association | unrated
+aws_amplify_webhook | unrated
+aws_api_gateway_account | unrated
+aws_api_gateway_api_key | unrated
+aws_api_gateway_authorizer | unrated
 aws_api_gateway_base_path_mapping | always domain_name | arguments api_id,base_path,domain_name,domain_name_id,stage_name
+aws_api_gateway_client_certificate | unrated
 aws_api_gateway_deployment | always rest_api_id triggers variables | arguments description,rest_api_id,triggers,variables | redeployed
+aws_api_gateway_documentation_part | unrated
+aws_api_gateway_documentation_version | unrated
 aws_api_gateway_domain_name | always certificate_body certificate_chain certificate_private_key domain_name | kept endpoint_configuration ownership_verification_certificate_arn routing_mode security_policy | secret certificate_private_key | arguments certificate_arn,certificate_body,certificate_chain,certificate_name,certificate_private_key,domain_name,endpoint_access_mode,endpoint_configuration,mutual_tls_authentication,ownership_verification_certificate_arn,policy,regional_certificate_arn,regional_certificate_name,routing_mode,security_policy,tags endpoint_configuration=ip_address_type,types mutual_tls_authentication=truststore_uri,truststore_version | tagged
+aws_api_gateway_domain_name_access_association | unrated
+aws_api_gateway_gateway_response | unrated
 aws_api_gateway_integration | always credentials http_method integration_http_method passthrough_behavior resource_id rest_api_id type | kept cache_namespace passthrough_behavior response_transfer_mode | defaults connection_type=INTERNET timeout_milliseconds=29000 | arguments cache_key_parameters,cache_namespace,connection_id,connection_type,content_handling,credentials,http_method,integration_http_method,integration_target,passthrough_behavior,request_parameters,request_templates,resource_id,response_transfer_mode,rest_api_id,timeout_milliseconds,tls_config,type,uri tls_config=insecure_skip_verification
+aws_api_gateway_integration_response | unrated
 aws_api_gateway_method | always http_method resource_id rest_api_id | arguments api_key_required,authorization,authorization_scopes,authorizer_id,http_method,operation_name,request_models,request_parameters,request_validator_id,resource_id,rest_api_id
+aws_api_gateway_method_response | unrated
 aws_api_gateway_method_settings | always method_path rest_api_id stage_name | arguments method_path,rest_api_id,settings,stage_name settings=cache_data_encrypted,cache_ttl_in_seconds,caching_enabled,data_trace_enabled,logging_level,metrics_enabled,require_authorization_for_cache_control,throttling_burst_limit,throttling_rate_limit,unauthorized_cache_control_header_strategy
+aws_api_gateway_model | unrated
+aws_api_gateway_request_validator | unrated
 aws_api_gateway_resource | always rest_api_id | refreshes path=path_part | arguments parent_id,path_part,rest_api_id
 aws_api_gateway_rest_api | kept api_key_source binary_media_types description disable_execute_api_endpoint endpoint_configuration minimum_compression_size policy security_policy | defaults put_rest_api_mode=overwrite | arguments api_key_source,binary_media_types,body,description,disable_execute_api_endpoint,endpoint_access_mode,endpoint_configuration,fail_on_warnings,minimum_compression_size,name,parameters,policy,put_rest_api_mode,security_policy,tags endpoint_configuration=ip_address_type,types,vpc_endpoint_ids | tagged
 aws_api_gateway_rest_api_policy | always rest_api_id | arguments policy,rest_api_id
+aws_api_gateway_rest_api_put | unrated
 aws_api_gateway_stage | always rest_api_id stage_name | arguments access_log_settings,cache_cluster_enabled,cache_cluster_size,canary_settings,client_certificate_id,deployment_id,description,documentation_version,rest_api_id,stage_name,tags,variables,xray_tracing_enabled access_log_settings=destination_arn,format canary_settings=deployment_id,percent_traffic,stage_variable_overrides,use_stage_cache | tagged
+aws_api_gateway_usage_plan | unrated
+aws_api_gateway_usage_plan_key | unrated
 aws_api_gateway_vpc_link | always target_arns | arguments description,name,tags,target_arns | tagged
 aws_apigatewayv2_api | always credentials_arn protocol_type route_key target | kept ip_address_type | defaults api_key_selection_expression=$request.header.x-api-key route_selection_expression=$request.method$request.path | arguments api_key_selection_expression,body,cors_configuration,credentials_arn,description,disable_execute_api_endpoint,fail_on_warnings,ip_address_type,name,protocol_type,route_key,route_selection_expression,tags,target,version cors_configuration=allow_credentials,allow_headers,allow_methods,allow_origins,expose_headers,max_age | tagged
 aws_apigatewayv2_api_mapping | always api_id domain_name | arguments api_id,api_mapping_key,domain_name,stage
@@ -32484,66 +32573,206 @@ aws_apigatewayv2_deployment | always api_id triggers | arguments api_id,descript
 aws_apigatewayv2_domain_name | always domain_name | kept routing_mode | arguments domain_name,domain_name_configuration,mutual_tls_authentication,routing_mode,tags domain_name_configuration=certificate_arn,endpoint_type,ip_address_type,ownership_verification_certificate_arn,security_policy mutual_tls_authentication=truststore_uri,truststore_version | tagged
 aws_apigatewayv2_integration | always api_id integration_subtype integration_type | kept timeout_milliseconds | defaults connection_type=INTERNET passthrough_behavior=WHEN_NO_MATCH payload_format_version=1.0 | arguments api_id,connection_id,connection_type,content_handling_strategy,credentials_arn,description,integration_method,integration_subtype,integration_type,integration_uri,passthrough_behavior,payload_format_version,request_parameters,request_templates,response_parameters,template_selection_expression,timeout_milliseconds,tls_config response_parameters=mappings,status_code tls_config=server_name_to_verify
 aws_apigatewayv2_integration_response | always api_id integration_id | arguments api_id,content_handling_strategy,integration_id,integration_response_key,response_templates,template_selection_expression
+aws_apigatewayv2_model | unrated
 aws_apigatewayv2_route | always api_id | defaults authorization_type=NONE | arguments api_id,api_key_required,authorization_scopes,authorization_type,authorizer_id,model_selection_expression,operation_name,request_models,request_parameter,route_key,route_response_selection_expression,target request_parameter=request_parameter_key,required
 aws_apigatewayv2_route_response | always api_id route_id | arguments api_id,model_selection_expression,response_models,route_id,route_response_key
+aws_apigatewayv2_routing_rule | unrated
 aws_apigatewayv2_stage | always api_id name | kept deployment_id | arguments access_log_settings,api_id,auto_deploy,client_certificate_id,default_route_settings,deployment_id,description,name,route_settings,stage_variables,tags access_log_settings=destination_arn,format default_route_settings=data_trace_enabled,detailed_metrics_enabled,logging_level,throttling_burst_limit,throttling_rate_limit route_settings=data_trace_enabled,detailed_metrics_enabled,logging_level,route_key,throttling_burst_limit,throttling_rate_limit | tagged
 aws_apigatewayv2_vpc_link | always security_group_ids subnet_ids | sets security_group_ids subnet_ids | arguments name,security_group_ids,subnet_ids,tags | tagged
+aws_app_cookie_stickiness_policy | unrated
 aws_appautoscaling_policy | always name resource_id scalable_dimension service_namespace | defaults policy_type=StepScaling | arguments name,policy_type,predictive_scaling_policy_configuration,resource_id,scalable_dimension,service_namespace,step_scaling_policy_configuration,target_tracking_scaling_policy_configuration predictive_scaling_policy_configuration=max_capacity_breach_behavior,max_capacity_buffer,metric_specification,mode,scheduling_buffer_time step_scaling_policy_configuration=adjustment_type,cooldown,metric_aggregation_type,min_adjustment_magnitude,step_adjustment target_tracking_scaling_policy_configuration=customized_metric_specification,disable_scale_in,predefined_metric_specification,scale_in_cooldown,scale_out_cooldown,target_value
 aws_appautoscaling_scheduled_action | always name resource_id scalable_dimension service_namespace | defaults timezone=UTC | arguments end_time,name,resource_id,scalable_dimension,scalable_target_action,schedule,service_namespace,start_time,timezone scalable_target_action=max_capacity,min_capacity
 aws_appautoscaling_target | always resource_id scalable_dimension service_namespace | kept role_arn suspended_state | arguments max_capacity,min_capacity,resource_id,role_arn,scalable_dimension,service_namespace,suspended_state,tags suspended_state=dynamic_scaling_in_suspended,dynamic_scaling_out_suspended,scheduled_scaling_suspended | tagged
+aws_appconfig_deployment | unrated
+aws_appconfig_deployment_strategy | unrated
+aws_appconfig_environment | unrated
+aws_appconfig_extension | unrated
+aws_appconfig_extension_association | unrated
+aws_appconfig_hosted_configuration_version | unrated
+aws_appfabric_app_authorization | unrated
+aws_appfabric_app_authorization_connection | unrated
+aws_appfabric_ingestion | unrated
+aws_appfabric_ingestion_destination | unrated
+aws_appflow_connector_profile | unrated
+aws_appflow_flow | unrated
+aws_appintegrations_data_integration | unrated
+aws_appintegrations_event_integration | unrated
+aws_applicationinsights_application | unrated
+aws_appmesh_gateway_route | unrated
+aws_appmesh_mesh | unrated
+aws_appmesh_route | unrated
+aws_appmesh_virtual_gateway | unrated
+aws_appmesh_virtual_node | unrated
+aws_appmesh_virtual_router | unrated
+aws_appmesh_virtual_service | unrated
+aws_apprunner_auto_scaling_configuration_version | unrated
+aws_apprunner_connection | unrated
+aws_apprunner_custom_domain_association | unrated
+aws_apprunner_default_auto_scaling_configuration_version | unrated
+aws_apprunner_deployment | unrated
+aws_apprunner_observability_configuration | unrated
 aws_apprunner_service | always encryption_configuration service_name | counted encryption_configuration | kept auto_scaling_configuration_arn health_check_configuration instance_configuration network_configuration | arguments auto_scaling_configuration_arn,encryption_configuration,health_check_configuration,instance_configuration,network_configuration,observability_configuration,service_name,source_configuration,tags encryption_configuration=kms_key health_check_configuration=healthy_threshold,interval,path,protocol,timeout,unhealthy_threshold instance_configuration=cpu,instance_role_arn,memory network_configuration=egress_configuration,ingress_configuration,ip_address_type observability_configuration=observability_configuration_arn,observability_enabled source_configuration=authentication_configuration,auto_deployments_enabled,code_repository,image_repository | tagged
+aws_apprunner_vpc_connector | unrated
+aws_apprunner_vpc_ingress_connection | unrated
+aws_appstream_directory_config | unrated
+aws_appstream_fleet | unrated
+aws_appstream_fleet_stack_association | unrated
+aws_appstream_image_builder | unrated
+aws_appstream_user_stack_association | unrated
+aws_appsync_api | unrated
+aws_appsync_api_cache | unrated
+aws_appsync_api_key | unrated
+aws_appsync_channel_namespace | unrated
 aws_appsync_datasource | arguments api_id,description,dynamodb_config,elasticsearch_config,event_bridge_config,http_config,lambda_config,name,opensearchservice_config,relational_database_config,service_role_arn,type dynamodb_config=delta_sync_config,region,table_name,use_caller_credentials,versioned elasticsearch_config=endpoint,region event_bridge_config=event_bus_arn http_config=authorization_config,endpoint lambda_config=function_arn opensearchservice_config=endpoint,region relational_database_config=http_endpoint_config,source_type
+aws_appsync_domain_name | unrated
+aws_appsync_domain_name_api_association | unrated
+aws_appsync_function | unrated
 aws_appsync_graphql_api | always api_type visibility | defaults api_type=? introspection_config=? visibility=? | arguments additional_authentication_provider,api_type,authentication_type,enhanced_metrics_config,introspection_config,lambda_authorizer_config,log_config,merged_api_execution_role_arn,name,openid_connect_config,query_depth_limit,resolver_count_limit,schema,tags,user_pool_config,visibility,xray_enabled additional_authentication_provider=authentication_type,lambda_authorizer_config,openid_connect_config,user_pool_config enhanced_metrics_config=data_source_level_metrics_behavior,operation_level_metrics_config,resolver_level_metrics_behavior lambda_authorizer_config=authorizer_result_ttl_in_seconds,authorizer_uri,identity_validation_expression log_config=cloudwatch_logs_role_arn,exclude_verbose_content,field_log_level openid_connect_config=auth_ttl,client_id,iat_ttl,issuer user_pool_config=app_id_client_regex,aws_region,default_action,user_pool_id | tagged
 aws_appsync_resolver | always api_id field type | defaults kind=? | arguments api_id,caching_config,code,data_source,field,kind,max_batch_size,pipeline_config,request_template,response_template,runtime,sync_config,type caching_config=caching_keys,ttl pipeline_config=functions runtime=name,runtime_version sync_config=conflict_detection,conflict_handler,lambda_conflict_handler_config
+aws_appsync_source_api_association | unrated
+aws_appsync_type | unrated
+aws_arcregionswitch_plan | unrated
+aws_arczonalshift_autoshift_observer_notification_status | unrated
+aws_arczonalshift_zonal_autoshift_configuration | unrated
+aws_athena_capacity_reservation | unrated
+aws_athena_data_catalog | unrated
 aws_athena_database | always acl_configuration comment encryption_configuration expected_bucket_owner name properties workgroup | counted acl_configuration encryption_configuration | arguments acl_configuration,bucket,comment,encryption_configuration,expected_bucket_owner,force_destroy,name,properties,workgroup acl_configuration=s3_acl_option encryption_configuration=encryption_option,kms_key | data
 aws_athena_named_query | always database description name query workgroup | defaults workgroup=primary | arguments database,description,name,query,workgroup
+aws_athena_prepared_statement | unrated
 aws_athena_workgroup | always name | defaults state=ENABLED | id name | arguments configuration,description,force_destroy,name,state,tags configuration=bytes_scanned_cutoff_per_query,customer_content_encryption_configuration,enable_minimum_encryption_configuration,enforce_workgroup_configuration,engine_version,execution_role,identity_center_configuration,managed_query_results_configuration,monitoring_configuration,publish_cloudwatch_metrics_enabled,query_results_s3_access_grants_configuration,requester_pays_enabled,result_configuration | tagged | unique
+aws_auditmanager_assessment | unrated | data
+aws_auditmanager_assessment_delegation | unrated
+aws_auditmanager_control | unrated
+aws_auditmanager_framework | unrated
+aws_auditmanager_framework_share | unrated
+aws_auditmanager_organization_admin_account_registration | unrated
 aws_autoscaling_attachment | always autoscaling_group_name elb lb_target_group_arn | arguments autoscaling_group_name,elb,lb_target_group_arn
 aws_autoscaling_group | always initial_lifecycle_hook name name_prefix | counted initial_lifecycle_hook | kept availability_zone_distribution availability_zones capacity_reservation_specification default_cooldown desired_capacity health_check_type initial_lifecycle_hook.default_result instance_lifecycle_policy launch_template load_balancers mixed_instances_policy name name_prefix service_linked_role_arn target_group_arns traffic_source vpc_zone_identifier | defaults health_check_grace_period=300 metrics_granularity=1Minute wait_for_capacity_timeout=10m | sets initial_lifecycle_hook | id name | arguments availability_zone_distribution,availability_zones,capacity_rebalance,capacity_reservation_specification,context,default_cooldown,default_instance_warmup,desired_capacity,desired_capacity_type,enabled_metrics,force_delete,force_delete_warm_pool,health_check_grace_period,health_check_type,ignore_failed_scaling_activities,initial_lifecycle_hook,instance_lifecycle_policy,instance_maintenance_policy,instance_refresh,launch_configuration,launch_template,load_balancers,max_instance_lifetime,max_size,metrics_granularity,min_elb_capacity,min_size,mixed_instances_policy,name,name_prefix,placement_group,protect_from_scale_in,service_linked_role_arn,suspended_processes,tag,target_group_arns,termination_policies,traffic_source,vpc_zone_identifier,wait_for_capacity_timeout,wait_for_elb_capacity,warm_pool availability_zone_distribution=capacity_distribution_strategy capacity_reservation_specification=capacity_reservation_preference,capacity_reservation_target initial_lifecycle_hook=default_result,heartbeat_timeout,lifecycle_transition,name,notification_metadata,notification_target_arn,role_arn instance_lifecycle_policy=retention_triggers instance_maintenance_policy=max_healthy_percentage,min_healthy_percentage instance_refresh=preferences,strategy,triggers launch_template=id,name,version mixed_instances_policy=instances_distribution,launch_template tag=key,propagate_at_launch,value traffic_source=identifier,type warm_pool=instance_reuse_policy,max_group_prepared_capacity,min_size,pool_state | unique
+aws_autoscaling_group_tag | unrated
 aws_autoscaling_lifecycle_hook | always name | kept default_result | arguments autoscaling_group_name,default_result,heartbeat_timeout,lifecycle_transition,name,notification_metadata,notification_target_arn,role_arn
+aws_autoscaling_notification | unrated
 aws_autoscaling_policy | always autoscaling_group_name name | kept metric_aggregation_type | defaults enabled=true policy_type=SimpleScaling | arguments adjustment_type,autoscaling_group_name,cooldown,enabled,estimated_instance_warmup,metric_aggregation_type,min_adjustment_magnitude,name,policy_type,predictive_scaling_configuration,scaling_adjustment,step_adjustment,target_tracking_configuration predictive_scaling_configuration=max_capacity_breach_behavior,max_capacity_buffer,metric_specification,mode,scheduling_buffer_time step_adjustment=metric_interval_lower_bound,metric_interval_upper_bound,scaling_adjustment target_tracking_configuration=customized_metric_specification,disable_scale_in,predefined_metric_specification,target_value
 aws_autoscaling_schedule | always autoscaling_group_name scheduled_action_name | kept desired_capacity end_time max_size min_size recurrence start_time time_zone | arguments autoscaling_group_name,desired_capacity,end_time,max_size,min_size,recurrence,scheduled_action_name,start_time,time_zone
+aws_autoscaling_traffic_source_attachment | unrated
+aws_autoscalingplans_scaling_plan | unrated
+aws_backup_framework | unrated
 aws_backup_global_settings | arguments global_settings
 aws_backup_logically_air_gapped_vault | unrated | always encryption_key_arn max_retention_days min_retention_days name | refreshes encryption_key_arn | kept encryption_key_arn | strict | tagged | data
 aws_backup_plan | always name | arguments advanced_backup_setting,name,rule,scan_setting,tags advanced_backup_setting=backup_options,resource_type rule=completion_window,copy_action,enable_continuous_backup,lifecycle,recovery_point_tags,rule_name,scan_action,schedule,schedule_expression_timezone,start_window,target_logically_air_gapped_backup_vault_arn,target_vault_name scan_setting=malware_scanner,resource_types,scanner_role_arn | tagged
+aws_backup_region_settings | unrated
+aws_backup_report_plan | unrated
+aws_backup_restore_testing_plan | unrated
+aws_backup_restore_testing_selection | unrated
 aws_backup_selection | always condition iam_role_arn name not_resources plan_id resources selection_tag | counted condition condition.string_equals condition.string_like condition.string_not_equals condition.string_not_like selection_tag | kept condition not_resources | sets condition condition.string_equals condition.string_like condition.string_not_equals condition.string_not_like not_resources resources selection_tag | arguments condition,iam_role_arn,name,not_resources,plan_id,resources,selection_tag condition=string_equals,string_like,string_not_equals,string_not_like selection_tag=key,type,value
 aws_backup_vault | always kms_key_arn name | kept kms_key_arn | id name | arguments force_destroy,kms_key_arn,name,tags | tagged | data | unique
 aws_backup_vault_lock_configuration | always backup_vault_name changeable_for_days max_retention_days min_retention_days | arguments backup_vault_name,changeable_for_days,max_retention_days,min_retention_days
 aws_backup_vault_notifications | always backup_vault_events backup_vault_name sns_topic_arn | sets backup_vault_events | arguments backup_vault_events,backup_vault_name,sns_topic_arn
+aws_backup_vault_policy | unrated
 aws_batch_compute_environment | always compute_resources.placement_group compute_resources.spot_iam_fleet_role eks_configuration name name_prefix type | sometimes compute_resources.allocation_strategy compute_resources.bid_percentage compute_resources.ec2_configuration compute_resources.ec2_key_pair compute_resources.image_id compute_resources.instance_role compute_resources.instance_type compute_resources.launch_template compute_resources.security_group_ids compute_resources.subnets compute_resources.tags | counted compute_resources.ec2_configuration compute_resources.launch_template compute_resources@-6.8 eks_configuration | kept compute_resources.ec2_configuration compute_resources@6.8- name name_prefix service_role update_policy@6.10- | defaults state=? | sets compute_resources.instance_type compute_resources.security_group_ids compute_resources.subnets | arguments compute_resources,eks_configuration,name,name_prefix,service_role,state,tags,type,update_policy compute_resources=allocation_strategy,bid_percentage,desired_vcpus,ec2_configuration,ec2_key_pair,image_id,instance_role,instance_type,launch_template,max_vcpus,min_vcpus,placement_group,security_group_ids,spot_iam_fleet_role,subnets,tags,type eks_configuration=eks_cluster_arn,kubernetes_namespace update_policy=job_execution_timeout_minutes,terminate_jobs_on_update | tagged
 aws_batch_job_definition | always name | counted retry_strategy.evaluate_on_exit | refreshes arn revision | defaults deregister_on_new_revision=true | arguments container_properties,deregister_on_new_revision,ecs_properties,eks_properties,name,node_properties,parameters,platform_capabilities,propagate_tags,retry_strategy,scheduling_priority,tags,timeout,type eks_properties=pod_properties retry_strategy=attempts,evaluate_on_exit timeout=attempt_duration_seconds | tagged | value
 aws_batch_job_queue | always name | strict | arguments compute_environment_order,job_state_time_limit_action,name,priority,scheduling_policy_arn,state,tags compute_environment_order=compute_environment,order job_state_time_limit_action=action,max_time_seconds,reason,state | tagged
+aws_batch_scheduling_policy | unrated
+aws_bcmdataexports_export | unrated
+aws_bedrock_custom_model | unrated | data
+aws_bedrock_foundation_model_agreement | unrated
+aws_bedrock_guardrail | unrated
+aws_bedrock_guardrail_version | unrated
+aws_bedrock_inference_profile | unrated
 aws_bedrock_model_invocation_logging_configuration | strict | arguments logging_config logging_config=cloudwatch_config,embedding_data_delivery_enabled,image_data_delivery_enabled,s3_config,text_data_delivery_enabled,video_data_delivery_enabled
+aws_bedrock_provisioned_model_throughput | unrated
+aws_bedrock_use_case_for_model_access | unrated
+aws_bedrockagent_agent | unrated
 aws_bedrockagent_agent_action_group | always agent_id agent_version | refreshes action_group_state | kept action_group_state | defaults prepare_agent=true skip_resource_in_use_check=false | strict | arguments action_group_executor,action_group_name,action_group_state,agent_id,agent_version,api_schema,description,function_schema,parent_action_group_signature,prepare_agent,skip_resource_in_use_check action_group_executor=custom_control,lambda api_schema=payload,s3 function_schema=member_functions
+aws_bedrockagent_agent_alias | unrated
+aws_bedrockagent_agent_collaborator | unrated
+aws_bedrockagent_agent_knowledge_base_association | unrated
+aws_bedrockagent_flow | unrated
+aws_bedrockagent_knowledge_base | unrated | data
+aws_bedrockagent_prompt | unrated
+aws_bedrockagentcore_agent_runtime | unrated
+aws_bedrockagentcore_agent_runtime_endpoint | unrated
+aws_bedrockagentcore_api_key_credential_provider | unrated
+aws_bedrockagentcore_browser | unrated
+aws_bedrockagentcore_code_interpreter | unrated
+aws_bedrockagentcore_evaluator | unrated
+aws_bedrockagentcore_gateway | unrated
+aws_bedrockagentcore_gateway_target | unrated
+aws_bedrockagentcore_harness | unrated
+aws_bedrockagentcore_memory | unrated | data
+aws_bedrockagentcore_memory_strategy | unrated | data
+aws_bedrockagentcore_oauth2_credential_provider | unrated
+aws_bedrockagentcore_online_evaluation_config | unrated
+aws_bedrockagentcore_policy | unrated
+aws_bedrockagentcore_policy_engine | unrated
+aws_bedrockagentcore_resource_policy | unrated
+aws_bedrockagentcore_token_vault_cmk | unrated
+aws_bedrockagentcore_workload_identity | unrated
+aws_billing_view | unrated
 aws_budgets_budget | always account_id name name_prefix | kept account_id cost_filter cost_types limit_amount limit_unit name name_prefix time_period_start | defaults time_period_end=2087-06-15_00:00 | arguments account_id,auto_adjust_data,billing_view_arn,budget_type,cost_filter,cost_types,filter_expression,limit_amount,limit_unit,metrics,name,name_prefix,notification,planned_limit,tags,time_period_end,time_period_start,time_unit auto_adjust_data=auto_adjust_type,historical_options cost_filter=name,values cost_types=include_credit,include_discount,include_other_subscription,include_recurring,include_refund,include_subscription,include_support,include_tax,include_upfront,use_amortized,use_blended filter_expression=and,cost_categories,dimensions,not,or,tags notification=comparison_operator,notification_type,subscriber_email_addresses,subscriber_sns_topic_arns,threshold,threshold_type planned_limit=amount,start_time,unit | tagged
+aws_budgets_budget_action | unrated
 aws_ce_anomaly_monitor | always monitor_dimension monitor_specification monitor_type | loose monitor_specification | arguments monitor_dimension,monitor_specification,monitor_type,name,tags | tagged
 aws_ce_anomaly_subscription | always account_id name | kept account_id threshold_expression | arguments account_id,frequency,monitor_arn_list,name,subscriber,tags,threshold_expression subscriber=address,type threshold_expression=and,cost_category,dimension,not,or,tags | tagged
 aws_ce_cost_allocation_tag | arguments status,tag_key
+aws_ce_cost_category | unrated
 aws_chatbot_slack_channel_configuration | always configuration_name@6.15- | refreshes slack_channel_name slack_team_name | kept guardrail_policy_arns sns_topic_arns | defaults logging_level=NONE user_authorization_required=false | strict | arguments configuration_name,guardrail_policy_arns,iam_role_arn,logging_level,slack_channel_id,slack_team_id,sns_topic_arns,tags,user_authorization_required | tagged
+aws_chatbot_teams_channel_configuration | unrated
+aws_chime_voice_connector_group | unrated
+aws_chime_voice_connector_logging | unrated
+aws_chime_voice_connector_origination | unrated
+aws_chime_voice_connector_streaming | unrated
+aws_chime_voice_connector_termination | unrated
+aws_chime_voice_connector_termination_credentials | unrated
+aws_chimesdkmediapipelines_media_insights_pipeline_configuration | unrated
+aws_chimesdkvoice_global_settings | unrated
+aws_chimesdkvoice_sip_media_application | unrated
+aws_chimesdkvoice_sip_rule | unrated
+aws_cleanrooms_configured_table | unrated
+aws_cloud9_environment_ec2 | unrated | data
+aws_cloud9_environment_membership | unrated
 aws_cloudformation_stack | always disable_rollback name on_failure timeout_in_minutes | refreshes outputs | kept parameters policy_body template_body | arguments capabilities,disable_rollback,iam_role_arn,name,notification_arns,on_failure,parameters,policy_body,policy_url,tags,template_body,template_url,timeout_in_minutes | tagged
+aws_cloudformation_stack_set | unrated
+aws_cloudformation_type | unrated
+aws_cloudfront_anycast_ip_list | unrated | data address
 aws_cloudfront_cache_policy | defaults default_ttl=86400 max_ttl=31536000 | arguments comment,default_ttl,max_ttl,min_ttl,name,parameters_in_cache_key_and_forwarded_to_origin parameters_in_cache_key_and_forwarded_to_origin=cookies_config,enable_accept_encoding_brotli,enable_accept_encoding_gzip,headers_config,query_strings_config | unique
 aws_cloudfront_connection_function | always name | refreshes etag live_stage_etag status | defaults publish=false | strict | arguments connection_function_code,connection_function_config,name,publish,tags connection_function_config=comment,key_value_store_association,runtime | tagged
+aws_cloudfront_connection_group | unrated
+aws_cloudfront_continuous_deployment_policy | unrated
 aws_cloudfront_distribution | always staging | kept continuous_deployment_policy_id | defaults http_version=http2 price_class=PriceClass_All wait_for_deployment=true | arguments aliases,anycast_ip_list_id,cache_tag_config,comment,connection_function_association,continuous_deployment_policy_id,custom_error_response,default_cache_behavior,default_root_object,enabled,http_version,is_ipv6_enabled,logging_config,ordered_cache_behavior,origin,origin_group,price_class,restrictions,retain_on_delete,staging,tags,viewer_certificate,viewer_mtls_config,wait_for_deployment,web_acl_id cache_tag_config=header_name connection_function_association=id custom_error_response=error_caching_min_ttl,error_code,response_code,response_page_path default_cache_behavior=allowed_methods,cache_policy_id,cached_methods,compress,default_ttl,field_level_encryption_id,forwarded_values,function_association,grpc_config,lambda_function_association,max_ttl,min_ttl,origin_request_policy_id,realtime_log_config_arn,response_headers_policy_id,smooth_streaming,target_origin_id,trusted_key_groups,trusted_signers,viewer_protocol_policy logging_config=bucket,include_cookies,prefix ordered_cache_behavior=allowed_methods,cache_policy_id,cached_methods,compress,default_ttl,field_level_encryption_id,forwarded_values,function_association,grpc_config,lambda_function_association,max_ttl,min_ttl,origin_request_policy_id,path_pattern,realtime_log_config_arn,response_headers_policy_id,smooth_streaming,target_origin_id,trusted_key_groups,trusted_signers,viewer_protocol_policy origin=connection_attempts,connection_timeout,custom_header,custom_origin_config,domain_name,origin_access_control_id,origin_id,origin_path,origin_shield,response_completion_timeout,s3_origin_config,vpc_origin_config origin_group=failover_criteria,member,origin_id restrictions=geo_restriction viewer_certificate=acm_certificate_arn,cloudfront_default_certificate,iam_certificate_id,minimum_protocol_version,ssl_support_method viewer_mtls_config=mode,trust_store_config | tagged | slow
+aws_cloudfront_distribution_tenant | unrated
+aws_cloudfront_field_level_encryption_config | unrated
+aws_cloudfront_field_level_encryption_profile | unrated
 aws_cloudfront_function | always name | defaults publish=true | arguments code,comment,key_value_store_associations,name,publish,runtime,tags | tagged
+aws_cloudfront_key_group | unrated
 aws_cloudfront_key_value_store | always name | refreshes etag last_modified_time | strict | arguments comment,name,tags | tagged | data
 aws_cloudfront_monitoring_subscription | always distribution_id | arguments distribution_id,monitoring_subscription monitoring_subscription=realtime_metrics_subscription_config
+aws_cloudfront_multitenant_distribution | unrated
 aws_cloudfront_origin_access_control | defaults description=ManagedbyTerraform | arguments description,name,origin_access_control_origin_type,signing_behavior,signing_protocol | unique
 aws_cloudfront_origin_access_identity | arguments comment
 aws_cloudfront_origin_request_policy | arguments comment,cookies_config,headers_config,name,query_strings_config cookies_config=cookie_behavior,cookies headers_config=header_behavior,headers query_strings_config=query_string_behavior,query_strings | unique
+aws_cloudfront_public_key | unrated
+aws_cloudfront_realtime_log_config | unrated
 aws_cloudfront_response_headers_policy | arguments comment,cors_config,custom_headers_config,name,remove_headers_config,security_headers_config,server_timing_headers_config cors_config=access_control_allow_credentials,access_control_allow_headers,access_control_allow_methods,access_control_allow_origins,access_control_expose_headers,access_control_max_age_sec,origin_override custom_headers_config=items remove_headers_config=items security_headers_config=content_security_policy,content_type_options,frame_options,referrer_policy,strict_transport_security,xss_protection server_timing_headers_config=enabled,sampling_rate
 aws_cloudfront_trust_store | always name | refreshes etag number_of_ca_certificates | strict | arguments ca_certificates_bundle_source,name,tags ca_certificates_bundle_source=ca_certificates_bundle_s3_location | tagged
 aws_cloudfront_vpc_origin | refreshes etag | strict | arguments tags,vpc_origin_endpoint_config vpc_origin_endpoint_config=arn,http_port,https_port,name,origin_protocol_policy,origin_ssl_protocols | tagged
+aws_cloudfrontkeyvaluestore_key | unrated
+aws_cloudfrontkeyvaluestore_keys_exclusive | unrated
 aws_cloudhsm_v2_cluster | always hsm_type mode source_backup_identifier subnet_ids | kept mode | sets subnet_ids | arguments hsm_type,mode,source_backup_identifier,subnet_ids,tags | tagged | data
+aws_cloudsearch_domain | unrated | data
+aws_cloudsearch_domain_service_access_policy | unrated
 aws_cloudtrail | always name | defaults enable_logging=true include_global_service_events=true | arguments advanced_event_selector,cloud_watch_logs_group_arn,cloud_watch_logs_role_arn,enable_log_file_validation,enable_logging,event_selector,include_global_service_events,insight_selector,is_multi_region_trail,is_organization_trail,kms_key_id,name,s3_bucket_name,s3_key_prefix,sns_topic_name,tags advanced_event_selector=field_selector,name event_selector=data_resource,exclude_management_event_sources,include_management_events,read_write_type insight_selector=insight_type | tagged | unique
 aws_cloudtrail_event_data_store | always kms_key_id name | kept advanced_event_selector | defaults billing_mode=? multi_region_enabled=true retention_period=2555 termination_protection_enabled=true | arguments advanced_event_selector,billing_mode,kms_key_id,multi_region_enabled,name,organization_enabled,retention_period,suspend,tags,termination_protection_enabled advanced_event_selector=field_selector,name | tagged | data
 aws_cloudtrail_organization_delegated_admin_account | always account_id | strict | arguments account_id
+aws_cloudwatch_alarm_mute_rule | unrated
 aws_cloudwatch_composite_alarm | always actions_enabled alarm_name | defaults actions_enabled=true | arguments actions_enabled,actions_suppressor,alarm_actions,alarm_description,alarm_name,alarm_rule,insufficient_data_actions,ok_actions,tags actions_suppressor=alarm,extension_period,wait_period | tagged
+aws_cloudwatch_contributor_insight_rule | unrated
+aws_cloudwatch_contributor_managed_insight_rule | unrated
 aws_cloudwatch_dashboard | always dashboard_name | arguments dashboard_body,dashboard_name
 aws_cloudwatch_event_api_destination | always name | defaults invocation_rate_limit_per_second=300 | arguments connection_arn,description,http_method,invocation_endpoint,invocation_rate_limit_per_second,name
 aws_cloudwatch_event_archive | always event_source_arn name | arguments description,event_pattern,event_source_arn,kms_key_identifier,name,retention_days | data
 aws_cloudwatch_event_bus | always event_source_name name | arguments dead_letter_config,description,event_source_name,kms_key_identifier,log_config,name,tags dead_letter_config=arn log_config=include_detail,level | tagged
 aws_cloudwatch_event_bus_policy | always event_bus_name | defaults event_bus_name=default | arguments event_bus_name,policy
 aws_cloudwatch_event_connection | always name | secret auth_parameters | arguments auth_parameters,authorization_type,description,invocation_connectivity_parameters,kms_key_identifier,name auth_parameters=api_key,basic,connectivity_parameters,invocation_http_parameters,oauth invocation_connectivity_parameters=resource_parameters
+aws_cloudwatch_event_endpoint | unrated
 aws_cloudwatch_event_permission | always event_bus_name statement_id | defaults action=events:PutEvents event_bus_name=default | arguments action,condition,event_bus_name,principal,statement_id condition=key,type,value
 aws_cloudwatch_event_rule | always event_bus_name name name_prefix | kept name name_prefix | defaults event_bus_name=default | arguments description,event_bus_name,event_pattern,force_destroy,is_enabled,name,name_prefix,role_arn,schedule_expression,state,tags | tagged | unique
 aws_cloudwatch_event_target | always event_bus_name rule target_id | kept target_id | defaults event_bus_name=default | arguments appsync_target,arn,batch_target,dead_letter_config,ecs_target,event_bus_name,force_destroy,http_target,input,input_path,input_transformer,kinesis_target,redshift_target,retry_policy,role_arn,rule,run_command_targets,sagemaker_pipeline_target,sqs_target,target_id appsync_target=graphql_operation batch_target=array_size,job_attempts,job_definition,job_name dead_letter_config=arn ecs_target=capacity_provider_strategy,enable_ecs_managed_tags,enable_execute_command,group,launch_type,network_configuration,ordered_placement_strategy,placement_constraint,platform_version,propagate_tags,tags,task_count,task_definition_arn http_target=header_parameters,path_parameter_values,query_string_parameters input_transformer=input_paths,input_template kinesis_target=partition_key_path redshift_target=database,db_user,secrets_manager_arn,sql,statement_name,with_event retry_policy=maximum_event_age_in_seconds,maximum_retry_attempts run_command_targets=key,values sagemaker_pipeline_target=pipeline_parameter_list sqs_target=message_group_id
@@ -32552,38 +32781,140 @@ aws_cloudwatch_log_anomaly_detector | always kms_key_id | kept anomaly_visibilit
 aws_cloudwatch_log_data_protection_policy | always log_group_name | arguments log_group_name,policy_document
 aws_cloudwatch_log_delivery | always delivery_destination_arn delivery_source_name | kept field_delimiter record_fields s3_delivery_configuration | strict | arguments delivery_destination_arn,delivery_source_name,field_delimiter,record_fields,s3_delivery_configuration,tags | tagged
 aws_cloudwatch_log_delivery_destination | always name output_format | sometimes delivery_destination_configuration | refreshes delivery_destination_type | kept delivery_destination_type@6.21- | strict | arguments delivery_destination_configuration,delivery_destination_type,name,output_format,tags delivery_destination_configuration=destination_resource_arn | tagged
+aws_cloudwatch_log_delivery_destination_policy | unrated
 aws_cloudwatch_log_delivery_source | always log_type name resource_arn | strict | arguments log_type,name,resource_arn,tags | tagged
 aws_cloudwatch_log_destination | always name | arguments name,role_arn,tags,target_arn | tagged
 aws_cloudwatch_log_destination_policy | always destination_name | arguments access_policy,destination_name,force_update
 aws_cloudwatch_log_group | always log_group_class name name_prefix | kept deletion_protection_enabled log_group_class name name_prefix | id name | arguments deletion_protection_enabled,kms_key_id,log_group_class,name,name_prefix,retention_in_days,skip_destroy,tags | tagged | data | spared skip_destroy=true | unique
+aws_cloudwatch_log_index_policy | unrated
 aws_cloudwatch_log_metric_filter | always log_group_name name | kept apply_on_transformed_logs | arguments apply_on_transformed_logs,log_group_name,metric_transformation,name,pattern metric_transformation=default_value,dimensions,name,namespace,unit,value
 aws_cloudwatch_log_resource_policy | always policy_name resource_arn | arguments policy_document,policy_name,resource_arn
+aws_cloudwatch_log_s3_table_integration_source | unrated
+aws_cloudwatch_log_storage_tier_policy | unrated
 aws_cloudwatch_log_stream | always log_group_name name | arguments log_group_name,name | data
 aws_cloudwatch_log_subscription_filter | always destination_arn log_group_name name | kept apply_on_transformed_logs role_arn | defaults distribution=ByLogStream | arguments apply_on_transformed_logs,destination_arn,distribution,emit_system_fields,filter_pattern,log_group_name,name,role_arn
+aws_cloudwatch_log_transformer | unrated
 aws_cloudwatch_metric_alarm | always alarm_name | kept evaluate_low_sample_count_percentiles | defaults actions_enabled=true treat_missing_data=missing | arguments actions_enabled,alarm_actions,alarm_description,alarm_name,comparison_operator,datapoints_to_alarm,dimensions,evaluate_low_sample_count_percentiles,evaluation_criteria,evaluation_interval,evaluation_periods,extended_statistic,insufficient_data_actions,metric_name,metric_query,namespace,ok_actions,period,statistic,tags,threshold,threshold_metric_id,treat_missing_data,unit evaluation_criteria=promql_criteria metric_query=account_id,expression,id,label,metric,period,return_data | tagged | unique
 aws_cloudwatch_metric_stream | always name name_prefix | kept name name_prefix | arguments exclude_filter,firehose_arn,include_filter,include_linked_accounts_metrics,name,name_prefix,output_format,role_arn,statistics_configuration,tags exclude_filter=metric_names,namespace include_filter=metric_names,namespace statistics_configuration=additional_statistics,include_metric | tagged
+aws_cloudwatch_otel_enrichment | unrated
 aws_cloudwatch_query_definition | arguments log_group_names,name,query_string
 aws_codeartifact_domain | always domain encryption_key | kept encryption_key | arguments domain,encryption_key,tags | tagged | data
+aws_codeartifact_domain_permissions_policy | unrated
 aws_codeartifact_repository | always domain domain_owner repository | kept domain_owner | arguments description,domain,domain_owner,external_connections,repository,tags,upstream external_connections=external_connection_name upstream=repository_name | tagged | data
+aws_codeartifact_repository_permissions_policy | unrated
+aws_codebuild_fleet | unrated
 aws_codebuild_project | always name | kept auto_retry_limit description encryption_key | defaults build_timeout=60 project_visibility=PRIVATE queued_timeout=480 | hashed secondary_artifacts=artifact_identifier,bucket_owner_access,encryption_disabled,location,namespace_type,override_artifact_name,packaging,path,type | arguments artifacts,auto_retry_limit,badge_enabled,build_batch_config,build_timeout,cache,concurrent_build_limit,description,encryption_key,environment,file_system_locations,logs_config,name,project_visibility,queued_timeout,resource_access_role,secondary_artifacts,secondary_source_version,secondary_sources,service_role,source,source_version,tags,vpc_config artifacts=artifact_identifier,bucket_owner_access,encryption_disabled,location,name,namespace_type,override_artifact_name,packaging,path,type build_batch_config=combine_artifacts,restrictions,service_role,timeout_in_mins cache=cache_namespace,location,modes,type environment=certificate,compute_type,docker_server,environment_variable,fleet,host_kernel,image,image_pull_credentials_type,privileged_mode,registry_credential,type file_system_locations=identifier,location,mount_options,mount_point,type logs_config=cloudwatch_logs,s3_logs secondary_artifacts=artifact_identifier,bucket_owner_access,encryption_disabled,location,name,namespace_type,override_artifact_name,packaging,path,type secondary_source_version=source_identifier,source_version secondary_sources=auth,build_status_config,buildspec,git_clone_depth,git_submodules_config,insecure_ssl,location,report_build_status,source_identifier,type source=auth,build_status_config,buildspec,git_clone_depth,git_submodules_config,insecure_ssl,location,report_build_status,type vpc_config=security_group_ids,subnets,vpc_id | tagged | unique | logs name=/aws/codebuild/{}
+aws_codebuild_resource_policy | unrated
 aws_codebuild_source_credential | always auth_type server_type token user_name | secret token | arguments auth_type,server_type,token,user_name
 aws_codebuild_webhook | always manual_creation project_name | kept pull_request_build_policy | arguments branch_filter,build_type,filter_group,manual_creation,project_name,pull_request_build_policy,scope_configuration filter_group=filter pull_request_build_policy=approver_roles,requires_comment_approval scope_configuration=domain,name,scope
+aws_codecatalyst_dev_environment | unrated | data
+aws_codecatalyst_project | unrated | data contents
+aws_codecatalyst_source_repository | unrated | data
+aws_codecommit_approval_rule_template | unrated
+aws_codecommit_approval_rule_template_association | unrated
 aws_codecommit_repository | always repository_name@-5.22 | kept kms_key_id | arguments default_branch,description,kms_key_id,repository_name,tags | tagged | data | unique
+aws_codecommit_trigger | unrated
 aws_codeconnections_connection | unrated | always host_arn name provider_type | refreshes connection_status owner_account_id provider_type | kept provider_type | strict | tagged
+aws_codeconnections_host | unrated
 aws_codedeploy_app | always compute_platform | defaults compute_platform=? | arguments compute_platform,name,tags | tagged
+aws_codedeploy_deployment_config | unrated
 aws_codedeploy_deployment_group | kept blue_green_deployment_config | defaults deployment_config_name=CodeDeployDefault.OneAtATime outdated_instances_strategy=? | arguments alarm_configuration,app_name,auto_rollback_configuration,autoscaling_groups,blue_green_deployment_config,deployment_config_name,deployment_group_name,deployment_style,ec2_tag_filter,ec2_tag_set,ecs_service,load_balancer_info,on_premises_instance_tag_filter,outdated_instances_strategy,service_role_arn,tags,termination_hook_enabled,trigger_configuration alarm_configuration=alarms,enabled,ignore_poll_alarm_failure auto_rollback_configuration=enabled,events blue_green_deployment_config=deployment_ready_option,green_fleet_provisioning_option,terminate_blue_instances_on_deployment_success deployment_style=deployment_option,deployment_type ec2_tag_filter=key,type,value ec2_tag_set=ec2_tag_filter ecs_service=cluster_name,service_name load_balancer_info=elb_info,target_group_info,target_group_pair_info on_premises_instance_tag_filter=key,type,value trigger_configuration=trigger_events,trigger_name,trigger_target_arn | tagged
+aws_codegurureviewer_repository_association | unrated
 aws_codepipeline | always name | defaults execution_mode=SUPERSEDED pipeline_type=V1 | arguments artifact_store,execution_mode,name,pipeline_type,role_arn,stage,tags,trigger,variable artifact_store=encryption_key,location,region,type stage=action,before_entry,name,on_failure,on_success trigger=git_configuration,provider_type variable=default_value,description,name | tagged | unique
+aws_codepipeline_custom_action_type | unrated
+aws_codepipeline_webhook | unrated
 aws_codestarconnections_connection | always host_arn name provider_type | kept provider_type | arguments host_arn,name,provider_type,tags | tagged
+aws_codestarconnections_host | unrated
+aws_codestarnotifications_notification_rule | unrated
+aws_cognito_identity_openid_token_for_developer_identity | unrated
 aws_cognito_identity_pool | always developer_provider_name identity_pool_name | arguments allow_classic_flow,allow_unauthenticated_identities,cognito_identity_providers,developer_provider_name,identity_pool_name,openid_connect_provider_arns,saml_provider_arns,supported_login_providers,tags cognito_identity_providers=client_id,provider_name,server_side_token_check | tagged | data
 aws_cognito_identity_pool_provider_principal_tag | always identity_pool_id identity_provider_name | defaults use_defaults=true | arguments identity_pool_id,identity_provider_name,principal_tags,use_defaults
 aws_cognito_identity_pool_roles_attachment | always identity_pool_id roles | arguments identity_pool_id,role_mapping,roles role_mapping=ambiguous_role_resolution,identity_provider,mapping_rule,type
 aws_cognito_identity_provider | always provider_name provider_type user_pool_id | kept attribute_mapping | arguments attribute_mapping,idp_identifiers,provider_details,provider_name,provider_type,user_pool_id
+aws_cognito_log_delivery_configuration | unrated
+aws_cognito_managed_login_branding | unrated
+aws_cognito_managed_user_pool_client | unrated
+aws_cognito_resource_server | unrated
+aws_cognito_risk_configuration | unrated
+aws_cognito_user | unrated
+aws_cognito_user_group | unrated
+aws_cognito_user_in_group | unrated
 aws_cognito_user_pool | always alias_attributes name@-6.6 username_attributes username_configuration | kept admin_create_user_config email_verification_message email_verification_subject password_policy sign_in_policy sms_configuration sms_verification_message user_pool_tier username_configuration username_configuration.case_sensitive verification_message_template | defaults deletion_protection=INACTIVE mfa_configuration=OFF | sets alias_attributes username_attributes | hashed schema=attribute_data_type,developer_only_attribute,max_length,max_value,min_length,min_value,mutable,name,number_attribute_constraints,required,string_attribute_constraints | arguments account_recovery_setting,admin_create_user_config,alias_attributes,auto_verified_attributes,deletion_protection,device_configuration,email_configuration,email_mfa_configuration,email_verification_message,email_verification_subject,lambda_config,mfa_configuration,name,password_policy,schema,sign_in_policy,sms_authentication_message,sms_configuration,sms_verification_message,software_token_mfa_configuration,tags,user_attribute_update_settings,user_pool_add_ons,user_pool_tier,username_attributes,username_configuration,verification_message_template,web_authn_configuration account_recovery_setting=recovery_mechanism admin_create_user_config=allow_admin_create_user_only,invite_message_template device_configuration=challenge_required_on_new_device,device_only_remembered_on_user_prompt email_configuration=configuration_set,email_sending_account,from_email_address,reply_to_email_address,source_arn email_mfa_configuration=message,subject lambda_config=create_auth_challenge,custom_email_sender,custom_message,custom_sms_sender,define_auth_challenge,kms_key_id,post_authentication,post_confirmation,pre_authentication,pre_sign_up,pre_token_generation,pre_token_generation_config,user_migration,verify_auth_challenge_response password_policy=minimum_length,password_history_size,require_lowercase,require_numbers,require_symbols,require_uppercase,temporary_password_validity_days schema=attribute_data_type,developer_only_attribute,mutable,name,number_attribute_constraints,required,string_attribute_constraints sign_in_policy=allowed_first_auth_factors sms_configuration=external_id,sns_caller_arn,sns_region software_token_mfa_configuration=enabled user_attribute_update_settings=attributes_require_verification_before_update user_pool_add_ons=advanced_security_additional_flows,advanced_security_mode username_configuration=case_sensitive verification_message_template=default_email_option,email_message,email_message_by_link,email_subject,email_subject_by_link,sms_message web_authn_configuration=relying_party_id,user_verification | tagged | data
 aws_cognito_user_pool_client | always generate_secret user_pool_id | kept access_token_validity allowed_oauth_flows allowed_oauth_flows_user_pool_client allowed_oauth_scopes auth_session_validity callback_urls default_redirect_uri enable_propagate_additional_user_context_data enable_token_revocation explicit_auth_flows id_token_validity logout_urls prevent_user_existence_errors read_attributes refresh_token_validity supported_identity_providers write_attributes | strict | arguments access_token_validity,allowed_oauth_flows,allowed_oauth_flows_user_pool_client,allowed_oauth_scopes,analytics_configuration,auth_session_validity,callback_urls,default_redirect_uri,enable_propagate_additional_user_context_data,enable_token_revocation,explicit_auth_flows,generate_secret,id_token_validity,logout_urls,name,prevent_user_existence_errors,read_attributes,refresh_token_rotation,refresh_token_validity,supported_identity_providers,token_validity_units,user_pool_id,write_attributes analytics_configuration=application_arn,application_id,external_id,role_arn,user_data_shared refresh_token_rotation=feature,retry_grace_period_seconds token_validity_units=access_token,id_token,refresh_token
 aws_cognito_user_pool_domain | always domain user_pool_id | sometimes certificate_arn | kept managed_login_version | arguments certificate_arn,domain,managed_login_version,user_pool_id
+aws_cognito_user_pool_ui_customization | unrated
+aws_comprehend_document_classifier | unrated | data
+aws_comprehend_entity_recognizer | unrated | data
+aws_computeoptimizer_enrollment_status | unrated
+aws_computeoptimizer_recommendation_preferences | unrated
+aws_config_aggregate_authorization | unrated
+aws_config_config_rule | unrated
+aws_config_configuration_aggregator | unrated
+aws_config_configuration_recorder | unrated
+aws_config_configuration_recorder_status | unrated
+aws_config_conformance_pack | unrated
+aws_config_delivery_channel | unrated
+aws_config_organization_conformance_pack | unrated
+aws_config_organization_custom_policy_rule | unrated
+aws_config_organization_custom_rule | unrated
+aws_config_organization_managed_rule | unrated
+aws_config_remediation_configuration | unrated
+aws_config_retention_configuration | unrated
+aws_connect_bot_association | unrated
+aws_connect_contact_flow | unrated
+aws_connect_contact_flow_module | unrated
+aws_connect_hours_of_operation | unrated
+aws_connect_instance | unrated | data
+aws_connect_instance_storage_config | unrated
+aws_connect_lambda_function_association | unrated
+aws_connect_phone_number | unrated | data address
+aws_connect_phone_number_contact_flow_association | unrated
+aws_connect_queue | unrated
+aws_connect_quick_connect | unrated
+aws_connect_routing_profile | unrated
+aws_connect_security_profile | unrated
+aws_connect_user | unrated
+aws_connect_user_hierarchy_group | unrated
+aws_connect_user_hierarchy_structure | unrated
+aws_connect_vocabulary | unrated
+aws_controltower_baseline | unrated
+aws_controltower_control | unrated
+aws_costoptimizationhub_enrollment_status | unrated
+aws_costoptimizationhub_preferences | unrated
+aws_cur_report_definition | unrated
 aws_customer_gateway | always bgp_asn bgp_asn_extended certificate_arn device_name ip_address type | arguments bgp_asn,bgp_asn_extended,certificate_arn,device_name,ip_address,tags,type | tagged
-aws_datasync_location_s3 | always agent_arns s3_bucket_arn s3_config s3_storage_class subdirectory | counted s3_config | kept s3_storage_class | sets agent_arns | loose subdirectory | arguments agent_arns,s3_bucket_arn,s3_config,s3_storage_class,subdirectory,tags s3_config=bucket_access_role_arn | tagged
+aws_customerprofiles_domain | unrated | data
+aws_customerprofiles_profile | unrated
+aws_dataexchange_data_set | unrated | data
+aws_dataexchange_event_action | unrated
+aws_dataexchange_revision | unrated | data
+aws_dataexchange_revision_assets | unrated | data
+aws_datapipeline_pipeline | unrated
+aws_datapipeline_pipeline_definition | unrated
+aws_datasync_agent | unrated
+aws_datasync_location_azure_blob | unrated
+aws_datasync_location_efs | unrated
+aws_datasync_location_fsx_lustre_file_system | unrated
+aws_datasync_location_fsx_ontap_file_system | unrated
+aws_datasync_location_fsx_openzfs_file_system | unrated
+aws_datasync_location_fsx_windows_file_system | unrated
+aws_datasync_location_hdfs | unrated
+aws_datasync_location_nfs | unrated
+aws_datasync_location_object_storage | unrated
+aws_datasync_location_s3 | always agent_arns s3_bucket_arn s3_config s3_storage_class subdirectory | counted s3_config | kept s3_storage_class | sets agent_arns | loose subdirectory=spelling | arguments agent_arns,s3_bucket_arn,s3_config,s3_storage_class,subdirectory,tags s3_config=bucket_access_role_arn | tagged
+aws_datasync_location_smb | unrated
 aws_datasync_task | always destination_location_arn source_location_arn task_mode | kept task_mode | arguments cloudwatch_log_group_arn,destination_location_arn,excludes,includes,name,options,schedule,source_location_arn,tags,task_mode,task_report_config excludes=filter_type,value includes=filter_type,value options=atime,bytes_per_second,gid,log_level,mtime,object_tags,overwrite_mode,posix_permissions,preserve_deleted_files,preserve_devices,security_descriptor_copy_flags,task_queueing,transfer_mode,uid,verify_mode schedule=schedule_expression,status task_report_config=output_type,report_level,report_overrides,s3_destination,s3_object_versioning | tagged
+aws_datazone_asset_type | unrated
+aws_datazone_domain | unrated | data
+aws_datazone_environment_blueprint_configuration | unrated
+aws_datazone_environment_profile | unrated
+aws_datazone_form_type | unrated
+aws_datazone_glossary_term | unrated
+aws_datazone_project | unrated | data
+aws_datazone_user_profile | unrated
+aws_dax_cluster | unrated
+aws_dax_parameter_group | unrated
+aws_dax_subnet_group | unrated
 aws_db_cluster_snapshot | always db_cluster_identifier db_cluster_snapshot_identifier | arguments db_cluster_identifier,db_cluster_snapshot_identifier,shared_accounts,tags | tagged | data
 aws_db_event_subscription | always name name_prefix | kept name name_prefix | defaults enabled=true | arguments enabled,event_categories,name,name_prefix,sns_topic,source_ids,source_type,tags | tagged
 aws_db_instance | always availability_zone backup_target character_set_name custom_iam_instance_profile db_name engine kms_key_id nchar_character_set_name s3_import snapshot_identifier storage_encrypted timezone username | counted restore_to_point_in_time | kept allocated_storage availability_zone backup_retention_period backup_target backup_window ca_cert_identifier character_set_name database_insights_mode db_name db_subnet_group_name domain_fqdn engine engine_lifecycle_support engine_version identifier identifier_prefix iops kms_key_id license_model maintenance_window master_user_secret_kms_key_id monitoring_role_arn multi_az nchar_character_set_name network_type option_group_name parameter_group_name performance_insights_kms_key_id performance_insights_retention_period port replica_mode snapshot_identifier storage_throughput storage_type timezone username vpc_security_group_ids | defaults auto_minor_version_upgrade=true delete_automated_backups=true snapshot_identifier= | secret password password_wo | arguments allocated_storage,allow_major_version_upgrade,apply_immediately,auto_minor_version_upgrade,availability_zone,backup_retention_period,backup_target,backup_window,blue_green_update,ca_cert_identifier,character_set_name,copy_tags_to_snapshot,custom_iam_instance_profile,customer_owned_ip_enabled,database_insights_mode,db_name,db_subnet_group_name,dedicated_log_volume,delete_automated_backups,deletion_protection,domain,domain_auth_secret_arn,domain_dns_ips,domain_fqdn,domain_iam_role_name,domain_ou,enabled_cloudwatch_logs_exports,engine,engine_lifecycle_support,engine_version,final_snapshot_identifier,iam_database_authentication_enabled,identifier,identifier_prefix,instance_class,iops,kms_key_id,license_model,maintenance_window,manage_master_user_password,master_user_secret_kms_key_id,max_allocated_storage,monitoring_interval,monitoring_role_arn,multi_az,nchar_character_set_name,network_type,option_group_name,parameter_group_name,password,password_wo,password_wo_version,performance_insights_enabled,performance_insights_kms_key_id,performance_insights_retention_period,port,publicly_accessible,replica_mode,replicate_source_db,restore_to_point_in_time,s3_import,skip_final_snapshot,snapshot_identifier,storage_encrypted,storage_throughput,storage_type,tags,timezone,upgrade_storage_config,username,vpc_security_group_ids blue_green_update=enabled restore_to_point_in_time=restore_time,source_db_instance_automated_backups_arn,source_db_instance_identifier,source_dbi_resource_id,use_latest_restorable_time s3_import=bucket_name,bucket_prefix,ingestion_role,source_engine,source_engine_version | tagged | data | unique | slow
@@ -32592,47 +32923,155 @@ aws_db_instance_role_association | always db_instance_identifier feature_name ro
 aws_db_option_group | always engine_name major_engine_version name name_prefix option_group_description | kept name name_prefix | defaults option_group_description=ManagedbyTerraform | arguments engine_name,major_engine_version,name,name_prefix,option,option_group_description,skip_destroy,tags option=db_security_group_memberships,option_name,option_settings,port,version,vpc_security_group_memberships | tagged | unique
 aws_db_parameter_group | always description family name name_prefix | kept name name_prefix | defaults description=ManagedbyTerraform | hashed parameter=apply_method,name,value | id name | arguments description,family,name,name_prefix,parameter,skip_destroy,tags parameter=apply_method,name,value | tagged | unique
 aws_db_proxy | always endpoint_network_type engine_family target_connection_network_type vpc_subnet_ids | kept default_auth_scheme endpoint_network_type idle_client_timeout target_connection_network_type vpc_security_group_ids | sets vpc_subnet_ids | hashed auth=auth_scheme,description,iam_auth,secret_arn,username | arguments auth,debug_logging,default_auth_scheme,endpoint_network_type,engine_family,idle_client_timeout,name,require_tls,role_arn,tags,target_connection_network_type,vpc_security_group_ids,vpc_subnet_ids auth=auth_scheme,client_password_auth_type,description,iam_auth,secret_arn,username | tagged
+aws_db_proxy_default_target_group | unrated
+aws_db_proxy_endpoint | unrated
+aws_db_proxy_target | unrated
+aws_db_security_group | unrated
 aws_db_snapshot | always db_instance_identifier db_snapshot_identifier | arguments db_instance_identifier,db_snapshot_identifier,shared_accounts,tags | tagged | data
+aws_db_snapshot_copy | unrated | data
 aws_db_subnet_group | always name name_prefix | kept name name_prefix | defaults description=ManagedbyTerraform | id name | arguments description,name,name_prefix,subnet_ids,tags | tagged | unique
 aws_default_network_acl | always default_network_acl_id | hashed egress=action,cidr_block,from_port,icmp_code,icmp_type,ipv6_cidr_block,protocol,rule_no,to_port ingress=action,cidr_block,from_port,icmp_code,icmp_type,ipv6_cidr_block,protocol,rule_no,to_port | arguments default_network_acl_id,egress,ingress,subnet_ids,tags egress=action,cidr_block,from_port,icmp_code,icmp_type,ipv6_cidr_block,protocol,rule_no,to_port ingress=action,cidr_block,from_port,icmp_code,icmp_type,ipv6_cidr_block,protocol,rule_no,to_port | tagged
 aws_default_route_table | always default_route_table_id | kept route | hashed route=carrier_gateway_id,cidr_block,core_network_arn,destination_prefix_list_id,egress_only_gateway_id,gateway_id,ipv6_cidr_block,local_gateway_id,nat_gateway_id,network_interface_id,odb_network_arn,transit_gateway_id,vpc_endpoint_id,vpc_peering_connection_id@6.47- route=carrier_gateway_id,cidr_block,core_network_arn,destination_prefix_list_id,egress_only_gateway_id,gateway_id,ipv6_cidr_block,local_gateway_id,nat_gateway_id,network_interface_id,transit_gateway_id,vpc_endpoint_id,vpc_peering_connection_id@-6.47 | arguments default_route_table_id,propagating_vgws,route,tags route=cidr_block,core_network_arn,destination_prefix_list_id,egress_only_gateway_id,gateway_id,instance_id,ipv6_cidr_block,nat_gateway_id,network_interface_id,transit_gateway_id,vpc_endpoint_id,vpc_peering_connection_id | tagged
 aws_default_security_group | always vpc_id | kept egress ingress vpc_id | hashed egress=cidr_blocks,description,from_port,ipv6_cidr_blocks,prefix_list_ids,protocol,security_groups,self,to_port ingress=cidr_blocks,description,from_port,ipv6_cidr_blocks,prefix_list_ids,protocol,security_groups,self,to_port | arguments egress,ingress,revoke_rules_on_delete,tags,vpc_id egress=cidr_blocks,description,from_port,ipv6_cidr_blocks,prefix_list_ids,protocol,security_groups,self,to_port ingress=cidr_blocks,description,from_port,ipv6_cidr_blocks,prefix_list_ids,protocol,security_groups,self,to_port | tagged
+aws_default_subnet | unrated
 aws_default_vpc | kept enable_network_address_usage_metrics ipv6_cidr_block ipv6_cidr_block_network_border_group | defaults enable_dns_hostnames=true enable_dns_support=true | computed default_network_acl_id default_route_table_id default_security_group_id main_route_table_id | arguments assign_generated_ipv6_cidr_block,enable_dns_hostnames,enable_dns_support,enable_network_address_usage_metrics,force_destroy,ipv6_cidr_block,ipv6_cidr_block_network_border_group,ipv6_ipam_pool_id,ipv6_netmask_length,tags | tagged
+aws_default_vpc_dhcp_options | unrated
+aws_detective_graph | unrated | data
+aws_detective_invitation_accepter | unrated
+aws_detective_member | unrated
+aws_detective_organization_admin_account | unrated
+aws_detective_organization_configuration | unrated
+aws_devicefarm_device_pool | unrated
+aws_devicefarm_instance_profile | unrated
+aws_devicefarm_network_profile | unrated
+aws_devicefarm_test_grid_project | unrated
+aws_devicefarm_upload | unrated
+aws_devopsguru_event_sources_config | unrated
+aws_devopsguru_notification_channel | unrated
+aws_devopsguru_resource_collection | unrated
+aws_devopsguru_service_integration | unrated
+aws_directory_service_conditional_forwarder | unrated
 aws_directory_service_directory | always alias connect_settings description edition name password short_name size type vpc_settings | counted connect_settings vpc_settings | kept alias desired_number_of_domain_controllers edition short_name size | defaults type=? | sets connect_settings.customer_dns_ips connect_settings.subnet_ids vpc_settings.subnet_ids | secret password | arguments alias,connect_settings,description,desired_number_of_domain_controllers,edition,enable_directory_data_access,enable_sso,name,password,short_name,size,tags,type,vpc_settings connect_settings=customer_dns_ips,customer_username,subnet_ids,vpc_id vpc_settings=subnet_ids,vpc_id | tagged | data
+aws_directory_service_log_subscription | unrated
+aws_directory_service_radius_settings | unrated
+aws_directory_service_region | unrated
+aws_directory_service_shared_directory | unrated
+aws_directory_service_shared_directory_accepter | unrated
+aws_directory_service_trust | unrated
 aws_dlm_lifecycle_policy | always policy_details.schedule.copy_tags | kept policy_details.schedule.copy_tags | defaults state=? | arguments default_policy,description,execution_role_arn,policy_details,state,tags policy_details=action,copy_tags,create_interval,event_source,exclusions,extend_deletion,parameters,policy_language,policy_type,resource_locations,resource_type,resource_types,retain_interval,schedule,target_tags | tagged
+aws_dms_certificate | unrated
+aws_dms_endpoint | unrated
+aws_dms_event_subscription | unrated
+aws_dms_replication_config | unrated
+aws_dms_replication_instance | unrated
+aws_dms_replication_subnet_group | unrated
+aws_dms_replication_task | unrated
+aws_dms_s3_endpoint | unrated
 aws_docdb_cluster | always availability_zones cluster_identifier cluster_identifier_prefix db_subnet_group_name engine kms_key_id master_username port restore_to_point_in_time snapshot_identifier storage_encrypted | sometimes serverless_v2_scaling_configuration | counted restore_to_point_in_time | kept availability_zones cluster_identifier cluster_identifier_prefix cluster_members db_cluster_parameter_group_name db_subnet_group_name engine_version kms_key_id master_username network_type preferred_backup_window preferred_maintenance_window vpc_security_group_ids | defaults backup_retention_period=1 engine=docdb port=27017 | sets availability_zones | loose snapshot_identifier=presence | id cluster_identifier | secret master_password | arguments allow_major_version_upgrade,apply_immediately,availability_zones,backup_retention_period,cluster_identifier,cluster_identifier_prefix,cluster_members,db_cluster_parameter_group_name,db_subnet_group_name,deletion_protection,enabled_cloudwatch_logs_exports,engine,engine_version,final_snapshot_identifier,global_cluster_identifier,kms_key_id,manage_master_user_password,master_password,master_password_wo,master_password_wo_version,master_username,network_type,port,preferred_backup_window,preferred_maintenance_window,restore_to_point_in_time,serverless_v2_scaling_configuration,skip_final_snapshot,snapshot_identifier,storage_encrypted,storage_type,tags,vpc_security_group_ids restore_to_point_in_time=restore_to_time,restore_type,source_cluster_identifier,use_latest_restorable_time serverless_v2_scaling_configuration=max_capacity,min_capacity | tagged | data | unique
 aws_docdb_cluster_instance | always availability_zone cluster_identifier engine identifier identifier_prefix | kept availability_zone ca_cert_identifier identifier identifier_prefix performance_insights_kms_key_id preferred_maintenance_window | defaults auto_minor_version_upgrade=true engine=docdb | arguments apply_immediately,auto_minor_version_upgrade,availability_zone,ca_cert_identifier,certificate_rotation_restart,cluster_identifier,copy_tags_to_snapshot,enable_performance_insights,engine,identifier,identifier_prefix,instance_class,performance_insights_kms_key_id,preferred_maintenance_window,promotion_tier,tags | tagged
 aws_docdb_cluster_parameter_group | always description family name name_prefix | kept name name_prefix | defaults description=ManagedbyTerraform | arguments description,family,name,name_prefix,parameter,tags parameter=apply_method,name,value | tagged
 aws_docdb_cluster_snapshot | always db_cluster_identifier db_cluster_snapshot_identifier | arguments db_cluster_identifier,db_cluster_snapshot_identifier | data
+aws_docdb_event_subscription | unrated
+aws_docdb_global_cluster | unrated
 aws_docdb_subnet_group | always name name_prefix | kept name name_prefix | defaults description=ManagedbyTerraform | arguments description,name,name_prefix,subnet_ids,tags | tagged
 aws_docdbelastic_cluster | unrated | always admin_user_name auth_type kms_key_id name | kept backup_retention_period kms_key_id preferred_backup_window preferred_maintenance_window shard_instance_count subnet_ids vpc_security_group_ids | strict | secret admin_user_password | tagged | data
+aws_drs_replication_configuration_template | unrated
 aws_dsql_cluster | always multi_region_properties.witness_region | refreshes encryption_details | kept kms_encryption_key | defaults deletion_protection_enabled=false@6.15- force_destroy=false | strict | arguments deletion_protection_enabled,force_destroy,kms_encryption_key,multi_region_properties,tags multi_region_properties=clusters,witness_region | tagged | data
 aws_dsql_cluster_peering | strict | arguments clusters,identifier,witness_region
+aws_dx_bgp_peer | unrated
+aws_dx_connection_association | unrated
+aws_dx_connection_confirmation | unrated
+aws_dx_gateway | unrated
+aws_dx_gateway_association | unrated
 aws_dx_gateway_association_proposal | always associated_gateway_id dx_gateway_id dx_gateway_owner_account_id | sometimes allowed_prefixes | kept allowed_prefixes | sets allowed_prefixes | arguments allowed_prefixes,associated_gateway_id,dx_gateway_id,dx_gateway_owner_account_id
+aws_dx_hosted_private_virtual_interface | unrated
+aws_dx_hosted_private_virtual_interface_accepter | unrated
+aws_dx_hosted_public_virtual_interface | unrated
+aws_dx_hosted_public_virtual_interface_accepter | unrated
+aws_dx_hosted_transit_virtual_interface | unrated
+aws_dx_hosted_transit_virtual_interface_accepter | unrated
+aws_dx_macsec_key_association | unrated
+aws_dx_private_virtual_interface | unrated
+aws_dx_public_virtual_interface | unrated
+aws_dx_transit_virtual_interface | unrated
+aws_dynamodb_contributor_insights | unrated
+aws_dynamodb_global_secondary_index | unrated
 aws_dynamodb_kinesis_streaming_destination | always approximate_creation_date_time_precision stream_arn table_name | kept approximate_creation_date_time_precision | arguments approximate_creation_date_time_precision,stream_arn,table_name
 aws_dynamodb_resource_policy | always resource_arn | refreshes revision_id | defaults confirm_remove_self_resource_access=false | strict | arguments confirm_remove_self_resource_access,policy,resource_arn
 aws_dynamodb_table | always hash_key local_secondary_index name range_key restore_date_time restore_to_latest_time | sometimes local_secondary_index.non_key_attributes local_secondary_index.projection_type local_secondary_index.range_key restore_backup_arn restore_source_name restore_source_table_arn warm_throughput@-6.57 | shrinks warm_throughput.read_units_per_second warm_throughput.write_units_per_second | counted import_table.s3_bucket_source local_secondary_index | refreshes stream_arn=stream_enabled,stream_view_type | kept attribute global_secondary_index@6.28- global_table_witness hash_key point_in_time_recovery read_capacity server_side_encryption stream_view_type ttl warm_throughput write_capacity | defaults billing_mode=PROVISIONED table_class=STANDARD | sets local_secondary_index | hashed attribute=name,type@6.47- attribute=name@-6.47 local_secondary_index=name | id name | arguments attribute,billing_mode,deletion_protection_enabled,global_secondary_index,global_table_witness,hash_key,import_table,local_secondary_index,name,on_demand_throughput,point_in_time_recovery,range_key,read_capacity,replica,restore_backup_arn,restore_date_time,restore_source_name,restore_source_table_arn,restore_to_latest_time,server_side_encryption,stream_enabled,stream_view_type,table_class,tags,ttl,warm_throughput,write_capacity attribute=name,type global_secondary_index=hash_key,key_schema,name,non_key_attributes,on_demand_throughput,projection_type,range_key,read_capacity,warm_throughput,write_capacity global_table_witness=region_name import_table=input_compression_type,input_format,input_format_options,s3_bucket_source local_secondary_index=name,non_key_attributes,projection_type,range_key on_demand_throughput=max_read_request_units,max_write_request_units point_in_time_recovery=enabled,recovery_period_in_days replica=consistency_mode,deletion_protection_enabled,kms_key_arn,point_in_time_recovery,propagate_tags,region_name server_side_encryption=enabled,kms_key_arn ttl=attribute_name,enabled warm_throughput=read_units_per_second,write_units_per_second | tagged | data | unique
+aws_dynamodb_table_export | unrated
+aws_dynamodb_table_item | unrated
+aws_dynamodb_table_replica | unrated | data
+aws_dynamodb_tag | unrated
+aws_ebs_default_kms_key | unrated
 aws_ebs_encryption_by_default | defaults enabled=true | arguments enabled
+aws_ebs_fast_snapshot_restore | unrated
 aws_ebs_snapshot | always description outpost_arn volume_id | kept storage_tier | arguments description,outpost_arn,permanent_restore,storage_tier,tags,temporary_restore_days,volume_id | tagged | data
+aws_ebs_snapshot_block_public_access | unrated
+aws_ebs_snapshot_copy | unrated | data
+aws_ebs_snapshot_import | unrated | data
 aws_ebs_volume | always availability_zone encrypted kms_key_id multi_attach_enabled outpost_arn snapshot_id | kept encrypted iops kms_key_id size snapshot_id throughput type | defaults snapshot_id= | arguments availability_zone,encrypted,final_snapshot,iops,kms_key_id,multi_attach_enabled,outpost_arn,size,snapshot_id,tags,throughput,type,volume_initialization_rate | tagged | data
+aws_ebs_volume_copy | unrated | data
+aws_ec2_allowed_images_settings | unrated
+aws_ec2_availability_zone_group | unrated
+aws_ec2_capacity_block_reservation | unrated
 aws_ec2_capacity_reservation | always availability_zone ebs_optimized ephemeral_storage instance_match_criteria instance_platform instance_type tenancy | defaults end_date_type=? instance_match_criteria=? tenancy=? | arguments availability_zone,ebs_optimized,end_date,end_date_type,ephemeral_storage,instance_count,instance_match_criteria,instance_platform,instance_type,outpost_arn,placement_group_arn,tags,tenancy | tagged
+aws_ec2_carrier_gateway | unrated
 aws_ec2_client_vpn_authorization_rule | always access_group_id authorize_all_groups client_vpn_endpoint_id description target_network_cidr | arguments access_group_id,authorize_all_groups,client_vpn_endpoint_id,description,target_network_cidr
 aws_ec2_client_vpn_endpoint | always authentication_options client_cidr_block endpoint_ip_address_type traffic_ip_address_type transit_gateway_configuration transport_protocol | counted authentication_options transit_gateway_configuration | kept client_connect_options client_login_banner_options client_route_enforcement_options disconnect_on_session_timeout endpoint_ip_address_type security_group_ids traffic_ip_address_type transit_gateway_configuration transit_gateway_configuration.availability_zone_ids vpc_id | defaults self_service_portal=? session_timeout_hours=24 transport_protocol=? vpn_port=443 | sets authentication_options transit_gateway_configuration.availability_zone_ids transit_gateway_configuration.availability_zones | arguments authentication_options,client_cidr_block,client_connect_options,client_login_banner_options,client_route_enforcement_options,connection_log_options,description,disconnect_on_session_timeout,dns_servers,endpoint_ip_address_type,security_group_ids,self_service_portal,server_certificate_arn,session_timeout_hours,split_tunnel,tags,traffic_ip_address_type,transit_gateway_configuration,transport_protocol,vpc_id,vpn_port authentication_options=active_directory_id,root_certificate_chain_arn,saml_provider_arn,self_service_saml_provider_arn,type client_connect_options=enabled,lambda_function_arn client_login_banner_options=banner_text,enabled client_route_enforcement_options=enforced connection_log_options=cloudwatch_log_group,cloudwatch_log_stream,enabled transit_gateway_configuration=availability_zone_ids,availability_zones,transit_gateway_id | tagged
 aws_ec2_client_vpn_network_association | always client_vpn_endpoint_id subnet_id | arguments client_vpn_endpoint_id,subnet_id
 aws_ec2_client_vpn_route | always client_vpn_endpoint_id description destination_cidr_block target_vpc_subnet_id | arguments client_vpn_endpoint_id,description,destination_cidr_block,target_vpc_subnet_id
+aws_ec2_default_credit_specification | unrated
+aws_ec2_fleet | unrated
+aws_ec2_host | unrated
+aws_ec2_image_block_public_access | unrated
+aws_ec2_instance_connect_endpoint | unrated
+aws_ec2_instance_metadata_defaults | unrated
+aws_ec2_instance_state | unrated
+aws_ec2_local_gateway_route | unrated
+aws_ec2_local_gateway_route_table | unrated
+aws_ec2_local_gateway_route_table_virtual_interface_group_association | unrated
+aws_ec2_local_gateway_route_table_vpc_association | unrated
 aws_ec2_managed_prefix_list | always address_family | refreshes version=entry | kept entry | arguments address_family,entry,max_entries,name,tags entry=cidr,description | tagged
+aws_ec2_managed_prefix_list_entry | unrated
+aws_ec2_network_insights_access_scope | unrated
+aws_ec2_network_insights_analysis | unrated
+aws_ec2_network_insights_path | unrated
+aws_ec2_secondary_network | unrated
+aws_ec2_secondary_subnet | unrated
+aws_ec2_serial_console_access | unrated
 aws_ec2_subnet_cidr_reservation | always cidr_block description reservation_type subnet_id | loose cidr_block=cidr | arguments cidr_block,description,reservation_type,subnet_id
 aws_ec2_tag | always key resource_id | arguments key,resource_id,value
+aws_ec2_traffic_mirror_filter | unrated
+aws_ec2_traffic_mirror_filter_rule | unrated
+aws_ec2_traffic_mirror_session | unrated
+aws_ec2_traffic_mirror_target | unrated
 aws_ec2_transit_gateway | always multicast_support | sometimes default_route_table_association default_route_table_propagation | kept encryption_support | defaults amazon_side_asn=64512 auto_accept_shared_attachments=? default_route_table_association=? default_route_table_propagation=? dns_support=? multicast_support=? security_group_referencing_support=? vpn_ecmp_support=? | arguments amazon_side_asn,auto_accept_shared_attachments,default_route_table_association,default_route_table_propagation,description,dns_support,encryption_support,multicast_support,security_group_referencing_support,tags,transit_gateway_cidr_blocks,vpn_ecmp_support | tagged
+aws_ec2_transit_gateway_connect | unrated
+aws_ec2_transit_gateway_connect_peer | unrated
+aws_ec2_transit_gateway_default_route_table_association | unrated
+aws_ec2_transit_gateway_default_route_table_propagation | unrated
+aws_ec2_transit_gateway_metering_policy | unrated
+aws_ec2_transit_gateway_metering_policy_entry | unrated
+aws_ec2_transit_gateway_multicast_domain | unrated
+aws_ec2_transit_gateway_multicast_domain_association | unrated
+aws_ec2_transit_gateway_multicast_group_member | unrated
+aws_ec2_transit_gateway_multicast_group_source | unrated
 aws_ec2_transit_gateway_peering_attachment | always options peer_account_id peer_region peer_transit_gateway_id transit_gateway_id | counted options | kept peer_account_id | arguments options,peer_account_id,peer_region,peer_transit_gateway_id,tags,transit_gateway_id options=dynamic_routing | tagged
 aws_ec2_transit_gateway_peering_attachment_accepter | always transit_gateway_attachment_id | arguments tags,transit_gateway_attachment_id | tagged
+aws_ec2_transit_gateway_policy_table | unrated
+aws_ec2_transit_gateway_policy_table_association | unrated
+aws_ec2_transit_gateway_prefix_list_reference | unrated
 aws_ec2_transit_gateway_route | always blackhole destination_cidr_block transit_gateway_attachment_id transit_gateway_route_table_id | loose destination_cidr_block=cidr | arguments blackhole,destination_cidr_block,transit_gateway_attachment_id,transit_gateway_route_table_id
 aws_ec2_transit_gateway_route_table | always transit_gateway_id | arguments tags,transit_gateway_id | tagged
 aws_ec2_transit_gateway_route_table_association | always transit_gateway_attachment_id@6.17- transit_gateway_route_table_id | sometimes transit_gateway_attachment_id@-6.17 | arguments replace_existing_association,transit_gateway_attachment_id,transit_gateway_route_table_id
 aws_ec2_transit_gateway_route_table_propagation | always transit_gateway_attachment_id@-6.4 transit_gateway_attachment_id@6.17- transit_gateway_route_table_id | sometimes transit_gateway_attachment_id@6.4-6.17 | arguments transit_gateway_attachment_id,transit_gateway_route_table_id
 aws_ec2_transit_gateway_vpc_attachment | always transit_gateway_id vpc_id | kept security_group_referencing_support transit_gateway_default_route_table_association transit_gateway_default_route_table_propagation | defaults appliance_mode_support=? dns_support=? ipv6_support=? | arguments appliance_mode_support,dns_support,ipv6_support,security_group_referencing_support,subnet_ids,tags,transit_gateway_default_route_table_association,transit_gateway_default_route_table_propagation,transit_gateway_id,vpc_id | tagged
+aws_ec2_transit_gateway_vpc_attachment_accepter | unrated
+aws_ecr_account_setting | unrated
 aws_ecr_lifecycle_policy | always policy repository | sets policy.rules policy.rules.selection.tagPatternList policy.rules.selection.tagPrefixList | loose policy=document | arguments policy,repository
 aws_ecr_pull_through_cache_rule | always ecr_repository_prefix upstream_registry_url upstream_repository_prefix | arguments credential_arn,custom_role_arn,ecr_repository_prefix,upstream_registry_url,upstream_repository_prefix
+aws_ecr_pull_time_update_exclusion | unrated
 aws_ecr_registry_policy | arguments policy
 aws_ecr_registry_scanning_configuration | arguments rule,scan_type rule=repository_filter,scan_frequency
 aws_ecr_replication_configuration | arguments replication_configuration replication_configuration=rule
@@ -32641,11 +33080,15 @@ aws_ecr_repository_creation_template | always prefix | defaults image_tag_mutabi
 aws_ecr_repository_policy | always repository | arguments policy,repository
 aws_ecrpublic_repository | always repository_name | arguments catalog_data,force_destroy,repository_name,tags catalog_data=about_text,architectures,description,logo_image_blob,operating_systems,usage_text | tagged | data | unique
 aws_ecrpublic_repository_policy | always repository_name | arguments policy,repository_name
+aws_ecs_account_setting_default | unrated
 aws_ecs_capacity_provider | always auto_scaling_group_provider.auto_scaling_group_arn cluster managed_instances_provider.instance_launch_template.capacity_option_type name | counted auto_scaling_group_provider managed_instances_provider | kept managed_instances_provider.instance_launch_template.capacity_option_type | arguments auto_scaling_group_provider,cluster,managed_instances_provider,name,tags auto_scaling_group_provider=auto_scaling_group_arn,managed_draining,managed_scaling,managed_termination_protection managed_instances_provider=infrastructure_optimization,infrastructure_role_arn,instance_launch_template,propagate_tags | tagged
 aws_ecs_cluster | always name | kept setting | arguments configuration,name,service_connect_defaults,setting,tags configuration=execute_command_configuration,managed_storage_configuration service_connect_defaults=namespace setting=name,value | tagged | unique
 aws_ecs_cluster_capacity_providers | always cluster_name | arguments capacity_providers,cluster_name,default_capacity_provider_strategy default_capacity_provider_strategy=base,capacity_provider,weight
+aws_ecs_daemon | unrated
+aws_ecs_daemon_task_definition | unrated
 aws_ecs_express_gateway_service | always infrastructure_role_arn service_name | refreshes current_deployment health_check_path ingress_paths service_revision_arn | kept cluster cpu health_check_path memory network_configuration scaling_target service_name | defaults wait_for_steady_state=false | loose service_name=presence | strict | arguments cluster,cpu,execution_role_arn,health_check_path,infrastructure_role_arn,memory,network_configuration,primary_container,scaling_target,service_name,tags,task_role_arn,wait_for_steady_state primary_container=aws_logs_configuration,command,container_port,environment,image,repository_credentials,secret | tagged
 aws_ecs_service | always cluster deployment_controller@-6.4 iam_role launch_type name scheduling_strategy | sometimes capacity_provider_strategy@-6.15 force_new_deployment@-6.15 | kept availability_zone_rebalancing@6.12- cluster deployment_configuration@6.11- iam_role launch_type platform_version triggers | defaults availability_zone_rebalancing=?@-6.12 deployment_controller.type=? deployment_maximum_percent=200 deployment_minimum_healthy_percent=100 scheduling_strategy=REPLICA | sets capacity_provider_strategy | loose deployment_controller=presence | arguments alarms,availability_zone_rebalancing,capacity_provider_strategy,cluster,deployment_circuit_breaker,deployment_configuration,deployment_controller,deployment_maximum_percent,deployment_minimum_healthy_percent,desired_count,enable_ecs_managed_tags,enable_execute_command,force_delete,force_new_deployment,health_check_grace_period_seconds,iam_role,launch_type,load_balancer,name,network_configuration,ordered_placement_strategy,placement_constraints,platform_version,propagate_tags,scheduling_strategy,service_connect_configuration,service_registries,sigint_rollback,tags,task_definition,triggers,volume_configuration,vpc_lattice_configurations,wait_for_steady_state alarms=alarm_names,enable,rollback capacity_provider_strategy=base,capacity_provider,weight deployment_circuit_breaker=enable,rollback deployment_configuration=bake_time_in_minutes,canary_configuration,lifecycle_hook,linear_configuration,strategy deployment_controller=type load_balancer=advanced_configuration,container_name,container_port,elb_name,target_group_arn network_configuration=assign_public_ip,security_groups,subnets ordered_placement_strategy=field,type placement_constraints=expression,type service_connect_configuration=access_log_configuration,enabled,log_configuration,namespace,service service_registries=container_name,container_port,port,registry_arn volume_configuration=managed_ebs_volume,name vpc_lattice_configurations=port_name,role_arn,target_group_arn | tagged | unique
+aws_ecs_tag | unrated
 aws_ecs_task_definition | always container_definitions cpu enable_fault_injection ephemeral_storage execution_role_arn family ipc_mode memory network_mode pid_mode placement_constraints proxy_configuration requires_compatibilities runtime_platform task_role_arn volume | counted ephemeral_storage placement_constraints proxy_configuration runtime_platform volume volume.docker_volume_configuration volume.efs_volume_configuration volume.efs_volume_configuration.authorization_config volume.fsx_windows_file_server_volume_configuration volume.fsx_windows_file_server_volume_configuration.authorization_config volume.s3files_volume_configuration | kept enable_fault_injection network_mode volume.configure_at_launch volume.docker_volume_configuration.driver volume.docker_volume_configuration.scope | defaults container_definitions.cpu=0 container_definitions.essential=true container_definitions.healthCheck.interval=30 container_definitions.healthCheck.retries=3 container_definitions.healthCheck.timeout=5 container_definitions.portMappings.protocol=tcp proxy_configuration.type=APPMESH volume.efs_volume_configuration.root_directory=/ volume.s3files_volume_configuration.root_directory=/ | sets container_definitions container_definitions.environment container_definitions.secrets placement_constraints requires_compatibilities volume | hashed volume=access_point_arn,access_point_id,authorization_config,autoprovision,configure_at_launch,credentials_parameter,docker_volume_configuration,domain,driver,driver_opts,efs_volume_configuration,file_system_arn,file_system_id,fsx_windows_file_server_volume_configuration,host_path,iam,labels,name,root_directory,s3files_volume_configuration,scope,transit_encryption,transit_encryption_port@6.41- volume=access_point_id,authorization_config,autoprovision,configure_at_launch,credentials_parameter,docker_volume_configuration,domain,driver,driver_opts,efs_volume_configuration,file_system_id,fsx_windows_file_server_volume_configuration,host_path,iam,labels,name,root_directory,scope,transit_encryption,transit_encryption_port@-6.41 | loose container_definitions.portMappings.hostPort=presence container_definitions=document | members container_definitions=command,cpu,credentialSpecs,dependsOn,disableNetworking,dnsSearchDomains,dnsServers,dockerLabels container_definitions=dockerSecurityOptions,entryPoint,environment,environmentFiles,essential,extraHosts,firelensConfiguration container_definitions=healthCheck,hostname,image,interactive,links,linuxParameters,logConfiguration,memory,memoryReservation container_definitions=mountPoints,name,portMappings,privileged,pseudoTerminal,readonlyRootFilesystem,repositoryCredentials container_definitions=resourceRequirements,restartPolicy,secrets,startTimeout,stopTimeout,systemControls,ulimits,user container_definitions=volumesFrom,workingDirectory | arguments container_definitions,cpu,enable_fault_injection,ephemeral_storage,execution_role_arn,family,ipc_mode,memory,network_mode,pid_mode,placement_constraints,proxy_configuration,requires_compatibilities,runtime_platform,skip_destroy,tags,task_role_arn,track_latest,volume ephemeral_storage=size_in_gib placement_constraints=expression,type proxy_configuration=container_name,properties,type runtime_platform=cpu_architecture,operating_system_family volume=configure_at_launch,docker_volume_configuration,efs_volume_configuration,fsx_windows_file_server_volume_configuration,host_path,name,s3files_volume_configuration | tagged | value
 aws_ecs_task_set | always capacity_provider_strategy cluster external_id launch_type load_balancer network_configuration platform_version service service_registries task_definition | counted capacity_provider_strategy load_balancer network_configuration service_registries | kept external_id launch_type platform_version scale | defaults wait_until_stable_timeout=10m | sets capacity_provider_strategy load_balancer network_configuration.security_groups network_configuration.subnets | arguments capacity_provider_strategy,cluster,external_id,force_delete,launch_type,load_balancer,network_configuration,platform_version,scale,service,service_registries,tags,task_definition,wait_until_stable,wait_until_stable_timeout capacity_provider_strategy=base,capacity_provider,weight load_balancer=container_name,container_port,load_balancer_name,target_group_arn network_configuration=assign_public_ip,security_groups,subnets scale=unit,value service_registries=container_name,container_port,port,registry_arn | tagged
 aws_efs_access_point | always file_system_id posix_user root_directory | counted posix_user root_directory root_directory.creation_info | kept root_directory root_directory.creation_info root_directory.path | sets posix_user.secondary_gids | arguments file_system_id,posix_user,root_directory,tags posix_user=gid,secondary_gids,uid root_directory=creation_info,path | tagged
@@ -32656,55 +33099,140 @@ aws_efs_mount_target | always file_system_id ip_address ip_address_type ipv6_add
 aws_egress_only_internet_gateway | always vpc_id | arguments tags,vpc_id | tagged
 aws_eip | always address domain ipam_pool_id network_border_group public_ipv4_pool | kept domain instance ipam_pool_id network_border_group network_interface public_ipv4_pool | arguments address,associate_with_private_ip,customer_owned_ipv4_pool,domain,instance,ipam_pool_id,network_border_group,network_interface,public_ipv4_pool,tags | tagged | data address
 aws_eip_association | always allocation_id allow_reassociation instance_id network_interface_id private_ip_address public_ip | kept allocation_id instance_id network_interface_id private_ip_address public_ip | arguments allocation_id,allow_reassociation,instance_id,network_interface_id,private_ip_address,public_ip
+aws_eip_domain_name | unrated
 aws_eks_access_entry | always cluster_name principal_arn type | kept kubernetes_groups user_name | defaults type=STANDARD | arguments cluster_name,kubernetes_groups,principal_arn,tags,type,user_name | tagged
 aws_eks_access_policy_association | always access_scope cluster_name policy_arn principal_arn | counted access_scope | sets access_scope.namespaces | arguments access_scope,cluster_name,policy_arn,principal_arn access_scope=namespaces,type
 aws_eks_addon | always addon_name cluster_name namespace_config | counted namespace_config | kept addon_version configuration_values namespace_config namespace_config.namespace | arguments addon_name,addon_version,cluster_name,configuration_values,namespace_config,pod_identity_association,preserve,resolve_conflicts_on_create,resolve_conflicts_on_update,service_account_role_arn,tags namespace_config=namespace pod_identity_association=role_arn,service_account | tagged
 aws_eks_cluster | always access_config.bootstrap_cluster_creator_admin_permissions bootstrap_self_managed_addons kubernetes_network_config.ip_family kubernetes_network_config.service_ipv4_cidr name outpost_config.control_plane_instance_type outpost_config.control_plane_placement outpost_config.etcd_instance_type outpost_config.etcd_placement remote_network_config@-6.11 role_arn | sometimes compute_config.node_role_arn encryption_config vpc_config.control_plane_egress_mode | counted remote_network_config@-6.11 | kept access_config compute_config@6.15- control_plane_scaling_config deletion_protection kubernetes_network_config kubernetes_network_config.ip_family kubernetes_network_config.service_ipv4_cidr outpost_config.control_plane_placement.spread_level outpost_config.etcd_instance_type outpost_config.etcd_placement outpost_config.etcd_placement.spread_level remote_network_config.remote_pod_networks@-6.11 storage_config@6.15- upgrade_policy version | defaults bootstrap_self_managed_addons=true | sets encryption_config.resources remote_network_config.remote_node_networks.cidrs remote_network_config.remote_pod_networks.cidrs | loose outpost_config.control_plane_placement.spread_level=presence | id name | arguments access_config,bootstrap_self_managed_addons,compute_config,control_plane_scaling_config,deletion_protection,enabled_cluster_log_types,encryption_config,force_update_version,kubernetes_network_config,name,outpost_config,remote_network_config,role_arn,storage_config,tags,upgrade_policy,version,vpc_config,zonal_shift_config access_config=authentication_mode,bootstrap_cluster_creator_admin_permissions compute_config=enabled,node_pools,node_role_arn control_plane_scaling_config=tier encryption_config=provider,resources kubernetes_network_config=elastic_load_balancing,ip_family,service_ipv4_cidr outpost_config=control_plane_instance_type,control_plane_placement,etcd_instance_type,etcd_placement,outpost_arns remote_network_config=remote_node_networks,remote_pod_networks storage_config=block_storage upgrade_policy=support_type vpc_config=control_plane_egress_mode,endpoint_private_access,endpoint_public_access,public_access_cidrs,security_group_ids,subnet_ids zonal_shift_config=enabled | tagged | data cluster | unique | slow | cluster | logs name=/aws/eks/{}/cluster
+aws_eks_cluster_auth | unrated
 aws_eks_fargate_profile | always cluster_name fargate_profile_name pod_execution_role_arn selector subnet_ids | counted selector | sets selector subnet_ids | arguments cluster_name,fargate_profile_name,pod_execution_role_arn,selector,subnet_ids,tags selector=labels,namespace | tagged
 aws_eks_identity_provider_config | always cluster_name oidc | counted oidc | arguments cluster_name,oidc,tags oidc=client_id,groups_claim,groups_prefix,identity_provider_config_name,issuer_url,required_claims,username_claim,username_prefix | tagged
 aws_eks_node_group | always ami_type capacity_type cluster_name disk_size instance_types launch_template.id launch_template.name node_group_name node_group_name_prefix node_role_arn remote_access subnet_ids | counted remote_access | kept ami_type capacity_type disk_size instance_types launch_template.id launch_template.name node_group_name node_group_name_prefix node_repair_config release_version update_config version | sets remote_access.source_security_group_ids subnet_ids | arguments ami_type,capacity_type,cluster_name,disk_size,force_update_version,instance_types,labels,launch_template,node_group_name,node_group_name_prefix,node_repair_config,node_role_arn,release_version,remote_access,scaling_config,subnet_ids,tags,taint,update_config,version,warm_pool_config launch_template=id,name,version node_repair_config=enabled,max_parallel_nodes_repaired_count,max_parallel_nodes_repaired_percentage,max_unhealthy_node_threshold_count,max_unhealthy_node_threshold_percentage,node_repair_config_overrides remote_access=ec2_ssh_key,source_security_group_ids scaling_config=desired_size,max_size,min_size taint=effect,key,value update_config=max_unavailable,max_unavailable_percentage,update_strategy warm_pool_config=max_group_prepared_capacity,min_size,pool_state,reuse_on_scale_in | tagged | unique | slow
 aws_eks_pod_identity_association | always cluster_name namespace service_account | refreshes external_id | defaults disable_session_tags=false | strict | arguments cluster_name,disable_session_tags,namespace,policy,role_arn,service_account,tags,target_role_arn | tagged
+aws_elastic_beanstalk_application | unrated
+aws_elastic_beanstalk_application_version | unrated
+aws_elastic_beanstalk_configuration_template | unrated
 aws_elastic_beanstalk_environment | always cname_prefix name tier | kept cname_prefix platform_arn solution_stack_name version_label | defaults tier=WebServer wait_for_ready_timeout=20m | hashed setting=name,namespace,resource,value | arguments application,cname_prefix,description,name,platform_arn,poll_interval,setting,solution_stack_name,tags,template_name,tier,version_label,wait_for_ready_timeout setting=name,namespace,resource,value | tagged
 aws_elasticache_cluster | always availability_zone cluster_id engine network_type outpost_mode port preferred_outpost_arn replication_group_id snapshot_arns snapshot_name subnet_group_name transit_encryption_enabled | sometimes engine_version node_type | kept apply_immediately availability_zone az_mode engine engine_version ip_discovery maintenance_window network_type node_type num_cache_nodes parameter_group_name port preferred_outpost_arn replication_group_id security_group_ids snapshot_window subnet_group_name transit_encryption_enabled | defaults auto_minor_version_upgrade=true | loose port | arguments apply_immediately,auto_minor_version_upgrade,availability_zone,az_mode,cluster_id,engine,engine_version,final_snapshot_identifier,ip_discovery,log_delivery_configuration,maintenance_window,network_type,node_type,notification_topic_arn,num_cache_nodes,outpost_mode,parameter_group_name,port,preferred_availability_zones,preferred_outpost_arn,replication_group_id,security_group_ids,snapshot_arns,snapshot_name,snapshot_retention_limit,snapshot_window,subnet_group_name,tags,transit_encryption_enabled log_delivery_configuration=destination,destination_type,log_format,log_type | tagged | data | spared engine=memcached | unique | slow
 aws_elasticache_parameter_group | always description family name | defaults description=ManagedbyTerraform | hashed parameter=name,value | arguments description,family,name,parameter,tags parameter=name,value | tagged | unique
 aws_elasticache_replication_group | always at_rest_encryption_enabled data_tiering_enabled durability global_replication_group_id kms_key_id network_type port replication_group_id security_group_names snapshot_arns snapshot_name subnet_group_name | sometimes engine engine_version node_group_configuration transit_encryption_enabled | refreshes member_clusters=num_cache_clusters,num_node_groups,replicas_per_node_group | kept apply_immediately at_rest_encryption_enabled auto_minor_version_upgrade cluster_mode data_tiering_enabled durability engine@6.11- engine_version global_replication_group_id ip_discovery maintenance_window network_type node_group_configuration node_type num_cache_clusters num_node_groups parameter_group_name replicas_per_node_group security_group_ids security_group_names snapshot_window subnet_group_name transit_encryption_enabled transit_encryption_mode | defaults engine=redis@-6.11 | sets node_group_configuration security_group_names snapshot_arns | hashed node_group_configuration=node_group_id | loose port | secret auth_token | arguments apply_immediately,at_rest_encryption_enabled,auth_token,auth_token_update_strategy,auto_minor_version_upgrade,automatic_failover_enabled,cluster_mode,data_tiering_enabled,description,durability,engine,engine_version,final_snapshot_identifier,global_replication_group_id,ip_discovery,kms_key_id,log_delivery_configuration,maintenance_window,multi_az_enabled,network_type,node_group_configuration,node_type,notification_topic_arn,num_cache_clusters,num_node_groups,parameter_group_name,port,preferred_cache_cluster_azs,replicas_per_node_group,replication_group_id,security_group_ids,security_group_names,snapshot_arns,snapshot_name,snapshot_retention_limit,snapshot_window,subnet_group_name,tags,transit_encryption_enabled,transit_encryption_mode,user_group_ids log_delivery_configuration=destination,destination_type,log_format,log_type node_group_configuration=node_group_id,primary_availability_zone,primary_outpost_arn,replica_availability_zones,replica_count,replica_outpost_arns,slots | tagged | data | unique | slow
+aws_elasticache_reserved_cache_node | unrated
+aws_elasticache_security_group | unrated
 aws_elasticache_serverless_cache | always cache_usage_limits@5.40-5.58 kms_key_id major_engine_version@-6.31 name network_type snapshot_arns_to_restore subnet_ids | sometimes engine major_engine_version@6.31- | refreshes full_engine_version | kept daily_snapshot_time description major_engine_version network_type security_group_ids snapshot_retention_limit subnet_ids | sets subnet_ids | strict | arguments cache_usage_limits,daily_snapshot_time,description,engine,kms_key_id,major_engine_version,name,network_type,security_group_ids,snapshot_arns_to_restore,snapshot_retention_limit,subnet_ids,tags,user_group_id cache_usage_limits=data_storage,ecpu_per_second | tagged | data | unique
 aws_elasticache_subnet_group | always name | defaults description=ManagedbyTerraform | arguments description,name,subnet_ids,tags | tagged | unique
 aws_elasticache_user | always user_id user_name | kept authentication_mode | secret authentication_mode passwords passwords_wo | arguments access_string,authentication_mode,engine,no_password_required,passwords,passwords_wo,passwords_wo_version,tags,user_id,user_name authentication_mode=passwords,type | tagged
+aws_elasticache_user_group | unrated
+aws_elasticache_user_group_association | unrated
 aws_elasticsearch_domain | always advanced_security_options.enabled domain_name encrypt_at_rest.kms_key_id | sometimes elasticsearch_version encrypt_at_rest.enabled node_to_node_encryption | counted vpc_options | kept access_policies advanced_options advanced_security_options auto_tune_options cluster_config domain_endpoint_options ebs_options encrypt_at_rest encrypt_at_rest.kms_key_id node_to_node_encryption | defaults elasticsearch_version=1.5 | loose encrypt_at_rest.kms_key_id | secret advanced_security_options | arguments access_policies,advanced_options,advanced_security_options,auto_tune_options,cluster_config,cognito_options,domain_endpoint_options,domain_name,ebs_options,elasticsearch_version,encrypt_at_rest,log_publishing_options,node_to_node_encryption,snapshot_options,tags,vpc_options advanced_security_options=enabled,internal_user_database_enabled,master_user_options auto_tune_options=desired_state,maintenance_schedule,rollback_on_disable cluster_config=cold_storage_options,dedicated_master_count,dedicated_master_enabled,dedicated_master_type,instance_count,instance_type,warm_count,warm_enabled,warm_type,zone_awareness_config,zone_awareness_enabled cognito_options=enabled,identity_pool_id,role_arn,user_pool_id domain_endpoint_options=custom_endpoint,custom_endpoint_certificate_arn,custom_endpoint_enabled,enforce_https,tls_security_policy ebs_options=ebs_enabled,iops,throughput,volume_size,volume_type encrypt_at_rest=enabled,kms_key_id log_publishing_options=cloudwatch_log_group_arn,enabled,log_type node_to_node_encryption=enabled snapshot_options=automated_snapshot_start_hour vpc_options=security_group_ids,subnet_ids | tagged | data | unique | slow
 aws_elasticsearch_domain_policy | always domain_name | arguments access_policies,domain_name
+aws_elasticsearch_domain_saml_options | unrated
 aws_elasticsearch_vpc_endpoint | always domain_arn | arguments domain_arn,vpc_options vpc_options=security_group_ids,subnet_ids
+aws_elastictranscoder_pipeline | unrated
+aws_elastictranscoder_preset | unrated
 aws_elb | always internal name name_prefix | sometimes subnets | kept availability_zones health_check instances internal name name_prefix security_groups source_security_group subnets | defaults connection_draining_timeout=300 cross_zone_load_balancing=true desync_mitigation_mode=defensive idle_timeout=60 | sets subnets | hashed listener=instance_port,instance_protocol,lb_port,lb_protocol,ssl_certificate_id | arguments access_logs,availability_zones,connection_draining,connection_draining_timeout,cross_zone_load_balancing,desync_mitigation_mode,health_check,idle_timeout,instances,internal,listener,name,name_prefix,security_groups,source_security_group,subnets,tags access_logs=bucket,bucket_prefix,enabled,interval health_check=healthy_threshold,interval,target,timeout,unhealthy_threshold listener=instance_port,instance_protocol,lb_port,lb_protocol,ssl_certificate_id | tagged | unique
+aws_elb_attachment | unrated
+aws_emr_block_public_access_configuration | unrated
 aws_emr_cluster | always additional_info applications autoscaling_role bootstrap_action.args configurations configurations_json core_instance_fleet core_instance_group.bid_price core_instance_group.ebs_config core_instance_group.instance_type core_instance_group.name custom_ami_id ebs_root_volume_size ec2_attributes keep_job_flow_alive_when_no_steps kerberos_attributes log_encryption_kms_key_id log_uri master_instance_fleet master_instance_group name os_release_label placement_group_config release_label scale_down_behavior security_configuration service_role step | counted bootstrap_action core_instance_fleet core_instance_fleet.instance_type_configs core_instance_fleet.instance_type_configs.configurations core_instance_fleet.instance_type_configs.ebs_config core_instance_fleet.launch_specifications core_instance_fleet.launch_specifications.on_demand_specification core_instance_fleet.launch_specifications.spot_specification core_instance_group core_instance_group.ebs_config ec2_attributes kerberos_attributes master_instance_fleet master_instance_fleet.instance_type_configs master_instance_fleet.instance_type_configs.configurations master_instance_fleet.instance_type_configs.ebs_config master_instance_fleet.launch_specifications master_instance_fleet.launch_specifications.on_demand_specification master_instance_fleet.launch_specifications.spot_specification master_instance_group master_instance_group.ebs_config placement_group_config step step.hadoop_jar_step | kept core_instance_fleet core_instance_fleet.instance_type_configs.ebs_config core_instance_group core_instance_group.ebs_config ec2_attributes.emr_managed_master_security_group ec2_attributes.emr_managed_slave_security_group ec2_attributes.service_access_security_group ec2_attributes.subnet_id ec2_attributes.subnet_ids keep_job_flow_alive_when_no_steps master_instance_fleet master_instance_fleet.instance_type_configs.ebs_config master_instance_group master_instance_group.ebs_config placement_group_config.placement_strategy scale_down_behavior step termination_protection | defaults core_instance_fleet.instance_type_configs.bid_price_as_percentage_of_on_demand_price=100 core_instance_fleet.instance_type_configs.ebs_config.volumes_per_instance=1 core_instance_fleet.instance_type_configs.weighted_capacity=1 core_instance_group.ebs_config.volumes_per_instance=1 master_instance_fleet.instance_type_configs.bid_price_as_percentage_of_on_demand_price=100 master_instance_fleet.instance_type_configs.ebs_config.volumes_per_instance=1 master_instance_fleet.instance_type_configs.weighted_capacity=1 master_instance_group.ebs_config.volumes_per_instance=1 master_instance_group.instance_count=1 step_concurrency_level=1 visible_to_all_users=true | sets applications core_instance_fleet.instance_type_configs core_instance_fleet.instance_type_configs.configurations core_instance_fleet.instance_type_configs.ebs_config core_instance_group.ebs_config ec2_attributes.subnet_ids master_instance_fleet.instance_type_configs master_instance_fleet.instance_type_configs.configurations master_instance_fleet.instance_type_configs.ebs_config master_instance_group.ebs_config | hashed core_instance_fleet.instance_type_configs.ebs_config=iops,size,throughput,type,volumes_per_instance core_instance_fleet.instance_type_configs=bid_price,bid_price_as_percentage_of_on_demand_price,instance_type,weighted_capacity core_instance_group.ebs_config=iops,size,throughput,type,volumes_per_instance master_instance_fleet.instance_type_configs.ebs_config=iops,size,throughput,type,volumes_per_instance master_instance_fleet.instance_type_configs=bid_price,bid_price_as_percentage_of_on_demand_price,instance_type,weighted_capacity master_instance_group.ebs_config=iops,size,throughput,type,volumes_per_instance | loose additional_info configurations_json log_uri | secret kerberos_attributes | arguments additional_info,applications,auto_termination_policy,autoscaling_role,bootstrap_action,configurations,configurations_json,core_instance_fleet,core_instance_group,custom_ami_id,ebs_root_volume_size,ec2_attributes,keep_job_flow_alive_when_no_steps,kerberos_attributes,list_steps_states,log_encryption_kms_key_id,log_uri,master_instance_fleet,master_instance_group,name,os_release_label,placement_group_config,release_label,scale_down_behavior,security_configuration,service_role,step,step_concurrency_level,tags,termination_protection,unhealthy_node_replacement,visible_to_all_users auto_termination_policy=idle_timeout bootstrap_action=args,name,path core_instance_fleet=instance_type_configs,launch_specifications,name,target_on_demand_capacity,target_spot_capacity core_instance_group=autoscaling_policy,bid_price,ebs_config,instance_count,instance_type,name ec2_attributes=additional_master_security_groups,additional_slave_security_groups,emr_managed_master_security_group,emr_managed_slave_security_group,instance_profile,key_name,service_access_security_group,subnet_id,subnet_ids kerberos_attributes=ad_domain_join_password,ad_domain_join_user,cross_realm_trust_principal_password,kdc_admin_password,realm master_instance_fleet=instance_type_configs,launch_specifications,name,target_on_demand_capacity,target_spot_capacity master_instance_group=bid_price,ebs_config,instance_count,instance_type,name placement_group_config=instance_role,placement_strategy step=action_on_failure,hadoop_jar_step,name | tagged
+aws_emr_instance_fleet | unrated
+aws_emr_instance_group | unrated
+aws_emr_managed_scaling_policy | unrated
+aws_emr_security_configuration | unrated
+aws_emr_studio | unrated
+aws_emr_studio_session_mapping | unrated
+aws_emrcontainers_job_template | unrated
+aws_emrcontainers_virtual_cluster | unrated
+aws_emrserverless_application | unrated
+aws_evidently_feature | unrated
+aws_evidently_launch | unrated
+aws_evidently_segment | unrated
+aws_finspace_kx_database | unrated | data
+aws_finspace_kx_dataview | unrated
+aws_finspace_kx_environment | unrated | data
+aws_finspace_kx_scaling_group | unrated
+aws_finspace_kx_user | unrated
+aws_finspace_kx_volume | unrated | data
+aws_fis_experiment_template | unrated
+aws_fis_target_account_configuration | unrated
 aws_flow_log | always deliver_cross_account_role destination_options eni_id iam_role_arn log_destination log_destination_type log_format max_aggregation_interval regional_nat_gateway_id subnet_id tag_field_specification traffic_type transit_gateway_attachment_id transit_gateway_id vpc_id | counted destination_options tag_field_specification | kept log_destination log_format | defaults destination_options.file_format=plain-text log_destination_type=cloud-watch-logs max_aggregation_interval=600 | sets tag_field_specification | loose destination_options=presence | arguments deliver_cross_account_role,destination_options,eni_id,iam_role_arn,log_destination,log_destination_type,log_format,max_aggregation_interval,regional_nat_gateway_id,subnet_id,tag_field_specification,tags,traffic_type,transit_gateway_attachment_id,transit_gateway_id,vpc_id destination_options=file_format,hive_compatible_partitions,per_hour_partition tag_field_specification=resource_type,tag_keys | tagged
 aws_fms_admin_account | always account_id | kept account_id | arguments account_id
+aws_fms_policy | unrated
+aws_fms_resource_set | unrated
 aws_fsx_backup | always file_system_id volume_id | arguments file_system_id,tags,volume_id | tagged | data
 aws_fsx_lustre_file_system | always backup_id copy_tags_to_backups deployment_type drive_cache_type efa_enabled export_path file_system_type_version@-6.44 import_path imported_file_chunk_size kms_key_id per_unit_storage_throughput@-5.32 security_group_ids storage_type subnet_ids | sometimes file_system_type_version@6.44- metadata_configuration.iops storage_capacity | kept auto_import_policy automatic_backup_retention_days daily_automatic_backup_start_time efa_enabled export_path file_system_type_version imported_file_chunk_size kms_key_id log_configuration metadata_configuration weekly_maintenance_start_time | defaults data_compression_type=NONE deployment_type=SCRATCH_1 skip_final_backup=true storage_type=SSD | sets security_group_ids | arguments auto_import_policy,automatic_backup_retention_days,backup_id,copy_tags_to_backups,daily_automatic_backup_start_time,data_compression_type,data_read_cache_configuration,deployment_type,drive_cache_type,efa_enabled,export_path,file_system_type_version,final_backup_tags,import_path,imported_file_chunk_size,kms_key_id,log_configuration,metadata_configuration,per_unit_storage_throughput,root_squash_configuration,security_group_ids,skip_final_backup,storage_capacity,storage_type,subnet_ids,tags,throughput_capacity,weekly_maintenance_start_time data_read_cache_configuration=size,sizing_mode log_configuration=destination,level metadata_configuration=iops,mode root_squash_configuration=no_squash_nids,root_squash | tagged | data
 aws_fsx_ontap_file_system | always deployment_type endpoint_ip_address_range kms_key_id preferred_subnet_id security_group_ids storage_type subnet_ids | sometimes ha_pairs throughput_capacity_per_ha_pair | kept daily_automatic_backup_start_time disk_iops_configuration endpoint_ip_address_range ha_pairs kms_key_id route_table_ids throughput_capacity throughput_capacity_per_ha_pair weekly_maintenance_start_time | defaults storage_type=SSD | sets security_group_ids | secret fsx_admin_password | arguments automatic_backup_retention_days,daily_automatic_backup_start_time,deployment_type,disk_iops_configuration,endpoint_ip_address_range,fsx_admin_password,ha_pairs,kms_key_id,preferred_subnet_id,route_table_ids,security_group_ids,storage_capacity,storage_type,subnet_ids,tags,throughput_capacity,throughput_capacity_per_ha_pair,weekly_maintenance_start_time disk_iops_configuration=iops,mode | tagged | data
+aws_fsx_ontap_storage_virtual_machine | unrated | data
 aws_fsx_ontap_volume | always aggregate_configuration name ontap_volume_type snaplock_configuration.snaplock_type storage_virtual_machine_id volume_style volume_type | kept aggregate_configuration.aggregates aggregate_configuration.constituents_per_aggregate ontap_volume_type security_style size_in_bytes size_in_megabytes snapshot_policy volume_style | defaults volume_type=? | loose aggregate_configuration=presence | arguments aggregate_configuration,bypass_snaplock_enterprise_retention,copy_tags_to_backups,final_backup_tags,junction_path,name,ontap_volume_type,security_style,size_in_bytes,size_in_megabytes,skip_final_backup,snaplock_configuration,snapshot_policy,storage_efficiency_enabled,storage_virtual_machine_id,tags,tiering_policy,volume_style,volume_type aggregate_configuration=aggregates,constituents_per_aggregate snaplock_configuration=audit_log_volume,autocommit_period,privileged_delete,retention_period,snaplock_type,volume_append_mode_enabled tiering_policy=cooling_period,name | tagged | data
 aws_fsx_openzfs_file_system | always backup_id deployment_type endpoint_ip_address_range kms_key_id preferred_subnet_id root_volume_configuration.copy_tags_to_snapshots security_group_ids storage_type subnet_ids | kept daily_automatic_backup_start_time disk_iops_configuration endpoint_ip_address_range kms_key_id root_volume_configuration route_table_ids weekly_maintenance_start_time | defaults storage_type=SSD | sets security_group_ids | arguments automatic_backup_retention_days,backup_id,copy_tags_to_backups,copy_tags_to_volumes,daily_automatic_backup_start_time,delete_options,deployment_type,disk_iops_configuration,endpoint_ip_address_range,final_backup_tags,kms_key_id,preferred_subnet_id,read_cache_configuration,root_volume_configuration,route_table_ids,security_group_ids,skip_final_backup,storage_capacity,storage_type,subnet_ids,tags,throughput_capacity,weekly_maintenance_start_time disk_iops_configuration=iops,mode read_cache_configuration=size,sizing_mode root_volume_configuration=copy_tags_to_snapshots,data_compression_type,nfs_exports,read_only,record_size_kib,user_and_group_quotas | tagged | data
+aws_fsx_openzfs_snapshot | unrated | data
 aws_fsx_openzfs_volume | always copy_tags_to_snapshots volume_type | kept read_only storage_capacity_quota_gib storage_capacity_reservation_gib user_and_group_quotas | defaults data_compression_type=? record_size_kib=128 volume_type=? | arguments copy_tags_to_snapshots,data_compression_type,delete_volume_options,name,nfs_exports,origin_snapshot,parent_volume_id,read_only,record_size_kib,storage_capacity_quota_gib,storage_capacity_reservation_gib,tags,user_and_group_quotas,volume_type nfs_exports=client_configurations origin_snapshot=copy_strategy,snapshot_arn user_and_group_quotas=id,storage_capacity_quota_gib,type | tagged | data
+aws_fsx_s3_access_point_attachment | unrated
 aws_fsx_windows_file_system | always active_directory_id backup_id copy_tags_to_backups deployment_type kms_key_id preferred_subnet_id security_group_ids storage_type subnet_ids | kept audit_log_configuration daily_automatic_backup_start_time disk_iops_configuration kms_key_id preferred_subnet_id storage_capacity weekly_maintenance_start_time | defaults automatic_backup_retention_days=7 deployment_type=SINGLE_AZ_1 storage_type=SSD | sets security_group_ids | secret self_managed_active_directory | arguments active_directory_id,aliases,audit_log_configuration,automatic_backup_retention_days,backup_id,copy_tags_to_backups,daily_automatic_backup_start_time,deployment_type,disk_iops_configuration,final_backup_tags,kms_key_id,preferred_subnet_id,security_group_ids,self_managed_active_directory,skip_final_backup,storage_capacity,storage_type,subnet_ids,tags,throughput_capacity,weekly_maintenance_start_time audit_log_configuration=audit_log_destination,file_access_audit_log_level,file_share_access_audit_log_level disk_iops_configuration=iops,mode self_managed_active_directory=dns_ips,domain_join_service_account_secret,domain_name,file_system_administrators_group,organizational_unit_distinguished_name,password,password_wo,password_wo_version,username | tagged | data
+aws_gamelift_alias | unrated
+aws_gamelift_fleet | unrated
+aws_gamelift_game_server_group | unrated
+aws_gamelift_game_session_queue | unrated
+aws_gamelift_script | unrated
 aws_glacier_vault | always name | arguments access_policy,name,notification,tags notification=events,sns_topic | tagged | data | unique
+aws_glacier_vault_lock | unrated
 aws_globalaccelerator_accelerator | always ip_addresses | defaults enabled=true ip_address_type=? | arguments attributes,enabled,ip_address_type,ip_addresses,name,tags attributes=flow_logs_enabled,flow_logs_s3_bucket,flow_logs_s3_prefix | tagged | data address
+aws_globalaccelerator_cross_account_attachment | unrated
+aws_globalaccelerator_custom_routing_accelerator | unrated | data address
+aws_globalaccelerator_custom_routing_endpoint_group | unrated
+aws_globalaccelerator_custom_routing_listener | unrated
+aws_globalaccelerator_endpoint_group | unrated
+aws_globalaccelerator_listener | unrated
+aws_glue_catalog | unrated | data
 aws_glue_catalog_database | always catalog_id name | counted target_database | kept catalog_id create_table_default_permission location_uri | arguments catalog_id,create_table_default_permission,description,federated_database,location_uri,name,parameters,tags,target_database create_table_default_permission=permissions,principal federated_database=connection_name,identifier target_database=catalog_id,database_name,region | tagged | data | unique
 aws_glue_catalog_table | always catalog_id database_name name open_table_format_input.iceberg_input.metadata_operation@6.36- open_table_format_input.iceberg_input.version@6.36- | counted partition_index target_table | kept catalog_id parameters@6.36- partition_index storage_descriptor@6.36- table_type@6.36- | arguments catalog_id,database_name,description,name,open_table_format_input,owner,parameters,partition_index,partition_keys,retention,storage_descriptor,table_type,target_table,view_definition,view_expanded_text,view_original_text open_table_format_input=iceberg_input partition_index=index_name,keys partition_keys=comment,name,parameters,type storage_descriptor=additional_locations,bucket_columns,columns,compressed,input_format,location,number_of_buckets,output_format,parameters,schema_reference,ser_de_info,skewed_info,sort_columns,stored_as_sub_directories target_table=catalog_id,database_name,name,region view_definition=definer,is_protected,last_refresh_type,refresh_seconds,representations,sub_object_version_ids,sub_objects,view_version_id,view_version_token | unique
+aws_glue_catalog_table_optimizer | unrated
+aws_glue_classifier | unrated
+aws_glue_connection | unrated
 aws_glue_crawler | always database_name name | arguments catalog_target,classifiers,configuration,database_name,delta_target,description,dynamodb_target,hudi_target,iceberg_target,jdbc_target,lake_formation_configuration,lineage_configuration,mongodb_target,name,recrawl_policy,role,s3_target,schedule,schema_change_policy,security_configuration,table_prefix,tags catalog_target=connection_name,database_name,dlq_event_queue_arn,event_queue_arn,tables delta_target=connection_name,create_native_delta_table,delta_tables,write_manifest dynamodb_target=path,scan_all,scan_rate hudi_target=connection_name,exclusions,maximum_traversal_depth,paths iceberg_target=connection_name,exclusions,maximum_traversal_depth,paths jdbc_target=connection_name,enable_additional_metadata,exclusions,path lake_formation_configuration=account_id,use_lake_formation_credentials lineage_configuration=crawler_lineage_settings mongodb_target=connection_name,path,scan_all recrawl_policy=recrawl_behavior s3_target=connection_name,dlq_event_queue_arn,event_queue_arn,exclusions,path,sample_size schema_change_policy=delete_behavior,update_behavior | tagged | unique
+aws_glue_data_catalog_encryption_settings | unrated
+aws_glue_data_quality_ruleset | unrated
+aws_glue_dev_endpoint | unrated
 aws_glue_job | always name | kept execution_property glue_version job_mode max_capacity notification_property number_of_workers timeout worker_type | secret source_control_details | arguments command,connections,default_arguments,description,execution_class,execution_property,glue_version,job_mode,job_run_queuing_enabled,maintenance_window,max_capacity,max_retries,name,non_overridable_arguments,notification_property,number_of_workers,role_arn,security_configuration,source_control_details,tags,timeout,worker_type command=name,python_version,runtime,script_location execution_property=max_concurrent_runs notification_property=notify_delay_after source_control_details=auth_strategy,auth_token,branch,folder,last_commit_id,owner,provider,repository | tagged
+aws_glue_partition | unrated
+aws_glue_partition_index | unrated
+aws_glue_registry | unrated | data
 aws_glue_resource_policy | arguments enable_hybrid,policy
+aws_glue_schema | unrated | data
 aws_glue_security_configuration | always encryption_configuration name | counted encryption_configuration encryption_configuration.cloudwatch_encryption encryption_configuration.job_bookmarks_encryption encryption_configuration.s3_encryption | defaults encryption_configuration.cloudwatch_encryption.cloudwatch_encryption_mode=? encryption_configuration.job_bookmarks_encryption.job_bookmarks_encryption_mode=? encryption_configuration.s3_encryption.s3_encryption_mode=? | arguments encryption_configuration,name encryption_configuration=cloudwatch_encryption,job_bookmarks_encryption,s3_encryption
+aws_glue_trigger | unrated
+aws_glue_user_defined_function | unrated
+aws_glue_workflow | unrated
+aws_grafana_license_association | unrated
 aws_grafana_role_association | always workspace_id | arguments group_ids,role,user_ids,workspace_id
 aws_grafana_workspace | always authentication_providers kms_key_id | kept configuration grafana_version kms_key_id name | arguments account_access_type,authentication_providers,configuration,data_sources,description,grafana_version,kms_key_id,name,network_access_control,notification_destinations,organization_role_name,organizational_units,permission_type,role_arn,stack_set_name,tags,vpc_configuration network_access_control=prefix_list_ids,vpce_ids vpc_configuration=security_group_ids,subnet_ids | tagged | data
+aws_grafana_workspace_api_key | unrated
+aws_grafana_workspace_saml_configuration | unrated
+aws_grafana_workspace_service_account | unrated
+aws_grafana_workspace_service_account_token | unrated
+aws_guardduty_detector_feature | unrated
+aws_guardduty_filter | unrated
+aws_guardduty_invite_accepter | unrated
+aws_guardduty_ipset | unrated
 aws_guardduty_malware_protection_plan | always protected_resource.s3_bucket.bucket_name | refreshes status | kept actions | strict | arguments actions,protected_resource,role,tags protected_resource=s3_bucket | tagged
+aws_guardduty_member | unrated
+aws_guardduty_member_detector_feature | unrated
+aws_guardduty_organization_admin_account | unrated
+aws_guardduty_organization_configuration | unrated
+aws_guardduty_organization_configuration_feature | unrated
+aws_guardduty_publishing_destination | unrated
+aws_guardduty_threatintelset | unrated
 aws_iam_access_key | always pgp_key user | defaults status=Active | arguments pgp_key,status,user
 aws_iam_account_alias | always account_alias | arguments account_alias
 aws_iam_account_password_policy | kept hard_expiry max_password_age password_reuse_prevention require_lowercase_characters require_numbers require_symbols require_uppercase_characters | defaults allow_users_to_change_password=true minimum_password_length=6 | arguments allow_users_to_change_password,hard_expiry,max_password_age,minimum_password_length,password_reuse_prevention,require_lowercase_characters,require_numbers,require_symbols,require_uppercase_characters
 aws_iam_group | refreshes arn=name,path | defaults path=/ | arguments name,path | unique | unscoped path
 aws_iam_group_membership | always group name | arguments group,name,users
+aws_iam_group_policies_exclusive | unrated
 aws_iam_group_policy | always group name name_prefix | kept name name_prefix | arguments group,name,name_prefix,policy
 aws_iam_group_policy_attachment | always group policy_arn | arguments group,policy_arn
+aws_iam_group_policy_attachments_exclusive | unrated
 aws_iam_instance_profile | always name name_prefix path | kept name name_prefix | defaults path=/ | id name | arguments name,name_prefix,path,role,tags | tagged | unique | unscoped path
 aws_iam_openid_connect_provider | always url | kept thumbprint_list | loose url | arguments client_id_list,tags,thumbprint_list,url | tagged
+aws_iam_organizations_features | unrated
+aws_iam_outbound_web_identity_federation | unrated
 aws_iam_policy | always description name name_prefix path | kept name name_prefix | defaults path=/ | arguments delay_after_policy_creation_in_ms,description,name,name_prefix,path,policy,tags | tagged | unique | unscoped path
 aws_iam_policy_attachment | always name policy_arn | arguments groups,name,policy_arn,roles,users
 aws_iam_role | always name name_prefix path | kept inline_policy managed_policy_arns name name_prefix | defaults max_session_duration=3600 path=/ | id name | arguments assume_role_policy,description,force_detach_policies,inline_policy,managed_policy_arns,max_session_duration,name,name_prefix,path,permissions_boundary,tags inline_policy=name,policy | tagged | unique | unscoped path
@@ -32713,169 +33241,503 @@ aws_iam_role_policy | always name name_prefix role | kept name name_prefix | arg
 aws_iam_role_policy_attachment | always policy_arn role | arguments policy_arn,role
 aws_iam_role_policy_attachments_exclusive | always role_name | strict | arguments policy_arns,role_name
 aws_iam_saml_provider | always name | arguments name,saml_metadata_document,tags | tagged
-aws_iam_server_certificate | always certificate_body certificate_chain private_key | kept name name_prefix | defaults path=/ | loose certificate_body certificate_chain private_key | secret private_key | arguments certificate_body,certificate_chain,name,name_prefix,path,private_key,tags | tagged | unscoped path
+aws_iam_security_token_service_preferences | unrated
+aws_iam_server_certificate | always certificate_body certificate_chain private_key | kept name name_prefix | defaults path=/ | loose certificate_body=spelling certificate_chain=spelling private_key=spelling | secret private_key | arguments certificate_body,certificate_chain,name,name_prefix,path,private_key,tags | tagged | unscoped path
 aws_iam_service_linked_role | always aws_service_name custom_suffix | loose custom_suffix | arguments aws_service_name,custom_suffix,description,tags | tagged
+aws_iam_service_specific_credential | unrated
+aws_iam_signing_certificate | unrated
 aws_iam_user | defaults path=/ | arguments force_destroy,name,path,permissions_boundary,tags | tagged | unique | unscoped path
 aws_iam_user_group_membership | always user | arguments groups,user
 aws_iam_user_login_profile | always password_length password_reset_required pgp_key user | kept password_reset_required | defaults password_length=20 | arguments password_length,password_reset_required,pgp_key,user
+aws_iam_user_policies_exclusive | unrated
 aws_iam_user_policy | always name name_prefix user | kept name name_prefix | arguments name,name_prefix,policy,user
 aws_iam_user_policy_attachment | always policy_arn user | arguments policy_arn,user
+aws_iam_user_policy_attachments_exclusive | unrated
 aws_iam_user_ssh_key | always encoding public_key username | kept status | loose public_key | arguments encoding,public_key,status,username
 aws_iam_virtual_mfa_device | always path virtual_mfa_device_name | defaults path=/ | arguments path,tags,virtual_mfa_device_name | tagged | unscoped path
 aws_identitystore_group | always identity_store_id | arguments description,display_name,identity_store_id
 aws_identitystore_group_membership | always group_id identity_store_id member_id | arguments group_id,identity_store_id,member_id
 aws_identitystore_user | always identity_store_id user_name | arguments addresses,display_name,emails,identity_store_id,locale,name,nickname,phone_numbers,preferred_language,profile_url,timezone,title,user_name,user_type addresses=country,formatted,locality,postal_code,primary,region,street_address,type emails=primary,type,value name=family_name,formatted,given_name,honorific_prefix,honorific_suffix,middle_name phone_numbers=primary,type,value
 aws_imagebuilder_component | always change_description data description kms_key_id name platform supported_os_versions uri version | kept data | sets supported_os_versions | arguments change_description,data,description,kms_key_id,name,platform,skip_destroy,supported_os_versions,tags,uri,version | tagged
+aws_imagebuilder_container_recipe | unrated
 aws_imagebuilder_distribution_configuration | always name | arguments description,distribution,name,tags distribution=ami_distribution_configuration,container_distribution_configuration,fast_launch_configuration,launch_template_configuration,license_configuration_arns,region,s3_export_configuration,ssm_parameter_configuration | tagged
 aws_imagebuilder_image | always container_recipe_arn distribution_configuration_arn enhanced_image_metadata_enabled image_recipe_arn image_tests_configuration infrastructure_configuration_arn workflow | counted image_tests_configuration logging_configuration workflow workflow.parameter | kept execution_role image_scanning_configuration image_tests_configuration workflow | defaults enhanced_image_metadata_enabled=true image_tests_configuration.image_tests_enabled=true image_tests_configuration.timeout_minutes=720 | sets workflow workflow.parameter | arguments container_recipe_arn,distribution_configuration_arn,enhanced_image_metadata_enabled,execution_role,image_recipe_arn,image_scanning_configuration,image_tests_configuration,infrastructure_configuration_arn,logging_configuration,tags,workflow image_scanning_configuration=ecr_configuration,image_scanning_enabled image_tests_configuration=image_tests_enabled,timeout_minutes logging_configuration=log_group_name workflow=on_failure,parallel_group,parameter,workflow_arn | tagged
 aws_imagebuilder_image_pipeline | always name | kept image_scanning_configuration image_tests_configuration workflow | defaults enhanced_image_metadata_enabled=true status=? | arguments container_recipe_arn,description,distribution_configuration_arn,enhanced_image_metadata_enabled,execution_role,image_recipe_arn,image_scanning_configuration,image_tests_configuration,infrastructure_configuration_arn,logging_configuration,name,schedule,status,tags,workflow image_scanning_configuration=ecr_configuration,image_scanning_enabled image_tests_configuration=image_tests_enabled,timeout_minutes logging_configuration=image_log_group_name,pipeline_log_group_name schedule=pipeline_execution_start_condition,schedule_expression,timezone workflow=on_failure,parallel_group,parameter,workflow_arn | tagged
 aws_imagebuilder_image_recipe | always ami_tags block_device_mapping component description name parent_image systems_manager_agent user_data_base64 version working_directory | counted block_device_mapping block_device_mapping.ebs component systems_manager_agent | kept block_device_mapping.no_device systems_manager_agent user_data_base64 | sets block_device_mapping component.parameter | loose block_device_mapping.ebs.delete_on_termination block_device_mapping.ebs.encrypted | arguments ami_tags,block_device_mapping,component,description,name,parent_image,systems_manager_agent,tags,user_data_base64,version,working_directory block_device_mapping=device_name,ebs,no_device,virtual_name component=component_arn,parameter systems_manager_agent=uninstall_after_build | tagged
 aws_imagebuilder_infrastructure_configuration | always name | arguments description,instance_metadata_options,instance_profile_name,instance_types,key_pair,logging,name,placement,resource_tags,security_group_ids,sns_topic_arn,subnet_id,tags,terminate_instance_on_failure instance_metadata_options=http_put_response_hop_limit,http_tokens logging=s3_logs placement=availability_zone,host_id,host_resource_group_arn,tenancy | tagged
+aws_imagebuilder_lifecycle_policy | unrated
+aws_imagebuilder_workflow | unrated
+aws_inspector2_delegated_admin_account | unrated
+aws_inspector2_filter | unrated
+aws_inspector2_member_association | unrated
+aws_inspector2_organization_configuration | unrated
+aws_inspector_assessment_target | unrated
+aws_inspector_assessment_template | unrated
+aws_inspector_resource_group | unrated
 aws_instance | always ami associate_public_ip_address availability_zone cpu_options.amd_sev_snp cpu_options.core_count@-6.34 cpu_options.nested_virtualization@-6.34 cpu_options.threads_per_core@-6.34 ebs_block_device.delete_on_termination ebs_block_device.device_name ebs_block_device.encrypted ebs_block_device.iops ebs_block_device.kms_key_id ebs_block_device.snapshot_id ebs_block_device.throughput ebs_block_device.volume_size ebs_block_device.volume_type ebs_optimized enclave_options hibernation host_id instance_market_options ipv6_address_count@-5.41 ipv6_addresses@-6.5 key_name launch_template.id launch_template.name network_interface placement_group placement_group_id placement_partition_number primary_network_interface private_ip root_block_device.encrypted root_block_device.kms_key_id secondary_network_interface security_groups subnet_id tenancy | sometimes ebs_block_device.tags ebs_block_device.tags_all enable_primary_ipv6 ipv6_addresses@6.5- launch_template.version | across instance_type=^a1\.,^[a-z]+\d+g,^mac[2-],-gb\d | when user_data=user_data_replace_on_change user_data_base64=user_data_replace_on_change | counted ephemeral_block_device instance_market_options instance_market_options.spot_options launch_template private_dns_name_options | refreshes ipv6_addresses=ipv6_address_count public_dns=instance_type,user_data,user_data_base64 public_ip=instance_type,user_data,user_data_base64 | kept ami associate_public_ip_address availability_zone capacity_reservation_specification cpu_options cpu_options.amd_sev_snp cpu_options.core_count cpu_options.nested_virtualization cpu_options.threads_per_core disable_api_stop disable_api_termination ebs_block_device ebs_block_device.encrypted ebs_block_device.iops ebs_block_device.kms_key_id ebs_block_device.snapshot_id ebs_block_device.throughput ebs_block_device.volume_size ebs_block_device.volume_type ebs_optimized enable_primary_ipv6 enclave_options enclave_options.enabled ephemeral_block_device host_id host_resource_group_arn iam_instance_profile instance_initiated_shutdown_behavior instance_market_options instance_market_options.market_type instance_market_options.spot_options instance_market_options.spot_options.instance_interruption_behavior instance_market_options.spot_options.max_price instance_market_options.spot_options.spot_instance_type instance_market_options.spot_options.valid_until instance_type ipv6_address_count ipv6_addresses key_name launch_template.id launch_template.name maintenance_options metadata_options monitoring network_interface placement_group placement_group_id placement_partition_number primary_network_interface private_dns_name_options private_ip root_block_device root_block_device.encrypted root_block_device.kms_key_id secondary_network_interface secondary_private_ips security_groups subnet_id tenancy user_data_base64 vpc_security_group_ids | defaults ebs_block_device.delete_on_termination=true launch_template.version=$Default secondary_network_interface.delete_on_termination=true secondary_network_interface.interface_type=secondary secondary_network_interface.private_ip_address_count=1 source_dest_check=true | sets ebs_block_device network_interface secondary_network_interface security_groups | hashed ebs_block_device=device_name,snapshot_id ephemeral_block_device=device_name,no_device,virtual_name | loose cpu_options.amd_sev_snp=presence@-6.34 cpu_options.amd_sev_snp@6.34- cpu_options.nested_virtualization=presence@-6.34 cpu_options.nested_virtualization@6.34- ebs_block_device.iops ebs_block_device.throughput instance_market_options.spot_options.max_price | arguments ami,associate_public_ip_address,availability_zone,capacity_reservation_specification,cpu_options,credit_specification,disable_api_stop,disable_api_termination,ebs_block_device,ebs_optimized,enable_primary_ipv6,enclave_options,ephemeral_block_device,force_destroy,get_password_data,hibernation,host_id,host_resource_group_arn,iam_instance_profile,instance_initiated_shutdown_behavior,instance_market_options,instance_type,ipv6_address_count,ipv6_addresses,key_name,launch_template,maintenance_options,metadata_options,monitoring,network_interface,placement_group,placement_group_id,placement_partition_number,primary_network_interface,private_dns_name_options,private_ip,root_block_device,secondary_network_interface,secondary_private_ips,security_groups,source_dest_check,subnet_id,tags,tenancy,user_data,user_data_base64,user_data_replace_on_change,volume_tags,vpc_security_group_ids capacity_reservation_specification=capacity_reservation_preference,capacity_reservation_target cpu_options=amd_sev_snp,core_count,nested_virtualization,threads_per_core credit_specification=cpu_credits ebs_block_device=delete_on_termination,device_name,encrypted,iops,kms_key_id,snapshot_id,tags,tags_all,throughput,volume_size,volume_type enclave_options=enabled ephemeral_block_device=device_name,no_device,virtual_name instance_market_options=market_type,spot_options launch_template=id,name,version maintenance_options=auto_recovery metadata_options=http_endpoint,http_protocol_ipv6,http_put_response_hop_limit,http_tokens,instance_metadata_tags network_interface=delete_on_termination,device_index,network_card_index,network_interface_id primary_network_interface=network_interface_id private_dns_name_options=enable_resource_name_dns_a_record,enable_resource_name_dns_aaaa_record,hostname_type root_block_device=delete_on_termination,encrypted,iops,kms_key_id,tags,tags_all,throughput,volume_size,volume_type secondary_network_interface=delete_on_termination,device_index,interface_type,network_card_index,private_ip_address_count,secondary_subnet_id | tagged | data disks | spared ebs_block_device.delete_on_termination=false
 aws_internet_gateway | kept vpc_id | arguments tags,vpc_id | tagged
+aws_internet_gateway_attachment | unrated
+aws_internetmonitor_monitor | unrated
+aws_invoicing_invoice_unit | unrated
+aws_iot_authorizer | unrated
+aws_iot_billing_group | unrated
+aws_iot_ca_certificate | unrated
+aws_iot_domain_configuration | unrated
+aws_iot_event_configurations | unrated
+aws_iot_indexing_configuration | unrated
+aws_iot_logging_options | unrated
+aws_iot_policy | unrated
+aws_iot_policy_attachment | unrated
+aws_iot_provisioning_template | unrated
+aws_iot_role_alias | unrated
+aws_iot_thing_group | unrated
+aws_iot_thing_group_membership | unrated
+aws_iot_thing_principal_attachment | unrated
+aws_iot_thing_type | unrated
+aws_iot_topic_rule | unrated
+aws_iot_topic_rule_destination | unrated
+aws_ivs_channel | unrated
+aws_ivs_playback_key_pair | unrated
+aws_ivs_recording_configuration | unrated
+aws_ivschat_logging_configuration | unrated
+aws_ivschat_room | unrated
+aws_kendra_experience | unrated
+aws_kendra_faq | unrated
 aws_kendra_index | always edition server_side_encryption_configuration | counted server_side_encryption_configuration | kept capacity_units document_metadata_configuration_updates | defaults edition=? user_context_policy=? | arguments capacity_units,description,document_metadata_configuration_updates,edition,name,role_arn,server_side_encryption_configuration,tags,user_context_policy,user_group_resolution_configuration,user_token_configurations capacity_units=query_capacity_units,storage_capacity_units document_metadata_configuration_updates=name,relevance,search,type server_side_encryption_configuration=kms_key_id user_group_resolution_configuration=user_group_resolution_mode user_token_configurations=json_token_type_configuration,jwt_token_type_configuration | tagged | data
+aws_kendra_query_suggestions_block_list | unrated
+aws_kendra_thesaurus | unrated
 aws_key_pair | always key_name key_name_prefix public_key | kept key_name key_name_prefix | loose public_key=presence | id key_name | arguments key_name,key_name_prefix,public_key,tags | tagged | named key_name | unique
 aws_keyspaces_keyspace | always name replication_specification | counted replication_specification | kept replication_specification replication_specification.replication_strategy | sets replication_specification.region_list | arguments name,replication_specification,tags replication_specification=region_list,replication_strategy | tagged | data
 aws_keyspaces_table | always comment keyspace_name schema_definition.clustering_key schema_definition.partition_key schema_definition.static_column table_name | sometimes client_side_timestamps schema_definition.column | counted comment schema_definition.clustering_key schema_definition.partition_key schema_definition.static_column | kept capacity_specification comment comment.message encryption_specification point_in_time_recovery | sets schema_definition.column schema_definition.static_column | arguments capacity_specification,client_side_timestamps,comment,default_time_to_live,encryption_specification,keyspace_name,point_in_time_recovery,schema_definition,table_name,tags,ttl capacity_specification=read_capacity_units,throughput_mode,write_capacity_units client_side_timestamps=status comment=message encryption_specification=kms_key_identifier,type point_in_time_recovery=status schema_definition=clustering_key,column,partition_key,static_column ttl=status | tagged | data
+aws_kinesis_account_settings | unrated
 aws_kinesis_firehose_delivery_stream | always destination elasticsearch_configuration.s3_backup_mode elasticsearch_configuration.vpc_config extended_s3_configuration.dynamic_partitioning_configuration.enabled http_endpoint_configuration.secrets_manager_configuration.enabled iceberg_configuration.append_only iceberg_configuration.catalog_arn kinesis_source_configuration msk_source_configuration name opensearch_configuration.s3_backup_mode opensearch_configuration.vpc_config opensearchserverless_configuration.s3_backup_mode opensearchserverless_configuration.vpc_config redshift_configuration.secrets_manager_configuration.enabled snowflake_configuration.secrets_manager_configuration.enabled splunk_configuration.secrets_manager_configuration.enabled | counted elasticsearch_configuration.vpc_config extended_s3_configuration.dynamic_partitioning_configuration iceberg_configuration.destination_table_configuration kinesis_source_configuration msk_source_configuration msk_source_configuration.authentication_configuration opensearch_configuration.vpc_config opensearchserverless_configuration.vpc_config | kept arn destination_id http_endpoint_configuration.secrets_manager_configuration.enabled iceberg_configuration.append_only redshift_configuration.secrets_manager_configuration.enabled snowflake_configuration.secrets_manager_configuration.enabled splunk_configuration.secrets_manager_configuration.enabled version_id | defaults elasticsearch_configuration.s3_backup_mode=FailedDocumentsOnly extended_s3_configuration.dynamic_partitioning_configuration.retry_duration=300 opensearch_configuration.s3_backup_mode=FailedDocumentsOnly opensearchserverless_configuration.s3_backup_mode=FailedDocumentsOnly | sets elasticsearch_configuration.vpc_config.security_group_ids elasticsearch_configuration.vpc_config.subnet_ids opensearch_configuration.vpc_config.security_group_ids opensearch_configuration.vpc_config.subnet_ids opensearchserverless_configuration.vpc_config.security_group_ids opensearchserverless_configuration.vpc_config.subnet_ids | secret http_endpoint_configuration redshift_configuration snowflake_configuration | arguments arn,destination,destination_id,elasticsearch_configuration,extended_s3_configuration,http_endpoint_configuration,iceberg_configuration,kinesis_source_configuration,msk_source_configuration,name,opensearch_configuration,opensearchserverless_configuration,redshift_configuration,server_side_encryption,snowflake_configuration,splunk_configuration,tags,version_id elasticsearch_configuration=buffering_interval,buffering_size,cloudwatch_logging_options,cluster_endpoint,domain_arn,index_name,index_rotation_period,processing_configuration,retry_duration,role_arn,s3_backup_mode,s3_configuration,type_name,vpc_config extended_s3_configuration=bucket_arn,buffering_interval,buffering_size,cloudwatch_logging_options,compression_format,custom_time_zone,data_format_conversion_configuration,dynamic_partitioning_configuration,error_output_prefix,file_extension,kms_key_arn,prefix,processing_configuration,role_arn,s3_backup_configuration,s3_backup_mode http_endpoint_configuration=access_key,buffering_interval,buffering_size,cloudwatch_logging_options,name,processing_configuration,request_configuration,retry_duration,role_arn,s3_backup_mode,s3_configuration,secrets_manager_configuration,url iceberg_configuration=append_only,buffering_interval,buffering_size,catalog_arn,cloudwatch_logging_options,destination_table_configuration,processing_configuration,retry_duration,role_arn,s3_backup_mode,s3_configuration kinesis_source_configuration=kinesis_stream_arn,role_arn msk_source_configuration=authentication_configuration,msk_cluster_arn,read_from_timestamp,topic_name opensearch_configuration=buffering_interval,buffering_size,cloudwatch_logging_options,cluster_endpoint,document_id_options,domain_arn,index_name,index_rotation_period,processing_configuration,retry_duration,role_arn,s3_backup_mode,s3_configuration,type_name,vpc_config opensearchserverless_configuration=buffering_interval,buffering_size,cloudwatch_logging_options,collection_endpoint,index_name,processing_configuration,retry_duration,role_arn,s3_backup_mode,s3_configuration,vpc_config redshift_configuration=cloudwatch_logging_options,cluster_jdbcurl,copy_options,data_table_columns,data_table_name,password,processing_configuration,retry_duration,role_arn,s3_backup_configuration,s3_backup_mode,s3_configuration,secrets_manager_configuration,username server_side_encryption=enabled,key_arn,key_type snowflake_configuration=account_url,buffering_interval,buffering_size,cloudwatch_logging_options,content_column_name,data_loading_option,database,key_passphrase,metadata_column_name,private_key,processing_configuration,retry_duration,role_arn,s3_backup_mode,s3_configuration,schema,secrets_manager_configuration,snowflake_role_configuration,snowflake_vpc_configuration,table,user splunk_configuration=buffering_interval,buffering_size,cloudwatch_logging_options,hec_acknowledgment_timeout,hec_endpoint,hec_endpoint_type,hec_token,processing_configuration,retry_duration,s3_backup_mode,s3_configuration,secrets_manager_configuration | tagged | unique
+aws_kinesis_resource_policy | unrated
 aws_kinesis_stream | always name | kept arn max_record_size_in_kib stream_mode_details | defaults encryption_type=NONE retention_period=24 | arguments arn,encryption_type,enforce_consumer_deletion,kms_key_id,max_record_size_in_kib,name,retention_period,shard_count,shard_level_metrics,stream_mode_details,tags,warm_throughput_mib_ps stream_mode_details=stream_mode | tagged | data | unique
+aws_kinesis_stream_consumer | unrated
+aws_kinesis_video_stream | unrated | data
+aws_kinesisanalyticsv2_application | unrated | data
+aws_kinesisanalyticsv2_application_snapshot | unrated | data
 aws_kms_alias | always name name_prefix | kept name name_prefix | id name | arguments name,name_prefix,target_key_id | unique
 aws_kms_ciphertext | always context key_id plaintext plaintext_wo_version | secret plaintext plaintext_wo | arguments context,key_id,plaintext,plaintext_wo,plaintext_wo_version
+aws_kms_custom_key_store | unrated | data key
 aws_kms_external_key | always key_material_base64 key_spec key_usage multi_region | kept enabled key_spec key_usage@6.11- multi_region policy | defaults deletion_window_in_days=30 | secret key_material_base64 | arguments bypass_policy_lockout_safety_check,deletion_window_in_days,description,enabled,key_material_base64,key_spec,key_usage,multi_region,policy,tags,valid_to | tagged | data key
 aws_kms_grant | always constraints grant_creation_tokens grantee_principal key_id name operations retire_on_delete retiring_principal | counted constraints | sets constraints grant_creation_tokens operations | hashed constraints=encryption_context_equals,encryption_context_subset | arguments constraints,grant_creation_tokens,grantee_principal,key_id,name,operations,retire_on_delete,retiring_principal constraints=encryption_context_equals,encryption_context_subset
 aws_kms_key | always custom_key_store_id customer_master_key_spec key_usage multi_region xks_key_id | kept description multi_region policy rotation_period_in_days | defaults customer_master_key_spec=SYMMETRIC_DEFAULT is_enabled=true key_usage=ENCRYPT_DECRYPT multi_region=false | computed key_id | arguments bypass_policy_lockout_safety_check,custom_key_store_id,customer_master_key_spec,deletion_window_in_days,description,enable_key_rotation,is_enabled,key_usage,multi_region,policy,rotation_period_in_days,tags,xks_key_id | tagged | data key
 aws_kms_key_policy | arguments bypass_policy_lockout_safety_check,key_id,policy
 aws_kms_replica_external_key | always key_material_base64 primary_key_arn | kept enabled policy | defaults deletion_window_in_days=30 | secret key_material_base64 | arguments bypass_policy_lockout_safety_check,deletion_window_in_days,description,enabled,key_material_base64,policy,primary_key_arn,tags,valid_to | tagged | data key
 aws_kms_replica_key | always primary_key_arn | kept policy | defaults deletion_window_in_days=30 enabled=true | arguments bypass_policy_lockout_safety_check,deletion_window_in_days,description,enabled,policy,primary_key_arn,tags | tagged | data key
+aws_kms_secrets | unrated
+aws_lakeformation_data_cells_filter | unrated
 aws_lakeformation_data_lake_settings | always catalog_id | kept admins authorized_session_tag_value_list create_database_default_permissions create_table_default_permissions external_data_filtering_allow_list parameters read_only_admins trusted_resource_owners | arguments admins,allow_external_data_filtering,allow_full_table_external_data_access,authorized_session_tag_value_list,catalog_id,create_database_default_permissions,create_table_default_permissions,external_data_filtering_allow_list,parameters,read_only_admins,trusted_resource_owners create_database_default_permissions=permissions,principal create_table_default_permissions=permissions,principal
+aws_lakeformation_identity_center_configuration | unrated
+aws_lakeformation_lf_tag | unrated
+aws_lakeformation_lf_tag_expression | unrated
 aws_lakeformation_opt_in | always resource_data.database resource_data.lf_tag resource_data.lf_tag_expression resource_data.lf_tag_policy.catalog_id resource_data.table resource_data.table_with_columns | counted resource_data.database resource_data.lf_tag resource_data.table resource_data.table_with_columns resource_data.table_with_columns.column_wildcard | refreshes last_modified last_updated_by | kept resource_data.lf_tag.catalog_id resource_data.lf_tag_policy.catalog_id | sets resource_data.lf_tag.values resource_data.table_with_columns.column_names resource_data.table_with_columns.column_wildcard.excluded_column_names | strict | arguments condition,principal,resource_data principal=data_lake_principal_identifier resource_data=catalog,data_cells_filter,data_location,database,lf_tag,lf_tag_expression,lf_tag_policy,table,table_with_columns
 aws_lakeformation_permissions | always catalog_id catalog_resource data_location database lf_tag lf_tag_policy.expression lf_tag_policy.resource_type permissions permissions_with_grant_option principal table table_with_columns | counted data_cells_filter data_location database lf_tag lf_tag_policy table table_with_columns | kept data_location data_location.catalog_id database database.catalog_id lf_tag lf_tag.catalog_id lf_tag_policy permissions_with_grant_option table table.catalog_id table.name table_with_columns table_with_columns.catalog_id | sets lf_tag.values lf_tag_policy.expression lf_tag_policy.expression.values permissions permissions_with_grant_option table_with_columns.column_names table_with_columns.excluded_column_names | arguments catalog_id,catalog_resource,data_cells_filter,data_location,database,lf_tag,lf_tag_policy,permissions,permissions_with_grant_option,principal,table,table_with_columns data_cells_filter=database_name,name,table_catalog_id,table_name data_location=arn,catalog_id database=catalog_id,name lf_tag=catalog_id,key,values lf_tag_policy=catalog_id,expression,resource_type table=catalog_id,database_name,name,wildcard table_with_columns=catalog_id,column_names,database_name,excluded_column_names,name,wildcard
 aws_lakeformation_resource | always arn hybrid_access_enabled role_arn use_service_linked_role with_federation with_privileged_access | kept hybrid_access_enabled role_arn with_federation with_privileged_access | arguments arn,hybrid_access_enabled,role_arn,use_service_linked_role,with_federation,with_privileged_access
+aws_lakeformation_resource_lf_tag | unrated
+aws_lakeformation_resource_lf_tags | unrated
 aws_lambda_alias | always function_name name | loose function_name | arguments description,function_name,function_version,name,routing_config routing_config=additional_version_weights | unique
+aws_lambda_capacity_provider | unrated
 aws_lambda_code_signing_config | kept policies | arguments allowed_publishers,description,policies,tags allowed_publishers=signing_profile_version_arns policies=untrusted_artifact_on_deployment | tagged
 aws_lambda_event_source_mapping | always amazon_managed_kafka_event_source_config event_source_arn queues self_managed_event_source self_managed_kafka_event_source_config starting_position starting_position_timestamp topics | counted amazon_managed_kafka_event_source_config amazon_managed_kafka_event_source_config.schema_registry_config amazon_managed_kafka_event_source_config.schema_registry_config.access_config amazon_managed_kafka_event_source_config.schema_registry_config.schema_validation_config self_managed_event_source self_managed_kafka_event_source_config self_managed_kafka_event_source_config.schema_registry_config self_managed_kafka_event_source_config.schema_registry_config.access_config self_managed_kafka_event_source_config.schema_registry_config.schema_validation_config | kept amazon_managed_kafka_event_source_config amazon_managed_kafka_event_source_config.consumer_group_id maximum_record_age_in_seconds maximum_retry_attempts parallelization_factor self_managed_kafka_event_source_config self_managed_kafka_event_source_config.consumer_group_id | defaults enabled=true | sets amazon_managed_kafka_event_source_config.schema_registry_config.access_config amazon_managed_kafka_event_source_config.schema_registry_config.schema_validation_config self_managed_kafka_event_source_config.schema_registry_config.access_config self_managed_kafka_event_source_config.schema_registry_config.schema_validation_config topics | loose self_managed_event_source.endpoints | arguments amazon_managed_kafka_event_source_config,batch_size,bisect_batch_on_function_error,destination_config,document_db_event_source_config,enabled,event_source_arn,filter_criteria,function_name,function_response_types,kms_key_arn,maximum_batching_window_in_seconds,maximum_record_age_in_seconds,maximum_retry_attempts,metrics_config,parallelization_factor,provisioned_poller_config,queues,scaling_config,self_managed_event_source,self_managed_kafka_event_source_config,source_access_configuration,starting_position,starting_position_timestamp,tags,topics,tumbling_window_in_seconds,use_resource_timeout_for_propagation amazon_managed_kafka_event_source_config=consumer_group_id,schema_registry_config destination_config=on_failure document_db_event_source_config=collection_name,database_name,full_document filter_criteria=filter metrics_config=metrics provisioned_poller_config=maximum_pollers,minimum_pollers,poller_group_name scaling_config=maximum_concurrency self_managed_event_source=endpoints self_managed_kafka_event_source_config=consumer_group_id,schema_registry_config source_access_configuration=type,uri | tagged
 aws_lambda_function | always function_name package_type | sometimes durable_config | counted tenancy_config | refreshes last_modified qualified_arn qualified_invoke_arn version | kept architectures code_sha256@6.27- ephemeral_storage logging_config source_code_hash tracing_config | defaults durable_config.retention_period=14 memory_size=128 package_type=Zip reserved_concurrent_executions=-1 timeout=3 | id function_name | arguments architectures,capacity_provider_config,code_sha256,code_signing_config_arn,dead_letter_config,description,durable_config,environment,ephemeral_storage,file_system_config,filename,function_name,handler,image_config,image_uri,kms_key_arn,layers,logging_config,memory_size,package_type,publish,publish_to,replace_security_groups_on_destroy,replacement_security_group_ids,reserved_concurrent_executions,role,runtime,s3_bucket,s3_key,s3_object_version,skip_destroy,snap_start,source_code_hash,source_kms_key_arn,tags,tenancy_config,timeout,tracing_config,use_resource_timeout_for_propagation,vpc_config capacity_provider_config=lambda_managed_instances_capacity_provider_config dead_letter_config=target_arn durable_config=execution_timeout,retention_period environment=variables ephemeral_storage=size file_system_config=arn,local_mount_path image_config=command,entry_point,working_directory logging_config=application_log_level,log_format,log_group,system_log_level snap_start=apply_on tenancy_config=tenant_isolation_mode tracing_config=mode vpc_config=ipv6_allowed_for_dual_stack,security_group_ids,subnet_ids | tagged | unique | logs function_name=/aws/lambda/{}
 aws_lambda_function_event_invoke_config | always function_name qualifier | defaults maximum_retry_attempts=2 | arguments destination_config,function_name,maximum_event_age_in_seconds,maximum_retry_attempts,qualifier destination_config=on_failure,on_success
 aws_lambda_function_recursion_config | always function_name | strict | arguments function_name,recursive_loop
+aws_lambda_function_scaling_config | unrated
 aws_lambda_function_url | always function_name qualifier | defaults invoke_mode=? | loose function_name | arguments authorization_type,cors,function_name,invoke_mode,qualifier cors=allow_credentials,allow_headers,allow_methods,allow_origins,expose_headers,max_age
 aws_lambda_invocation | always function_name qualifier triggers | sometimes input | refreshes result=input,lifecycle_scope | defaults lifecycle_scope=CREATE_ONLY qualifier=$LATEST terraform_key=tf | arguments function_name,input,lifecycle_scope,qualifier,tenant_id,terraform_key,triggers
 aws_lambda_layer_version | always compatible_architectures compatible_runtimes description filename layer_name license_info s3_bucket s3_key s3_object_version skip_destroy source_code_hash | kept source_code_hash | sets compatible_architectures compatible_runtimes | loose filename=presence@6.42- s3_bucket=presence@6.42- s3_key=presence@6.42- s3_object_version=presence@6.42- | arguments compatible_architectures,compatible_runtimes,description,filename,layer_name,license_info,s3_bucket,s3_key,s3_object_version,skip_destroy,source_code_hash
+aws_lambda_layer_version_permission | unrated
 aws_lambda_permission | always action event_source_token function_name function_url_auth_type invoked_via_function_url principal principal_org_id qualifier source_account source_arn statement_id statement_id_prefix | kept statement_id statement_id_prefix | arguments action,event_source_token,function_name,function_url_auth_type,invoked_via_function_url,principal,principal_org_id,qualifier,source_account,source_arn,statement_id,statement_id_prefix
 aws_lambda_provisioned_concurrency_config | always function_name qualifier | arguments function_name,provisioned_concurrent_executions,qualifier,skip_destroy
+aws_lambda_runtime_management_config | unrated
 aws_launch_configuration | always associate_public_ip_address ebs_block_device ebs_optimized enable_monitoring ephemeral_block_device iam_instance_profile image_id instance_type key_name metadata_options name name_prefix placement_tenancy root_block_device security_groups spot_price user_data user_data_base64 | counted ephemeral_block_device metadata_options | kept associate_public_ip_address ebs_block_device ebs_block_device.encrypted ebs_block_device.iops ebs_block_device.snapshot_id ebs_block_device.throughput ebs_block_device.volume_size ebs_block_device.volume_type ebs_optimized key_name metadata_options metadata_options.http_endpoint metadata_options.http_put_response_hop_limit metadata_options.http_tokens name name_prefix root_block_device root_block_device.encrypted root_block_device.iops root_block_device.throughput root_block_device.volume_size root_block_device.volume_type | defaults ebs_block_device.delete_on_termination=true enable_monitoring=true root_block_device.delete_on_termination=true | sets ebs_block_device ephemeral_block_device security_groups | loose user_data | id name | arguments associate_public_ip_address,ebs_block_device,ebs_optimized,enable_monitoring,ephemeral_block_device,iam_instance_profile,image_id,instance_type,key_name,metadata_options,name,name_prefix,placement_tenancy,root_block_device,security_groups,spot_price,user_data,user_data_base64 ebs_block_device=delete_on_termination,device_name,encrypted,iops,no_device,snapshot_id,throughput,volume_size,volume_type ephemeral_block_device=device_name,no_device,virtual_name metadata_options=http_endpoint,http_put_response_hop_limit,http_tokens root_block_device=delete_on_termination,encrypted,iops,throughput,volume_size,volume_type | unique
 aws_launch_template | always name name_prefix | renews latest_version | refreshes default_version latest_version | kept default_version metadata_options name name_prefix | arguments block_device_mappings,capacity_reservation_specification,cpu_options,credit_specification,default_version,description,disable_api_stop,disable_api_termination,ebs_optimized,enclave_options,hibernation_options,iam_instance_profile,image_id,instance_initiated_shutdown_behavior,instance_market_options,instance_requirements,instance_type,kernel_id,key_name,license_specification,maintenance_options,metadata_options,monitoring,name,name_prefix,network_interfaces,network_performance_options,placement,private_dns_name_options,ram_disk_id,secondary_interfaces,security_group_names,tag_specifications,tags,update_default_version,user_data,vpc_security_group_ids block_device_mappings=device_name,ebs,no_device,virtual_name capacity_reservation_specification=capacity_reservation_preference,capacity_reservation_target cpu_options=amd_sev_snp,core_count,nested_virtualization,threads_per_core credit_specification=cpu_credits enclave_options=enabled hibernation_options=configured iam_instance_profile=arn,name instance_market_options=market_type,spot_options instance_requirements=accelerator_count,accelerator_manufacturers,accelerator_names,accelerator_total_memory_mib,accelerator_types,allowed_instance_types,bare_metal,baseline_ebs_bandwidth_mbps,burstable_performance,cpu_manufacturers,excluded_instance_types,instance_generations,local_storage,local_storage_types,max_spot_price_as_percentage_of_optimal_on_demand_price,memory_gib_per_vcpu,memory_mib,network_bandwidth_gbps,network_interface_count,on_demand_max_price_percentage_over_lowest_price,require_hibernate_support,spot_max_price_percentage_over_lowest_price,total_local_storage_gb,vcpu_count license_specification=license_configuration_arn maintenance_options=auto_recovery metadata_options=http_endpoint,http_protocol_ipv6,http_put_response_hop_limit,http_tokens,instance_metadata_tags monitoring=enabled network_interfaces=associate_carrier_ip_address,associate_public_ip_address,connection_tracking_specification,delete_on_termination,description,device_index,ena_queue_count,ena_srd_specification,interface_type,ipv4_address_count,ipv4_addresses,ipv4_prefix_count,ipv4_prefixes,ipv6_address_count,ipv6_addresses,ipv6_prefix_count,ipv6_prefixes,network_card_index,network_interface_id,primary_ipv6,private_ip_address,security_groups,subnet_id network_performance_options=bandwidth_weighting placement=affinity,availability_zone,group_id,group_name,host_id,host_resource_group_arn,partition_number,spread_domain,tenancy private_dns_name_options=enable_resource_name_dns_a_record,enable_resource_name_dns_aaaa_record,hostname_type secondary_interfaces=delete_on_termination,device_index,interface_type,network_card_index,private_ip_address_count,private_ip_addresses,secondary_subnet_id tag_specifications=resource_type,tags | tagged | unique
 aws_lb | like aws_alb
+aws_lb_cookie_stickiness_policy | unrated
 aws_lb_listener | like aws_alb_listener
 aws_lb_listener_certificate | always certificate_arn listener_arn | arguments certificate_arn,listener_arn
 aws_lb_listener_rule | like aws_alb_listener_rule
+aws_lb_ssl_negotiation_policy | unrated
 aws_lb_target_group | like aws_alb_target_group
 aws_lb_target_group_attachment | like aws_alb_target_group_attachment
 aws_lb_trust_store | always name name_prefix | kept name name_prefix | arguments ca_certificates_bundle_s3_bucket,ca_certificates_bundle_s3_key,ca_certificates_bundle_s3_object_version,name,name_prefix,tags | tagged
 aws_lb_trust_store_revocation | always revocations_s3_bucket revocations_s3_key revocations_s3_object_version trust_store_arn | arguments revocations_s3_bucket,revocations_s3_key,revocations_s3_object_version,trust_store_arn
+aws_lex_bot_alias | unrated
+aws_lex_intent | unrated
+aws_lex_slot_type | unrated
+aws_lexv2models_bot_locale | unrated
+aws_lexv2models_intent | unrated
+aws_lexv2models_slot | unrated
+aws_lexv2models_slot_type | unrated
+aws_licensemanager_association | unrated
+aws_licensemanager_grant | unrated
+aws_licensemanager_grant_accepter | unrated
+aws_licensemanager_license_configuration | unrated
 aws_lightsail_bucket | always name | arguments bundle_id,force_delete,name,tags | tagged | data
+aws_lightsail_bucket_access_key | unrated
+aws_lightsail_bucket_resource_access | unrated
+aws_lightsail_certificate | unrated
+aws_lightsail_container_service_deployment_version | unrated
 aws_lightsail_database | always availability_zone blueprint_id bundle_id master_database_name master_username relational_database_name | kept apply_immediately availability_zone preferred_backup_window preferred_maintenance_window | defaults backup_retention_enabled=true | secret master_password | arguments apply_immediately,availability_zone,backup_retention_enabled,blueprint_id,bundle_id,final_snapshot_name,master_database_name,master_password,master_username,preferred_backup_window,preferred_maintenance_window,publicly_accessible,relational_database_name,skip_final_snapshot,tags | tagged | data
 aws_lightsail_disk | always availability_zone name size_in_gb | arguments availability_zone,name,size_in_gb,tags | tagged | data
+aws_lightsail_disk_attachment | unrated
+aws_lightsail_distribution | unrated
+aws_lightsail_domain | unrated | data zone
+aws_lightsail_domain_entry | unrated
+aws_lightsail_instance | unrated
+aws_lightsail_instance_public_ports | unrated
+aws_lightsail_key_pair | unrated
+aws_lightsail_lb | unrated
+aws_lightsail_lb_attachment | unrated
+aws_lightsail_lb_certificate | unrated
+aws_lightsail_lb_certificate_attachment | unrated
+aws_lightsail_lb_https_redirection_policy | unrated
+aws_lightsail_lb_stickiness_policy | unrated
 aws_lightsail_static_ip | always name | arguments name | data address
+aws_lightsail_static_ip_attachment | unrated
+aws_load_balancer_backend_server_policy | unrated
+aws_load_balancer_listener_policy | unrated
+aws_load_balancer_policy | unrated
+aws_location_geofence_collection | unrated | data
+aws_location_map | unrated
+aws_location_place_index | unrated
+aws_location_route_calculator | unrated
+aws_location_tracker | unrated | data
+aws_location_tracker_association | unrated
+aws_m2_application | unrated
+aws_m2_deployment | unrated
+aws_macie2_classification_export_configuration | unrated
+aws_macie2_classification_job | unrated
+aws_macie2_custom_data_identifier | unrated
+aws_macie2_findings_filter | unrated
+aws_macie2_invitation_accepter | unrated
+aws_macie2_member | unrated
+aws_macie2_organization_admin_account | unrated
+aws_macie2_organization_configuration | unrated
+aws_macie_member_account_association | unrated
+aws_macie_s3_bucket_association | unrated
+aws_mailmanager_rule_set | unrated
+aws_mailmanager_traffic_policy | unrated
 aws_main_route_table_association | arguments route_table_id,vpc_id
+aws_media_convert_queue | unrated
+aws_media_package_channel | unrated
+aws_media_store_container | unrated | data
+aws_media_store_container_policy | unrated
+aws_medialive_channel | unrated
+aws_medialive_input | unrated
+aws_medialive_input_security_group | unrated
+aws_medialive_multiplex | unrated
+aws_medialive_multiplex_program | unrated
+aws_memorydb_acl | unrated
 aws_memorydb_cluster | always auto_minor_version_upgrade data_tiering kms_key_arn multi_region_cluster_name name name_prefix network_type port snapshot_arns snapshot_name subnet_group_name tls_enabled | kept engine engine_version ip_discovery maintenance_window name name_prefix network_type parameter_group_name port snapshot_retention_limit snapshot_window subnet_group_name | defaults auto_minor_version_upgrade=true description=ManagedbyTerraform num_replicas_per_shard=1 num_shards=1 tls_enabled=true | arguments acl_name,auto_minor_version_upgrade,data_tiering,description,engine,engine_version,final_snapshot_name,ip_discovery,kms_key_arn,maintenance_window,multi_region_cluster_name,name,name_prefix,network_type,node_type,num_replicas_per_shard,num_shards,parameter_group_name,port,security_group_ids,snapshot_arns,snapshot_name,snapshot_retention_limit,snapshot_window,sns_topic_arn,subnet_group_name,tags,tls_enabled | tagged | data | unique
+aws_memorydb_multi_region_cluster | unrated | data
+aws_memorydb_parameter_group | unrated
+aws_memorydb_snapshot | unrated | data
+aws_memorydb_subnet_group | unrated
+aws_memorydb_user | unrated
 aws_mq_broker | always broker_name data_replication_primary_broker_arn deployment_mode encryption_options engine_type publicly_accessible subnet_ids | counted encryption_options ldap_server_metadata | kept authentication_strategy configuration data_replication_mode encryption_options.kms_key_id maintenance_window_start_time storage_type subnet_ids | defaults deployment_mode=SINGLE_INSTANCE encryption_options.use_aws_owned_key=true | sets subnet_ids | hashed user=console_access,groups,password,username | loose encryption_options=presence | secret ldap_server_metadata user | arguments apply_immediately,authentication_strategy,auto_minor_version_upgrade,broker_name,configuration,data_replication_mode,data_replication_primary_broker_arn,deployment_mode,encryption_options,engine_type,engine_version,host_instance_type,ldap_server_metadata,logs,maintenance_window_start_time,publicly_accessible,resource_share_arns,security_groups,storage_type,subnet_ids,tags,user configuration=id,revision encryption_options=kms_key_id,use_aws_owned_key ldap_server_metadata=hosts,role_base,role_name,role_search_matching,role_search_subtree,service_account_password,service_account_username,user_base,user_role_name,user_search_matching,user_search_subtree logs=audit,general maintenance_window_start_time=day_of_week,time_of_day,time_zone user=console_access,groups,password,replication_user,username | tagged | data | unique
+aws_mq_configuration | unrated
 aws_msk_cluster | always broker_node_group_info.az_distribution broker_node_group_info.client_subnets broker_node_group_info.security_groups cluster_name encryption_info.encryption_at_rest_kms_key_arn encryption_info.encryption_in_transit.in_cluster | sometimes kafka_version storage_mode | counted broker_node_group_info encryption_info | kept encryption_info.encryption_at_rest_kms_key_arn rebalancing storage_mode | defaults broker_node_group_info.az_distribution=DEFAULT encryption_info.encryption_in_transit.client_broker=TLS encryption_info.encryption_in_transit.in_cluster=true enhanced_monitoring=DEFAULT | sets broker_node_group_info.client_subnets broker_node_group_info.security_groups | loose encryption_info=presence | arguments broker_node_group_info,client_authentication,cluster_name,configuration_info,encryption_info,enhanced_monitoring,kafka_version,logging_info,number_of_broker_nodes,open_monitoring,rebalancing,storage_mode,tags broker_node_group_info=az_distribution,client_subnets,connectivity_info,instance_type,security_groups,storage_info client_authentication=sasl,tls,unauthenticated configuration_info=arn,revision encryption_info=encryption_at_rest_kms_key_arn,encryption_in_transit logging_info=broker_logs open_monitoring=prometheus rebalancing=status | tagged | data | unique | slow
+aws_msk_cluster_policy | unrated
 aws_msk_configuration | always kafka_versions name | refreshes latest_revision=server_properties | sets kafka_versions | arguments description,kafka_versions,name,server_properties
+aws_msk_replicator | unrated
+aws_msk_scram_secret_association | unrated
 aws_msk_serverless_cluster | always client_authentication cluster_name vpc_config | counted client_authentication client_authentication.sasl client_authentication.sasl.iam vpc_config | kept vpc_config.security_group_ids | sets vpc_config.security_group_ids vpc_config.subnet_ids | arguments client_authentication,cluster_name,tags,vpc_config client_authentication=sasl vpc_config=security_group_ids,subnet_ids | tagged | data
+aws_msk_single_scram_secret_association | unrated
+aws_msk_topic | unrated | data
+aws_msk_vpc_connection | unrated
+aws_mskconnect_connector | unrated
+aws_mskconnect_custom_plugin | unrated
+aws_mskconnect_worker_configuration | unrated
+aws_mwaa_environment | unrated | data
 aws_nat_gateway | always allocation_id availability_mode connectivity_type private_ip subnet_id vpc_id | sometimes availability_zone_address secondary_allocation_ids secondary_private_ip_address_count secondary_private_ip_addresses | refreshes regional_nat_gateway_address regional_nat_gateway_auto_mode secondary_private_ip_address_count=allocation_id,availability_mode,availability_zone_address,connectivity_type,secondary_allocation_ids,secondary_private_ip_addresses secondary_private_ip_addresses=allocation_id,availability_mode,availability_zone_address,connectivity_type,secondary_allocation_ids,secondary_private_ip_address_count | kept availability_mode private_ip secondary_allocation_ids@6.6- secondary_private_ip_address_count secondary_private_ip_addresses vpc_id | defaults connectivity_type=public | sets secondary_allocation_ids secondary_private_ip_addresses | arguments allocation_id,availability_mode,availability_zone_address,connectivity_type,private_ip,secondary_allocation_ids,secondary_private_ip_address_count,secondary_private_ip_addresses,subnet_id,tags,vpc_id availability_zone_address=allocation_ids,availability_zone,availability_zone_id | tagged | exclusive allocation_id
+aws_nat_gateway_eip_association | unrated
 aws_neptune_cluster | always availability_zones cluster_identifier cluster_identifier_prefix engine kms_key_arn neptune_subnet_group_name port snapshot_identifier storage_encrypted | kept allow_major_version_upgrade apply_immediately availability_zones cluster_identifier cluster_identifier_prefix engine_version kms_key_arn neptune_cluster_parameter_group_name neptune_subnet_group_name preferred_backup_window preferred_maintenance_window storage_type vpc_security_group_ids | defaults backup_retention_period=1 engine=neptune port=8182 | sets availability_zones | loose snapshot_identifier=presence | id cluster_identifier | arguments allow_major_version_upgrade,apply_immediately,availability_zones,backup_retention_period,cluster_identifier,cluster_identifier_prefix,copy_tags_to_snapshot,deletion_protection,enable_cloudwatch_logs_exports,engine,engine_version,final_snapshot_identifier,global_cluster_identifier,iam_database_authentication_enabled,iam_roles,kms_key_arn,neptune_cluster_parameter_group_name,neptune_instance_parameter_group_name,neptune_subnet_group_name,port,preferred_backup_window,preferred_maintenance_window,replication_source_identifier,serverless_v2_scaling_configuration,skip_final_snapshot,snapshot_identifier,storage_encrypted,storage_type,tags,vpc_security_group_ids serverless_v2_scaling_configuration=max_capacity,min_capacity | tagged | data | unique
+aws_neptune_cluster_endpoint | unrated
 aws_neptune_cluster_instance | always availability_zone cluster_identifier engine identifier identifier_prefix neptune_subnet_group_name port publicly_accessible | kept apply_immediately availability_zone engine_version identifier identifier_prefix neptune_parameter_group_name neptune_subnet_group_name preferred_backup_window preferred_maintenance_window | defaults auto_minor_version_upgrade=true engine=neptune port=8182 | arguments apply_immediately,auto_minor_version_upgrade,availability_zone,cluster_identifier,engine,engine_version,identifier,identifier_prefix,instance_class,neptune_parameter_group_name,neptune_subnet_group_name,port,preferred_backup_window,preferred_maintenance_window,promotion_tier,publicly_accessible,skip_final_snapshot,tags | tagged
 aws_neptune_cluster_parameter_group | like aws_docdb_cluster_parameter_group
+aws_neptune_cluster_snapshot | unrated | data
+aws_neptune_event_subscription | unrated
+aws_neptune_global_cluster | unrated
 aws_neptune_parameter_group | like aws_docdb_cluster_parameter_group
 aws_neptune_subnet_group | like aws_docdb_subnet_group
+aws_neptunegraph_graph | unrated | data
 aws_network_acl | always vpc_id | kept egress ingress subnet_ids | hashed egress=action,cidr_block,from_port,icmp_code,icmp_type,ipv6_cidr_block,protocol,rule_no,to_port ingress=action,cidr_block,from_port,icmp_code,icmp_type,ipv6_cidr_block,protocol,rule_no,to_port | arguments egress,ingress,subnet_ids,tags,vpc_id egress=action,cidr_block,from_port,icmp_code,icmp_type,ipv6_cidr_block,protocol,rule_no,to_port ingress=action,cidr_block,from_port,icmp_code,icmp_type,ipv6_cidr_block,protocol,rule_no,to_port | tagged
+aws_network_acl_association | unrated
 aws_network_acl_rule | always cidr_block egress from_port icmp_code icmp_type ipv6_cidr_block network_acl_id protocol rule_action rule_number to_port | loose protocol | synonyms protocol=-1,all protocol=1,icmp protocol=17,udp protocol=6,tcp | arguments cidr_block,egress,from_port,icmp_code,icmp_type,ipv6_cidr_block,network_acl_id,protocol,rule_action,rule_number,to_port
 aws_network_interface | always interface_type subnet_id | sometimes enable_primary_ipv6 private_ip_list private_ip_list_enabled private_ips private_ips_count | refreshes ipv6_address_count=ipv6_address_list,ipv6_address_list_enabled,ipv6_addresses ipv6_address_list=ipv6_address_count,ipv6_address_list_enabled,ipv6_addresses ipv6_addresses=ipv6_address_count,ipv6_address_list,ipv6_address_list_enabled,private_ips private_ip_list=private_ip_list_enabled,private_ips,private_ips_count private_ips=private_ip_list,private_ip_list_enabled,private_ips_count private_ips_count=private_ip_list,private_ip_list_enabled,private_ips | kept attachment enable_primary_ipv6 interface_type ipv4_prefix_count ipv4_prefixes ipv6_address_count ipv6_address_list ipv6_addresses ipv6_prefix_count ipv6_prefixes private_ip private_ip_list private_ips private_ips_count security_groups | defaults source_dest_check=true | sets private_ips | arguments attachment,description,ena_srd_specification,enable_primary_ipv6,interface_type,ipv4_prefix_count,ipv4_prefixes,ipv6_address_count,ipv6_address_list,ipv6_address_list_enabled,ipv6_addresses,ipv6_prefix_count,ipv6_prefixes,private_ip,private_ip_list,private_ip_list_enabled,private_ips,private_ips_count,security_groups,source_dest_check,subnet_id,tags attachment=device_index,instance,network_card_index ena_srd_specification=ena_srd_enabled,ena_srd_udp_specification | tagged
+aws_network_interface_attachment | unrated
+aws_network_interface_permission | unrated
+aws_network_interface_sg_attachment | unrated
 aws_networkfirewall_firewall | always name transit_gateway_id vpc_id | refreshes firewall_status=subnet_mapping | kept availability_zone_mapping | arguments availability_zone_change_protection,availability_zone_mapping,delete_protection,description,enabled_analysis_types,encryption_configuration,firewall_policy_arn,firewall_policy_change_protection,name,subnet_change_protection,subnet_mapping,tags,transit_gateway_id,vpc_id availability_zone_mapping=availability_zone_id encryption_configuration=key_id,type subnet_mapping=ip_address_type,subnet_id | tagged
 aws_networkfirewall_firewall_policy | always firewall_policy.stateless_custom_action.action_name name | sometimes firewall_policy.stateful_engine_options.rule_order firewall_policy.stateless_custom_action.action_definition | sets firewall_policy.stateless_custom_action | arguments description,encryption_configuration,firewall_policy,name,tags encryption_configuration=key_id,type firewall_policy=enable_tls_session_holding,policy_variables,stateful_default_actions,stateful_engine_options,stateful_rule_group_reference,stateless_custom_action,stateless_default_actions,stateless_fragment_default_actions,stateless_rule_group_reference,tls_inspection_configuration_arn | tagged
+aws_networkfirewall_firewall_transit_gateway_attachment_accepter | unrated
 aws_networkfirewall_logging_configuration | always firewall_arn | kept enable_monitoring_dashboard | arguments enable_monitoring_dashboard,firewall_arn,logging_configuration logging_configuration=log_destination_config
+aws_networkfirewall_resource_policy | unrated
 aws_networkfirewall_rule_group | always capacity name rule_group.rules_source.stateless_rules_and_custom_actions.custom_action.action_name | sometimes rule_group.rules_source.stateless_rules_and_custom_actions.custom_action.action_definition rule_group.stateful_rule_options | kept rule_group | sets rule_group.rules_source.stateless_rules_and_custom_actions.custom_action | arguments capacity,description,encryption_configuration,name,rule_group,rules,tags,type encryption_configuration=key_id,type rule_group=reference_sets,rule_variables,rules_source,stateful_rule_options | tagged
+aws_networkfirewall_tls_inspection_configuration | unrated
 aws_networkfirewall_vpc_endpoint_association | always description firewall_arn subnet_mapping vpc_id | counted subnet_mapping | kept subnet_mapping.ip_address_type | strict | arguments description,firewall_arn,subnet_mapping,tags,vpc_id subnet_mapping=ip_address_type,subnet_id | tagged
 aws_networkflowmonitor_monitor | always monitor_name scope_arn | strict | arguments local_resource,monitor_name,remote_resource,scope_arn,tags local_resource=identifier,type remote_resource=identifier,type | tagged
 aws_networkflowmonitor_scope | strict | arguments tags,target target=region,target_identifier | tagged
+aws_networkmanager_attachment_accepter | unrated
+aws_networkmanager_attachment_routing_policy_label | unrated
+aws_networkmanager_connect_attachment | unrated
+aws_networkmanager_connect_peer | unrated
+aws_networkmanager_connection | unrated
+aws_networkmanager_core_network | unrated
+aws_networkmanager_core_network_policy_attachment | unrated
+aws_networkmanager_customer_gateway_association | unrated
+aws_networkmanager_device | unrated
+aws_networkmanager_dx_gateway_attachment | unrated
+aws_networkmanager_global_network | unrated
+aws_networkmanager_link | unrated
+aws_networkmanager_link_association | unrated
+aws_networkmanager_prefix_list_association | unrated
+aws_networkmanager_site | unrated
+aws_networkmanager_site_to_site_vpn_attachment | unrated
+aws_networkmanager_transit_gateway_connect_peer_association | unrated
+aws_networkmanager_transit_gateway_peering | unrated
+aws_networkmanager_transit_gateway_registration | unrated
+aws_networkmanager_transit_gateway_route_table_attachment | unrated
+aws_networkmanager_vpc_attachment | unrated
+aws_networkmonitor_monitor | unrated
+aws_networkmonitor_probe | unrated
+aws_notifications_channel_association | unrated
+aws_notifications_event_rule | unrated
+aws_notifications_managed_notification_account_contact_association | unrated
+aws_notifications_managed_notification_additional_channel_association | unrated
+aws_notifications_notification_configuration | unrated
+aws_notifications_notification_hub | unrated
+aws_notifications_organizational_unit_association | unrated
+aws_notifications_organizations_access | unrated
+aws_notificationscontacts_email_contact | unrated
 aws_oam_link | always label_template sink_identifier | arguments label_template,link_configuration,resource_types,sink_identifier,tags link_configuration=log_group_configuration,metric_configuration | tagged
 aws_oam_sink | always name | arguments name,tags | tagged
 aws_oam_sink_policy | always sink_identifier | arguments policy,sink_identifier
+aws_observabilityadmin_centralization_rule_for_organization | unrated
+aws_observabilityadmin_telemetry_enrichment | unrated
+aws_observabilityadmin_telemetry_evaluation | unrated
+aws_observabilityadmin_telemetry_evaluation_for_organization | unrated
+aws_observabilityadmin_telemetry_pipeline | unrated
+aws_observabilityadmin_telemetry_rule | unrated
+aws_observabilityadmin_telemetry_rule_for_organization | unrated
+aws_odb_cloud_autonomous_vm_cluster | unrated | data
+aws_odb_cloud_exadata_infrastructure | unrated | data
+aws_odb_cloud_vm_cluster | unrated | data
+aws_odb_network | unrated
+aws_odb_network_peering_connection | unrated
 aws_opensearch_authorize_vpc_endpoint_access | strict | arguments account,domain_name
 aws_opensearch_domain | always domain_name encrypt_at_rest.kms_key_id | sometimes advanced_security_options.enabled encrypt_at_rest.enabled engine_version ip_address_type node_to_node_encryption | counted vpc_options | kept access_policies advanced_options advanced_security_options aiml_options auto_tune_options cluster_config deployment_strategy_options domain_endpoint_options ebs_options encrypt_at_rest encrypt_at_rest.kms_key_id engine_version ip_address_type node_to_node_encryption off_peak_window_options software_update_options | loose encrypt_at_rest.kms_key_id | secret advanced_security_options | arguments access_policies,advanced_options,advanced_security_options,aiml_options,auto_tune_options,cluster_config,cognito_options,deployment_strategy_options,domain_endpoint_options,domain_name,ebs_options,encrypt_at_rest,engine_version,identity_center_options,ip_address_type,log_publishing_options,node_to_node_encryption,off_peak_window_options,snapshot_options,software_update_options,tags,vpc_options advanced_security_options=anonymous_auth_enabled,enabled,internal_user_database_enabled,jwt_options,master_user_options aiml_options=natural_language_query_generation_options,s3_vectors_engine,serverless_vector_acceleration auto_tune_options=desired_state,maintenance_schedule,rollback_on_disable,use_off_peak_window cluster_config=cold_storage_options,dedicated_master_count,dedicated_master_enabled,dedicated_master_type,instance_count,instance_type,multi_az_with_standby_enabled,node_options,warm_count,warm_enabled,warm_type,zone_awareness_config,zone_awareness_enabled cognito_options=enabled,identity_pool_id,role_arn,user_pool_id deployment_strategy_options=deployment_strategy domain_endpoint_options=custom_endpoint,custom_endpoint_certificate_arn,custom_endpoint_enabled,enforce_https,tls_security_policy ebs_options=ebs_enabled,iops,throughput,volume_size,volume_type encrypt_at_rest=enabled,kms_key_id identity_center_options=enabled_api_access,identity_center_instance_arn,roles_key,subject_key log_publishing_options=cloudwatch_log_group_arn,enabled,log_type node_to_node_encryption=enabled off_peak_window_options=enabled,off_peak_window snapshot_options=automated_snapshot_start_hour software_update_options=auto_software_update_enabled vpc_options=security_group_ids,subnet_ids | tagged | data | unique | slow
 aws_opensearch_domain_policy | arguments access_policies,domain_name
 aws_opensearch_domain_saml_options | always domain_name | secret saml_options | arguments domain_name,saml_options saml_options=enabled,idp,master_backend_role,master_user_name,roles_key,session_timeout_minutes,subject_key
+aws_opensearch_inbound_connection_accepter | unrated
 aws_opensearch_outbound_connection | always accept_connection connection_alias connection_mode connection_properties local_domain_info remote_domain_info | counted connection_properties.cross_cluster_search local_domain_info remote_domain_info | kept connection_mode connection_properties | arguments accept_connection,connection_alias,connection_mode,connection_properties,local_domain_info,remote_domain_info connection_properties=cross_cluster_search local_domain_info=domain_name,owner_id,region remote_domain_info=domain_name,owner_id,region
+aws_opensearch_package | unrated
+aws_opensearch_package_association | unrated
 aws_opensearch_vpc_endpoint | always domain_arn | arguments domain_arn,vpc_options vpc_options=security_group_ids,subnet_ids
 aws_opensearchserverless_access_policy | always name type | refreshes policy_version | strict | arguments description,name,policy,type
 aws_opensearchserverless_collection | always collection_group_name encryption_config name standby_replicas type | kept encryption_config standby_replicas type vector_options | strict | arguments collection_group_name,description,encryption_config,name,standby_replicas,tags,type,vector_options | tagged | data
+aws_opensearchserverless_collection_group | unrated
+aws_opensearchserverless_lifecycle_policy | unrated
+aws_opensearchserverless_security_config | unrated
 aws_opensearchserverless_security_policy | always name type | refreshes policy_version | strict | arguments description,name,policy,type
+aws_opensearchserverless_vpc_endpoint | unrated
+aws_opsworks_application | unrated
+aws_opsworks_custom_layer | unrated
+aws_opsworks_ecs_cluster_layer | unrated
+aws_opsworks_ganglia_layer | unrated
+aws_opsworks_haproxy_layer | unrated
+aws_opsworks_java_app_layer | unrated
+aws_opsworks_memcached_layer | unrated
+aws_opsworks_mysql_layer | unrated
+aws_opsworks_nodejs_app_layer | unrated
+aws_opsworks_permission | unrated
+aws_opsworks_php_app_layer | unrated
+aws_opsworks_rails_app_layer | unrated
+aws_opsworks_rds_db_instance | unrated
+aws_opsworks_static_web_layer | unrated
+aws_opsworks_user_profile | unrated
 aws_organizations_account | always email iam_user_access_to_billing role_name | kept parent_id | arguments close_on_deletion,create_govcloud,email,iam_user_access_to_billing,name,parent_id,role_name,tags | tagged | data contents
+aws_organizations_aws_service_access | unrated
 aws_organizations_delegated_administrator | always account_id service_principal | arguments account_id,service_principal
 aws_organizations_organization | sometimes feature_set | defaults feature_set=ALL | arguments aws_service_access_principals,enabled_policy_types,feature_set,return_organization_only
 aws_organizations_organizational_unit | always parent_id | arguments name,parent_id,tags | tagged
 aws_organizations_policy | always type | defaults type=SERVICE_CONTROL_POLICY | arguments content,description,name,skip_destroy,tags,type | tagged
 aws_organizations_policy_attachment | always policy_id target_id | arguments policy_id,skip_destroy,target_id
+aws_organizations_resource_policy | unrated
+aws_organizations_tag | unrated
+aws_osis_pipeline_endpoint | unrated
+aws_osis_resource_policy | unrated
+aws_outposts_capacity_task | unrated
+aws_paymentcryptography_key | unrated | data key
+aws_paymentcryptography_key_alias | unrated
+aws_pinpoint_adm_channel | unrated
+aws_pinpoint_apns_channel | unrated
+aws_pinpoint_apns_sandbox_channel | unrated
+aws_pinpoint_apns_voip_channel | unrated
+aws_pinpoint_apns_voip_sandbox_channel | unrated
 aws_pinpoint_app | always name name_prefix | kept name name_prefix | arguments campaign_hook,limits,name,name_prefix,quiet_time,tags campaign_hook=lambda_function_name,mode,web_url limits=daily,maximum_duration,messages_per_second,total quiet_time=end,start | tagged | data
+aws_pinpoint_baidu_channel | unrated
+aws_pinpoint_email_channel | unrated
+aws_pinpoint_email_template | unrated
+aws_pinpoint_event_stream | unrated
+aws_pinpoint_gcm_channel | unrated
 aws_pinpoint_sms_channel | always application_id | defaults enabled=true | arguments application_id,enabled,sender_id,short_code
+aws_pinpointsmsvoicev2_configuration_set | unrated
+aws_pinpointsmsvoicev2_event_destination | unrated
+aws_pinpointsmsvoicev2_opt_out_list | unrated | data
+aws_pinpointsmsvoicev2_phone_number | unrated | data address
 aws_pipes_pipe | always name name_prefix source source_parameters.activemq_broker_parameters.queue_name source_parameters.dynamodb_stream_parameters.starting_position source_parameters.kinesis_stream_parameters.starting_position source_parameters.kinesis_stream_parameters.starting_position_timestamp source_parameters.managed_streaming_kafka_parameters.starting_position source_parameters.managed_streaming_kafka_parameters.topic_name source_parameters.rabbitmq_broker_parameters.queue_name source_parameters.rabbitmq_broker_parameters.virtual_host source_parameters.self_managed_kafka_parameters.additional_bootstrap_servers source_parameters.self_managed_kafka_parameters.consumer_group_id source_parameters.self_managed_kafka_parameters.starting_position source_parameters.self_managed_kafka_parameters.topic_name | kept name name_prefix source_parameters | defaults description=ManagedbyTerraform desired_state=? | sets source_parameters.self_managed_kafka_parameters.additional_bootstrap_servers | arguments description,desired_state,enrichment,enrichment_parameters,kms_key_identifier,log_configuration,name,name_prefix,role_arn,source,source_parameters,tags,target,target_parameters enrichment_parameters=http_parameters,input_template log_configuration=cloudwatch_logs_log_destination,firehose_log_destination,include_execution_data,level,s3_log_destination source_parameters=activemq_broker_parameters,dynamodb_stream_parameters,filter_criteria,kinesis_stream_parameters,managed_streaming_kafka_parameters,rabbitmq_broker_parameters,self_managed_kafka_parameters,sqs_queue_parameters target_parameters=batch_job_parameters,cloudwatch_logs_parameters,ecs_task_parameters,eventbridge_event_bus_parameters,http_parameters,input_template,kinesis_stream_parameters,lambda_function_parameters,redshift_data_parameters,sagemaker_pipeline_parameters,sqs_queue_parameters,step_function_state_machine_parameters | tagged
 aws_placement_group | always name partition_count spread_level strategy | kept partition_count spread_level | arguments name,partition_count,spread_level,strategy,tags | tagged
+aws_prometheus_alert_manager_definition | unrated
+aws_prometheus_anomaly_detector | unrated
+aws_prometheus_query_logging_configuration | unrated
+aws_prometheus_resource_policy | unrated
+aws_prometheus_rule_group_namespace | unrated
+aws_prometheus_scraper | unrated
+aws_prometheus_scraper_logging_configuration | unrated
 aws_prometheus_workspace | always kms_key_arn | sometimes alias | arguments alias,kms_key_arn,logging_configuration,tags logging_configuration=log_group_arn | tagged | data
+aws_prometheus_workspace_configuration | unrated
+aws_proxy_protocol_policy | unrated
+aws_qbusiness_application | unrated | data
 aws_qldb_ledger | always name | kept kms_key name | defaults deletion_protection=true | arguments deletion_protection,kms_key,name,permissions_mode,tags | tagged | data
+aws_qldb_stream | unrated
+aws_quicksight_account_settings | unrated
 aws_quicksight_account_subscription | always account_name active_directory_name admin_group admin_pro_group authentication_method author_group author_pro_group aws_account_id contact_number directory_id edition email_address first_name iam_identity_center_instance_arn last_name notification_email reader_group reader_pro_group realm | kept aws_account_id | arguments account_name,active_directory_name,admin_group,admin_pro_group,authentication_method,author_group,author_pro_group,aws_account_id,contact_number,directory_id,edition,email_address,first_name,iam_identity_center_instance_arn,last_name,notification_email,reader_group,reader_pro_group,realm | data
+aws_quicksight_custom_permissions | unrated
 aws_quicksight_data_set | always aws_account_id data_set_id use_as | sometimes column_groups.geo_spatial_column_group.country_code column_groups.geo_spatial_column_group.name field_folders.columns@-6.45 field_folders.description field_folders.field_folders_id@-6.45 logical_table_map permissions physical_table_map refresh_properties.refresh_configuration.incremental_refresh.lookback_window.size_unit row_level_permission_data_set row_level_permission_tag_configuration.status row_level_permission_tag_configuration.tag_rules.match_all_value row_level_permission_tag_configuration.tag_rules.tag_key row_level_permission_tag_configuration.tag_rules.tag_multi_value_delimiter | kept aws_account_id data_set_usage_configuration logical_table_map | sets field_folders logical_table_map permissions permissions.actions physical_table_map | arguments aws_account_id,column_groups,column_level_permission_rules,data_set_id,data_set_usage_configuration,field_folders,import_mode,logical_table_map,name,permissions,physical_table_map,refresh_properties,row_level_permission_data_set,row_level_permission_tag_configuration,tags,use_as column_groups=geo_spatial_column_group column_level_permission_rules=column_names,principals data_set_usage_configuration=disable_use_as_direct_query_source,disable_use_as_imported_source field_folders=columns,description,field_folders_id logical_table_map=alias,data_transforms,logical_table_map_id,source permissions=actions,principal physical_table_map=custom_sql,physical_table_map_id,relational_table,s3_source refresh_properties=refresh_configuration row_level_permission_data_set=arn,format_version,namespace,permission_policy,status row_level_permission_tag_configuration=status,tag_rules | tagged
 aws_quicksight_data_source | always aws_account_id data_source_id type | sometimes permission vpc_connection_properties | kept aws_account_id ssl_properties | sets permission permission.actions | secret credentials | arguments aws_account_id,credentials,data_source_id,name,parameters,permission,ssl_properties,tags,type,vpc_connection_properties credentials=copy_source_arn,credential_pair,secret_arn parameters=amazon_elasticsearch,athena,aurora,aurora_postgresql,aws_iot_analytics,databricks,jira,maria_db,mysql,oracle,postgresql,presto,rds,redshift,s3,service_now,snowflake,spark,sql_server,teradata,twitter permission=actions,principal ssl_properties=disable_ssl vpc_connection_properties=vpc_connection_arn | tagged
+aws_quicksight_folder | unrated
+aws_quicksight_folder_membership | unrated
 aws_quicksight_group | always aws_account_id group_name namespace | kept aws_account_id | defaults namespace=default | arguments aws_account_id,description,group_name,namespace
+aws_quicksight_group_membership | unrated
+aws_quicksight_iam_policy_assignment | unrated
+aws_quicksight_ingestion | unrated
+aws_quicksight_ip_restriction | unrated
+aws_quicksight_key_registration | unrated
+aws_quicksight_namespace | unrated | data
 aws_quicksight_refresh_schedule | always aws_account_id data_set_id schedule_id | kept aws_account_id | strict | arguments aws_account_id,data_set_id,schedule,schedule_id schedule=refresh_type,schedule_frequency,start_after_date_time
+aws_quicksight_role_custom_permission | unrated
+aws_quicksight_role_membership | unrated
+aws_quicksight_template | unrated
+aws_quicksight_template_alias | unrated
+aws_quicksight_theme | unrated
+aws_quicksight_user_custom_permission | unrated
 aws_quicksight_vpc_connection | always aws_account_id vpc_connection_id | kept aws_account_id | strict | arguments aws_account_id,dns_resolvers,name,role_arn,security_group_ids,subnet_ids,tags,vpc_connection_id | tagged
+aws_ram_permission | unrated
 aws_ram_principal_association | always principal resource_share_arn | arguments principal,resource_share_arn
 aws_ram_resource_association | always resource_arn resource_share_arn | arguments resource_arn,resource_share_arn
 aws_ram_resource_share | always permission_arns resource_share_configuration | kept permission_arns resource_share_configuration resource_share_configuration.retain_sharing_on_account_leave_organization | sets permission_arns | arguments allow_external_principals,name,permission_arns,resource_share_configuration,tags resource_share_configuration=retain_sharing_on_account_leave_organization | tagged
+aws_ram_resource_share_accepter | unrated
+aws_ram_resource_share_associations_exclusive | unrated
+aws_ram_sharing_with_organization | unrated
+aws_rds_certificate | unrated
 aws_rds_cluster | always availability_zones cluster_identifier cluster_identifier_prefix cluster_scalability_type database_name db_subnet_group_name db_system_id engine engine_mode kms_key_id master_username restore_to_point_in_time s3_import snapshot_identifier source_region storage_encrypted | sometimes storage_type | counted restore_to_point_in_time | kept allocated_storage apply_immediately auto_minor_version_upgrade availability_zones backup_retention_period ca_certificate_identifier cluster_identifier cluster_identifier_prefix cluster_members cluster_scalability_type database_insights_mode database_name db_cluster_parameter_group_name db_subnet_group_name db_system_id engine_lifecycle_support engine_version iam_roles kms_key_id master_user_secret_kms_key_id master_username monitoring_interval monitoring_role_arn network_type performance_insights_kms_key_id performance_insights_retention_period port preferred_backup_window preferred_maintenance_window storage_encrypted storage_type vpc_security_group_ids | defaults delete_automated_backups=true engine_mode=provisioned | sets availability_zones | loose engine_mode=presence snapshot_identifier=presence | id cluster_identifier | secret master_password master_password_wo | arguments allocated_storage,allow_major_version_upgrade,apply_immediately,auto_minor_version_upgrade,availability_zones,backtrack_window,backup_retention_period,ca_certificate_identifier,cluster_identifier,cluster_identifier_prefix,cluster_members,cluster_scalability_type,copy_tags_to_snapshot,database_insights_mode,database_name,db_cluster_instance_class,db_cluster_parameter_group_name,db_instance_parameter_group_name,db_subnet_group_name,db_system_id,delete_automated_backups,deletion_protection,domain,domain_iam_role_name,enable_global_write_forwarding,enable_http_endpoint,enable_local_write_forwarding,enabled_cloudwatch_logs_exports,engine,engine_lifecycle_support,engine_mode,engine_version,final_snapshot_identifier,global_cluster_identifier,iam_database_authentication_enabled,iam_roles,iops,kms_key_id,manage_master_user_password,master_password,master_password_wo,master_password_wo_version,master_user_secret_kms_key_id,master_username,monitoring_interval,monitoring_role_arn,network_type,performance_insights_enabled,performance_insights_kms_key_id,performance_insights_retention_period,port,preferred_backup_window,preferred_maintenance_window,replication_source_identifier,restore_to_point_in_time,s3_import,scaling_configuration,serverlessv2_scaling_configuration,skip_final_snapshot,snapshot_identifier,source_region,storage_encrypted,storage_type,tags,vpc_security_group_ids restore_to_point_in_time=restore_to_time,restore_type,source_cluster_identifier,source_cluster_resource_id,use_latest_restorable_time s3_import=bucket_name,bucket_prefix,ingestion_role,source_engine,source_engine_version scaling_configuration=auto_pause,max_capacity,min_capacity,seconds_before_timeout,seconds_until_auto_pause,timeout_action serverlessv2_scaling_configuration=max_capacity,min_capacity,seconds_until_auto_pause | tagged | data | unique
 aws_rds_cluster_activity_stream | always engine_native_audit_fields_included kms_key_id mode resource_arn | arguments engine_native_audit_fields_included,kms_key_id,mode,resource_arn
 aws_rds_cluster_endpoint | always cluster_endpoint_identifier cluster_identifier | arguments cluster_endpoint_identifier,cluster_identifier,custom_endpoint_type,excluded_members,static_members,tags | tagged
 aws_rds_cluster_instance | always availability_zone cluster_identifier custom_iam_instance_profile db_subnet_group_name engine identifier identifier_prefix | kept apply_immediately availability_zone ca_cert_identifier db_parameter_group_name db_subnet_group_name engine_version identifier identifier_prefix monitoring_role_arn performance_insights_enabled performance_insights_kms_key_id performance_insights_retention_period preferred_backup_window preferred_maintenance_window publicly_accessible | defaults auto_minor_version_upgrade=true | arguments apply_immediately,auto_minor_version_upgrade,availability_zone,ca_cert_identifier,cluster_identifier,copy_tags_to_snapshot,custom_iam_instance_profile,db_parameter_group_name,db_subnet_group_name,engine,engine_version,force_destroy,identifier,identifier_prefix,instance_class,monitoring_interval,monitoring_role_arn,performance_insights_enabled,performance_insights_kms_key_id,performance_insights_retention_period,preferred_backup_window,preferred_maintenance_window,promotion_tier,publicly_accessible,tags | tagged | unique | slow
 aws_rds_cluster_parameter_group | always description family name name_prefix | kept name name_prefix | defaults description=ManagedbyTerraform | hashed parameter=apply_method,name,value | id name | arguments description,family,name,name_prefix,parameter,tags parameter=apply_method,name,value | tagged | unique
 aws_rds_cluster_role_association | always db_cluster_identifier feature_name role_arn | arguments db_cluster_identifier,feature_name,role_arn
+aws_rds_cluster_snapshot_copy | unrated | data
+aws_rds_export_task | unrated
 aws_rds_global_cluster | always database_name engine global_cluster_identifier source_db_cluster_identifier storage_encrypted | kept database_name engine engine_lifecycle_support engine_version source_db_cluster_identifier storage_encrypted | arguments database_name,deletion_protection,engine,engine_lifecycle_support,engine_version,force_destroy,global_cluster_identifier,source_db_cluster_identifier,storage_encrypted,tags | tagged
+aws_rds_instance_state | unrated
+aws_rds_integration | unrated
+aws_rds_reserved_instance | unrated
 aws_rds_shard_group | always db_cluster_identifier db_shard_group_identifier publicly_accessible | kept min_acu publicly_accessible | defaults compute_redundancy=0 | strict | arguments compute_redundancy,db_cluster_identifier,db_shard_group_identifier,max_acu,min_acu,publicly_accessible,tags | tagged
+aws_redshift_authentication_profile | unrated
 aws_redshift_cluster | always cluster_identifier cluster_subnet_group_name master_username snapshot_arn snapshot_cluster_identifier snapshot_identifier | kept aqua_configuration_status availability_zone cluster_parameter_group_name cluster_subnet_group_name cluster_type database_name default_iam_role_arn enhanced_vpc_routing iam_roles kms_key_id master_password_secret_kms_key_id preferred_maintenance_window vpc_security_group_ids | defaults allow_version_upgrade=true automated_snapshot_retention_period=1 cluster_version=1.0 encrypted=true maintenance_track_name=current manual_snapshot_retention_period=-1 number_of_nodes=1 port=5439 | id cluster_identifier | secret master_password master_password_wo | arguments allow_version_upgrade,apply_immediately,aqua_configuration_status,automated_snapshot_retention_period,availability_zone,availability_zone_relocation_enabled,cluster_identifier,cluster_parameter_group_name,cluster_subnet_group_name,cluster_type,cluster_version,database_name,default_iam_role_arn,elastic_ip,encrypted,enhanced_vpc_routing,final_snapshot_identifier,iam_roles,kms_key_id,maintenance_track_name,manage_master_password,manual_snapshot_retention_period,master_password,master_password_secret_kms_key_id,master_password_wo,master_password_wo_version,master_username,multi_az,node_type,number_of_nodes,owner_account,port,preferred_maintenance_window,publicly_accessible,skip_final_snapshot,snapshot_arn,snapshot_cluster_identifier,snapshot_identifier,tags,vpc_security_group_ids | tagged | data | unique
+aws_redshift_cluster_iam_roles | unrated
+aws_redshift_cluster_snapshot | unrated | data
+aws_redshift_data_share_authorization | unrated
+aws_redshift_data_share_consumer_association | unrated
+aws_redshift_endpoint_access | unrated
+aws_redshift_endpoint_authorization | unrated
+aws_redshift_event_subscription | unrated
+aws_redshift_hsm_client_certificate | unrated
+aws_redshift_hsm_configuration | unrated
+aws_redshift_idc_application | unrated
+aws_redshift_integration | unrated
+aws_redshift_logging | unrated
+aws_redshift_namespace_registration | unrated
+aws_redshift_parameter_group | unrated
+aws_redshift_partner | unrated
+aws_redshift_resource_policy | unrated
+aws_redshift_scheduled_action | unrated
+aws_redshift_security_group | unrated
+aws_redshift_snapshot_schedule | unrated
+aws_redshift_snapshot_schedule_association | unrated
 aws_redshift_subnet_group | always name | defaults description=ManagedbyTerraform | arguments description,name,subnet_ids,tags | tagged
+aws_redshift_usage_limit | unrated
 aws_redshiftdata_statement | always cluster_identifier database db_user parameters secret_arn sql statement_name with_event workgroup_name | counted parameters | arguments cluster_identifier,database,db_user,parameters,secret_arn,sql,statement_name,with_event,workgroup_name parameters=name,value
+aws_redshiftserverless_custom_domain_association | unrated
+aws_redshiftserverless_endpoint_access | unrated
 aws_redshiftserverless_namespace | always db_name namespace_name | kept admin_password_secret_kms_key_id admin_username db_name iam_roles kms_key_id | secret admin_user_password admin_username | arguments admin_password_secret_kms_key_id,admin_user_password,admin_user_password_wo,admin_user_password_wo_version,admin_username,db_name,default_iam_role_arn,iam_roles,kms_key_id,log_exports,manage_admin_password,namespace_name,tags | tagged | data | unique
+aws_redshiftserverless_resource_policy | unrated
+aws_redshiftserverless_snapshot | unrated | data
+aws_redshiftserverless_usage_limit | unrated
 aws_redshiftserverless_workgroup | always namespace_name workgroup_name | kept base_capacity config_parameter port price_performance_target security_group_ids subnet_ids track_name | arguments base_capacity,config_parameter,enhanced_vpc_routing,max_capacity,namespace_name,port,price_performance_target,publicly_accessible,security_group_ids,subnet_ids,tags,track_name,workgroup_name config_parameter=parameter_key,parameter_value price_performance_target=enabled,level | tagged
+aws_rekognition_collection | unrated | data
+aws_rekognition_project | unrated | data
+aws_rekognition_stream_processor | unrated
+aws_resiliencehub_resiliency_policy | unrated
+aws_resiliencehubv2_policy | unrated
+aws_resourceexplorer2_index | unrated
+aws_resourceexplorer2_view | unrated
 aws_resourcegroups_group | always name | arguments configuration,description,name,resource_query,tags configuration=parameters,type resource_query=query,type | tagged
+aws_resourcegroups_resource | unrated
 aws_rolesanywhere_profile | kept duration_seconds | arguments accept_role_session_name,duration_seconds,enabled,managed_policy_arns,name,require_instance_properties,role_arns,session_policy,tags | tagged
 aws_rolesanywhere_trust_anchor | always notification_settings | counted notification_settings | kept enabled notification_settings notification_settings.channel notification_settings.enabled notification_settings.event notification_settings.threshold | sets notification_settings | loose notification_settings | arguments enabled,name,notification_settings,source,tags notification_settings=channel,enabled,event,threshold source=source_data,source_type | tagged
 aws_route | always destination_cidr_block destination_ipv6_cidr_block destination_prefix_list_id route_table_id | kept network_interface_id | loose destination_ipv6_cidr_block=cidr | arguments carrier_gateway_id,core_network_arn,destination_cidr_block,destination_ipv6_cidr_block,destination_prefix_list_id,egress_only_gateway_id,gateway_id,local_gateway_id,nat_gateway_id,network_interface_id,odb_network_arn,route_table_id,transit_gateway_id,vpc_endpoint_id,vpc_peering_connection_id
 aws_route53_cidr_collection | always name | refreshes version | strict | arguments name
+aws_route53_cidr_location | unrated
 aws_route53_delegation_set | always reference_name | arguments reference_name
 aws_route53_health_check | always measure_latency reference_name request_interval routing_control_arn type | kept enable_sni failure_threshold regions@6.30- triggers | arguments child_health_threshold,child_healthchecks,cloudwatch_alarm_name,cloudwatch_alarm_region,disabled,enable_sni,failure_threshold,fqdn,insufficient_data_health_status,invert_healthcheck,ip_address,measure_latency,port,reference_name,regions,request_interval,resource_path,routing_control_arn,search_string,tags,triggers,type | tagged
 aws_route53_hosted_zone_dnssec | always hosted_zone_id | defaults signing_status=SIGNING | arguments hosted_zone_id,signing_status
 aws_route53_key_signing_key | always hosted_zone_id name | defaults status=ACTIVE | arguments hosted_zone_id,key_management_service_arn,name,status | data key
 aws_route53_query_log | always cloudwatch_log_group_arn zone_id | arguments cloudwatch_log_group_arn,zone_id
 aws_route53_record | always name type@6.0-6.53 zone_id | kept allow_overwrite | arguments alias,allow_overwrite,cidr_routing_policy,failover_routing_policy,geolocation_routing_policy,geoproximity_routing_policy,health_check_id,latency_routing_policy,multivalue_answer_routing_policy,name,records,set_identifier,ttl,type,weighted_routing_policy,zone_id alias=evaluate_target_health,name,zone_id cidr_routing_policy=collection_id,location_name failover_routing_policy=type geolocation_routing_policy=continent,country,subdivision geoproximity_routing_policy=aws_region,bias,coordinates,local_zone_group latency_routing_policy=region weighted_routing_policy=weight
+aws_route53_records_exclusive | unrated
+aws_route53_resolver_config | unrated
 aws_route53_resolver_dnssec_config | always resource_id | arguments resource_id
 aws_route53_resolver_endpoint | always direction security_group_ids | kept protocols resolver_endpoint_type rni_enhanced_metrics_enabled target_name_server_metrics_enabled | sets security_group_ids | hashed ip_address=ip,subnet_id | arguments direction,ip_address,name,protocols,resolver_endpoint_type,rni_enhanced_metrics_enabled,security_group_ids,tags,target_name_server_metrics_enabled ip_address=ip,ipv6,subnet_id | tagged
+aws_route53_resolver_firewall_config | unrated
 aws_route53_resolver_firewall_domain_list | always name | arguments domains,name,tags | tagged
 aws_route53_resolver_firewall_rule | always confidence_threshold dns_threat_protection firewall_domain_list_id firewall_rule_group_id | defaults firewall_domain_redirection_action=? | arguments action,block_override_dns_type,block_override_domain,block_override_ttl,block_response,confidence_threshold,dns_threat_protection,firewall_domain_list_id,firewall_domain_redirection_action,firewall_rule_group_id,name,priority,q_type
 aws_route53_resolver_firewall_rule_group | always name | arguments name,tags | tagged
 aws_route53_resolver_firewall_rule_group_association | always firewall_rule_group_id vpc_id | kept mutation_protection | arguments firewall_rule_group_id,mutation_protection,name,priority,tags,vpc_id | tagged
 aws_route53_resolver_query_log_config | always destination_arn name | arguments destination_arn,name,tags | tagged
 aws_route53_resolver_query_log_config_association | always resolver_query_log_config_id resource_id | arguments resolver_query_log_config_id,resource_id
-aws_route53_resolver_rule | always domain_name rule_type | sometimes resolver_endpoint_id | loose domain_name | arguments domain_name,name,resolver_endpoint_id,rule_type,tags,target_ip target_ip=ip,ipv6,port,protocol | tagged
+aws_route53_resolver_rule | always domain_name rule_type | sometimes resolver_endpoint_id | loose domain_name=spelling | arguments domain_name,name,resolver_endpoint_id,rule_type,tags,target_ip target_ip=ip,ipv6,port,protocol | tagged
 aws_route53_resolver_rule_association | always name resolver_rule_id vpc_id | arguments name,resolver_rule_id,vpc_id
+aws_route53_traffic_policy | unrated
+aws_route53_traffic_policy_instance | unrated
 aws_route53_vpc_association_authorization | always vpc_id vpc_region zone_id | kept vpc_region | arguments vpc_id,vpc_region,zone_id
-aws_route53_zone | always delegation_set_id name | kept enable_accelerated_recovery | defaults comment=ManagedbyTerraform | hashed vpc=vpc_id | loose name | computed name_servers zone_id | arguments comment,delegation_set_id,enable_accelerated_recovery,force_destroy,name,tags,vpc vpc=vpc_id,vpc_region | tagged | data zone
+aws_route53_zone | always delegation_set_id name | kept enable_accelerated_recovery | defaults comment=ManagedbyTerraform | hashed vpc=vpc_id | loose name=spelling | computed name_servers zone_id | arguments comment,delegation_set_id,enable_accelerated_recovery,force_destroy,name,tags,vpc vpc=vpc_id,vpc_region | tagged | data zone
 aws_route53_zone_association | always vpc_id vpc_region zone_id | kept vpc_region | arguments vpc_id,vpc_region,zone_id
-aws_route53domains_domain | always domain_name | refreshes billing_contact expiration_date updated_date | kept billing_contact name_server | defaults admin_privacy=true auto_renew=true billing_privacy=true duration_in_years=1 registrant_privacy=true tech_privacy=true transfer_lock=true | strict | arguments admin_contact,admin_privacy,auto_renew,billing_contact,billing_privacy,domain_name,duration_in_years,name_server,registrant_contact,registrant_privacy,tags,tech_contact,tech_privacy,transfer_lock admin_contact=address_line_1,address_line_2,city,contact_type,country_code,email,extra_param,fax,first_name,last_name,organization_name,phone_number,state,zip_code registrant_contact=address_line_1,address_line_2,city,contact_type,country_code,email,extra_param,fax,first_name,last_name,organization_name,phone_number,state,zip_code tech_contact=address_line_1,address_line_2,city,contact_type,country_code,email,extra_param,fax,first_name,last_name,organization_name,phone_number,state,zip_code | tagged
+aws_route53domains_delegation_signer_record | unrated
+aws_route53domains_domain | always domain_name | refreshes billing_contact expiration_date updated_date | kept billing_contact name_server | defaults admin_privacy=true auto_renew=true billing_privacy=true duration_in_years=1 registrant_privacy=true tech_privacy=true transfer_lock=true | strict | arguments admin_contact,admin_privacy,auto_renew,billing_contact,billing_privacy,domain_name,duration_in_years,name_server,registrant_contact,registrant_privacy,tags,tech_contact,tech_privacy,transfer_lock admin_contact=address_line_1,address_line_2,city,contact_type,country_code,email,extra_param,fax,first_name,last_name,organization_name,phone_number,state,zip_code registrant_contact=address_line_1,address_line_2,city,contact_type,country_code,email,extra_param,fax,first_name,last_name,organization_name,phone_number,state,zip_code tech_contact=address_line_1,address_line_2,city,contact_type,country_code,email,extra_param,fax,first_name,last_name,organization_name,phone_number,state,zip_code | tagged | data zone
 aws_route53domains_registered_domain | kept admin_contact billing_contact name_server registrant_contact tech_contact | defaults admin_privacy=true auto_renew=true billing_privacy=true registrant_privacy=true tech_privacy=true transfer_lock=true | arguments admin_contact,admin_privacy,auto_renew,billing_contact,billing_privacy,domain_name,name_server,registrant_contact,registrant_privacy,tags,tech_contact,tech_privacy,transfer_lock admin_contact=address_line_1,address_line_2,city,contact_type,country_code,email,extra_params,fax,first_name,last_name,organization_name,phone_number,state,zip_code billing_contact=address_line_1,address_line_2,city,contact_type,country_code,email,extra_params,fax,first_name,last_name,organization_name,phone_number,state,zip_code name_server=glue_ips,name registrant_contact=address_line_1,address_line_2,city,contact_type,country_code,email,extra_params,fax,first_name,last_name,organization_name,phone_number,state,zip_code tech_contact=address_line_1,address_line_2,city,contact_type,country_code,email,extra_params,fax,first_name,last_name,organization_name,phone_number,state,zip_code | tagged
+aws_route53profiles_association | unrated
 aws_route53profiles_profile | always name | strict | arguments name,tags | tagged
 aws_route53profiles_resource_association | always name profile_id resource_arn | refreshes owner_id resource_properties resource_type status status_message | kept resource_properties@6.3- | strict | arguments name,profile_id,resource_arn,resource_properties
+aws_route53recoverycontrolconfig_cluster | unrated
+aws_route53recoverycontrolconfig_control_panel | unrated
+aws_route53recoverycontrolconfig_routing_control | unrated
+aws_route53recoverycontrolconfig_safety_rule | unrated
+aws_route53recoveryreadiness_cell | unrated
+aws_route53recoveryreadiness_readiness_check | unrated
+aws_route53recoveryreadiness_recovery_group | unrated
+aws_route53recoveryreadiness_resource_set | unrated
 aws_route_table | always vpc_id | kept propagating_vgws route | hashed route=carrier_gateway_id,cidr_block,core_network_arn,destination_prefix_list_id,egress_only_gateway_id,gateway_id,ipv6_cidr_block,local_gateway_id,nat_gateway_id,network_interface_id,odb_network_arn,transit_gateway_id,vpc_endpoint_id,vpc_peering_connection_id@6.47- route=carrier_gateway_id,cidr_block,core_network_arn,destination_prefix_list_id,egress_only_gateway_id,gateway_id,ipv6_cidr_block,local_gateway_id,nat_gateway_id,network_interface_id,transit_gateway_id,vpc_endpoint_id,vpc_peering_connection_id@-6.47 | arguments propagating_vgws,route,tags,vpc_id route=carrier_gateway_id,cidr_block,core_network_arn,destination_prefix_list_id,egress_only_gateway_id,gateway_id,ipv6_cidr_block,local_gateway_id,nat_gateway_id,network_interface_id,odb_network_arn,transit_gateway_id,vpc_endpoint_id,vpc_peering_connection_id | tagged
 aws_route_table_association | always gateway_id subnet_id | arguments gateway_id,route_table_id,subnet_id
+aws_rum_metrics_destination | unrated
+aws_s3_access_point | unrated
 aws_s3_account_public_access_block | always account_id | kept account_id | arguments account_id,block_public_acls,block_public_policy,ignore_public_acls,restrict_public_buckets
 aws_s3_bucket | always bucket bucket_namespace bucket_prefix object_lock_configuration.object_lock_enabled object_lock_enabled | kept acceleration_status acl bucket bucket_namespace bucket_prefix cors_rule grant lifecycle_rule logging object_lock_configuration object_lock_enabled policy replication_configuration request_payer server_side_encryption_configuration versioning website | defaults object_lock_enabled=false | id bucket | arguments acceleration_status,acl,bucket,bucket_namespace,bucket_prefix,cors_rule,force_destroy,grant,lifecycle_rule,logging,object_lock_configuration,object_lock_enabled,policy,replication_configuration,request_payer,server_side_encryption_configuration,tags,versioning,website cors_rule=allowed_headers,allowed_methods,allowed_origins,expose_headers,max_age_seconds grant=id,permissions,type,uri lifecycle_rule=abort_incomplete_multipart_upload_days,enabled,expiration,id,noncurrent_version_expiration,noncurrent_version_transition,prefix,tags,transition logging=target_bucket,target_prefix object_lock_configuration=object_lock_enabled,rule replication_configuration=role,rules server_side_encryption_configuration=rule versioning=enabled,mfa_delete website=error_document,index_document,redirect_all_requests_to,routing_rules | tagged | data | unique
+aws_s3_bucket_abac | unrated
 aws_s3_bucket_accelerate_configuration | always bucket expected_bucket_owner | arguments bucket,expected_bucket_owner,status
 aws_s3_bucket_acl | always bucket expected_bucket_owner@-6.31 | sometimes expected_bucket_owner@6.31- | refreshes access_control_policy=acl | kept access_control_policy | arguments access_control_policy,acl,bucket,expected_bucket_owner access_control_policy=grant,owner
 aws_s3_bucket_analytics_configuration | always bucket name | arguments bucket,filter,name,storage_class_analysis filter=prefix,tags storage_class_analysis=data_export
@@ -32899,39 +33761,129 @@ aws_s3_bucket_versioning | always bucket expected_bucket_owner@-6.31 | sometimes
 aws_s3_bucket_website_configuration | always bucket expected_bucket_owner@-6.31 | sometimes expected_bucket_owner@6.31- | kept routing_rule routing_rules | arguments bucket,error_document,expected_bucket_owner,index_document,redirect_all_requests_to,routing_rule,routing_rules error_document=key index_document=suffix redirect_all_requests_to=host_name,protocol routing_rule=condition,redirect
 aws_s3_directory_bucket | unrated | always bucket data_redundancy location type | counted location@6.2- | refreshes data_redundancy | kept data_redundancy | defaults force_destroy=false location.type=? type=? | strict | tagged | data
 aws_s3_object | always bucket key | refreshes etag version_id | kept acl bucket_key_enabled content_type etag kms_key_id server_side_encryption storage_class | arguments acl,bucket,bucket_key_enabled,cache_control,checksum_algorithm,content,content_base64,content_disposition,content_encoding,content_language,content_type,etag,force_destroy,key,kms_key_id,metadata,object_lock_legal_hold_status,object_lock_mode,object_lock_retain_until_date,override_provider,server_side_encryption,source,source_hash,storage_class,tags,website_redirect override_provider=default_tags | tagged
+aws_s3_object_copy | unrated
+aws_s3control_access_grant | unrated
+aws_s3control_access_grants_instance | unrated
+aws_s3control_access_grants_instance_resource_policy | unrated
+aws_s3control_access_grants_location | unrated
+aws_s3control_access_point_policy | unrated
+aws_s3control_bucket | unrated | data
+aws_s3control_bucket_lifecycle_configuration | unrated
+aws_s3control_bucket_policy | unrated
+aws_s3control_directory_bucket_access_point_scope | unrated
+aws_s3control_multi_region_access_point | unrated
+aws_s3control_multi_region_access_point_policy | unrated
+aws_s3control_multi_region_access_point_routes | unrated
+aws_s3control_object_lambda_access_point | unrated
+aws_s3control_object_lambda_access_point_policy | unrated
+aws_s3control_storage_lens_configuration | unrated
 aws_s3files_access_point | always file_system_id posix_user root_directory | counted posix_user root_directory root_directory.creation_permissions | sets posix_user.secondary_gids | strict | arguments file_system_id,posix_user,root_directory,tags posix_user=gid,secondary_gids,uid root_directory=creation_permissions,path | tagged
 aws_s3files_file_system | always bucket kms_key_id prefix role_arn | kept kms_key_id | strict | arguments accept_bucket_warning,bucket,kms_key_id,prefix,role_arn,tags | tagged | data
+aws_s3files_file_system_policy | unrated
 aws_s3files_mount_target | always file_system_id subnet_id | refreshes ipv4_address ipv6_address security_groups status status_message | kept ipv4_address ipv6_address security_groups | strict | arguments file_system_id,ip_address_type,ipv4_address,ipv6_address,security_groups,subnet_id
+aws_s3files_synchronization_configuration | unrated
+aws_s3outposts_endpoint | unrated
 aws_s3tables_namespace | always namespace table_bucket_arn | strict | arguments namespace,table_bucket_arn
 aws_s3tables_table | always encryption_configuration metadata table_bucket_arn | counted metadata metadata.iceberg metadata.iceberg.schema metadata.iceberg.schema.field | refreshes modified_at modified_by | kept encryption_configuration maintenance_configuration | defaults metadata.iceberg.schema.field=? | strict | arguments encryption_configuration,format,maintenance_configuration,metadata,name,namespace,table_bucket_arn,tags metadata=iceberg | tagged | data
 aws_s3tables_table_bucket | always name | kept encryption_configuration@6.34- maintenance_configuration | defaults force_destroy=false | strict | arguments encryption_configuration,force_destroy,maintenance_configuration,name,tags | tagged | data
 aws_s3tables_table_bucket_policy | always table_bucket_arn | strict | arguments resource_policy,table_bucket_arn
+aws_s3tables_table_bucket_replication | unrated
 aws_s3tables_table_policy | always name namespace table_bucket_arn | strict | arguments name,namespace,resource_policy,table_bucket_arn
+aws_s3tables_table_replication | unrated
 aws_s3vectors_index | always data_type dimension distance_metric encryption_configuration index_name metadata_configuration vector_bucket_name | counted metadata_configuration | kept encryption_configuration | sets metadata_configuration.non_filterable_metadata_keys | strict | arguments data_type,dimension,distance_metric,encryption_configuration,index_name,metadata_configuration,tags,vector_bucket_name metadata_configuration=non_filterable_metadata_keys | tagged | data
 aws_s3vectors_vector_bucket | always encryption_configuration vector_bucket_name | kept encryption_configuration | defaults force_destroy=false | loose encryption_configuration=presence | strict | arguments encryption_configuration,force_destroy,tags,vector_bucket_name | tagged | data
 aws_s3vectors_vector_bucket_policy | always vector_bucket_arn | strict | arguments policy,vector_bucket_arn
+aws_sagemaker_algorithm | unrated
+aws_sagemaker_app | unrated
+aws_sagemaker_app_image_config | unrated
+aws_sagemaker_code_repository | unrated
+aws_sagemaker_data_quality_job_definition | unrated
+aws_sagemaker_device | unrated
+aws_sagemaker_device_fleet | unrated
+aws_sagemaker_domain | unrated | data
 aws_sagemaker_endpoint | always name | counted deployment_config.auto_rollback_configuration | kept name | arguments deployment_config,endpoint_config_name,name,tags deployment_config=auto_rollback_configuration,blue_green_update_policy,rolling_update_policy | tagged
 aws_sagemaker_endpoint_configuration | always async_inference_config data_capture_config execution_role_arn kms_key_arn name name_prefix production_variants shadow_production_variants | counted async_inference_config async_inference_config.client_config async_inference_config.output_config async_inference_config.output_config.notification_config data_capture_config data_capture_config.capture_content_type_header data_capture_config.capture_options production_variants.capacity_reservation_config production_variants.core_dump_config production_variants.managed_instance_scaling production_variants.routing_config production_variants.serverless_config shadow_production_variants.capacity_reservation_config shadow_production_variants.core_dump_config shadow_production_variants.managed_instance_scaling shadow_production_variants.routing_config shadow_production_variants.serverless_config | kept name name_prefix production_variants.variant_name production_variants.volume_size_in_gb shadow_production_variants.variant_name | defaults production_variants.initial_variant_weight=1 shadow_production_variants.initial_variant_weight=1 | sets async_inference_config.output_config.notification_config.include_inference_response_in data_capture_config.capture_content_type_header.csv_content_types data_capture_config.capture_content_type_header.json_content_types | loose production_variants.initial_variant_weight@6.21- production_variants=presence shadow_production_variants.initial_variant_weight@6.21- shadow_production_variants=presence | arguments async_inference_config,data_capture_config,execution_role_arn,kms_key_arn,name,name_prefix,production_variants,shadow_production_variants,tags async_inference_config=client_config,output_config data_capture_config=capture_content_type_header,capture_options,destination_s3_uri,enable_capture,initial_sampling_percentage,kms_key_id production_variants=accelerator_type,capacity_reservation_config,container_startup_health_check_timeout_in_seconds,core_dump_config,enable_ssm_access,inference_ami_version,initial_instance_count,initial_variant_weight,instance_type,managed_instance_scaling,model_data_download_timeout_in_seconds,model_name,routing_config,serverless_config,variant_name,volume_size_in_gb shadow_production_variants=accelerator_type,capacity_reservation_config,container_startup_health_check_timeout_in_seconds,core_dump_config,enable_ssm_access,inference_ami_version,initial_instance_count,initial_variant_weight,instance_type,managed_instance_scaling,model_data_download_timeout_in_seconds,model_name,routing_config,serverless_config,variant_name,volume_size_in_gb | tagged
+aws_sagemaker_feature_group | unrated | data
+aws_sagemaker_flow_definition | unrated
+aws_sagemaker_hub_content_reference | unrated
+aws_sagemaker_human_task_ui | unrated
+aws_sagemaker_hyper_parameter_tuning_job | unrated
+aws_sagemaker_labeling_job | unrated
+aws_sagemaker_mlflow_app | unrated | data
+aws_sagemaker_mlflow_tracking_server | unrated | data
 aws_sagemaker_model | always container enable_network_isolation execution_role_arn name primary_container vpc_config@6.26- | counted container.additional_model_data_source.s3_data_source.model_access_config container.multi_model_config inference_execution_config primary_container.additional_model_data_source.s3_data_source.model_access_config primary_container.model_data_source.s3_data_source.model_access_config primary_container.multi_model_config vpc_config | kept container.additional_model_data_source container.model_data_source inference_execution_config name primary_container.additional_model_data_source primary_container.model_data_source | defaults container.mode=? primary_container.mode=? | sets vpc_config.security_group_ids vpc_config.subnets | arguments container,enable_network_isolation,execution_role_arn,inference_execution_config,name,primary_container,tags,vpc_config container=additional_model_data_source,container_hostname,environment,image,image_config,inference_specification_name,mode,model_data_source,model_data_url,model_package_name,multi_model_config inference_execution_config=mode primary_container=additional_model_data_source,container_hostname,environment,image,image_config,inference_specification_name,mode,model_data_source,model_data_url,model_package_name,multi_model_config vpc_config=security_group_ids,subnets | tagged
+aws_sagemaker_model_card | unrated
+aws_sagemaker_model_card_export_job | unrated
+aws_sagemaker_model_package_group | unrated | data
+aws_sagemaker_model_package_group_policy | unrated
+aws_sagemaker_monitoring_schedule | unrated
+aws_sagemaker_notebook_instance | unrated | data
+aws_sagemaker_notebook_instance_lifecycle_configuration | unrated
+aws_sagemaker_pipeline | unrated
+aws_sagemaker_servicecatalog_portfolio_status | unrated
+aws_sagemaker_space | unrated | data
+aws_sagemaker_studio_lifecycle_config | unrated
+aws_sagemaker_workforce | unrated
+aws_sagemaker_workteam | unrated
+aws_savingsplans_savings_plan | unrated
 aws_scheduler_schedule | always group_name name name_prefix | kept action_after_completion group_name name name_prefix | defaults schedule_expression_timezone=UTC state=ENABLED | hashed target.ecs_parameters.capacity_provider_strategy=base,capacity_provider,weight@-6.30 target.ecs_parameters.placement_constraints=expression,type@-6.30 target.ecs_parameters.placement_strategy=field,type@-6.30 target.sagemaker_pipeline_parameters.pipeline_parameter=name,value@-6.30 | arguments action_after_completion,description,end_date,flexible_time_window,group_name,kms_key_arn,name,name_prefix,schedule_expression,schedule_expression_timezone,start_date,state,target flexible_time_window=maximum_window_in_minutes,mode target=arn,dead_letter_config,ecs_parameters,eventbridge_parameters,input,kinesis_parameters,retry_policy,role_arn,sagemaker_pipeline_parameters,sqs_parameters | unique
 aws_scheduler_schedule_group | always name name_prefix | kept name name_prefix | arguments name,name_prefix,tags | tagged
 aws_schemas_discoverer | always source_arn | arguments description,source_arn,tags | tagged
+aws_schemas_registry_policy | unrated
+aws_schemas_schema | unrated
+aws_secretsmanager_random_password | unrated
 aws_secretsmanager_secret | always name name_prefix type | kept name name_prefix policy replica | defaults recovery_window_in_days=30 | hashed replica=kms_key_id,region | arguments description,force_overwrite_replica_secret,kms_key_id,name,name_prefix,policy,recovery_window_in_days,replica,tags,type replica=kms_key_id,region | tagged | data | unique
 aws_secretsmanager_secret_policy | always secret_arn | arguments block_public_policy,policy,secret_arn
 aws_secretsmanager_secret_rotation | always secret_id | defaults rotate_immediately=true | arguments external_secret_rotation_metadata,external_secret_rotation_role_arn,rotate_immediately,rotation_lambda_arn,rotation_rules,secret_id external_secret_rotation_metadata=key,value rotation_rules=automatically_after_days,duration,schedule_expression
 aws_secretsmanager_secret_version | always secret_binary secret_id secret_string secret_string_wo_version@-6.45 | sometimes secret_string_wo@6.45- secret_string_wo_version@6.45- | kept version_stages | loose secret_string=presence | secret secret_binary secret_string secret_string_wo | arguments secret_binary,secret_id,secret_string,secret_string_wo,secret_string_wo_version,version_stages
+aws_secretsmanager_tag | unrated
 aws_security_group | always description name name_prefix vpc_id | kept egress ingress name name_prefix vpc_id | defaults description=ManagedbyTerraform | hashed egress=cidr_blocks,description,from_port,ipv6_cidr_blocks,prefix_list_ids,protocol,security_groups,self,to_port ingress=cidr_blocks,description,from_port,ipv6_cidr_blocks,prefix_list_ids,protocol,security_groups,self,to_port | arguments description,egress,ingress,name,name_prefix,revoke_rules_on_delete,tags,vpc_id egress=cidr_blocks,description,from_port,ipv6_cidr_blocks,prefix_list_ids,protocol,security_groups,self,to_port ingress=cidr_blocks,description,from_port,ipv6_cidr_blocks,prefix_list_ids,protocol,security_groups,self,to_port | tagged | unique
 aws_security_group_rule | always cidr_blocks from_port ipv6_cidr_blocks prefix_list_ids protocol security_group_id self source_security_group_id to_port type | unless from_port=protocol:-1,all to_port=protocol:-1,all | kept source_security_group_id | synonyms protocol=-1,all protocol=1,icmp protocol=17,udp protocol=58,icmpv6 protocol=6,tcp | arguments cidr_blocks,description,from_port,ipv6_cidr_blocks,prefix_list_ids,protocol,security_group_id,self,source_security_group_id,to_port,type
+aws_securityhub_action_target | unrated
+aws_securityhub_aggregator_v2 | unrated
+aws_securityhub_automation_rule | unrated
+aws_securityhub_automation_rule_v2 | unrated
 aws_securityhub_configuration_policy | arguments configuration_policy,description,name configuration_policy=enabled_standard_arns,security_controls_configuration,service_enabled
 aws_securityhub_configuration_policy_association | always target_id | arguments policy_id,target_id
+aws_securityhub_connector_v2 | unrated
 aws_securityhub_finding_aggregator | arguments linking_mode,specified_regions
+aws_securityhub_insight | unrated
+aws_securityhub_invite_accepter | unrated
+aws_securityhub_member | unrated
 aws_securityhub_organization_admin_account | always admin_account_id | arguments admin_account_id
 aws_securityhub_organization_configuration | kept auto_enable_standards organization_configuration | arguments auto_enable,auto_enable_standards,organization_configuration organization_configuration=configuration_type
+aws_securityhub_product_subscription | unrated
 aws_securityhub_standards_control | always standards_control_arn | kept disabled_reason | arguments control_status,disabled_reason,standards_control_arn
+aws_securityhub_standards_control_association | unrated
 aws_securityhub_standards_subscription | always standards_arn | arguments standards_arn
+aws_securitylake_aws_log_source | unrated
+aws_securitylake_data_lake | unrated | data
+aws_securitylake_subscriber | unrated
+aws_securitylake_subscriber_notification | unrated
 aws_service_discovery_http_namespace | always description name | arguments description,name,tags | tagged
+aws_service_discovery_instance | unrated
 aws_service_discovery_private_dns_namespace | always name vpc | arguments description,name,tags,vpc | tagged
+aws_service_discovery_public_dns_namespace | unrated | data zone
 aws_service_discovery_service | always dns_config.dns_records.type dns_config.namespace_id dns_config.routing_policy health_check_config.type health_check_custom_config name namespace_id type | sometimes type | counted health_check_custom_config | kept namespace_id type | defaults dns_config.routing_policy=? | arguments description,dns_config,force_destroy,health_check_config,health_check_custom_config,name,namespace_id,tags,type dns_config=dns_records,namespace_id,routing_policy health_check_config=failure_threshold,resource_path,type health_check_custom_config=failure_threshold | tagged
+aws_servicecatalog_budget_resource_association | unrated
+aws_servicecatalog_constraint | unrated
+aws_servicecatalog_organizations_access | unrated
+aws_servicecatalog_portfolio | unrated
+aws_servicecatalog_portfolio_share | unrated
+aws_servicecatalog_principal_portfolio_association | unrated
+aws_servicecatalog_product | unrated
+aws_servicecatalog_product_portfolio_association | unrated
+aws_servicecatalog_provisioning_artifact | unrated
+aws_servicecatalog_service_action | unrated
+aws_servicecatalog_tag_option | unrated
+aws_servicecatalog_tag_option_resource_association | unrated
+aws_servicecatalogappregistry_application | unrated
+aws_servicecatalogappregistry_attribute_group | unrated
+aws_servicecatalogappregistry_attribute_group_association | unrated
+aws_servicequotas_auto_management | unrated
+aws_servicequotas_service_quota | unrated
+aws_servicequotas_template | unrated
+aws_servicequotas_template_association | unrated
 aws_ses_active_receipt_rule_set | arguments rule_set_name
 aws_ses_configuration_set | always name | defaults sending_enabled=true | arguments delivery_options,name,reputation_metrics_enabled,sending_enabled,tracking_options delivery_options=tls_policy tracking_options=custom_redirect_domain
 aws_ses_domain_dkim | always domain | arguments domain
@@ -32941,13 +33893,25 @@ aws_ses_domain_mail_from | always domain | defaults behavior_on_mx_failure=? | a
 aws_ses_email_identity | always email | arguments email
 aws_ses_event_destination | always configuration_set_name enabled matching_types name | counted cloudwatch_destination kinesis_destination sns_destination | sets matching_types | arguments cloudwatch_destination,configuration_set_name,enabled,kinesis_destination,matching_types,name,sns_destination cloudwatch_destination=default_value,dimension_name,value_source kinesis_destination=role_arn,stream_arn sns_destination=topic_arn
 aws_ses_identity_notification_topic | always identity notification_type | arguments identity,include_original_headers,notification_type,topic_arn
+aws_ses_identity_policy | unrated
+aws_ses_receipt_filter | unrated
 aws_ses_receipt_rule | always name rule_set_name | kept tls_policy | arguments add_header_action,after,bounce_action,enabled,lambda_action,name,recipients,rule_set_name,s3_action,scan_enabled,sns_action,stop_action,tls_policy,workmail_action add_header_action=header_name,header_value,position bounce_action=message,position,sender,smtp_reply_code,status_code,topic_arn lambda_action=function_arn,invocation_type,position,topic_arn s3_action=bucket_name,iam_role_arn,kms_key_arn,object_key_prefix,position,topic_arn sns_action=encoding,position,topic_arn stop_action=position,scope,topic_arn workmail_action=organization_arn,position,topic_arn
 aws_ses_receipt_rule_set | always rule_set_name | arguments rule_set_name
+aws_ses_template | unrated
 aws_sesv2_account_suppression_attributes | strict | arguments suppressed_reasons
+aws_sesv2_account_vdm_attributes | unrated
 aws_sesv2_configuration_set | always configuration_set_name | kept reputation_options sending_options | arguments configuration_set_name,delivery_options,reputation_options,sending_options,suppression_options,tags,tracking_options,vdm_options delivery_options=max_delivery_seconds,sending_pool_name,tls_policy reputation_options=reputation_metrics_enabled sending_options=sending_enabled suppression_options=suppressed_reasons tracking_options=custom_redirect_domain,https_policy vdm_options=dashboard_options,guardian_options | tagged
 aws_sesv2_configuration_set_event_destination | always configuration_set_name event_destination_name | arguments configuration_set_name,event_destination,event_destination_name event_destination=cloud_watch_destination,enabled,event_bridge_destination,kinesis_firehose_destination,matching_event_types,pinpoint_destination,sns_destination
+aws_sesv2_contact_list | unrated | data
+aws_sesv2_dedicated_ip_assignment | unrated
 aws_sesv2_email_identity | always email_identity | kept dkim_signing_attributes | secret dkim_signing_attributes | arguments configuration_set_name,dkim_signing_attributes,email_identity,tags dkim_signing_attributes=domain_signing_private_key,domain_signing_selector,next_signing_key_length | tagged
+aws_sesv2_email_identity_feedback_attributes | unrated
 aws_sesv2_email_identity_mail_from_attributes | always email_identity | defaults behavior_on_mx_failure=? | arguments behavior_on_mx_failure,email_identity,mail_from_domain
+aws_sesv2_email_identity_policy | unrated
+aws_sesv2_tenant | unrated
+aws_sesv2_tenant_resource_association | unrated
+aws_sfn_activity | unrated
+aws_sfn_alias | unrated
 aws_sfn_state_machine | always name name_prefix type | refreshes revision_id=definition,publish,type state_machine_version_arn=definition,publish,type | kept encryption_configuration logging_configuration name name_prefix tracing_configuration | defaults type=STANDARD | arguments definition,encryption_configuration,logging_configuration,name,name_prefix,publish,role_arn,tags,tracing_configuration,type encryption_configuration=kms_data_key_reuse_period_seconds,kms_key_id,type logging_configuration=include_execution_data,level,log_destination tracing_configuration=enabled | tagged | unique
 aws_shield_application_layer_automatic_response | always resource_arn | strict | arguments action,resource_arn
 aws_shield_drt_access_log_bucket_association | always log_bucket role_arn_association_id | strict | arguments log_bucket,role_arn_association_id
@@ -32956,64 +33920,233 @@ aws_shield_proactive_engagement | strict | arguments emergency_contact,enabled e
 aws_shield_protection | always name resource_arn | arguments name,resource_arn,tags | tagged
 aws_shield_protection_group | always protection_group_id | arguments aggregation,members,pattern,protection_group_id,resource_type,tags | tagged
 aws_shield_protection_health_check_association | always health_check_arn shield_protection_id | arguments health_check_arn,shield_protection_id
+aws_shield_subscription | unrated
 aws_signer_signing_job | always destination ignore_signing_job_failure profile_name source | counted destination destination.s3 source source.s3 | arguments destination,ignore_signing_job_failure,profile_name,source destination=s3 source=s3
 aws_signer_signing_profile | always name name_prefix platform_id signature_validity_period signing_material signing_parameters | counted signature_validity_period signing_material | kept name name_prefix signature_validity_period signing_material | arguments name,name_prefix,platform_id,signature_validity_period,signing_material,signing_parameters,tags signature_validity_period=type,value signing_material=certificate_arn | tagged
+aws_signer_signing_profile_permission | unrated
+aws_simpledb_domain | unrated | data
+aws_snapshot_create_volume_permission | unrated
+aws_sns_platform_application | unrated | data
 aws_sns_sms_preferences | kept monthly_spend_limit | arguments default_sender_id,default_sms_type,delivery_status_iam_role_arn,delivery_status_success_sampling_rate,monthly_spend_limit,usage_report_s3_bucket
 aws_sns_topic | always fifo_topic name name_prefix | kept fifo_throughput_scope name name_prefix policy signature_version tracing_config | arguments application_failure_feedback_role_arn,application_success_feedback_role_arn,application_success_feedback_sample_rate,archive_policy,content_based_deduplication,delivery_policy,display_name,fifo_throughput_scope,fifo_topic,firehose_failure_feedback_role_arn,firehose_success_feedback_role_arn,firehose_success_feedback_sample_rate,http_failure_feedback_role_arn,http_success_feedback_role_arn,http_success_feedback_sample_rate,kms_master_key_id,lambda_failure_feedback_role_arn,lambda_success_feedback_role_arn,lambda_success_feedback_sample_rate,name,name_prefix,policy,signature_version,sqs_failure_feedback_role_arn,sqs_success_feedback_role_arn,sqs_success_feedback_sample_rate,tags,tracing_config | tagged | unique
 aws_sns_topic_data_protection_policy | always arn | arguments arn,policy
 aws_sns_topic_policy | always arn | arguments arn,policy
 aws_sns_topic_subscription | always endpoint protocol topic_arn | kept filter_policy_scope | defaults confirmation_timeout_in_minutes=1 | arguments confirmation_timeout_in_minutes,delivery_policy,endpoint,endpoint_auto_confirms,filter_policy,filter_policy_scope,protocol,raw_message_delivery,redrive_policy,replay_policy,subscription_role_arn,topic_arn
+aws_spot_datafeed_subscription | unrated
+aws_spot_fleet_request | unrated
 aws_spot_instance_request | always ami associate_public_ip_address availability_zone cpu_options.amd_sev_snp cpu_options.core_count@-6.0 cpu_options.threads_per_core@-6.0 disable_api_stop disable_api_termination ebs_block_device.delete_on_termination ebs_block_device.device_name ebs_block_device.encrypted ebs_block_device.iops ebs_block_device.kms_key_id ebs_block_device.snapshot_id ebs_block_device.throughput ebs_block_device.volume_size ebs_block_device.volume_type ebs_optimized enable_primary_ipv6 enclave_options force_destroy get_password_data hibernation host_id host_resource_group_arn iam_instance_profile instance_initiated_shutdown_behavior instance_interruption_behavior instance_type ipv6_address_count ipv6_addresses key_name launch_group launch_template.id launch_template.name monitoring network_interface placement_group placement_group_id placement_partition_number private_ip root_block_device.encrypted root_block_device.kms_key_id secondary_network_interface secondary_private_ips security_groups source_dest_check spot_price subnet_id tenancy user_data user_data_base64 user_data_replace_on_change valid_from valid_until vpc_security_group_ids | sometimes ebs_block_device.tags ebs_block_device.tags_all | counted capacity_reservation_specification cpu_options credit_specification ebs_block_device enclave_options ephemeral_block_device launch_template maintenance_options metadata_options network_interface private_dns_name_options root_block_device secondary_network_interface | kept ami associate_public_ip_address availability_zone capacity_reservation_specification cpu_options cpu_options.amd_sev_snp disable_api_stop disable_api_termination ebs_block_device ebs_block_device.encrypted ebs_block_device.iops ebs_block_device.kms_key_id ebs_block_device.snapshot_id ebs_block_device.throughput ebs_block_device.volume_size ebs_block_device.volume_type ebs_optimized enable_primary_ipv6 enclave_options enclave_options.enabled ephemeral_block_device host_id host_resource_group_arn iam_instance_profile instance_initiated_shutdown_behavior instance_type ipv6_address_count ipv6_addresses key_name launch_template.id launch_template.name maintenance_options metadata_options monitoring network_interface placement_group placement_group_id placement_partition_number private_dns_name_options private_ip root_block_device root_block_device.encrypted root_block_device.kms_key_id secondary_network_interface secondary_private_ips security_groups spot_price subnet_id tenancy user_data_base64 valid_from valid_until vpc_security_group_ids | defaults ebs_block_device.delete_on_termination=true instance_interruption_behavior=? secondary_network_interface.delete_on_termination=true secondary_network_interface.interface_type=secondary secondary_network_interface.private_ip_address_count=1 source_dest_check=true spot_type=? | sets ebs_block_device network_interface secondary_network_interface secondary_private_ips security_groups vpc_security_group_ids | hashed ebs_block_device=device_name,snapshot_id ephemeral_block_device=device_name,no_device,virtual_name | loose cpu_options.amd_sev_snp credit_specification=presence ebs_block_device.iops ebs_block_device.throughput source_dest_check spot_price user_data | arguments ami,associate_public_ip_address,availability_zone,capacity_reservation_specification,cpu_options,credit_specification,disable_api_stop,disable_api_termination,ebs_block_device,ebs_optimized,enable_primary_ipv6,enclave_options,ephemeral_block_device,force_destroy,get_password_data,hibernation,host_id,host_resource_group_arn,iam_instance_profile,instance_initiated_shutdown_behavior,instance_interruption_behavior,instance_type,ipv6_address_count,ipv6_addresses,key_name,launch_group,launch_template,maintenance_options,metadata_options,monitoring,network_interface,placement_group,placement_group_id,placement_partition_number,private_dns_name_options,private_ip,root_block_device,secondary_network_interface,secondary_private_ips,security_groups,source_dest_check,spot_price,spot_type,subnet_id,tags,tenancy,user_data,user_data_base64,user_data_replace_on_change,valid_from,valid_until,volume_tags,vpc_security_group_ids,wait_for_fulfillment capacity_reservation_specification=capacity_reservation_preference,capacity_reservation_target cpu_options=amd_sev_snp,core_count,nested_virtualization,threads_per_core credit_specification=cpu_credits ebs_block_device=delete_on_termination,device_name,encrypted,iops,kms_key_id,snapshot_id,tags,tags_all,throughput,volume_size,volume_type enclave_options=enabled ephemeral_block_device=device_name,no_device,virtual_name launch_template=id,name,version maintenance_options=auto_recovery metadata_options=http_endpoint,http_protocol_ipv6,http_put_response_hop_limit,http_tokens,instance_metadata_tags network_interface=delete_on_termination,device_index,network_interface_id private_dns_name_options=enable_resource_name_dns_a_record,enable_resource_name_dns_aaaa_record,hostname_type root_block_device=delete_on_termination,encrypted,iops,kms_key_id,tags,tags_all,throughput,volume_size,volume_type secondary_network_interface=delete_on_termination,device_index,interface_type,network_card_index,private_ip_address_count,secondary_subnet_id | tagged | data disks | spared ebs_block_device.delete_on_termination=false
 aws_sqs_queue | always fifo_queue name name_prefix | kept deduplication_scope fifo_throughput_limit kms_data_key_reuse_period_seconds name name_prefix policy redrive_allow_policy redrive_policy sqs_managed_sse_enabled | defaults max_message_size=262144 message_retention_seconds=345600 visibility_timeout_seconds=30 | arguments content_based_deduplication,deduplication_scope,delay_seconds,fifo_queue,fifo_throughput_limit,kms_data_key_reuse_period_seconds,kms_master_key_id,max_message_size,message_retention_seconds,name,name_prefix,policy,receive_wait_time_seconds,redrive_allow_policy,redrive_policy,sqs_managed_sse_enabled,tags,visibility_timeout_seconds | tagged | data messages | unique
 aws_sqs_queue_policy | always queue_url | arguments policy,queue_url
 aws_sqs_queue_redrive_allow_policy | always queue_url | arguments queue_url,redrive_allow_policy
 aws_sqs_queue_redrive_policy | always queue_url | arguments queue_url,redrive_policy
+aws_ssm_activation | unrated
 aws_ssm_association | always name | kept document_version parameters targets | arguments apply_only_at_cron_interval,association_name,automation_target_parameter_name,calendar_names,compliance_severity,document_version,max_concurrency,max_errors,name,output_location,parameters,schedule_expression,sync_compliance,tags,targets,wait_for_success_timeout_seconds output_location=s3_bucket_name,s3_key_prefix,s3_region targets=key,values | tagged
+aws_ssm_default_patch_baseline | unrated
 aws_ssm_document | always name | refreshes default_version=content,permissions document_version=content,permissions hash=content,permissions latest_version=content,permissions parameter=content,permissions | defaults document_format=? | arguments attachments_source,content,document_format,document_type,name,permissions,tags,target_type,version_name attachments_source=key,name,values | tagged
+aws_ssm_maintenance_window | unrated
+aws_ssm_maintenance_window_target | unrated
+aws_ssm_maintenance_window_task | unrated
 aws_ssm_parameter | always data_type name | sometimes tier | refreshes has_value_wo=value_wo_version insecure_value=value value=insecure_value version=description,value | kept arn data_type insecure_value key_id tier value | id name | secret value value_wo | arguments allowed_pattern,arn,data_type,description,insecure_value,key_id,name,overwrite,tags,tier,type,value,value_wo,value_wo_version | tagged | data value | drifts insecure_value value | unique
+aws_ssm_patch_baseline | unrated
+aws_ssm_patch_group | unrated
 aws_ssm_resource_data_sync | always name s3_destination | counted s3_destination s3_destination.destination_data_sharing | defaults s3_destination.sync_format=? | arguments name,s3_destination s3_destination=bucket_name,destination_data_sharing,kms_key_arn,prefix,region,sync_format
+aws_ssm_service_setting | unrated
+aws_ssmcontacts_contact | unrated
+aws_ssmcontacts_contact_channel | unrated
+aws_ssmcontacts_plan | unrated
+aws_ssmcontacts_rotation | unrated
+aws_ssmincidents_replication_set | unrated | data
+aws_ssmincidents_response_plan | unrated
+aws_ssmquicksetup_configuration_manager | unrated
 aws_ssoadmin_account_assignment | always instance_arn permission_set_arn principal_id principal_type target_id target_type | arguments instance_arn,permission_set_arn,principal_id,principal_type,target_id,target_type
 aws_ssoadmin_application | kept status | strict | arguments application_provider_arn,client_token,description,instance_arn,name,portal_options,status,tags portal_options=sign_in_options,visibility | tagged
+aws_ssoadmin_application_access_scope | unrated
 aws_ssoadmin_application_assignment | always application_arn principal_id principal_type | strict | arguments application_arn,principal_id,principal_type
+aws_ssoadmin_application_assignment_configuration | unrated
 aws_ssoadmin_customer_managed_policy_attachment | always customer_managed_policy_reference instance_arn permission_set_arn | counted customer_managed_policy_reference | defaults customer_managed_policy_reference.path=/ | arguments customer_managed_policy_reference,instance_arn,permission_set_arn customer_managed_policy_reference=name,path
+aws_ssoadmin_customer_managed_policy_attachments_exclusive | unrated
+aws_ssoadmin_instance_access_control_attributes | unrated
 aws_ssoadmin_managed_policy_attachment | always instance_arn managed_policy_arn permission_set_arn | arguments instance_arn,managed_policy_arn,permission_set_arn
+aws_ssoadmin_managed_policy_attachments_exclusive | unrated
 aws_ssoadmin_permission_set | always instance_arn name | defaults session_duration=PT1H | arguments description,instance_arn,name,relay_state,session_duration,tags | tagged
 aws_ssoadmin_permission_set_inline_policy | always instance_arn permission_set_arn | arguments inline_policy,instance_arn,permission_set_arn
+aws_ssoadmin_permissions_boundary_attachment | unrated
+aws_ssoadmin_region | unrated
+aws_ssoadmin_trusted_token_issuer | unrated
+aws_storagegateway_cached_iscsi_volume | unrated | data
+aws_storagegateway_file_system_association | unrated
+aws_storagegateway_gateway | unrated | data
+aws_storagegateway_stored_iscsi_volume | unrated | data
+aws_storagegateway_working_storage | unrated
 aws_subnet | always availability_zone availability_zone_id cidr_block ipv4_ipam_pool_id ipv4_netmask_length ipv6_ipam_pool_id ipv6_native ipv6_netmask_length outpost_arn vpc_id | sometimes ipv6_cidr_block@6.30- | kept availability_zone availability_zone_id cidr_block@6.30- ipv6_cidr_block@6.30- private_dns_hostname_type_on_launch | arguments assign_ipv6_address_on_creation,availability_zone,availability_zone_id,cidr_block,customer_owned_ipv4_pool,enable_dns64,enable_lni_at_device_index,enable_resource_name_dns_a_record_on_launch,enable_resource_name_dns_aaaa_record_on_launch,ipv4_ipam_pool_id,ipv4_netmask_length,ipv6_cidr_block,ipv6_ipam_pool_id,ipv6_native,ipv6_netmask_length,map_customer_owned_ip_on_launch,map_public_ip_on_launch,outpost_arn,private_dns_hostname_type_on_launch,tags,vpc_id | tagged | exclusive cidr_block
+aws_synthetics_canary | unrated
+aws_synthetics_group | unrated
+aws_synthetics_group_association | unrated
+aws_timestreaminfluxdb_db_cluster | unrated | data
 aws_timestreaminfluxdb_db_instance | always bucket name network_type organization password publicly_accessible username vpc_security_group_ids vpc_subnet_ids | sometimes db_parameter_group_identifier | refreshes secondary_availability_zone | kept db_storage_type deployment_type network_type port publicly_accessible | sets vpc_security_group_ids vpc_subnet_ids | loose network_type=presence@6.8- | strict | secret password | arguments allocated_storage,bucket,db_instance_type,db_parameter_group_identifier,db_storage_type,deployment_type,log_delivery_configuration,maintenance_schedule,name,network_type,organization,password,port,publicly_accessible,tags,username,vpc_security_group_ids,vpc_subnet_ids log_delivery_configuration=s3_configuration maintenance_schedule=preferred_maintenance_window,timezone | tagged | data
+aws_timestreamquery_scheduled_query | unrated
 aws_timestreamwrite_database | always database_name | kept kms_key_id | arguments database_name,kms_key_id,tags | tagged | data
 aws_timestreamwrite_table | always database_name schema.composite_partition_key.name schema.composite_partition_key.type table_name | counted schema schema.composite_partition_key | kept magnetic_store_write_properties retention_properties schema schema.composite_partition_key | arguments database_name,magnetic_store_write_properties,retention_properties,schema,table_name,tags magnetic_store_write_properties=enable_magnetic_store_writes,magnetic_store_rejected_data_location retention_properties=magnetic_store_retention_period_in_days,memory_store_retention_period_in_hours schema=composite_partition_key | tagged | data
+aws_transcribe_language_model | unrated | data
+aws_transcribe_medical_vocabulary | unrated
+aws_transcribe_vocabulary | unrated
+aws_transcribe_vocabulary_filter | unrated
+aws_transfer_access | unrated
+aws_transfer_agreement | unrated
+aws_transfer_certificate | unrated
+aws_transfer_connector | unrated
+aws_transfer_host_key | unrated
+aws_transfer_profile | unrated
 aws_transfer_server | always domain identity_provider_type | sometimes endpoint_details.vpc_id | kept ip_address_type protocol_details protocols s3_storage_options sftp_authentication_methods | defaults domain=? endpoint_type=? identity_provider_type=? security_policy_name=TransferSecurityPolicy-2018-11 | secret host_key post_authentication_login_banner pre_authentication_login_banner | arguments certificate,directory_id,domain,endpoint_details,endpoint_type,force_destroy,function,host_key,identity_provider_type,invocation_role,ip_address_type,logging_role,post_authentication_login_banner,pre_authentication_login_banner,protocol_details,protocols,s3_storage_options,security_policy_name,sftp_authentication_methods,structured_log_destinations,tags,url,workflow_details endpoint_details=address_allocation_ids,security_group_ids,subnet_ids,vpc_endpoint_id,vpc_id protocol_details=as2_transports,passive_ip,set_stat_option,tls_session_resumption_mode s3_storage_options=directory_listing_optimization workflow_details=on_partial_upload,on_upload | tagged
+aws_transfer_ssh_key | unrated
+aws_transfer_tag | unrated
+aws_transfer_user | unrated
+aws_transfer_web_app | unrated
+aws_transfer_web_app_customization | unrated
+aws_transfer_workflow | unrated
+aws_uxc_account_customizations | unrated
+aws_verifiedaccess_endpoint | unrated
+aws_verifiedaccess_group | unrated
+aws_verifiedaccess_instance | unrated
+aws_verifiedaccess_instance_logging_configuration | unrated
+aws_verifiedaccess_instance_trust_provider_attachment | unrated
+aws_verifiedaccess_trust_provider | unrated
+aws_verifiedpermissions_identity_source | unrated
+aws_verifiedpermissions_policy | unrated
+aws_verifiedpermissions_policy_store | unrated | data
+aws_verifiedpermissions_policy_template | unrated
+aws_verifiedpermissions_schema | unrated
 aws_volume_attachment | always device_name instance_id volume_id | arguments device_name,force_detach,instance_id,skip_destroy,stop_instance_before_detaching,volume_id
 aws_vpc | always cidr_block ipv4_ipam_pool_id ipv4_netmask_length | sometimes instance_tenancy | refreshes ipv6_association_id=assign_generated_ipv6_cidr_block,cidr_block,instance_tenancy,ipv4_netmask_length,ipv6_cidr_block ipv6_cidr_block=assign_generated_ipv6_cidr_block,cidr_block,instance_tenancy,ipv4_netmask_length | kept cidr_block enable_dns_hostnames enable_network_address_usage_metrics ipv6_cidr_block ipv6_cidr_block_network_border_group | defaults enable_dns_support=true instance_tenancy=default | computed default_network_acl_id default_route_table_id default_security_group_id main_route_table_id | arguments assign_generated_ipv6_cidr_block,cidr_block,enable_dns_hostnames,enable_dns_support,enable_network_address_usage_metrics,instance_tenancy,ipv4_ipam_pool_id,ipv4_netmask_length,ipv6_cidr_block,ipv6_cidr_block_network_border_group,ipv6_ipam_pool_id,ipv6_netmask_length,tags | tagged
 aws_vpc_block_public_access_exclusion | always subnet_id vpc_id | strict | arguments internet_gateway_exclusion_mode,subnet_id,tags,vpc_id | tagged
 aws_vpc_block_public_access_options | strict | arguments internet_gateway_block_mode
 aws_vpc_dhcp_options | always domain_name domain_name_servers ipv6_address_preferred_lease_time netbios_name_servers netbios_node_type ntp_servers | arguments domain_name,domain_name_servers,ipv6_address_preferred_lease_time,netbios_name_servers,netbios_node_type,ntp_servers,tags | tagged
 aws_vpc_dhcp_options_association | always vpc_id | arguments dhcp_options_id,vpc_id
+aws_vpc_encryption_control | unrated
 aws_vpc_endpoint | always dns_options.private_dns_preference dns_options.private_dns_specified_domains private_dns_enabled@6.28-6.36 resource_configuration_arn service_name service_network_arn service_region vpc_endpoint_type vpc_id | sometimes private_dns_enabled@6.36- | refreshes network_interface_ids=subnet_configuration,subnet_ids | kept dns_options dns_options.private_dns_preference dns_options.private_dns_specified_domains ip_address_type policy private_dns_enabled route_table_ids security_group_ids service_region subnet_configuration subnet_ids | defaults vpc_endpoint_type=Gateway | sets dns_options.private_dns_specified_domains | arguments auto_accept,dns_options,ip_address_type,policy,private_dns_enabled,resource_configuration_arn,route_table_ids,security_group_ids,service_name,service_network_arn,service_region,subnet_configuration,subnet_ids,tags,vpc_endpoint_type,vpc_id dns_options=dns_record_ip_type,private_dns_only_for_inbound_resolver_endpoint,private_dns_preference,private_dns_specified_domains subnet_configuration=ipv4,ipv6,subnet_id | tagged
+aws_vpc_endpoint_connection_accepter | unrated
+aws_vpc_endpoint_connection_notification | unrated
 aws_vpc_endpoint_policy | always vpc_endpoint_id | kept policy | arguments policy,vpc_endpoint_id
+aws_vpc_endpoint_private_dns | unrated
 aws_vpc_endpoint_route_table_association | always route_table_id vpc_endpoint_id | arguments route_table_id,vpc_endpoint_id
+aws_vpc_endpoint_security_group_association | unrated
 aws_vpc_endpoint_service | kept allowed_principals private_dns_name supported_ip_address_types supported_regions | arguments acceptance_required,allowed_principals,gateway_load_balancer_arns,network_load_balancer_arns,private_dns_name,supported_ip_address_types,supported_regions,tags | tagged
+aws_vpc_endpoint_service_allowed_principal | unrated
 aws_vpc_endpoint_service_private_dns_verification | always service_id | strict | arguments service_id,wait_for_verification
+aws_vpc_endpoint_subnet_association | unrated
 aws_vpc_ipam | kept metered_account | defaults tier=? | arguments cascade,description,enable_private_gua,metered_account,operating_regions,tags,tier operating_regions=region_name | tagged
+aws_vpc_ipam_organization_admin_account | unrated
 aws_vpc_ipam_pool | always address_family aws_service ipam_scope_id locale public_ip_source publicly_advertisable source_ipam_pool_id source_resource | counted source_resource | defaults locale=None | loose public_ip_source | arguments address_family,allocation_default_netmask_length,allocation_max_netmask_length,allocation_min_netmask_length,allocation_resource_tags,auto_import,aws_service,cascade,description,ipam_scope_id,locale,public_ip_source,publicly_advertisable,source_ipam_pool_id,source_resource,tags source_resource=resource_id,resource_owner,resource_region,resource_type | tagged
 aws_vpc_ipam_pool_cidr | always cidr cidr_authorization_context ipam_pool_id netmask_length | counted cidr_authorization_context | kept cidr netmask_length@6.9- | loose cidr netmask_length=presence@-6.9 | arguments cidr,cidr_authorization_context,ipam_pool_id,netmask_length cidr_authorization_context=message,signature
+aws_vpc_ipam_pool_cidr_allocation | unrated
 aws_vpc_ipam_preview_next_cidr | always disallowed_cidrs ipam_pool_id netmask_length | sets disallowed_cidrs | arguments disallowed_cidrs,ipam_pool_id,netmask_length
+aws_vpc_ipam_resource_discovery | unrated
+aws_vpc_ipam_resource_discovery_association | unrated
+aws_vpc_ipam_scope | unrated
 aws_vpc_ipv4_cidr_block_association | always cidr_block ipv4_ipam_pool_id ipv4_netmask_length vpc_id | kept cidr_block | loose cidr_block | arguments cidr_block,ipv4_ipam_pool_id,ipv4_netmask_length,vpc_id
+aws_vpc_ipv6_cidr_block_association | unrated
+aws_vpc_network_performance_metric_subscription | unrated
 aws_vpc_peering_connection | always peer_owner_id peer_region peer_vpc_id vpc_id | kept accepter peer_owner_id peer_region requester | arguments accepter,auto_accept,peer_owner_id,peer_region,peer_vpc_id,requester,tags,vpc_id accepter=allow_remote_vpc_dns_resolution requester=allow_remote_vpc_dns_resolution | tagged
 aws_vpc_peering_connection_accepter | always vpc_peering_connection_id | kept accepter requester | arguments accepter,auto_accept,requester,tags,vpc_peering_connection_id accepter=allow_remote_vpc_dns_resolution requester=allow_remote_vpc_dns_resolution | tagged
+aws_vpc_peering_connection_options | unrated
+aws_vpc_route_server | unrated
+aws_vpc_route_server_endpoint | unrated
+aws_vpc_route_server_peer | unrated
+aws_vpc_route_server_propagation | unrated
+aws_vpc_route_server_vpc_association | unrated
 aws_vpc_security_group_egress_rule | always security_group_id | sometimes cidr_ipv4 cidr_ipv6 prefix_list_id referenced_security_group_id | strict | tagged
 aws_vpc_security_group_ingress_rule | like aws_vpc_security_group_egress_rule
+aws_vpc_security_group_rules_exclusive | unrated
+aws_vpc_security_group_vpc_association | unrated
+aws_vpclattice_access_log_subscription | unrated
+aws_vpclattice_auth_policy | unrated
+aws_vpclattice_domain_verification | unrated
+aws_vpclattice_listener | unrated
+aws_vpclattice_listener_rule | unrated
+aws_vpclattice_resource_configuration | unrated
+aws_vpclattice_resource_gateway | unrated
+aws_vpclattice_resource_policy | unrated
+aws_vpclattice_service | unrated
+aws_vpclattice_service_network | unrated
+aws_vpclattice_service_network_resource_association | unrated
+aws_vpclattice_service_network_service_association | unrated
+aws_vpclattice_service_network_vpc_association | unrated
+aws_vpclattice_target_group | unrated
+aws_vpclattice_target_group_attachment | unrated
+aws_vpn_concentrator | unrated
 aws_vpn_connection | always enable_acceleration static_routes_only tunnel1_inside_cidr@-6.28 tunnel1_inside_ipv6_cidr@-6.28 tunnel2_inside_cidr@-6.28 tunnel2_inside_ipv6_cidr@-6.28 tunnel_bandwidth tunnel_inside_ip_version type vpn_concentrator_id | kept enable_acceleration local_ipv4_network_cidr local_ipv6_network_cidr outside_ip_address_type preshared_key_storage remote_ipv4_network_cidr remote_ipv6_network_cidr static_routes_only tunnel1_inside_cidr tunnel1_inside_ipv6_cidr tunnel1_log_options tunnel1_preshared_key tunnel2_inside_cidr tunnel2_inside_ipv6_cidr tunnel2_log_options tunnel2_preshared_key tunnel_bandwidth tunnel_inside_ip_version | secret tunnel1_preshared_key tunnel2_preshared_key | arguments customer_gateway_id,enable_acceleration,local_ipv4_network_cidr,local_ipv6_network_cidr,outside_ip_address_type,preshared_key_storage,remote_ipv4_network_cidr,remote_ipv6_network_cidr,static_routes_only,tags,transit_gateway_id,transport_transit_gateway_attachment_id,tunnel1_dpd_timeout_action,tunnel1_dpd_timeout_seconds,tunnel1_enable_tunnel_lifecycle_control,tunnel1_ike_versions,tunnel1_inside_cidr,tunnel1_inside_ipv6_cidr,tunnel1_log_options,tunnel1_phase1_dh_group_numbers,tunnel1_phase1_encryption_algorithms,tunnel1_phase1_integrity_algorithms,tunnel1_phase1_lifetime_seconds,tunnel1_phase2_dh_group_numbers,tunnel1_phase2_encryption_algorithms,tunnel1_phase2_integrity_algorithms,tunnel1_phase2_lifetime_seconds,tunnel1_preshared_key,tunnel1_rekey_fuzz_percentage,tunnel1_rekey_margin_time_seconds,tunnel1_replay_window_size,tunnel1_startup_action,tunnel2_dpd_timeout_action,tunnel2_dpd_timeout_seconds,tunnel2_enable_tunnel_lifecycle_control,tunnel2_ike_versions,tunnel2_inside_cidr,tunnel2_inside_ipv6_cidr,tunnel2_log_options,tunnel2_phase1_dh_group_numbers,tunnel2_phase1_encryption_algorithms,tunnel2_phase1_integrity_algorithms,tunnel2_phase1_lifetime_seconds,tunnel2_phase2_dh_group_numbers,tunnel2_phase2_encryption_algorithms,tunnel2_phase2_integrity_algorithms,tunnel2_phase2_lifetime_seconds,tunnel2_preshared_key,tunnel2_rekey_fuzz_percentage,tunnel2_rekey_margin_time_seconds,tunnel2_replay_window_size,tunnel2_startup_action,tunnel_bandwidth,tunnel_inside_ip_version,type,vpn_concentrator_id,vpn_gateway_id tunnel1_log_options=cloudwatch_log_options tunnel2_log_options=cloudwatch_log_options | tagged
+aws_vpn_connection_route | unrated
 aws_vpn_gateway | always amazon_side_asn availability_zone | kept amazon_side_asn vpc_id | arguments amazon_side_asn,availability_zone,tags,vpc_id | tagged
 aws_vpn_gateway_attachment | always vpc_id vpn_gateway_id | arguments vpc_id,vpn_gateway_id
 aws_vpn_gateway_route_propagation | always route_table_id vpn_gateway_id | arguments route_table_id,vpn_gateway_id
+aws_waf_byte_match_set | unrated
+aws_waf_geo_match_set | unrated
+aws_waf_ipset | unrated
+aws_waf_rate_based_rule | unrated
+aws_waf_regex_match_set | unrated
+aws_waf_regex_pattern_set | unrated
+aws_waf_rule | unrated
+aws_waf_rule_group | unrated
+aws_waf_size_constraint_set | unrated
+aws_waf_sql_injection_match_set | unrated
+aws_waf_web_acl | unrated
+aws_waf_xss_match_set | unrated
+aws_wafregional_byte_match_set | unrated
+aws_wafregional_geo_match_set | unrated
+aws_wafregional_ipset | unrated
+aws_wafregional_rate_based_rule | unrated
+aws_wafregional_regex_match_set | unrated
+aws_wafregional_regex_pattern_set | unrated
+aws_wafregional_rule | unrated
+aws_wafregional_rule_group | unrated
+aws_wafregional_size_constraint_set | unrated
+aws_wafregional_sql_injection_match_set | unrated
+aws_wafregional_web_acl | unrated
+aws_wafregional_web_acl_association | unrated
+aws_wafregional_xss_match_set | unrated
+aws_wafv2_api_key | unrated
 aws_wafv2_ip_set | always ip_address_version name name_prefix scope | kept name name_prefix | arguments addresses,description,ip_address_version,name,name_prefix,scope,tags | tagged | unique
 aws_wafv2_regex_pattern_set | always name name_prefix scope | kept name name_prefix | arguments description,name,name_prefix,regular_expression,scope,tags regular_expression=regex_string | tagged | unique
 aws_wafv2_rule_group | always capacity name name_prefix scope | sometimes rule | kept name name_prefix | sets rule rule.rule_label | arguments capacity,custom_response_body,description,name,name_prefix,rule,rules_json,scope,tags,visibility_config custom_response_body=content,content_type,key rule=action,captcha_config,name,priority,rule_label,statement,visibility_config visibility_config=cloudwatch_metrics_enabled,metric_name,sampled_requests_enabled | tagged | unique
 aws_wafv2_web_acl | always name name_prefix scope | sometimes rule | kept name name_prefix | sets rule rule.rule_label | arguments association_config,captcha_config,challenge_config,custom_response_body,data_protection_config,default_action,description,name,name_prefix,rule,rule_json,scope,tags,token_domains,visibility_config association_config=request_body captcha_config=immunity_time_property challenge_config=immunity_time_property custom_response_body=content,content_type,key data_protection_config=data_protection default_action=allow,block rule=action,captcha_config,challenge_config,name,override_action,priority,rule_label,statement,visibility_config visibility_config=cloudwatch_metrics_enabled,metric_name,sampled_requests_enabled | tagged | unique
 aws_wafv2_web_acl_association | always resource_arn web_acl_arn | arguments resource_arn,web_acl_arn
 aws_wafv2_web_acl_logging_configuration | always log_destination_configs resource_arn | sets log_destination_configs | arguments log_destination_configs,logging_filter,redacted_fields,resource_arn logging_filter=default_behavior,filter redacted_fields=method,query_string,single_header,uri_path
+aws_wafv2_web_acl_rule | unrated
+aws_wafv2_web_acl_rule_group_association | unrated
+aws_worklink_fleet | unrated
+aws_worklink_website_certificate_authority_association | unrated
+aws_workmail_default_domain | unrated
+aws_workmail_group | unrated
+aws_workmail_organization | unrated | data
+aws_workmail_user | unrated | data
+aws_workspaces_connection_alias | unrated
+aws_workspaces_ip_group | unrated
+aws_workspaces_pool | unrated
+aws_workspaces_workspace | unrated | data
+aws_workspacesweb_browser_settings | unrated
+aws_workspacesweb_browser_settings_association | unrated
+aws_workspacesweb_data_protection_settings | unrated
+aws_workspacesweb_data_protection_settings_association | unrated
+aws_workspacesweb_identity_provider | unrated
+aws_workspacesweb_ip_access_settings | unrated
+aws_workspacesweb_ip_access_settings_association | unrated
+aws_workspacesweb_network_settings | unrated
+aws_workspacesweb_network_settings_association | unrated
+aws_workspacesweb_portal | unrated
+aws_workspacesweb_session_logger | unrated
+aws_workspacesweb_session_logger_association | unrated
+aws_workspacesweb_trust_store | unrated
+aws_workspacesweb_trust_store_association | unrated
+aws_workspacesweb_user_access_logging_settings | unrated
+aws_workspacesweb_user_access_logging_settings_association | unrated
+aws_workspacesweb_user_settings | unrated
+aws_workspacesweb_user_settings_association | unrated
+aws_xray_encryption_config | unrated
+aws_xray_group | unrated
+aws_xray_indexing_rule | unrated
+aws_xray_resource_policy | unrated
+aws_xray_sampling_rule | unrated
+aws_xray_trace_segment_destination | unrated
 azapi_* | caseless location
 azuread | version 2.0.0 3.9.0
 azuread_access_package | always catalog_id | arguments catalog_id,description,display_name,hidden
@@ -33072,41 +34205,176 @@ azuread_user | always user_principal_name@-2.23 | kept business_phones mail mail
 azuread_user_flow_attribute | always data_type display_name | arguments data_type,description,display_name
 azurerm | version 4.0.0 5.2.0
 azurerm_* | caseless location
+azurerm_aadb2c_directory | unrated | data
+azurerm_active_directory_domain_service | unrated | data
+azurerm_active_directory_domain_service_replica_set | unrated
+azurerm_active_directory_domain_service_trust | unrated
+azurerm_advanced_threat_protection | unrated
+azurerm_advisor_suppression | unrated
+azurerm_ai_foundry | unrated | data
+azurerm_ai_foundry_project | unrated | data
+azurerm_ai_services | unrated | data
+azurerm_analysis_services_server | unrated | data
 azurerm_api_connection | always display_name@-4.22 managed_api_id name parameter_values@-4.22 resource_group_name | kept display_name@4.22- | defaults display_name=ServiceBus@-4.22 | arguments display_name,managed_api_id,name,parameter_values,resource_group_name,tags
 azurerm_api_management | always location name resource_group_name | sometimes sku_name@4.36- virtual_network_configuration virtual_network_type | kept delegation hostname_configuration notification_sender_email protocols security sign_in sign_up tenant_access | defaults public_network_access_enabled=true virtual_network_type=None | secret certificate delegation hostname_configuration | arguments additional_location,certificate,client_certificate_enabled,delegation,gateway_disabled,hostname_configuration,identity,location,min_api_version,name,notification_sender_email,protocols,public_ip_address_id,public_network_access_enabled,publisher_email,publisher_name,resource_group_name,security,sign_in,sign_up,sku_name,tags,tenant_access,virtual_network_configuration,virtual_network_type,zones additional_location=capacity,gateway_disabled,location,public_ip_address_id,virtual_network_configuration,zones certificate=certificate_password,encoded_certificate,store_name delegation=subscriptions_enabled,url,user_registration_enabled,validation_key hostname_configuration=developer_portal,management,portal,proxy,scm identity=identity_ids,type protocols=enable_http2,http2_enabled security=backend_ssl30_enabled,backend_tls10_enabled,backend_tls11_enabled,enable_backend_ssl30,enable_backend_tls10,enable_backend_tls11,enable_frontend_ssl30,enable_frontend_tls10,enable_frontend_tls11,frontend_ssl30_enabled,frontend_tls10_enabled,frontend_tls11_enabled,tls_ecdhe_ecdsa_with_aes128_cbc_sha_ciphers_enabled,tls_ecdhe_ecdsa_with_aes256_cbc_sha_ciphers_enabled,tls_ecdhe_rsa_with_aes128_cbc_sha_ciphers_enabled,tls_ecdhe_rsa_with_aes256_cbc_sha_ciphers_enabled,tls_rsa_with_aes128_cbc_sha256_ciphers_enabled,tls_rsa_with_aes128_cbc_sha_ciphers_enabled,tls_rsa_with_aes128_gcm_sha256_ciphers_enabled,tls_rsa_with_aes256_cbc_sha256_ciphers_enabled,tls_rsa_with_aes256_cbc_sha_ciphers_enabled,tls_rsa_with_aes256_gcm_sha384_ciphers_enabled,triple_des_ciphers_enabled sign_in=enabled sign_up=enabled,terms_of_service tenant_access=enabled virtual_network_configuration=subnet_id | data | slow
 azurerm_api_management_api | always api_management_name name resource_group_name revision | kept api_type display_name path protocols service_url subscription_key_parameter_names version version_set_id | defaults subscription_required=true | arguments api_management_name,api_type,contact,description,display_name,import,license,name,oauth2_authorization,openid_authentication,path,protocols,resource_group_name,revision,revision_description,service_url,source_api_id,subscription_key_parameter_names,subscription_required,terms_of_service_url,version,version_description,version_set_id contact=email,name,url import=content_format,content_value,wsdl_selector license=name,url oauth2_authorization=authorization_server_name,scope openid_authentication=bearer_token_sending_methods,openid_provider_name subscription_key_parameter_names=header,query | unique
 azurerm_api_management_api_diagnostic | always api_management_name api_name identifier resource_group_name | kept always_log_errors backend_request backend_response frontend_request frontend_response http_correlation_protocol log_client_ip sampling_percentage verbosity | defaults operation_name_format=Name | arguments always_log_errors,api_management_logger_id,api_management_name,api_name,backend_request,backend_response,frontend_request,frontend_response,http_correlation_protocol,identifier,log_client_ip,operation_name_format,resource_group_name,sampling_percentage,verbosity backend_request=body_bytes,data_masking,headers_to_log backend_response=body_bytes,data_masking,headers_to_log frontend_request=body_bytes,data_masking,headers_to_log frontend_response=body_bytes,data_masking,headers_to_log
 azurerm_api_management_api_operation | always api_management_name api_name operation_id resource_group_name | kept request | arguments api_management_name,api_name,description,display_name,method,operation_id,request,resource_group_name,response,template_parameter,url_template request=description,header,query_parameter,representation response=description,header,representation,status_code template_parameter=default_value,description,example,name,required,schema_id,type,type_name,values
 azurerm_api_management_api_operation_policy | always api_management_name api_name operation_id resource_group_name | kept xml_content | arguments api_management_name,api_name,operation_id,resource_group_name,xml_content,xml_link
+azurerm_api_management_api_operation_tag | unrated
 azurerm_api_management_api_policy | always api_management_name api_name resource_group_name | kept xml_content | arguments api_management_name,api_name,resource_group_name,xml_content,xml_link
+azurerm_api_management_api_release | unrated
+azurerm_api_management_api_schema | unrated
+azurerm_api_management_api_tag | unrated
+azurerm_api_management_api_tag_description | unrated
 azurerm_api_management_api_version_set | always api_management_name name resource_group_name | arguments api_management_name,description,display_name,name,resource_group_name,version_header_name,version_query_name,versioning_scheme
 azurerm_api_management_authorization_server | always api_management_name name resource_group_name | secret client_secret resource_owner_password | arguments api_management_name,authorization_endpoint,authorization_methods,bearer_token_sending_methods,client_authentication_method,client_id,client_registration_endpoint,client_secret,default_scope,description,display_name,grant_types,name,resource_group_name,resource_owner_password,resource_owner_username,support_state,token_body_parameter,token_endpoint token_body_parameter=name,value
 azurerm_api_management_backend | always api_management_name name resource_group_name | secret proxy | arguments api_management_name,circuit_breaker_rule,credentials,description,name,protocol,proxy,resource_group_name,resource_id,service_fabric_cluster,title,tls,url circuit_breaker_rule=accept_retry_after_enabled,failure_condition,name,trip_duration credentials=authorization,certificate,header,query proxy=password,url,username service_fabric_cluster=client_certificate_id,client_certificate_thumbprint,management_endpoints,max_partition_resolution_retries,server_certificate_thumbprints,server_x509_name tls=validate_certificate_chain,validate_certificate_name
 azurerm_api_management_certificate | always api_management_name name resource_group_name | secret data password | arguments api_management_name,data,key_vault_identity_client_id,key_vault_secret_id,name,password,resource_group_name | unique
+azurerm_api_management_custom_domain | unrated
+azurerm_api_management_diagnostic | unrated
+azurerm_api_management_email_template | unrated
+azurerm_api_management_gateway | unrated
+azurerm_api_management_gateway_api | unrated
+azurerm_api_management_gateway_certificate_authority | unrated
+azurerm_api_management_gateway_host_name_configuration | unrated
+azurerm_api_management_global_schema | unrated
 azurerm_api_management_group | always api_management_name external_id name resource_group_name type | defaults type=custom | arguments api_management_name,description,display_name,external_id,name,resource_group_name,type
 azurerm_api_management_group_user | always api_management_name group_name resource_group_name user_id | arguments api_management_name,group_name,resource_group_name,user_id
+azurerm_api_management_identity_provider_aad | unrated
+azurerm_api_management_identity_provider_aadb2c | unrated
+azurerm_api_management_identity_provider_facebook | unrated
+azurerm_api_management_identity_provider_google | unrated
+azurerm_api_management_identity_provider_microsoft | unrated
+azurerm_api_management_identity_provider_twitter | unrated
+azurerm_api_management_logger | unrated
 azurerm_api_management_named_value | always api_management_name name resource_group_name | secret value | arguments api_management_name,display_name,name,resource_group_name,secret,tags,value,value_from_key_vault value_from_key_vault=identity_client_id,secret_id | unique
+azurerm_api_management_notification_recipient_email | unrated
+azurerm_api_management_notification_recipient_user | unrated
+azurerm_api_management_openid_connect_provider | unrated
+azurerm_api_management_policy | unrated
 azurerm_api_management_policy_fragment | always api_management_id name | defaults format=xml | arguments api_management_id,description,format,name,value
 azurerm_api_management_product | always api_management_name product_id resource_group_name | defaults subscription_required=true | arguments api_management_name,approval_required,description,display_name,product_id,published,resource_group_name,subscription_required,subscriptions_limit,terms
 azurerm_api_management_product_api | always api_management_name api_name product_id resource_group_name | arguments api_management_name,api_name,product_id,resource_group_name
 azurerm_api_management_product_group | always api_management_name group_name product_id resource_group_name | arguments api_management_name,group_name,product_id,resource_group_name
 azurerm_api_management_product_policy | always api_management_name product_id resource_group_name | kept xml_content | arguments api_management_name,product_id,resource_group_name,xml_content,xml_link
+azurerm_api_management_product_tag | unrated
+azurerm_api_management_redis_cache | unrated
+azurerm_api_management_standalone_gateway | unrated
 azurerm_api_management_subscription | always api_id api_management_name product_id resource_group_name subscription_id user_id | kept primary_key secondary_key subscription_id | defaults allow_tracing=true state=submitted | secret primary_key secondary_key | arguments allow_tracing,api_id,api_management_name,display_name,primary_key,product_id,resource_group_name,secondary_key,state,subscription_id,user_id
+azurerm_api_management_tag | unrated
 azurerm_api_management_user | always api_management_name confirmation resource_group_name user_id | kept state | secret password | arguments api_management_name,confirmation,email,first_name,last_name,note,password,resource_group_name,state,user_id
+azurerm_api_management_workspace | unrated | data
+azurerm_api_management_workspace_api_version_set | unrated
+azurerm_api_management_workspace_certificate | unrated
+azurerm_api_management_workspace_named_value | unrated
+azurerm_api_management_workspace_policy | unrated
+azurerm_api_management_workspace_policy_fragment | unrated
 azurerm_app_configuration | always location name resource_group_name soft_delete_retention_days | sometimes sku@4.6- | defaults data_plane_proxy_authentication_mode=Local local_auth_enabled=true sku=free soft_delete_retention_days=7 | hashed replica=location,name | loose soft_delete_retention_days=presence | arguments data_plane_proxy_authentication_mode,data_plane_proxy_private_link_delegation_enabled,encryption,identity,local_auth_enabled,location,name,public_network_access,purge_protection_enabled,replica,resource_group_name,sku,soft_delete_retention_days,tags encryption=identity_client_id,key_vault_key_identifier identity=identity_ids,type replica=location,name | data
 azurerm_app_configuration_feature | always configuration_store_id key label name | kept etag key | arguments configuration_store_id,custom_filter,description,enabled,etag,key,label,locked,name,percentage_filter_value,tags,targeting_filter,timewindow_filter custom_filter=name,parameters targeting_filter=default_rollout_percentage,groups,users timewindow_filter=end,start
-azurerm_app_configuration_key | always configuration_store_id key label | kept content_type etag | defaults type=kv | arguments configuration_store_id,content_type,etag,key,label,locked,tags,type,value,vault_key_reference
+azurerm_app_configuration_key | always configuration_store_id key label | kept content_type etag | defaults type=kv | arguments configuration_store_id,content_type,etag,key,label,locked,tags,type,value,vault_key_reference | data value | drifts value
+azurerm_app_service | unrated
+azurerm_app_service_active_slot | unrated
 azurerm_app_service_certificate | always app_service_plan_id key_vault_id key_vault_secret_id location name password pfx_blob resource_group_name | loose key_vault_secret_id | secret password pfx_blob | arguments app_service_plan_id,key_vault_id,key_vault_secret_id,location,name,password,pfx_blob,resource_group_name,tags
+azurerm_app_service_certificate_binding | unrated
+azurerm_app_service_connection | unrated
 azurerm_app_service_custom_hostname_binding | always app_service_name hostname resource_group_name ssl_state thumbprint | kept ssl_state thumbprint | arguments app_service_name,hostname,resource_group_name,ssl_state,thumbprint
+azurerm_app_service_hybrid_connection | unrated
+azurerm_app_service_managed_certificate | unrated
 azurerm_app_service_plan | always app_service_environment_id kind location name resource_group_name zone_redundant | kept maximum_elastic_worker_count | defaults kind=Windows | arguments app_service_environment_id,is_xenon,kind,location,maximum_elastic_worker_count,name,per_site_scaling,reserved,resource_group_name,sku,tags,zone_redundant sku=capacity,size,tier
+azurerm_app_service_public_certificate | unrated
+azurerm_app_service_slot | unrated
+azurerm_app_service_slot_custom_hostname_binding | unrated
+azurerm_app_service_slot_virtual_network_swift_connection | unrated
+azurerm_app_service_source_control | unrated
+azurerm_app_service_source_control_slot | unrated
+azurerm_app_service_source_control_token | unrated
 azurerm_app_service_virtual_network_swift_connection | always app_service_id | arguments app_service_id,subnet_id
 azurerm_application_gateway | always location name resource_group_name zones | kept enable_http2@4.62- http2_enabled@-5.0 ssl_policy | sets zones | hashed backend_address_pool=fqdns,ip_addresses,name backend_http_settings=affinity_cookie_name,authentication_certificate,certificate_chain_validation_enabled,connection_draining,cookie_based_affinity,dedicated_backend_connection_enabled,drain_timeout_sec,enabled,host_name,name,path,pick_host_name_from_backend_address,port,probe_name,protocol,request_timeout,sni_name,sni_validation_enabled,trusted_root_certificate_names@4.75-5.0 backend_http_settings=affinity_cookie_name,authentication_certificate,connection_draining,cookie_based_affinity,dedicated_backend_connection_enabled,drain_timeout_sec,enabled,host_name,name,path,pick_host_name_from_backend_address,port,probe_name,protocol,request_timeout,trusted_root_certificate_names@4.52-4.75 backend_http_settings=affinity_cookie_name,authentication_certificate,connection_draining,cookie_based_affinity,drain_timeout_sec,enabled,host_name,name,path,pick_host_name_from_backend_address,port,probe_name,protocol,request_timeout,trusted_root_certificate_names@-4.52 backend_http_settings=affinity_cookie_name,certificate_chain_validation_enabled,connection_draining,cookie_based_affinity,dedicated_backend_connection_enabled,drain_timeout_sec,enabled,host_name,name,path,pick_host_name_from_backend_address,port,probe_name,protocol,request_timeout,sni_name,sni_validation_enabled,trusted_root_certificate_names@5.0- http_listener=custom_error_configuration,custom_error_page_url,firewall_policy_id,frontend_ip_configuration_name,frontend_port_name,host_name,host_names,name,protocol,require_sni,ssl_certificate_name,ssl_profile_name,status_code listener=frontend_ip_configuration_name,frontend_port_name,host_names,name,protocol,ssl_certificate_name,ssl_profile_name probe=body,host,interval,match,minimum_servers,name,path,pick_host_name_from_backend_http_settings,port,protocol,proxy_protocol_header_enabled,status_code,timeout,unhealthy_threshold@4.67- probe=body,host,interval,match,minimum_servers,name,path,pick_host_name_from_backend_http_settings,port,protocol,status_code,timeout,unhealthy_threshold@-4.67 routing_rule=backend_address_pool_name,backend_name,listener_name,name,priority ssl_certificate=data,key_vault_secret_id,name,password | secret authentication_certificate ssl_certificate trusted_client_certificate trusted_root_certificate | arguments authentication_certificate,autoscale_configuration,backend,backend_address_pool,backend_http_settings,custom_error_configuration,enable_http2,fips_enabled,firewall_policy_id,force_firewall_policy_association,frontend_ip_configuration,frontend_port,gateway_ip_configuration,global,http2_enabled,http_listener,identity,listener,location,name,private_link_configuration,probe,redirect_configuration,request_routing_rule,resource_group_name,rewrite_rule_set,routing_rule,sku,ssl_certificate,ssl_policy,ssl_profile,tags,trusted_client_certificate,trusted_root_certificate,url_path_map,waf_configuration,zones authentication_certificate=data,name autoscale_configuration=max_capacity,min_capacity backend=client_ip_preservation_enabled,host_name,name,port,probe_name,protocol,timeout_in_seconds,trusted_root_certificate_names backend_address_pool=fqdns,ip_addresses,name backend_http_settings=affinity_cookie_name,authentication_certificate,certificate_chain_validation_enabled,connection_draining,cookie_based_affinity,dedicated_backend_connection_enabled,host_name,name,path,pick_host_name_from_backend_address,port,probe_name,protocol,request_timeout,sni_name,sni_validation_enabled,trusted_root_certificate_names custom_error_configuration=custom_error_page_url,status_code frontend_ip_configuration=name,private_ip_address,private_ip_address_allocation,private_link_configuration_name,public_ip_address_id,subnet_id frontend_port=name,port gateway_ip_configuration=name,subnet_id global=request_buffering_enabled,response_buffering_enabled http_listener=custom_error_configuration,firewall_policy_id,frontend_ip_configuration_name,frontend_port_name,host_name,host_names,name,protocol,require_sni,ssl_certificate_name,ssl_profile_name identity=identity_ids,type listener=frontend_ip_configuration_name,frontend_port_name,host_names,name,protocol,ssl_certificate_name,ssl_profile_name private_link_configuration=ip_configuration,name probe=host,interval,match,minimum_servers,name,path,pick_host_name_from_backend_http_settings,port,protocol,proxy_protocol_header_enabled,timeout,unhealthy_threshold redirect_configuration=include_path,include_query_string,name,redirect_type,target_listener_name,target_url request_routing_rule=backend_address_pool_name,backend_http_settings_name,http_listener_name,name,priority,redirect_configuration_name,rewrite_rule_set_name,rule_type,url_path_map_name rewrite_rule_set=name,rewrite_rule routing_rule=backend_address_pool_name,backend_name,listener_name,name,priority sku=capacity,name,tier ssl_certificate=data,key_vault_secret_id,name,password ssl_policy=cipher_suites,disabled_protocols,min_protocol_version,policy_name,policy_type ssl_profile=name,ssl_policy,trusted_client_certificate_names,verify_client_cert_issuer_dn,verify_client_certificate_issuer_dn,verify_client_certificate_revocation trusted_client_certificate=data,name trusted_root_certificate=data,key_vault_secret_id,name url_path_map=default_backend_address_pool_name,default_backend_http_settings_name,default_redirect_configuration_name,default_rewrite_rule_set_name,name,path_rule waf_configuration=disabled_rule_group,enabled,exclusion,file_upload_limit_mb,firewall_mode,max_request_body_size_kb,request_body_check,rule_set_type,rule_set_version | unique | slow
 azurerm_application_insights | always application_type location name resource_group_name | kept daily_data_cap_notifications_disabled@4.78- daily_data_cap_notifications_enabled@-5.0 disable_ip_masking@4.78- ip_masking_enabled@-5.0 local_authentication_disabled@4.78- local_authentication_enabled@-5.0 workspace_id@4.28- | defaults daily_data_cap_in_gb=100 daily_data_cap_notifications_enabled=true@5.0- internet_ingestion_enabled=true internet_query_enabled=true ip_masking_enabled=true@5.0- local_authentication_enabled=true@5.0- retention_in_days=90 sampling_percentage=100 | arguments application_type,daily_data_cap_in_gb,daily_data_cap_notifications_disabled,daily_data_cap_notifications_enabled,disable_ip_masking,force_customer_storage_for_profiler,internet_ingestion_enabled,internet_query_enabled,ip_masking_enabled,local_authentication_disabled,local_authentication_enabled,location,name,resource_group_name,retention_in_days,sampling_percentage,tags,workspace_id | data | unique
+azurerm_application_insights_analytics_item | unrated
+azurerm_application_insights_api_key | unrated
+azurerm_application_insights_smart_detection_rule | unrated
 azurerm_application_insights_standard_web_test | always application_insights_id location name resource_group_name | defaults frequency=300 timeout=30 | arguments application_insights_id,description,enabled,frequency,geo_locations,location,name,request,resource_group_name,retry_enabled,tags,timeout,validation_rules request=body,follow_redirects_enabled,header,http_verb,parse_dependent_requests_enabled,url validation_rules=content,expected_status_code,ssl_cert_remaining_lifetime,ssl_check_enabled
+azurerm_application_insights_web_test | unrated
+azurerm_application_insights_workbook | unrated
+azurerm_application_insights_workbook_template | unrated
+azurerm_application_load_balancer | unrated
+azurerm_application_load_balancer_frontend | unrated
+azurerm_application_load_balancer_security_policy | unrated
+azurerm_application_load_balancer_subnet_association | unrated
+azurerm_application_security_group | unrated
+azurerm_arc_kubernetes_cluster | unrated
+azurerm_arc_kubernetes_cluster_extension | unrated
+azurerm_arc_kubernetes_flux_configuration | unrated
+azurerm_arc_kubernetes_provisioned_cluster | unrated | data cluster
+azurerm_arc_machine | unrated
+azurerm_arc_machine_automanage_configuration_assignment | unrated
+azurerm_arc_machine_extension | unrated
+azurerm_arc_private_link_scope | unrated
+azurerm_arc_resource_bridge_appliance | unrated
+azurerm_attestation_provider | unrated
+azurerm_automanage_configuration | unrated
 azurerm_automation_account | always location name resource_group_name | defaults local_authentication_enabled=true public_network_access_enabled=true | arguments encryption,identity,local_authentication_enabled,location,name,public_network_access_enabled,resource_group_name,sku_name,tags encryption=key_source,key_vault_key_id,user_assigned_identity_id identity=identity_ids,type | data
+azurerm_automation_certificate | unrated
+azurerm_automation_connection | unrated
+azurerm_automation_connection_certificate | unrated
+azurerm_automation_connection_classic_certificate | unrated
+azurerm_automation_connection_service_principal | unrated
+azurerm_automation_connection_type | unrated
+azurerm_automation_credential | unrated
+azurerm_automation_dsc_configuration | unrated
+azurerm_automation_dsc_nodeconfiguration | unrated
+azurerm_automation_hybrid_runbook_worker | unrated
+azurerm_automation_hybrid_runbook_worker_group | unrated
+azurerm_automation_job_schedule | unrated
+azurerm_automation_module | unrated
+azurerm_automation_powershell72_module | unrated
+azurerm_automation_python3_package | unrated
+azurerm_automation_runbook | unrated
+azurerm_automation_runtime_environment | unrated
+azurerm_automation_runtime_environment_package | unrated
 azurerm_automation_schedule | always automation_account_name name resource_group_name | kept expiry_time interval start_time | defaults timezone=Etc/UTC | arguments automation_account_name,description,expiry_time,frequency,interval,month_days,monthly_occurrence,name,resource_group_name,start_time,timezone,week_days monthly_occurrence=day,occurrence | unique
+azurerm_automation_software_update_configuration | unrated
+azurerm_automation_source_control | unrated
+azurerm_automation_variable_bool | unrated | data value | drifts value
+azurerm_automation_variable_datetime | unrated | data value | drifts value
+azurerm_automation_variable_int | unrated | data value | drifts value
+azurerm_automation_variable_object | unrated | data value | drifts value
+azurerm_automation_variable_string | unrated | data value | drifts value
+azurerm_automation_watcher | unrated
+azurerm_automation_webhook | unrated
 azurerm_availability_set | always location managed name platform_fault_domain_count platform_update_domain_count proximity_placement_group_id resource_group_name | defaults managed=true platform_fault_domain_count=3 platform_update_domain_count=5 | arguments location,managed,name,platform_fault_domain_count,platform_update_domain_count,proximity_placement_group_id,resource_group_name,tags
+azurerm_backup_policy_file_share | unrated
+azurerm_backup_policy_vm | unrated
+azurerm_backup_policy_vm_workload | unrated
+azurerm_backup_protected_file_share | unrated | data
+azurerm_backup_protected_vm | unrated | data
 azurerm_bastion_host | always ip_configuration location name resource_group_name virtual_network_id zones | sometimes sku | counted ip_configuration | defaults copy_paste_enabled=true scale_units=2 sku=Basic | sets zones | arguments copy_paste_enabled,file_copy_enabled,ip_configuration,ip_connect_enabled,kerberos_enabled,location,name,resource_group_name,scale_units,session_recording_enabled,shareable_link_enabled,sku,tags,tunneling_enabled,virtual_network_id,zones ip_configuration=name,public_ip_address_id,subnet_id
+azurerm_batch_account | unrated | data
+azurerm_batch_certificate | unrated
+azurerm_batch_job | unrated
+azurerm_batch_pool | unrated
+azurerm_billing_account_cost_management_export | unrated
+azurerm_bot_channel_alexa | unrated
+azurerm_bot_channel_direct_line_speech | unrated
+azurerm_bot_channel_directline | unrated
+azurerm_bot_channel_email | unrated
+azurerm_bot_channel_facebook | unrated
+azurerm_bot_channel_line | unrated
+azurerm_bot_channel_ms_teams | unrated
+azurerm_bot_channel_slack | unrated
+azurerm_bot_channel_sms | unrated
+azurerm_bot_channel_web_chat | unrated
+azurerm_bot_channels_registration | unrated
+azurerm_bot_connection | unrated
+azurerm_bot_service_azure_bot | unrated
+azurerm_bot_web_app | unrated
+azurerm_capacity_reservation | unrated
+azurerm_capacity_reservation_group | unrated
+azurerm_cdn_endpoint | unrated
+azurerm_cdn_endpoint_custom_domain | unrated
+azurerm_cdn_frontdoor_batch_rule_set | unrated
 azurerm_cdn_frontdoor_custom_domain | always cdn_frontdoor_profile_id host_name name | arguments cdn_frontdoor_profile_id,dns_zone_id,host_name,name,tls tls=cdn_frontdoor_secret_id,certificate_type,cipher_suite,minimum_tls_version,minimum_version | unique
 azurerm_cdn_frontdoor_custom_domain_association | always cdn_frontdoor_custom_domain_id | arguments cdn_frontdoor_custom_domain_id,cdn_frontdoor_route_ids
 azurerm_cdn_frontdoor_endpoint | always cdn_frontdoor_profile_id name | defaults enabled=true | arguments cdn_frontdoor_profile_id,enabled,name,tags | unique
@@ -33115,201 +34383,992 @@ azurerm_cdn_frontdoor_origin | always cdn_frontdoor_origin_group_id name private
 azurerm_cdn_frontdoor_origin_group | always cdn_frontdoor_profile_id name | defaults restore_traffic_time_to_healed_or_new_endpoint_in_minutes=10 session_affinity_enabled=true | arguments cdn_frontdoor_profile_id,health_probe,load_balancing,name,restore_traffic_time_to_healed_or_new_endpoint_in_minutes,session_affinity_enabled health_probe=interval_in_seconds,path,protocol,request_type load_balancing=additional_latency_in_milliseconds,sample_size,successful_samples_required | unique
 azurerm_cdn_frontdoor_profile | always name resource_group_name sku_name | defaults response_timeout_seconds=120 | arguments identity,log_scrubbing_rule,name,resource_group_name,response_timeout_seconds,sku_name,tags identity=identity_ids,type log_scrubbing_rule=match_variable
 azurerm_cdn_frontdoor_route | always cdn_frontdoor_endpoint_id name | defaults enabled=true forwarding_protocol=MatchRequest https_redirect_enabled=true link_to_default_domain=true | arguments cache,cdn_frontdoor_custom_domain_ids,cdn_frontdoor_endpoint_id,cdn_frontdoor_origin_group_id,cdn_frontdoor_origin_ids,cdn_frontdoor_origin_path,cdn_frontdoor_rule_set_ids,enabled,forwarding_protocol,https_redirect_enabled,link_to_default_domain,name,patterns_to_match,supported_protocols cache=compression_enabled,content_types_to_compress,query_string_caching_behavior,query_strings | unique
+azurerm_cdn_frontdoor_route_disable_link_to_default_domain | unrated
 azurerm_cdn_frontdoor_rule | always cdn_frontdoor_rule_set_id name | defaults behavior_on_match=Continue behaviour_on_match=Continue | arguments actions,behavior_on_match,behaviour_on_match,cdn_frontdoor_rule_set_id,conditions,name,order actions=modify_request_header,modify_response_header,request_header_action,response_header_action,route_configuration_override,route_configuration_override_action,url_redirect,url_redirect_action,url_rewrite,url_rewrite_action conditions=client_port,client_port_condition,cookies_condition,device_type,host_name,host_name_condition,http_version,http_version_condition,is_device_condition,post_args_condition,post_argument,query_string,query_string_condition,remote_address,remote_address_condition,request_body,request_body_condition,request_cookies,request_file_extension,request_filename,request_header,request_header_condition,request_method,request_method_condition,request_path,request_scheme,request_scheme_condition,request_uri_condition,request_url,server_port,server_port_condition,socket_address,socket_address_condition,ssl_protocol,ssl_protocol_condition,url_file_extension_condition,url_filename_condition,url_path_condition | unique
 azurerm_cdn_frontdoor_rule_set | always cdn_frontdoor_profile_id name | arguments cdn_frontdoor_profile_id,name
 azurerm_cdn_frontdoor_secret | always cdn_frontdoor_profile_id name secret | counted secret secret.customer_certificate | arguments cdn_frontdoor_profile_id,name,secret secret=customer_certificate
 azurerm_cdn_frontdoor_security_policy | always cdn_frontdoor_profile_id name security_policies.firewall.association.domain.cdn_frontdoor_domain_id security_policies.firewall.association.patterns_to_match security_policies.firewall.cdn_frontdoor_firewall_policy_id | counted security_policies.firewall.association.domain@-4.46 security_policies.firewall.association@-4.46 security_policies.firewall@-4.46 security_policies@-4.46 | arguments cdn_frontdoor_profile_id,name,security_policies security_policies=firewall
+azurerm_cdn_profile | unrated
+azurerm_chaos_studio_capability | unrated
+azurerm_chaos_studio_experiment | unrated
+azurerm_chaos_studio_target | unrated
 azurerm_cognitive_account | always custom_subdomain_name@-4.47 kind@-4.56 location metrics_advisor_aad_client_id metrics_advisor_aad_tenant_id metrics_advisor_super_user_name metrics_advisor_website_name name resource_group_name | sometimes custom_subdomain_name@4.47- customer_managed_key@4.47- kind@4.56- project_management_enabled | defaults local_auth_enabled=true public_network_access_enabled=true | secret custom_question_answering_search_service_key | arguments custom_question_answering_search_service_id,custom_question_answering_search_service_key,custom_subdomain_name,customer_managed_key,dynamic_throttling_enabled,fqdns,identity,kind,local_auth_enabled,location,metrics_advisor_aad_client_id,metrics_advisor_aad_tenant_id,metrics_advisor_super_user_name,metrics_advisor_website_name,name,network_acls,network_injection,outbound_network_access_restricted,project_management_enabled,public_network_access_enabled,qna_runtime_endpoint,resource_group_name,sku_name,storage,tags customer_managed_key=identity_client_id,key_vault_key_id identity=identity_ids,type network_acls=bypass,default_action,ip_rules,virtual_network_rules network_injection=scenario,subnet_id storage=identity_client_id,storage_account_id | data
+azurerm_cognitive_account_connection_account_key | unrated
+azurerm_cognitive_account_connection_account_managed_identity | unrated
+azurerm_cognitive_account_connection_api_key | unrated
+azurerm_cognitive_account_connection_custom_keys | unrated
+azurerm_cognitive_account_connection_entra_id | unrated
+azurerm_cognitive_account_customer_managed_key | unrated
+azurerm_cognitive_account_project | unrated | data
+azurerm_cognitive_account_rai_blocklist | unrated
+azurerm_cognitive_account_rai_policy | unrated
 azurerm_cognitive_deployment | always cognitive_account_id model.format model.name name sku.family sku.name sku.size sku.tier | counted model | kept rai_policy_name@4.69- | defaults version_upgrade_option=OnceNewDefaultVersionAvailable | arguments cognitive_account_id,dynamic_throttling_enabled,model,name,rai_policy_name,sku,version_upgrade_option model=format,name,version sku=capacity,family,name,size,tier
+azurerm_communication_service | unrated | data
+azurerm_communication_service_email_domain_association | unrated
+azurerm_confidential_ledger | unrated | data
+azurerm_consumption_budget_management_group | unrated
+azurerm_consumption_budget_resource_group | unrated
 azurerm_consumption_budget_subscription | always name notification.threshold_type@-4.7 subscription_id time_grain time_period.start_date | sometimes notification.contact_emails@-4.7 notification.contact_groups@-4.7 notification.contact_roles@-4.7 notification.enabled@-4.7 notification.operator@-4.7 notification.threshold@-4.7 | kept etag | defaults notification.threshold_type=Actual time_grain=Monthly | sets notification | arguments amount,etag,filter,name,notification,subscription_id,time_grain,time_period filter=dimension,tag notification=contact_emails,contact_groups,contact_roles,enabled,operator,threshold,threshold_type time_period=end_date,start_date
 azurerm_container_app | always container_app_environment_id name resource_group_name | secret secret | arguments container_app_environment_id,dapr,identity,ingress,max_inactive_revisions,name,registry,resource_group_name,revision_mode,secret,tags,template,workload_profile_name dapr=app_id,app_port,app_protocol identity=identity_ids,type ingress=allow_insecure_connections,client_certificate_mode,cors,exposed_port,external_enabled,ip_security_restriction,target_port,traffic_weight,transport registry=identity,password_secret_name,server,username secret=identity,key_vault_secret_id,name,value template=azure_queue_scale_rule,container,cooldown_period_in_seconds,custom_scale_rule,http_scale_rule,init_container,max_replicas,min_replicas,polling_interval_in_seconds,revision_suffix,tcp_scale_rule,termination_grace_period_seconds,volume | unique
+azurerm_container_app_custom_domain | unrated
 azurerm_container_app_environment | always dapr_application_insights_connection_string infrastructure_resource_group_name infrastructure_subnet_id internal_load_balancer_enabled location log_analytics_workspace_id@-4.8 name resource_group_name zone_redundancy_enabled | sometimes workload_profile | kept logs_destination@-5.0 public_network_access | sets workload_profile | loose infrastructure_resource_group_name | secret dapr_application_insights_connection_string | arguments dapr_application_insights_connection_string,identity,infrastructure_resource_group_name,infrastructure_subnet_id,internal_load_balancer_enabled,location,log_analytics_workspace_id,logs_destination,mutual_tls_enabled,name,public_network_access,resource_group_name,tags,workload_profile,zone_redundancy_enabled identity=identity_ids,type workload_profile=maximum_count,minimum_count,name,workload_profile_type | unique
+azurerm_container_app_environment_certificate | unrated
+azurerm_container_app_environment_custom_domain | unrated
+azurerm_container_app_environment_dapr_component | unrated
+azurerm_container_app_environment_managed_certificate | unrated
+azurerm_container_app_environment_storage | unrated
 azurerm_container_app_job | always container_app_environment_id location name resource_group_name | counted event_trigger_config manual_trigger_config schedule_trigger_config | secret secret | arguments container_app_environment_id,event_trigger_config,identity,location,manual_trigger_config,name,registry,replica_retry_limit,replica_timeout_in_seconds,resource_group_name,schedule_trigger_config,secret,tags,template,workload_profile_name event_trigger_config=parallelism,replica_completion_count,scale identity=identity_ids,type manual_trigger_config=parallelism,replica_completion_count registry=identity,password_secret_name,server,username schedule_trigger_config=cron_expression,parallelism,replica_completion_count secret=identity,key_vault_secret_id,name,value template=container,init_container,volume
+azurerm_container_connected_registry | unrated
 azurerm_container_group | always container.commands container.cpu container.environment_variables container.image container.liveness_probe container.memory container.name container.ports container.readiness_probe container.secure_environment_variables container.security container.volume diagnostics dns_config dns_name_label dns_name_label_reuse_policy@4.24- exposed_port image_registry_credential init_container ip_address_type key_vault_key_id location name os_type priority resource_group_name restart_policy sku subnet_ids zones | counted container container.liveness_probe container.liveness_probe.http_get container.ports container.readiness_probe container.readiness_probe.http_get container.security container.volume container.volume.git_repo diagnostics diagnostics.log_analytics dns_config exposed_port image_registry_credential init_container init_container.security init_container.volume init_container.volume.git_repo | kept container.commands exposed_port init_container.commands network_profile_id | defaults container.ports.protocol=TCP dns_name_label_reuse_policy=Unsecure exposed_port.protocol=TCP ip_address_type=Public restart_policy=Always sku=Standard | sets container.ports dns_config.options dns_config.search_domains exposed_port subnet_ids zones | hashed container.ports=port,protocol exposed_port=port,protocol | secret container diagnostics image_registry_credential init_container | arguments container,diagnostics,dns_config,dns_name_label,dns_name_label_reuse_policy,exposed_port,identity,image_registry_credential,init_container,ip_address_type,key_vault_key_id,key_vault_user_assigned_identity_id,location,name,network_profile_id,os_type,priority,resource_group_name,restart_policy,sku,subnet_ids,tags,zones container=commands,cpu,cpu_limit,environment_variables,image,liveness_probe,memory,memory_limit,name,ports,readiness_probe,secure_environment_variables,security,volume diagnostics=log_analytics dns_config=nameservers,options,search_domains exposed_port=port,protocol identity=identity_ids,type image_registry_credential=password,server,user_assigned_identity_id,username init_container=commands,environment_variables,image,name,secure_environment_variables,security,volume
 azurerm_container_registry | always location name resource_group_name zone_redundancy_enabled | kept encryption@-5.0 network_rule_set | defaults azuread_authentication_as_arm_policy_enabled=true export_policy_enabled=true network_rule_bypass_option=AzureServices public_network_access_enabled=true role_assignment_mode=LegacyRegistryPermissions | arguments admin_enabled,anonymous_pull_enabled,azuread_authentication_as_arm_policy_enabled,data_endpoint_enabled,encryption,export_policy_enabled,georeplications,identity,location,name,network_rule_bypass_for_tasks_enabled,network_rule_bypass_option,network_rule_set,public_network_access_enabled,quarantine_policy_enabled,resource_group_name,retention_policy_in_days,role_assignment_mode,sku,tags,trust_policy_enabled,zone_redundancy_enabled encryption=identity_client_id,key_vault_key_id georeplications=global_endpoint_routing_enabled,location,regional_endpoint_enabled,tags,zone_redundancy_enabled identity=identity_ids,type network_rule_set=default_action,ip_rule | data | unique
+azurerm_container_registry_agent_pool | unrated
 azurerm_container_registry_cache_rule | always container_registry_id name source_repo target_repo | sometimes credential_set_id | arguments container_registry_id,credential_set_id,name,source_repo,target_repo
 azurerm_container_registry_credential_set | always container_registry_id login_server name | arguments authentication_credentials,container_registry_id,identity,login_server,name authentication_credentials=password_secret_id,username_secret_id identity=type
+azurerm_container_registry_scope_map | unrated
+azurerm_container_registry_task | unrated
+azurerm_container_registry_task_schedule_run_now | unrated
+azurerm_container_registry_token | unrated
+azurerm_container_registry_token_password | unrated
+azurerm_container_registry_webhook | unrated
 azurerm_cosmosdb_account | always create_mode free_tier_enabled key_vault_key_id kind location managed_hsm_key_id name resource_group_name restore | sometimes analytical_storage_enabled backup.type capabilities key_vault_key_id | counted restore.database restore.gremlin_database | kept analytical_storage backup capabilities capacity create_mode local_authentication_disabled@4.78- local_authentication_enabled@-5.0 mongo_server_version | defaults access_key_metadata_writes_enabled=true default_identity_type=FirstPartyIdentity kind=GlobalDocumentDB local_authentication_enabled=true@5.0- minimal_tls_version=Tls12 public_network_access_enabled=true | sets capabilities restore.database restore.database.collection_names | hashed capabilities=name geo_location=failover_priority,location,zone_redundant@4.78- geo_location=failover_priority,location@-4.78 virtual_network_rule=id | loose key_vault_key_id@-5.0 managed_hsm_key_id@4.67- | arguments access_key_metadata_writes_enabled,analytical_storage,analytical_storage_enabled,automatic_failover_enabled,backup,burst_capacity_enabled,capabilities,capacity,consistency_policy,cors_rule,create_mode,default_identity_type,free_tier_enabled,geo_location,identity,ip_range_filter,is_virtual_network_filter_enabled,key_vault_key_id,kind,local_authentication_disabled,local_authentication_enabled,location,managed_hsm_key_id,minimal_tls_version,mongo_server_version,multiple_write_locations_enabled,name,network_acl_bypass_for_azure_services,network_acl_bypass_ids,offer_type,partition_merge_enabled,public_network_access_enabled,resource_group_name,restore,tags,virtual_network_rule analytical_storage=schema_type backup=interval_in_minutes,retention_in_hours,storage_redundancy,tier,type capabilities=name capacity=total_throughput_limit consistency_policy=consistency_level,max_interval_in_seconds,max_staleness_prefix cors_rule=allowed_headers,allowed_methods,allowed_origins,exposed_headers,max_age_in_seconds geo_location=failover_priority,location,zone_redundant identity=identity_ids,type restore=database,gremlin_database,restore_timestamp_in_utc,source_cosmosdb_account_id,tables_to_restore virtual_network_rule=id,ignore_missing_vnet_service_endpoint | data | unique
+azurerm_cosmosdb_cassandra_cluster | unrated | data
+azurerm_cosmosdb_cassandra_datacenter | unrated | data
 azurerm_cosmosdb_cassandra_keyspace | always account_name name resource_group_name | kept throughput | arguments account_name,autoscale_settings,name,resource_group_name,throughput autoscale_settings=max_throughput | data
 azurerm_cosmosdb_cassandra_table | always analytical_storage_ttl cassandra_keyspace_id name | kept throughput | arguments analytical_storage_ttl,autoscale_settings,cassandra_keyspace_id,default_ttl,name,schema,throughput autoscale_settings=max_throughput schema=cluster_key,column,partition_key | data
 azurerm_cosmosdb_gremlin_database | always account_name name resource_group_name | kept throughput | arguments account_name,autoscale_settings,name,resource_group_name,throughput autoscale_settings=max_throughput | data | unique
 azurerm_cosmosdb_gremlin_graph | always account_name database_name name partition_key_path partition_key_version resource_group_name unique_key | sometimes analytical_storage_ttl | counted conflict_resolution_policy unique_key | kept conflict_resolution_policy index_policy throughput | sets unique_key unique_key.paths | arguments account_name,analytical_storage_ttl,autoscale_settings,conflict_resolution_policy,database_name,default_ttl,index_policy,name,partition_key_path,partition_key_version,resource_group_name,throughput,unique_key autoscale_settings=max_throughput conflict_resolution_policy=conflict_resolution_path,conflict_resolution_procedure,mode index_policy=automatic,composite_index,excluded_paths,included_paths,indexing_mode,spatial_index unique_key=paths | data
 azurerm_cosmosdb_mongo_collection | always account_name database_name name resource_group_name shard_key | kept throughput | arguments account_name,analytical_storage_ttl,autoscale_settings,database_name,default_ttl_seconds,index,name,resource_group_name,shard_key,throughput autoscale_settings=max_throughput index=keys,unique | data | unique
 azurerm_cosmosdb_mongo_database | like azurerm_cosmosdb_gremlin_database
+azurerm_cosmosdb_mongo_role_definition | unrated
+azurerm_cosmosdb_mongo_user_definition | unrated
 azurerm_cosmosdb_postgresql_cluster | always location name point_in_time_in_utc resource_group_name source_location source_resource_id | kept citus_version node_storage_quota_in_mb node_vcores shards_on_coordinator_enabled sql_version | defaults coordinator_public_ip_access_enabled=true coordinator_server_edition=GeneralPurpose node_server_edition=MemoryOptimized | secret administrator_login_password | arguments administrator_login_password,citus_version,coordinator_public_ip_access_enabled,coordinator_server_edition,coordinator_storage_quota_in_mb,coordinator_vcore_count,ha_enabled,location,maintenance_window,name,node_count,node_public_ip_access_enabled,node_server_edition,node_storage_quota_in_mb,node_vcores,point_in_time_in_utc,preferred_primary_zone,resource_group_name,shards_on_coordinator_enabled,source_location,source_resource_id,sql_version,tags maintenance_window=day_of_week,start_hour,start_minute | data
+azurerm_cosmosdb_postgresql_coordinator_configuration | unrated
+azurerm_cosmosdb_postgresql_firewall_rule | unrated
+azurerm_cosmosdb_postgresql_node_configuration | unrated
+azurerm_cosmosdb_postgresql_role | unrated
 azurerm_cosmosdb_sql_container | always account_name database_name name partition_key_kind partition_key_paths partition_key_version@-4.7 resource_group_name unique_key | sometimes analytical_storage_ttl partition_key_version@4.7- | counted conflict_resolution_policy unique_key | kept conflict_resolution_policy indexing_policy throughput | defaults partition_key_kind=Hash | sets unique_key unique_key.paths | arguments account_name,analytical_storage_ttl,autoscale_settings,conflict_resolution_policy,database_name,default_ttl,indexing_policy,name,partition_key_kind,partition_key_paths,partition_key_version,resource_group_name,throughput,unique_key autoscale_settings=max_throughput conflict_resolution_policy=conflict_resolution_path,conflict_resolution_procedure,mode indexing_policy=composite_index,excluded_path,included_path,indexing_mode,spatial_index unique_key=paths | data | unique
 azurerm_cosmosdb_sql_database | like azurerm_cosmosdb_gremlin_database
+azurerm_cosmosdb_sql_dedicated_gateway | unrated
+azurerm_cosmosdb_sql_function | unrated
+azurerm_cosmosdb_sql_role_assignment | unrated
+azurerm_cosmosdb_sql_role_definition | unrated
+azurerm_cosmosdb_sql_stored_procedure | unrated
+azurerm_cosmosdb_sql_trigger | unrated
 azurerm_cosmosdb_table | like azurerm_cosmosdb_cassandra_keyspace
+azurerm_cost_anomaly_alert | unrated
+azurerm_cost_management_scheduled_action | unrated
+azurerm_custom_provider | unrated
+azurerm_dashboard | unrated
+azurerm_dashboard_grafana | unrated | data
+azurerm_dashboard_grafana_managed_private_endpoint | unrated
 azurerm_data_factory | always location name resource_group_name | sometimes managed_virtual_network_enabled | kept customer_managed_key_id@4.40- customer_managed_key_identity_id@4.40- | defaults public_network_enabled=true | arguments customer_managed_key_id,customer_managed_key_identity_id,github_configuration,global_parameter,identity,location,managed_virtual_network_enabled,name,public_network_enabled,purview_id,resource_group_name,tags,vsts_configuration github_configuration=account_name,branch_name,git_url,publishing_enabled,repository_name,root_folder global_parameter=name,type,value identity=identity_ids,type vsts_configuration=account_name,branch_name,project_name,publishing_enabled,repository_name,root_folder,tenant_id | data | unique
+azurerm_data_factory_credential_service_principal | unrated
+azurerm_data_factory_credential_user_managed_identity | unrated
 azurerm_data_factory_custom_dataset | always data_factory_id name type | arguments additional_properties,annotations,data_factory_id,description,folder,linked_service,name,parameters,schema_json,type,type_properties_json linked_service=name,parameters | unique
+azurerm_data_factory_customer_managed_key | unrated
 azurerm_data_factory_data_flow | always data_factory_id name | arguments annotations,data_factory_id,description,folder,name,script,script_lines,sink,source,transformation sink=dataset,description,flowlet,linked_service,name,rejected_linked_service,schema_linked_service source=dataset,description,flowlet,linked_service,name,rejected_linked_service,schema_linked_service transformation=dataset,description,flowlet,linked_service,name
+azurerm_data_factory_dataset_azure_blob | unrated
+azurerm_data_factory_dataset_azure_sql_table | unrated
+azurerm_data_factory_dataset_binary | unrated
 azurerm_data_factory_dataset_cosmosdb_sqlapi | always data_factory_id name | arguments additional_properties,annotations,collection_name,data_factory_id,description,folder,linked_service_name,name,parameters,schema_column schema_column=description,name,type
+azurerm_data_factory_dataset_delimited_text | unrated
+azurerm_data_factory_dataset_http | unrated
 azurerm_data_factory_dataset_json | always data_factory_id name | arguments additional_properties,annotations,azure_blob_storage_location,data_factory_id,description,encoding,folder,http_server_location,linked_service_name,name,parameters,schema_column azure_blob_storage_location=container,dynamic_container_enabled,dynamic_filename_enabled,dynamic_path_enabled,filename,path http_server_location=dynamic_filename_enabled,dynamic_path_enabled,filename,path,relative_url schema_column=description,name,type
+azurerm_data_factory_dataset_mysql | unrated
+azurerm_data_factory_dataset_parquet | unrated
+azurerm_data_factory_dataset_postgresql | unrated
+azurerm_data_factory_dataset_snowflake | unrated
+azurerm_data_factory_dataset_sql_server_table | unrated
+azurerm_data_factory_flowlet_data_flow | unrated
 azurerm_data_factory_integration_runtime_azure | always data_factory_id location name virtual_network_enabled | defaults cleanup_enabled=true compute_type=General core_count=8 | arguments cleanup_enabled,compute_type,core_count,data_factory_id,description,interactive_authoring_time_to_live_in_minutes,location,name,time_to_live_min,virtual_network_enabled
+azurerm_data_factory_integration_runtime_azure_ssis | unrated
+azurerm_data_factory_integration_runtime_managed | unrated
+azurerm_data_factory_integration_runtime_self_hosted | unrated
 azurerm_data_factory_linked_custom_service | always data_factory_id name type | arguments additional_properties,annotations,data_factory_id,description,integration_runtime,name,parameters,type,type_properties_json integration_runtime=name,parameters
 azurerm_data_factory_linked_service_azure_blob_storage | always data_factory_id name | kept key_vault_sas_token@4.61- sas_token_linked_key_vault_key@-5.0 | secret connection_string sas_uri service_endpoint | arguments additional_properties,annotations,connection_string,connection_string_insecure,data_factory_id,description,integration_runtime_name,key_vault_sas_token,name,parameters,sas_token_linked_key_vault_key,sas_uri,service_endpoint,service_principal_id,service_principal_key,service_principal_linked_key_vault_key,storage_kind,tenant_id,use_managed_identity key_vault_sas_token=linked_service_name,secret_name sas_token_linked_key_vault_key=linked_service_name,secret_name service_principal_linked_key_vault_key=linked_service_name,secret_name | unique
+azurerm_data_factory_linked_service_azure_databricks | unrated
+azurerm_data_factory_linked_service_azure_file_storage | unrated
+azurerm_data_factory_linked_service_azure_function | unrated
+azurerm_data_factory_linked_service_azure_search | unrated
+azurerm_data_factory_linked_service_azure_sql_database | unrated
 azurerm_data_factory_linked_service_azure_table_storage | always data_factory_id name | secret connection_string | arguments additional_properties,annotations,connection_string,data_factory_id,description,integration_runtime_name,name,parameters
 azurerm_data_factory_linked_service_cosmosdb | always data_factory_id name | secret account_key connection_string | arguments account_endpoint,account_key,additional_properties,annotations,connection_string,data_factory_id,database,description,integration_runtime_name,name,parameters
+azurerm_data_factory_linked_service_cosmosdb_mongoapi | unrated
+azurerm_data_factory_linked_service_data_lake_storage_gen2 | unrated
 azurerm_data_factory_linked_service_key_vault | always data_factory_id name | arguments additional_properties,annotations,data_factory_id,description,integration_runtime_name,key_vault_id,name,parameters
 azurerm_data_factory_linked_service_kusto | always data_factory_id name | secret service_principal_key | arguments additional_properties,annotations,data_factory_id,description,integration_runtime_name,kusto_database_name,kusto_endpoint,name,parameters,service_principal_id,service_principal_key,tenant,use_managed_identity | unique
+azurerm_data_factory_linked_service_mysql | unrated
+azurerm_data_factory_linked_service_odata | unrated
+azurerm_data_factory_linked_service_odbc | unrated
+azurerm_data_factory_linked_service_postgresql | unrated
+azurerm_data_factory_linked_service_sftp | unrated
+azurerm_data_factory_linked_service_snowflake | unrated
+azurerm_data_factory_linked_service_sql_managed_instance | unrated
+azurerm_data_factory_linked_service_sql_server | unrated
+azurerm_data_factory_linked_service_synapse | unrated
+azurerm_data_factory_linked_service_web | unrated
 azurerm_data_factory_managed_private_endpoint | always data_factory_id fqdns name subresource_name target_resource_id | kept fqdns | arguments data_factory_id,fqdns,name,subresource_name,target_resource_id
 azurerm_data_factory_pipeline | always data_factory_id name | arguments activities_json,annotations,concurrency,data_factory_id,description,folder,moniter_metrics_after_duration,monitor_metrics_after_duration,name,parameters,variables | unique
+azurerm_data_factory_trigger_blob_event | unrated
+azurerm_data_factory_trigger_custom_event | unrated
 azurerm_data_factory_trigger_schedule | always data_factory_id name | kept pipeline pipeline_name pipeline_parameters start_time | defaults activated=true frequency=Minute interval=1 | arguments activated,annotations,data_factory_id,description,end_time,frequency,interval,name,pipeline,pipeline_name,pipeline_parameters,schedule,start_time,time_zone pipeline=name,parameters schedule=days_of_month,days_of_week,hours,minutes,monthly
+azurerm_data_factory_trigger_tumbling_window | unrated
+azurerm_data_protection_backup_instance_blob_storage | unrated | data
+azurerm_data_protection_backup_instance_data_lake_storage | unrated | data
+azurerm_data_protection_backup_instance_disk | unrated | data
+azurerm_data_protection_backup_instance_kubernetes_cluster | unrated | data
+azurerm_data_protection_backup_instance_mysql_flexible_server | unrated | data
+azurerm_data_protection_backup_instance_postgresql | unrated | data
+azurerm_data_protection_backup_instance_postgresql_flexible_server | unrated | data
+azurerm_data_protection_backup_policy_blob_storage | unrated
+azurerm_data_protection_backup_policy_data_lake_storage | unrated
+azurerm_data_protection_backup_policy_disk | unrated
+azurerm_data_protection_backup_policy_kubernetes_cluster | unrated
+azurerm_data_protection_backup_policy_mysql_flexible_server | unrated
+azurerm_data_protection_backup_policy_postgresql | unrated
+azurerm_data_protection_backup_policy_postgresql_flexible_server | unrated
 azurerm_data_protection_backup_vault | always datastore_type location name redundancy resource_group_name | sometimes cross_region_restore_enabled immutability soft_delete | defaults immutability=Disabled retention_duration_in_days=14 soft_delete=On | arguments cross_region_restore_enabled,datastore_type,identity,immutability,location,name,redundancy,resource_group_name,retention_duration_in_days,soft_delete,tags identity=identity_ids,type | data
+azurerm_data_protection_backup_vault_customer_managed_key | unrated
+azurerm_data_protection_resource_guard | unrated
+azurerm_data_share | unrated
+azurerm_data_share_account | unrated
+azurerm_data_share_dataset_blob_storage | unrated
+azurerm_data_share_dataset_data_lake_gen2 | unrated
+azurerm_data_share_dataset_kusto_cluster | unrated
+azurerm_data_share_dataset_kusto_database | unrated
+azurerm_database_migration_project | unrated
+azurerm_database_migration_service | unrated
+azurerm_databox_edge_order | unrated
 azurerm_databricks_access_connector | always location name resource_group_name | arguments identity,location,name,resource_group_name,tags identity=identity_ids,type | unique
+azurerm_databricks_virtual_network_peering | unrated
 azurerm_databricks_workspace | always custom_parameters.machine_learning_workspace_id custom_parameters.nat_gateway_name custom_parameters.private_subnet_name custom_parameters.public_ip_name custom_parameters.public_subnet_name custom_parameters.storage_account_name custom_parameters.virtual_network_id custom_parameters.vnet_address_prefix infrastructure_encryption_enabled load_balancer_backend_address_pool_id location managed_resource_group_name name resource_group_name | sometimes enhanced_security_compliance.compliance_security_profile_enabled enhanced_security_compliance.compliance_security_profile_standards managed_disk_cmk_key_vault_key_id@5.2- managed_services_cmk_key_vault_key_id@5.2- sku | kept custom_parameters custom_parameters.nat_gateway_name custom_parameters.public_ip_name custom_parameters.storage_account_name custom_parameters.vnet_address_prefix managed_resource_group_name | defaults public_network_access_enabled=true | sets enhanced_security_compliance.compliance_security_profile_standards | arguments access_connector_id,custom_parameters,customer_managed_key_enabled,default_storage_firewall_enabled,enhanced_security_compliance,infrastructure_encryption_enabled,load_balancer_backend_address_pool_id,location,managed_disk_cmk_key_vault_id,managed_disk_cmk_key_vault_key_id,managed_disk_cmk_rotation_to_latest_version_enabled,managed_resource_group_name,managed_services_cmk_key_vault_id,managed_services_cmk_key_vault_key_id,name,network_security_group_rules_required,public_network_access_enabled,resource_group_name,sku,tags custom_parameters=machine_learning_workspace_id,nat_gateway_name,no_public_ip,private_subnet_name,private_subnet_network_security_group_association_id,public_ip_name,public_subnet_name,public_subnet_network_security_group_association_id,storage_account_name,storage_account_sku_name,virtual_network_id,vnet_address_prefix enhanced_security_compliance=automatic_cluster_update_enabled,compliance_security_profile_enabled,compliance_security_profile_standards,enhanced_security_monitoring_enabled | data | unique
+azurerm_databricks_workspace_customer_managed_key | unrated
+azurerm_databricks_workspace_root_dbfs_customer_managed_key | unrated
+azurerm_datadog_monitor_sso_configuration | unrated
+azurerm_datadog_monitor_tag_rule | unrated
+azurerm_dedicated_hardware_security_module | unrated | data key
+azurerm_dedicated_host | unrated
+azurerm_dedicated_host_group | unrated
+azurerm_dev_center | unrated
+azurerm_dev_center_attached_network | unrated
+azurerm_dev_center_catalog | unrated
+azurerm_dev_center_dev_box_definition | unrated
+azurerm_dev_center_environment_type | unrated
+azurerm_dev_center_gallery | unrated
+azurerm_dev_center_network_connection | unrated
+azurerm_dev_center_project_environment_type | unrated
+azurerm_dev_test_global_vm_shutdown_schedule | unrated
+azurerm_dev_test_lab | unrated | data contents
+azurerm_dev_test_linux_virtual_machine | unrated
+azurerm_dev_test_policy | unrated
+azurerm_dev_test_schedule | unrated
+azurerm_dev_test_virtual_network | unrated
+azurerm_dev_test_windows_virtual_machine | unrated
+azurerm_digital_twins_endpoint_eventgrid | unrated
+azurerm_digital_twins_endpoint_eventhub | unrated
+azurerm_digital_twins_endpoint_servicebus | unrated
+azurerm_digital_twins_instance | unrated | data
+azurerm_digital_twins_time_series_database_connection | unrated
+azurerm_disk_access | unrated
 azurerm_disk_encryption_set | always encryption_type location name resource_group_name | sometimes identity.type | kept key_vault_key_id@4.71-5.0 managed_hsm_key_id@4.71- | defaults encryption_type=EncryptionAtRestWithCustomerKey | arguments auto_key_rotation_enabled,encryption_type,federated_client_id,identity,key_vault_key_id,location,managed_hsm_key_id,name,resource_group_name,tags identity=identity_ids,type | unique
+azurerm_disk_pool | unrated
+azurerm_disk_pool_iscsi_target | unrated
+azurerm_disk_pool_iscsi_target_lun | unrated
+azurerm_disk_pool_managed_disk_attachment | unrated
 azurerm_dns_a_record | always name resource_group_name zone_name | arguments name,records,resource_group_name,tags,target_resource_id,ttl,zone_name | unique
 azurerm_dns_aaaa_record | always name resource_group_name zone_name | arguments name,records,resource_group_name,tags,target_resource_id,ttl,zone_name
 azurerm_dns_caa_record | always name resource_group_name zone_name | hashed record=flags,tag,value | arguments name,record,resource_group_name,tags,ttl,zone_name record=flags,tag,value
 azurerm_dns_cname_record | always name resource_group_name zone_name | arguments name,record,resource_group_name,tags,target_resource_id,ttl,zone_name | unique
 azurerm_dns_mx_record | always name resource_group_name zone_name | defaults name=? | hashed record=exchange,preference | arguments name,record,resource_group_name,tags,ttl,zone_name record=exchange,preference
 azurerm_dns_ns_record | always name resource_group_name zone_name | arguments name,records,resource_group_name,tags,ttl,zone_name | unique
+azurerm_dns_ptr_record | unrated
+azurerm_dns_srv_record | unrated
 azurerm_dns_txt_record | always name resource_group_name zone_name | arguments name,record,resource_group_name,tags,ttl,zone_name record=value | unique
 azurerm_dns_zone | always name resource_group_name | kept soa_record | arguments name,resource_group_name,soa_record,tags soa_record=email,expire_time,minimum_ttl,refresh_time,retry_time,serial_number,tags,ttl | data zone | unique
+azurerm_dynatrace_tag_rules | unrated
+azurerm_elastic_cloud_elasticsearch | unrated | data
+azurerm_elastic_san | unrated | data
 azurerm_elastic_san_volume | always create_source name volume_group_id | counted create_source | arguments create_source,name,size_in_gib,volume_group_id create_source=source_id,source_type | data
+azurerm_elastic_san_volume_group | unrated | data
+azurerm_email_communication_service_domain_sender_username | unrated
+azurerm_eventgrid_domain | unrated
+azurerm_eventgrid_domain_topic | unrated
 azurerm_eventgrid_event_subscription | always event_delivery_schema name scope | kept eventhub_endpoint_id eventhub_id hybrid_connection_endpoint_id hybrid_connection_id included_event_types retry_policy | defaults event_delivery_schema=EventGridSchema | secret delivery_property | arguments advanced_filter,advanced_filtering_on_arrays_enabled,azure_function_endpoint,dead_letter_identity,delivery_identity,delivery_property,event_delivery_schema,eventhub_endpoint_id,eventhub_id,expiration_time_utc,hybrid_connection_endpoint_id,hybrid_connection_id,included_event_types,labels,name,retry_policy,scope,service_bus_queue_endpoint_id,service_bus_queue_id,service_bus_topic_endpoint_id,service_bus_topic_id,storage_blob_dead_letter_destination,storage_queue_endpoint,subject_filter,webhook_endpoint advanced_filter=bool_equals,is_not_null,is_null_or_undefined,number_greater_than,number_greater_than_or_equals,number_in,number_in_range,number_less_than,number_less_than_or_equals,number_not_in,number_not_in_range,string_begins_with,string_contains,string_ends_with,string_in,string_not_begins_with,string_not_contains,string_not_ends_with,string_not_in azure_function_endpoint=function_id,max_events_per_batch,preferred_batch_size_in_kilobytes dead_letter_identity=type,user_assigned_identity delivery_identity=type,user_assigned_identity delivery_property=header_name,secret,source_field,type,value retry_policy=event_time_to_live,max_delivery_attempts storage_blob_dead_letter_destination=storage_account_id,storage_blob_container_name storage_queue_endpoint=queue_message_time_to_live_in_seconds,queue_name,storage_account_id subject_filter=case_sensitive,subject_begins_with,subject_ends_with webhook_endpoint=active_directory_app_id_or_uri,active_directory_tenant_id,max_events_per_batch,preferred_batch_size_in_kilobytes,url | unique
+azurerm_eventgrid_namespace | unrated | data messages
+azurerm_eventgrid_namespace_topic | unrated | data messages
+azurerm_eventgrid_partner_configuration | unrated
+azurerm_eventgrid_partner_namespace | unrated
+azurerm_eventgrid_partner_registration | unrated
 azurerm_eventgrid_system_topic | always location name resource_group_name source_arm_resource_id source_resource_id topic_type | kept source_arm_resource_id@4.40- source_resource_id@-5.0 | arguments identity,location,name,resource_group_name,source_arm_resource_id,source_resource_id,tags,topic_type identity=identity_ids,type | unique
 azurerm_eventgrid_system_topic_event_subscription | always event_delivery_schema name resource_group_name system_topic | kept eventhub_endpoint_id eventhub_id hybrid_connection_endpoint_id hybrid_connection_id included_event_types retry_policy | defaults event_delivery_schema=EventGridSchema | secret delivery_property | arguments advanced_filter,advanced_filtering_on_arrays_enabled,azure_function_endpoint,dead_letter_identity,delivery_identity,delivery_property,event_delivery_schema,eventhub_endpoint_id,eventhub_id,expiration_time_utc,hybrid_connection_endpoint_id,hybrid_connection_id,included_event_types,labels,name,resource_group_name,retry_policy,service_bus_queue_endpoint_id,service_bus_queue_id,service_bus_topic_endpoint_id,service_bus_topic_id,storage_blob_dead_letter_destination,storage_queue_endpoint,subject_filter,system_topic,webhook_endpoint advanced_filter=bool_equals,is_not_null,is_null_or_undefined,number_greater_than,number_greater_than_or_equals,number_in,number_in_range,number_less_than,number_less_than_or_equals,number_not_in,number_not_in_range,string_begins_with,string_contains,string_ends_with,string_in,string_not_begins_with,string_not_contains,string_not_ends_with,string_not_in azure_function_endpoint=function_id,max_events_per_batch,preferred_batch_size_in_kilobytes dead_letter_identity=type,user_assigned_identity delivery_identity=type,user_assigned_identity delivery_property=header_name,secret,source_field,type,value retry_policy=event_time_to_live,max_delivery_attempts storage_blob_dead_letter_destination=storage_account_id,storage_blob_container_name storage_queue_endpoint=queue_message_time_to_live_in_seconds,queue_name,storage_account_id subject_filter=case_sensitive,subject_begins_with,subject_ends_with webhook_endpoint=active_directory_app_id_or_uri,active_directory_tenant_id,max_events_per_batch,preferred_batch_size_in_kilobytes,url | unique
 azurerm_eventgrid_topic | always input_mapping_default_values input_mapping_fields input_schema location name resource_group_name | counted input_mapping_default_values input_mapping_fields | defaults input_schema=EventGridSchema local_auth_enabled=true public_network_access_enabled=true | arguments identity,inbound_ip_rule,input_mapping_default_values,input_mapping_fields,input_schema,local_auth_enabled,location,name,public_network_access_enabled,resource_group_name,tags identity=identity_ids,type inbound_ip_rule=action,ip_mask input_mapping_default_values=data_version,event_type,subject input_mapping_fields=data_version,event_time,event_type,id,subject,topic | unique
 azurerm_eventhub | always name namespace_id@5.0- namespace_name@-4.12 resource_group_name@-4.12 retention_description.cleanup_policy | kept message_retention@4.38- namespace_id@-5.0 namespace_name@4.12- resource_group_name@4.12- retention_description@4.38- | defaults status=Active | arguments capture_description,message_retention,name,namespace_id,namespace_name,partition_count,resource_group_name,retention_description,status capture_description=destination,enabled,encoding,interval_in_seconds,size_limit_in_bytes,skip_empty_archives retention_description=cleanup_policy,retention_time_in_hours,tombstone_retention_time_in_hours | data | unique
 azurerm_eventhub_authorization_rule | always eventhub_name name namespace_name resource_group_name | arguments eventhub_name,listen,manage,name,namespace_name,resource_group_name,send | unique
+azurerm_eventhub_cluster | unrated | data
 azurerm_eventhub_consumer_group | always eventhub_name name namespace_name resource_group_name | arguments eventhub_name,name,namespace_name,resource_group_name,user_metadata
 azurerm_eventhub_namespace | always dedicated_cluster_id location name resource_group_name | sometimes sku | kept network_rulesets | defaults capacity=1 local_authentication_enabled=true minimum_tls_version=1.2 public_network_access_enabled=true | hashed network_rulesets.virtual_network_rule=ignore_missing_virtual_network_service_endpoint,subnet_id | arguments auto_inflate_enabled,capacity,dedicated_cluster_id,identity,local_authentication_enabled,location,maximum_throughput_units,minimum_tls_version,name,network_rulesets,public_network_access_enabled,resource_group_name,sku,tags identity=identity_ids,type network_rulesets=default_action,ip_rule,public_network_access_enabled,trusted_service_access_enabled,virtual_network_rule | data | unique
 azurerm_eventhub_namespace_authorization_rule | always name namespace_name resource_group_name | arguments listen,manage,name,namespace_name,resource_group_name,send
+azurerm_eventhub_namespace_customer_managed_key | unrated
+azurerm_eventhub_namespace_disaster_recovery_config | unrated
+azurerm_eventhub_namespace_schema_group | unrated
+azurerm_express_route_circuit_authorization | unrated
+azurerm_express_route_circuit_connection | unrated
+azurerm_express_route_circuit_peering | unrated
+azurerm_express_route_connection | unrated
+azurerm_express_route_gateway | unrated
+azurerm_express_route_port_authorization | unrated
+azurerm_extended_custom_location | unrated
+azurerm_extended_location_custom_location | unrated
 azurerm_federated_identity_credential | always name parent_id resource_group_name@-4.60 user_assigned_identity_id | kept parent_id@4.65- resource_group_name@4.60- user_assigned_identity_id@-5.0 | arguments audience,issuer,name,parent_id,resource_group_name,subject,user_assigned_identity_id | unique
 azurerm_firewall | always ip_configuration.subnet_id location management_ip_configuration.subnet_id name resource_group_name sku_name zones | counted management_ip_configuration | kept dns_proxy_enabled threat_intel_mode | sets zones | arguments dns_proxy_enabled,dns_servers,firewall_policy_id,ip_configuration,location,management_ip_configuration,name,private_ip_ranges,resource_group_name,sku_name,sku_tier,tags,threat_intel_mode,virtual_hub,zones ip_configuration=name,public_ip_address_id,subnet_id management_ip_configuration=name,public_ip_address_id,subnet_id virtual_hub=public_ip_count,virtual_hub_id | unique
 azurerm_firewall_application_rule_collection | always azure_firewall_name name resource_group_name | arguments action,azure_firewall_name,name,priority,resource_group_name,rule rule=description,fqdn_tags,name,protocol,source_addresses,source_ip_groups,target_fqdns | unique
+azurerm_firewall_nat_rule_collection | unrated
 azurerm_firewall_network_rule_collection | always azure_firewall_name name resource_group_name | arguments action,azure_firewall_name,name,priority,resource_group_name,rule rule=description,destination_addresses,destination_fqdns,destination_ip_groups,destination_ports,name,protocols,source_addresses,source_ip_groups | unique
 azurerm_firewall_policy | always location name resource_group_name sku | defaults sku=Standard threat_intelligence_mode=Alert | arguments auto_learn_private_ranges_enabled,base_policy_id,dns,explicit_proxy,identity,insights,intrusion_detection,location,name,private_ip_ranges,resource_group_name,sku,sql_redirect_allowed,tags,threat_intelligence_allowlist,threat_intelligence_mode,tls_certificate dns=proxy_enabled,servers explicit_proxy=enable_pac_file,enabled,http_port,https_port,pac_file,pac_file_port identity=identity_ids,type insights=default_log_analytics_workspace_id,enabled,log_analytics_workspace,retention_in_days intrusion_detection=mode,private_ranges,signature_overrides,traffic_bypass threat_intelligence_allowlist=fqdns,ip_addresses tls_certificate=key_vault_secret_id,name
 azurerm_firewall_policy_rule_collection_group | always firewall_policy_id name | arguments application_rule_collection,firewall_policy_id,name,nat_rule_collection,network_rule_collection,priority application_rule_collection=action,name,priority,rule nat_rule_collection=action,name,priority,rule network_rule_collection=action,name,priority,rule
+azurerm_fluid_relay_server | unrated | data
+azurerm_frontdoor | unrated
+azurerm_frontdoor_custom_https_configuration | unrated
+azurerm_frontdoor_firewall_policy | unrated
+azurerm_frontdoor_rules_engine | unrated
+azurerm_function_app | unrated
+azurerm_function_app_active_slot | unrated
+azurerm_function_app_connection | unrated
+azurerm_function_app_flex_consumption | unrated
+azurerm_function_app_function | unrated
+azurerm_function_app_hybrid_connection | unrated
+azurerm_function_app_slot | unrated
+azurerm_gallery_application | unrated
+azurerm_graph_account | unrated
+azurerm_graph_services_account | unrated
+azurerm_hdinsight_hbase_cluster | unrated | data
+azurerm_hdinsight_kafka_cluster | unrated | data
+azurerm_healthbot | unrated | data
+azurerm_healthcare_dicom_service | unrated | data
+azurerm_healthcare_fhir_service | unrated | data
+azurerm_healthcare_medtech_service | unrated
+azurerm_healthcare_medtech_service_fhir_destination | unrated
+azurerm_healthcare_service | unrated | data
+azurerm_healthcare_workspace | unrated | data
+azurerm_hpc_cache_access_policy | unrated
+azurerm_hpc_cache_blob_nfs_target | unrated
+azurerm_hpc_cache_nfs_target | unrated
+azurerm_image | unrated | data
+azurerm_iot_security_device_group | unrated
+azurerm_iot_security_solution | unrated
+azurerm_iot_time_series_insights_access_policy | unrated
+azurerm_iot_time_series_insights_event_source_eventhub | unrated
+azurerm_iot_time_series_insights_event_source_iothub | unrated
+azurerm_iot_time_series_insights_gen2_environment | unrated | data
+azurerm_iot_time_series_insights_standard_environment | unrated | data
+azurerm_iotcentral_application | unrated | data
+azurerm_iotcentral_application_network_rule_set | unrated
+azurerm_iotcentral_organization | unrated
+azurerm_iothub | unrated | data
+azurerm_iothub_certificate | unrated
+azurerm_iothub_consumer_group | unrated
+azurerm_iothub_device_update_account | unrated | data
+azurerm_iothub_device_update_instance | unrated | data
+azurerm_iothub_dps | unrated | data
+azurerm_iothub_dps_certificate | unrated
+azurerm_iothub_dps_shared_access_policy | unrated
+azurerm_iothub_endpoint_cosmosdb_account | unrated
+azurerm_iothub_endpoint_eventhub | unrated
+azurerm_iothub_endpoint_servicebus_queue | unrated
+azurerm_iothub_endpoint_servicebus_topic | unrated
+azurerm_iothub_endpoint_storage_container | unrated
+azurerm_iothub_enrichment | unrated
+azurerm_iothub_fallback_route | unrated
+azurerm_iothub_file_upload | unrated
+azurerm_iothub_route | unrated
+azurerm_iothub_shared_access_policy | unrated
 azurerm_ip_group | always location name resource_group_name | arguments cidrs,location,name,resource_group_name,tags | unique
+azurerm_ip_group_cidr | unrated
 azurerm_key_vault | always location name resource_group_name | kept access_policy contact enable_rbac_authorization@4.42- network_acls rbac_authorization_enabled@-5.0 | defaults public_network_access_enabled=true soft_delete_retention_days=90 | arguments access_policy,contact,enable_rbac_authorization,enabled_for_deployment,enabled_for_disk_encryption,enabled_for_template_deployment,location,name,network_acls,public_network_access_enabled,purge_protection_enabled,rbac_authorization_enabled,resource_group_name,sku_name,soft_delete_retention_days,tags,tenant_id access_policy=application_id,certificate_permissions,key_permissions,object_id,secret_permissions,storage_permissions,tenant_id contact=email,name,phone network_acls=bypass,default_action,ip_rules,virtual_network_subnet_ids | data | unique
 azurerm_key_vault_access_policy | always application_id key_vault_id object_id tenant_id | arguments application_id,certificate_permissions,key_permissions,key_vault_id,object_id,secret_permissions,storage_permissions,tenant_id
 azurerm_key_vault_certificate | always key_vault_id name | kept certificate_policy | secret certificate | arguments certificate,certificate_policy,key_vault_id,name,tags certificate=contents,password certificate_policy=issuer_parameters,key_properties,lifetime_action,secret_properties,x509_certificate_properties | data key | spared certificate | unique
+azurerm_key_vault_certificate_contacts | unrated
+azurerm_key_vault_certificate_issuer | unrated
 azurerm_key_vault_key | always curve key_size key_type key_vault_id name | sometimes expiration_date release_policy | counted release_policy | kept curve | loose curve | arguments curve,expiration_date,key_opts,key_size,key_type,key_vault_id,name,not_before_date,release_policy,rotation_policy,tags release_policy=immutable,json rotation_policy=automatic,expire_after,notify_before_expiry | data key | unique
 azurerm_key_vault_managed_hardware_security_module | always admin_object_ids location name purge_protection_enabled resource_group_name sku_name soft_delete_retention_days tenant_id | sometimes security_domain_key_vault_certificate_ids security_domain_quorum | kept network_acls | defaults public_network_access_enabled=true soft_delete_retention_days=90 | sets admin_object_ids | arguments admin_object_ids,location,name,network_acls,public_network_access_enabled,purge_protection_enabled,resource_group_name,security_domain_key_vault_certificate_ids,security_domain_quorum,sku_name,soft_delete_retention_days,tags,tenant_id network_acls=bypass,default_action | data key
+azurerm_key_vault_managed_hardware_security_module_key | unrated | data key
+azurerm_key_vault_managed_hardware_security_module_key_rotation_policy | unrated
+azurerm_key_vault_managed_hardware_security_module_role_assignment | unrated
+azurerm_key_vault_managed_hardware_security_module_role_definition | unrated
+azurerm_key_vault_managed_storage_account | unrated
+azurerm_key_vault_managed_storage_account_sas_token_definition | unrated
 azurerm_key_vault_secret | always key_vault_id name | sometimes expiration_date@4.21-4.24 | secret value | arguments content_type,expiration_date,key_vault_id,name,not_before_date,tags,value,value_wo,value_wo_version | data value | drifts value | unique
+azurerm_kubernetes_automatic_cluster | unrated | data cluster
 azurerm_kubernetes_cluster | always default_node_pool.capacity_reservation_group_id default_node_pool.fips_enabled@-4.24 default_node_pool.gpu_driver default_node_pool.gpu_instance default_node_pool.host_group_id default_node_pool.node_network_profile.node_public_ip_tags default_node_pool.node_public_ip_prefix_id default_node_pool.proximity_placement_group_id default_node_pool.type disk_encryption_set_id dns_prefix dns_prefix_private_cluster edge_zone kubelet_identity linux_profile location name network_profile.dns_service_ip network_profile.ip_versions network_profile.load_balancer_sku network_profile.network_mode network_profile.network_plugin@-4.66 network_profile.pod_cidr@-4.66 network_profile.pod_cidrs@-4.66 network_profile.service_cidr network_profile.service_cidrs node_resource_group private_cluster_enabled private_dns_zone_id resource_group_name role_based_access_control_enabled windows_profile.admin_username | sometimes api_server_access_profile.subnet_id bootstrap_profile.artifact_source@-4.46 default_node_pool.name default_node_pool.temporary_name_for_rotation@-4.46 default_node_pool.upgrade_settings.drain_timeout_in_minutes default_node_pool.upgrade_settings.undrainable_node_behavior network_profile.network_data_plane network_profile.network_plugin@4.66- network_profile.network_plugin_mode network_profile.network_policy network_profile.outbound_type@4.44-4.46 network_profile.pod_cidr@4.66- network_profile.pod_cidrs@4.66- oidc_issuer_enabled@-4.46 oidc_issuer_enabled@4.68- service_principal.client_id windows_profile.gmsa | counted network_profile network_profile.load_balancer_profile network_profile.nat_gateway_profile | refreshes oidc_issuer_url | kept auto_scaler_profile bootstrap_profile kubelet_identity kubelet_identity.client_id kubelet_identity.object_id kubelet_identity.user_assigned_identity_id kubernetes_version network_profile network_profile.dns_service_ip network_profile.ip_versions network_profile.load_balancer_profile network_profile.nat_gateway_profile network_profile.network_mode network_profile.pod_cidr network_profile.pod_cidrs network_profile.service_cidr network_profile.service_cidrs node_provisioning_profile@-5.0 node_resource_group oidc_issuer_enabled@4.68-5.0 private_dns_zone_id windows_profile | defaults default_node_pool.type=VirtualMachineScaleSets network_profile.load_balancer_sku=standard network_profile.network_data_plane=azure node_os_upgrade_channel=NodeImage oidc_issuer_enabled=true@5.0- role_based_access_control_enabled=true run_command_enabled=true sku_tier=Free support_plan=KubernetesOfficial | secret http_proxy_config service_principal windows_profile | arguments aci_connector_linux,ai_toolchain_operator_enabled,api_server_access_profile,auto_scaler_profile,automatic_upgrade_channel,azure_active_directory_role_based_access_control,azure_policy_enabled,bootstrap_profile,confidential_computing,cost_analysis_enabled,custom_ca_trust_certificates_base64,default_node_pool,disk_encryption_set_id,dns_prefix,dns_prefix_private_cluster,edge_zone,http_application_routing_enabled,http_proxy_config,identity,image_cleaner_enabled,image_cleaner_interval_hours,ingress_application_gateway,key_management_service,key_vault_secrets_provider,kubelet_identity,kubernetes_version,linux_profile,local_account_disabled,location,maintenance_window,maintenance_window_auto_upgrade,maintenance_window_node_os,microsoft_defender,monitor_metrics,name,network_profile,node_os_upgrade_channel,node_provisioning_profile,node_resource_group,oidc_issuer_enabled,oms_agent,open_service_mesh_enabled,private_cluster_enabled,private_cluster_public_fqdn_enabled,private_dns_zone_id,resource_group_name,role_based_access_control_enabled,run_command_enabled,service_mesh_profile,service_principal,sku_tier,storage_profile,support_plan,tags,upgrade_override,web_app_routing,windows_profile,workload_autoscaler_profile,workload_identity_enabled aci_connector_linux=subnet_name api_server_access_profile=authorized_ip_ranges,subnet_id,virtual_network_integration_enabled auto_scaler_profile=balance_similar_node_groups,daemonset_eviction_for_empty_nodes_enabled,daemonset_eviction_for_occupied_nodes_enabled,empty_bulk_delete_max,expander,ignore_daemonsets_utilization_enabled,max_graceful_termination_sec,max_node_provisioning_time,max_unready_nodes,max_unready_percentage,new_pod_scale_up_delay,scale_down_delay_after_add,scale_down_delay_after_delete,scale_down_delay_after_failure,scale_down_unneeded,scale_down_unready,scale_down_utilization_threshold,scan_interval,skip_nodes_with_local_storage,skip_nodes_with_system_pods azure_active_directory_role_based_access_control=admin_group_object_ids,azure_rbac_enabled,tenant_id bootstrap_profile=artifact_source,container_registry_id confidential_computing=sgx_quote_helper_enabled default_node_pool=auto_scaling_enabled,capacity_reservation_group_id,fips_enabled,gpu_driver,gpu_instance,host_encryption_enabled,host_group_id,kubelet_config,kubelet_disk_type,linux_os_config,max_count,max_pods,min_count,name,node_count,node_labels,node_network_profile,node_public_ip_enabled,node_public_ip_prefix_id,only_critical_addons_enabled,orchestrator_version,os_disk_size_gb,os_disk_type,os_sku,pod_subnet_id,proximity_placement_group_id,scale_down_mode,snapshot_id,tags,temporary_name_for_rotation,type,ultra_ssd_enabled,upgrade_settings,vm_size,vnet_subnet_id,workload_runtime,zones http_proxy_config=http_proxy,https_proxy,no_proxy,trusted_ca identity=identity_ids,type ingress_application_gateway=gateway_id,gateway_name,subnet_cidr,subnet_id key_management_service=key_vault_key_id,key_vault_network_access key_vault_secrets_provider=secret_rotation_enabled,secret_rotation_interval kubelet_identity=client_id,object_id,user_assigned_identity_id linux_profile=admin_username,ssh_key maintenance_window=allowed,not_allowed maintenance_window_auto_upgrade=day_of_month,day_of_week,duration,frequency,interval,not_allowed,start_date,start_time,utc_offset,week_index maintenance_window_node_os=day_of_month,day_of_week,duration,frequency,interval,not_allowed,start_date,start_time,utc_offset,week_index microsoft_defender=log_analytics_workspace_id monitor_metrics=annotations_allowed,labels_allowed network_profile=advanced_networking,dns_service_ip,ip_versions,load_balancer_profile,load_balancer_sku,nat_gateway_profile,network_data_plane,network_mode,network_plugin,network_plugin_mode,network_policy,outbound_type,pod_cidr,pod_cidrs,service_cidr,service_cidrs node_provisioning_profile=default_node_pools,mode oms_agent=log_analytics_workspace_id,msi_auth_for_monitoring_enabled service_mesh_profile=certificate_authority,external_ingress_gateway_enabled,internal_ingress_gateway_enabled,mode,revisions service_principal=client_id,client_secret storage_profile=blob_driver_enabled,disk_driver_enabled,file_driver_enabled,snapshot_controller_enabled upgrade_override=effective_until,force_upgrade_enabled web_app_routing=default_nginx_controller,dns_zone_ids windows_profile=admin_password,admin_username,gmsa,license workload_autoscaler_profile=keda_enabled,vertical_pod_autoscaler_enabled | data cluster | unique | slow | cluster
+azurerm_kubernetes_cluster_deployment_safeguard | unrated
+azurerm_kubernetes_cluster_extension | unrated
 azurerm_kubernetes_cluster_node_pool | always capacity_reservation_group_id eviction_policy fips_enabled@-4.16 gpu_driver gpu_instance host_encryption_enabled@-4.16 host_group_id kubelet_config.allowed_unsafe_sysctls@-4.16 kubelet_config.container_log_max_line@-4.16 kubelet_config.container_log_max_size_mb@-4.16 kubelet_config.cpu_cfs_quota_enabled@-4.16 kubelet_config.cpu_cfs_quota_period@-4.16 kubelet_config.cpu_manager_policy@-4.16 kubelet_config.image_gc_high_threshold@-4.16 kubelet_config.image_gc_low_threshold@-4.16 kubelet_config.pod_max_pid@-4.16 kubelet_config.topology_manager_policy@-4.16 kubernetes_cluster_id linux_os_config.swap_file_size_mb@-4.16 linux_os_config.sysctl_config@-4.16 linux_os_config.transparent_huge_page_defrag@-4.16 linux_os_config.transparent_huge_page_enabled@-4.16 max_pods@-4.16 name node_network_profile.node_public_ip_tags node_public_ip_enabled@-4.16 node_public_ip_prefix_id os_disk_size_gb@-4.16 os_disk_type@-4.16 os_type pod_subnet_id@-4.16 priority proximity_placement_group_id snapshot_id@-4.16 spot_max_price ultra_ssd_enabled@-4.16 vm_size@-4.16 vnet_subnet_id@-4.16 windows_profile zones@-4.16 | sometimes os_sku upgrade_settings.drain_timeout_in_minutes upgrade_settings.undrainable_node_behavior | counted kubelet_config@-4.16 linux_os_config.sysctl_config@-4.16 linux_os_config@-4.16 windows_profile | kept kubelet_config.container_log_max_line@4.71- kubelet_disk_type linux_os_config.transparent_huge_page_enabled@4.36- max_pods node_count node_labels orchestrator_version os_disk_size_gb os_sku vm_size@4.32- | defaults kubelet_config.cpu_cfs_quota_enabled=true mode=User os_disk_type=Managed os_type=Linux priority=Regular scale_down_mode=Delete spot_max_price=-1 windows_profile.outbound_nat_enabled=true | sets kubelet_config.allowed_unsafe_sysctls zones | arguments auto_scaling_enabled,capacity_reservation_group_id,eviction_policy,fips_enabled,gpu_driver,gpu_instance,host_encryption_enabled,host_group_id,kubelet_config,kubelet_disk_type,kubernetes_cluster_id,linux_os_config,max_count,max_pods,min_count,mode,name,node_count,node_labels,node_network_profile,node_public_ip_enabled,node_public_ip_prefix_id,node_taints,orchestrator_version,os_disk_size_gb,os_disk_type,os_sku,os_type,pod_subnet_id,priority,proximity_placement_group_id,scale_down_mode,snapshot_id,spot_max_price,tags,temporary_name_for_rotation,ultra_ssd_enabled,upgrade_settings,vm_size,vnet_subnet_id,windows_profile,workload_runtime,zones kubelet_config=allowed_unsafe_sysctls,container_log_max_files,container_log_max_line,container_log_max_size_mb,cpu_cfs_quota_enabled,cpu_cfs_quota_period,cpu_manager_policy,image_gc_high_threshold,image_gc_low_threshold,pod_max_pid,topology_manager_policy linux_os_config=swap_file_size_mb,sysctl_config,transparent_huge_page,transparent_huge_page_defrag,transparent_huge_page_enabled node_network_profile=allowed_host_ports,application_security_group_ids,node_public_ip_tags upgrade_settings=drain_timeout_in_minutes,max_surge,max_unavailable,node_soak_duration_in_minutes,undrainable_node_behavior windows_profile=outbound_nat_enabled | unique
+azurerm_kubernetes_cluster_trusted_access_role_binding | unrated
+azurerm_kubernetes_fleet_manager | unrated
+azurerm_kubernetes_fleet_member | unrated
+azurerm_kubernetes_fleet_update_run | unrated
+azurerm_kubernetes_fleet_update_strategy | unrated
+azurerm_kubernetes_flux_configuration | unrated
+azurerm_kusto_attached_database_configuration | unrated
 azurerm_kusto_cluster | always double_encryption_enabled location name resource_group_name virtual_network_configuration zones | kept language_extension@-5.0 language_extensions@4.45- trusted_external_tenants | defaults auto_stop_enabled=true public_ip_type=IPv4 public_network_access_enabled=true | sets zones | arguments allowed_fqdns,allowed_ip_ranges,auto_stop_enabled,disk_encryption_enabled,double_encryption_enabled,identity,language_extension,language_extensions,location,name,optimized_auto_scale,outbound_network_access_restricted,public_ip_type,public_network_access_enabled,purge_enabled,resource_group_name,sku,streaming_ingestion_enabled,tags,trusted_external_tenants,virtual_network_configuration,zones identity=identity_ids,type language_extension=image,name language_extensions=image,name optimized_auto_scale=maximum_instances,minimum_instances sku=capacity,name virtual_network_configuration=data_management_public_ip_id,engine_public_ip_id,subnet_id | data
+azurerm_kusto_cluster_customer_managed_key | unrated
+azurerm_kusto_cluster_managed_private_endpoint | unrated
+azurerm_kusto_cluster_principal_assignment | unrated
+azurerm_kusto_cosmosdb_data_connection | unrated
 azurerm_kusto_database | always cluster_name location name resource_group_name | arguments cluster_name,hot_cache_period,location,name,resource_group_name,soft_delete_period | data
 azurerm_kusto_database_principal_assignment | always cluster_name database_name name principal_id principal_type resource_group_name role tenant_id | arguments cluster_name,database_name,name,principal_id,principal_type,resource_group_name,role,tenant_id
+azurerm_kusto_eventgrid_data_connection | unrated
 azurerm_kusto_eventhub_data_connection | always cluster_name compression consumer_group database_name database_routing_type eventhub_id location name resource_group_name | kept event_system_properties retrieval_start_date | defaults compression=None database_routing_type=Single | arguments cluster_name,compression,consumer_group,data_format,database_name,database_routing_type,event_system_properties,eventhub_id,identity_id,location,mapping_rule_name,name,resource_group_name,retrieval_start_date,table_name
+azurerm_kusto_iothub_data_connection | unrated
 azurerm_kusto_script | always database_id name sas_token script_content script_level | kept force_an_update_when_value_changed | defaults principal_permissions_action=RetainPermissionOnScriptCompletion script_level=Database | secret sas_token script_content | arguments continue_on_errors_enabled,database_id,force_an_update_when_value_changed,name,principal_permissions_action,sas_token,script_content,script_level,url
+azurerm_lab_service_plan | unrated
+azurerm_lab_service_schedule | unrated
 azurerm_lb | always edge_zone location name resource_group_name sku sku_tier | sometimes frontend_ip_configuration.gateway_load_balancer_frontend_ip_configuration_id@4.56- frontend_ip_configuration.name@4.56- frontend_ip_configuration.private_ip_address@4.56- frontend_ip_configuration.private_ip_address_allocation@4.56- frontend_ip_configuration.private_ip_address_version@4.56- frontend_ip_configuration.public_ip_address_id@4.56- frontend_ip_configuration.public_ip_prefix_id@4.56- frontend_ip_configuration.subnet_id@4.56- frontend_ip_configuration.zones | kept public_ip_address_id subnet_id | defaults sku=Standard sku_tier=Regional | sets frontend_ip_configuration.zones | arguments edge_zone,frontend_ip_configuration,location,name,public_ip_address_id,resource_group_name,sku,sku_tier,subnet_id,tags frontend_ip_configuration=gateway_load_balancer_frontend_ip_configuration_id,name,private_ip_address,private_ip_address_allocation,private_ip_address_version,public_ip_address_id,public_ip_prefix_id,subnet_id,zones | unique
 azurerm_lb_backend_address_pool | always loadbalancer_id name synchronous_mode | arguments loadbalancer_id,name,synchronous_mode,tunnel_interface,virtual_network_id tunnel_interface=identifier,port,protocol,type | unique
+azurerm_lb_backend_address_pool_address | unrated
+azurerm_lb_nat_pool | unrated
+azurerm_lb_nat_rule | unrated
+azurerm_lb_outbound_rule | unrated
 azurerm_lb_probe | always loadbalancer_id name | defaults interval_in_seconds=15 number_of_probes=2 probe_threshold=1 protocol=Tcp | arguments interval_in_seconds,loadbalancer_id,name,number_of_probes,port,probe_threshold,protocol,request_path | unique
 azurerm_lb_rule | always loadbalancer_id name | kept enable_floating_ip@4.42- enable_tcp_reset@4.42- floating_ip_enabled@-5.0 tcp_reset_enabled@-5.0 | defaults idle_timeout_in_minutes=4 load_distribution=Default | arguments backend_address_pool_ids,backend_port,disable_outbound_snat,enable_floating_ip,enable_tcp_reset,floating_ip_enabled,frontend_ip_configuration_name,frontend_port,idle_timeout_in_minutes,load_distribution,loadbalancer_id,name,probe_id,protocol,tcp_reset_enabled | unique
+azurerm_lighthouse_assignment | unrated
+azurerm_lighthouse_definition | unrated
 azurerm_linux_function_app | always location name resource_group_name | sometimes service_plan_id | kept key_vault_reference_identity_id zip_deploy_file | defaults builtin_logging_enabled=true client_certificate_mode=Optional enabled=true ftp_publish_basic_authentication_enabled=true functions_extension_version=~4 public_network_access_enabled=true webdeploy_publish_basic_authentication_enabled=true | secret auth_settings backup connection_string site_config storage_account storage_account_access_key | arguments app_settings,auth_settings,auth_settings_v2,backup,builtin_logging_enabled,client_certificate_enabled,client_certificate_exclusion_paths,client_certificate_mode,connection_string,content_share_force_disabled,daily_memory_time_quota,enabled,ftp_publish_basic_authentication_enabled,functions_extension_version,https_only,identity,key_vault_reference_identity_id,location,name,public_network_access_enabled,resource_group_name,service_plan_id,site_config,sticky_settings,storage_account,storage_account_access_key,storage_account_name,storage_key_vault_secret_id,storage_uses_managed_identity,tags,virtual_network_backup_restore_enabled,virtual_network_subnet_id,vnet_image_pull_enabled,webdeploy_publish_basic_authentication_enabled,zip_deploy_file auth_settings=active_directory,additional_login_parameters,allowed_external_redirect_urls,default_provider,enabled,facebook,github,google,issuer,microsoft,runtime_version,token_refresh_extension_hours,token_store_enabled,twitter,unauthenticated_client_action auth_settings_v2=active_directory_v2,apple_v2,auth_enabled,azure_static_web_app_v2,config_file_path,custom_oidc_v2,default_provider,excluded_paths,facebook_v2,forward_proxy_convention,forward_proxy_custom_host_header_name,forward_proxy_custom_scheme_header_name,github_v2,google_v2,http_route_api_prefix,login,microsoft_v2,require_authentication,require_https,runtime_version,twitter_v2,unauthenticated_action backup=enabled,name,schedule,storage_account_url connection_string=name,type,value identity=identity_ids,type site_config=always_on,api_definition_url,api_management_api_id,app_command_line,app_scale_limit,app_service_logs,application_insights_connection_string,application_insights_key,application_stack,container_registry_managed_identity_client_id,container_registry_use_managed_identity,cors,default_documents,elastic_instance_minimum,ftps_state,health_check_eviction_time_in_min,health_check_path,http2_enabled,ip_restriction,ip_restriction_default_action,load_balancing_mode,managed_pipeline_mode,minimum_tls_cipher_suite,minimum_tls_version,pre_warmed_instance_count,remote_debugging_enabled,remote_debugging_version,runtime_scale_monitoring_enabled,scm_ip_restriction,scm_ip_restriction_default_action,scm_minimum_tls_version,scm_use_main_ip_restriction,use_32_bit_worker,vnet_route_all_enabled,websockets_enabled,worker_count sticky_settings=app_setting_names,connection_string_names storage_account=access_key,account_name,mount_path,name,share_name,type | unique
+azurerm_linux_function_app_slot | unrated
 azurerm_linux_virtual_machine | always admin_password admin_ssh_key admin_username availability_set_id computer_name custom_data disable_password_authentication edge_zone eviction_policy location name os_disk.diff_disk_settings os_disk.name os_disk.secure_vm_disk_encryption_set_id os_disk.security_encryption_type os_disk.storage_account_type os_managed_disk_id plan platform_fault_domain priority provision_vm_agent resource_group_name secure_boot_enabled source_image_id source_image_reference vtpm_enabled zone | counted admin_ssh_key os_disk.diff_disk_settings plan source_image_reference | kept allow_extension_operations@4.42- computer_name disable_password_authentication@4.42- disk_controller_type os_disk.name os_disk.storage_account_type@4.42- os_managed_disk_id patch_assessment_mode@4.42- patch_mode@4.42- provision_vm_agent@4.42- termination_notification vm_agent_platform_updates_enabled@4.26-5.0 | defaults allow_extension_operations=true@-4.42 disable_password_authentication=true@-4.42 extensions_time_budget=PT1H30M max_bid_price=-1 os_disk.diff_disk_settings.placement=CacheDisk patch_assessment_mode=ImageDefault@-4.42 patch_mode=ImageDefault@-4.42 platform_fault_domain=-1 priority=Regular provision_vm_agent=true@-4.42 | sets admin_ssh_key | hashed admin_ssh_key=public_key,username | loose admin_password admin_ssh_key.public_key os_disk.storage_account_type@4.42- | secret admin_password custom_data | arguments additional_capabilities,admin_password,admin_ssh_key,admin_username,allow_extension_operations,availability_set_id,boot_diagnostics,bypass_platform_safety_checks_on_user_schedule_enabled,capacity_reservation_group_id,computer_name,custom_data,dedicated_host_group_id,dedicated_host_id,disable_password_authentication,disk_controller_type,edge_zone,encryption_at_host_enabled,eviction_policy,extensions_time_budget,gallery_application,identity,license_type,location,max_bid_price,name,network_interface_ids,os_disk,os_image_notification,os_managed_disk_id,patch_assessment_mode,patch_mode,plan,platform_fault_domain,priority,provision_vm_agent,proximity_placement_group_id,reboot_setting,resource_group_name,secret,secure_boot_enabled,size,source_image_id,source_image_reference,tags,termination_notification,user_data,virtual_machine_scale_set_id,vm_agent_platform_updates_enabled,vtpm_enabled,zone additional_capabilities=hibernation_enabled,ultra_ssd_enabled admin_ssh_key=public_key,username boot_diagnostics=storage_account_uri gallery_application=automatic_upgrade_enabled,configuration_blob_uri,order,tag,treat_failure_as_deployment_failure_enabled,version_id identity=identity_ids,type os_disk=caching,diff_disk_settings,disk_encryption_set_id,disk_size_gb,name,secure_vm_disk_encryption_set_id,security_encryption_type,storage_account_type,write_accelerator_enabled os_image_notification=timeout plan=name,product,publisher secret=certificate,key_vault_id source_image_reference=offer,publisher,sku,version termination_notification=enabled,timeout | unique
 azurerm_linux_virtual_machine_scale_set | always additional_capabilities admin_password admin_username capacity_reservation_group_id computer_name_prefix data_disk.disk_encryption_set_id edge_zone eviction_policy extension_operations_enabled gallery_application host_group_id location name network_interface.ip_configuration.public_ip_address.ip_tag network_interface.ip_configuration.public_ip_address.public_ip_prefix_id network_interface.ip_configuration.public_ip_address.version network_interface.name os_disk.diff_disk_settings os_disk.disk_encryption_set_id os_disk.secure_vm_disk_encryption_set_id os_disk.security_encryption_type os_disk.storage_account_type plan platform_fault_domain_count priority provision_vm_agent proximity_placement_group_id resource_group_name secure_boot_enabled source_image_reference.offer@-4.76 source_image_reference.publisher@-4.76 spot_restore upgrade_mode vtpm_enabled zone_balance zones@-4.3 | sometimes zones@4.3- | counted network_interface.ip_configuration.public_ip_address.ip_tag os_disk.diff_disk_settings plan rolling_upgrade_policy | kept automatic_instance_repair computer_name_prefix extension platform_fault_domain_count spot_restore termination_notification | defaults disable_password_authentication=true extension_operations_enabled=true extensions_time_budget=PT1H30M max_bid_price=-1 network_interface.ip_configuration.public_ip_address.version=IPv4 os_disk.diff_disk_settings.placement=CacheDisk overprovision=true priority=Regular provision_vm_agent=true single_placement_group=true spot_restore.timeout=PT1H upgrade_mode=Manual | sets zones | hashed admin_ssh_key=public_key,username extension=auto_upgrade_minor_version,force_update_tag,name,protected_settings,protected_settings_from_key_vault,provision_after_extensions,publisher,secret_url,settings,source_vault_id,type,type_handler_version | loose admin_password | secret admin_password custom_data extension | arguments additional_capabilities,admin_password,admin_ssh_key,admin_username,automatic_instance_repair,automatic_os_upgrade_policy,boot_diagnostics,capacity_reservation_group_id,computer_name_prefix,custom_data,data_disk,disable_password_authentication,do_not_run_extensions_on_overprovisioned_machines,edge_zone,encryption_at_host_enabled,eviction_policy,extension,extension_operations_enabled,extensions_time_budget,gallery_application,health_probe_id,host_group_id,identity,instances,location,max_bid_price,name,network_interface,os_disk,overprovision,plan,platform_fault_domain_count,priority,provision_vm_agent,proximity_placement_group_id,resilient_vm_creation_enabled,resilient_vm_deletion_enabled,resource_group_name,rolling_upgrade_policy,scale_in,secret,secure_boot_enabled,single_placement_group,sku,source_image_id,source_image_reference,spot_restore,tags,termination_notification,upgrade_mode,user_data,vtpm_enabled,zone_balance,zones additional_capabilities=ultra_ssd_enabled admin_ssh_key=public_key,username automatic_instance_repair=action,enabled,grace_period automatic_os_upgrade_policy=automatic_os_upgrade_enabled,automatic_rollback_enabled,disable_automatic_rollback,enable_automatic_os_upgrade boot_diagnostics=storage_account_uri data_disk=caching,create_option,disk_encryption_set_id,disk_iops_read_write,disk_mbps_read_write,disk_size_gb,lun,name,storage_account_type,ultra_ssd_disk_iops_read_write,ultra_ssd_disk_mbps_read_write,write_accelerator_enabled extension=auto_upgrade_minor_version,automatic_upgrade_enabled,force_update_tag,name,protected_settings,protected_settings_from_key_vault,provision_after_extensions,publisher,settings,type,type_handler_version gallery_application=configuration_blob_uri,order,tag,version_id identity=identity_ids,type network_interface=accelerated_networking_enabled,auxiliary_mode,auxiliary_sku,dns_servers,enable_accelerated_networking,enable_ip_forwarding,ip_configuration,ip_forwarding_enabled,name,network_security_group_id,primary os_disk=caching,diff_disk_settings,disk_encryption_set_id,disk_size_gb,secure_vm_disk_encryption_set_id,security_encryption_type,storage_account_type,write_accelerator_enabled plan=name,product,publisher rolling_upgrade_policy=cross_zone_upgrades_enabled,max_batch_instance_percent,max_unhealthy_instance_percent,max_unhealthy_upgraded_instance_percent,maximum_surge_instances_enabled,pause_time_between_batches,prioritize_unhealthy_instances_enabled scale_in=force_deletion_enabled,rule secret=certificate,key_vault_id source_image_reference=offer,publisher,sku,version spot_restore=enabled,timeout termination_notification=enabled,timeout
 azurerm_linux_web_app | always location name resource_group_name | kept key_vault_reference_identity_id zip_deploy_file | defaults client_certificate_mode=Required enabled=true ftp_publish_basic_authentication_enabled=true public_network_access_enabled=true webdeploy_publish_basic_authentication_enabled=true | secret auth_settings backup connection_string site_config storage_account | arguments app_settings,auth_settings,auth_settings_v2,backup,client_affinity_enabled,client_certificate_enabled,client_certificate_exclusion_paths,client_certificate_mode,connection_string,enabled,ftp_publish_basic_authentication_enabled,https_only,identity,key_vault_reference_identity_id,location,logs,name,public_network_access_enabled,resource_group_name,service_plan_id,site_config,sticky_settings,storage_account,tags,virtual_network_backup_restore_enabled,virtual_network_subnet_id,vnet_image_pull_enabled,webdeploy_publish_basic_authentication_enabled,zip_deploy_file auth_settings=active_directory,additional_login_parameters,allowed_external_redirect_urls,default_provider,enabled,facebook,github,google,issuer,microsoft,runtime_version,token_refresh_extension_hours,token_store_enabled,twitter,unauthenticated_client_action auth_settings_v2=active_directory_v2,apple_v2,auth_enabled,azure_static_web_app_v2,config_file_path,custom_oidc_v2,default_provider,excluded_paths,facebook_v2,forward_proxy_convention,forward_proxy_custom_host_header_name,forward_proxy_custom_scheme_header_name,github_v2,google_v2,http_route_api_prefix,login,microsoft_v2,require_authentication,require_https,runtime_version,twitter_v2,unauthenticated_action backup=enabled,name,schedule,storage_account_url connection_string=name,type,value identity=identity_ids,type logs=application_logs,detailed_error_messages,failed_request_tracing,http_logs site_config=always_on,api_definition_url,api_management_api_id,app_command_line,application_stack,auto_heal_setting,container_registry_managed_identity_client_id,container_registry_use_managed_identity,cors,default_documents,ftps_state,health_check_eviction_time_in_min,health_check_path,http2_enabled,ip_restriction,ip_restriction_default_action,load_balancing_mode,local_mysql_enabled,managed_pipeline_mode,minimum_tls_cipher_suite,minimum_tls_version,remote_debugging_enabled,remote_debugging_version,scm_ip_restriction,scm_ip_restriction_default_action,scm_minimum_tls_version,scm_use_main_ip_restriction,use_32_bit_worker,vnet_route_all_enabled,websockets_enabled,worker_count sticky_settings=app_setting_names,connection_string_names storage_account=access_key,account_name,mount_path,name,share_name,type | unique
 azurerm_linux_web_app_slot | always name | kept key_vault_reference_identity_id zip_deploy_file | defaults client_certificate_mode=Required enabled=true ftp_publish_basic_authentication_enabled=true public_network_access_enabled=true webdeploy_publish_basic_authentication_enabled=true | secret auth_settings backup connection_string site_config storage_account | arguments app_service_id,app_settings,auth_settings,auth_settings_v2,backup,client_affinity_enabled,client_certificate_enabled,client_certificate_exclusion_paths,client_certificate_mode,connection_string,enabled,ftp_publish_basic_authentication_enabled,https_only,identity,key_vault_reference_identity_id,logs,name,public_network_access_enabled,service_plan_id,site_config,storage_account,tags,virtual_network_backup_restore_enabled,virtual_network_subnet_id,vnet_image_pull_enabled,webdeploy_publish_basic_authentication_enabled,zip_deploy_file auth_settings=active_directory,additional_login_parameters,allowed_external_redirect_urls,default_provider,enabled,facebook,github,google,issuer,microsoft,runtime_version,token_refresh_extension_hours,token_store_enabled,twitter,unauthenticated_client_action auth_settings_v2=active_directory_v2,apple_v2,auth_enabled,azure_static_web_app_v2,config_file_path,custom_oidc_v2,default_provider,excluded_paths,facebook_v2,forward_proxy_convention,forward_proxy_custom_host_header_name,forward_proxy_custom_scheme_header_name,github_v2,google_v2,http_route_api_prefix,login,microsoft_v2,require_authentication,require_https,runtime_version,twitter_v2,unauthenticated_action backup=enabled,name,schedule,storage_account_url connection_string=name,type,value identity=identity_ids,type logs=application_logs,detailed_error_messages,failed_request_tracing,http_logs site_config=always_on,api_definition_url,api_management_api_id,app_command_line,application_stack,auto_heal_setting,auto_swap_slot_name,container_registry_managed_identity_client_id,container_registry_use_managed_identity,cors,default_documents,ftps_state,health_check_eviction_time_in_min,health_check_path,http2_enabled,ip_restriction,ip_restriction_default_action,load_balancing_mode,local_mysql_enabled,managed_pipeline_mode,minimum_tls_cipher_suite,minimum_tls_version,remote_debugging_enabled,remote_debugging_version,scm_ip_restriction,scm_ip_restriction_default_action,scm_minimum_tls_version,scm_use_main_ip_restriction,use_32_bit_worker,vnet_route_all_enabled,websockets_enabled,worker_count storage_account=access_key,account_name,mount_path,name,share_name,type
 azurerm_load_test | always description@-4.8 encryption location name resource_group_name | counted encryption encryption.identity | arguments description,encryption,identity,location,name,resource_group_name,tags encryption=identity,key_url identity=identity_ids,type
+azurerm_local_network_gateway | unrated
+azurerm_log_analytics_cluster | unrated | data
+azurerm_log_analytics_cluster_customer_managed_key | unrated
+azurerm_log_analytics_data_export_rule | unrated
+azurerm_log_analytics_datasource_windows_event | unrated
+azurerm_log_analytics_datasource_windows_performance_counter | unrated
+azurerm_log_analytics_linked_service | unrated
 azurerm_log_analytics_linked_storage_account | always data_source_type resource_group_name workspace_id workspace_resource_id | kept workspace_id@-5.0 workspace_resource_id@4.35- | arguments data_source_type,resource_group_name,storage_account_ids,workspace_id,workspace_resource_id
+azurerm_log_analytics_query_pack_query | unrated
+azurerm_log_analytics_saved_search | unrated
+azurerm_log_analytics_storage_insights | unrated
 azurerm_log_analytics_workspace | always location name resource_group_name | sometimes sku | kept local_authentication_disabled@4.35- local_authentication_enabled@-5.0 retention_in_days sku | defaults allow_resource_only_permissions=true daily_quota_gb=-1 internet_ingestion_access_type=Enabled internet_ingestion_enabled=true internet_query_access_type=Enabled internet_query_enabled=true local_authentication_enabled=true@5.0- | arguments allow_resource_only_permissions,cmk_for_query_forced,daily_quota_gb,data_collection_rule_id,identity,immediate_data_purge_on_30_days_enabled,internet_ingestion_access_type,internet_ingestion_enabled,internet_query_access_type,internet_query_enabled,local_authentication_disabled,local_authentication_enabled,location,name,reservation_capacity_in_gb_per_day,resource_group_name,retention_in_days,sku,tags identity=identity_ids,type | data | unique
+azurerm_log_analytics_workspace_table | unrated
+azurerm_log_analytics_workspace_table_custom_log | unrated | data
 azurerm_logic_app_action_custom | always logic_app_id name | arguments body,logic_app_id,name
 azurerm_logic_app_action_http | always logic_app_id name | arguments body,headers,logic_app_id,method,name,queries,run_after,uri run_after=action_name,action_result
+azurerm_logic_app_integration_account_agreement | unrated
+azurerm_logic_app_integration_account_assembly | unrated
+azurerm_logic_app_integration_account_batch_configuration | unrated
+azurerm_logic_app_integration_account_certificate | unrated
+azurerm_logic_app_integration_account_map | unrated
+azurerm_logic_app_integration_account_partner | unrated
+azurerm_logic_app_integration_account_schema | unrated
+azurerm_logic_app_integration_account_session | unrated
+azurerm_logic_app_standard | unrated
+azurerm_logic_app_trigger_custom | unrated
 azurerm_logic_app_trigger_http_request | always logic_app_id name | arguments logic_app_id,method,name,relative_path,schema
+azurerm_logic_app_trigger_recurrence | unrated
 azurerm_logic_app_workflow | always integration_service_environment_id location name resource_group_name workflow_schema workflow_version | defaults enabled=true workflow_schema=? workflow_version=1.0.0.0 | arguments access_control,enabled,identity,integration_service_environment_id,location,logic_app_integration_account_id,name,parameters,resource_group_name,tags,workflow_parameters,workflow_schema,workflow_version access_control=action,content,trigger,workflow_management identity=identity_ids,type
+azurerm_logz_sub_account_tag_rule | unrated
+azurerm_logz_tag_rule | unrated
+azurerm_machine_learning_compute_cluster | unrated
+azurerm_machine_learning_datastore_blobstorage | unrated
+azurerm_machine_learning_datastore_datalake_gen2 | unrated
+azurerm_machine_learning_datastore_fileshare | unrated
+azurerm_machine_learning_inference_cluster | unrated
+azurerm_machine_learning_synapse_spark | unrated
+azurerm_machine_learning_workspace | unrated | data
+azurerm_machine_learning_workspace_network_outbound_rule_fqdn | unrated
+azurerm_machine_learning_workspace_network_outbound_rule_private_endpoint | unrated
+azurerm_machine_learning_workspace_network_outbound_rule_service_tag | unrated
+azurerm_maintenance_assignment_dedicated_host | unrated
+azurerm_maintenance_assignment_dynamic_scope | unrated
+azurerm_maintenance_assignment_virtual_machine | unrated
+azurerm_maintenance_assignment_virtual_machine_scale_set | unrated
+azurerm_maintenance_configuration | unrated
+azurerm_managed_application | unrated | data contents
+azurerm_managed_application_definition | unrated
+azurerm_managed_devops_pool | unrated
 azurerm_managed_disk | always create_option edge_zone gallery_image_reference_id hyper_v_generation image_reference_id location logical_sector_size name performance_plus_enabled resource_group_name secure_vm_disk_encryption_set_id security_type source_resource_id source_uri storage_account_id trusted_launch_enabled upload_size_bytes zone | sometimes encryption_settings | kept disk_iops_read_only disk_iops_read_write disk_mbps_read_only disk_mbps_read_write disk_size_gb logical_sector_size max_shares source_uri tier | defaults network_access_policy=AllowAll@4.22- public_network_access_enabled=true | arguments create_option,disk_access_id,disk_encryption_set_id,disk_iops_read_only,disk_iops_read_write,disk_mbps_read_only,disk_mbps_read_write,disk_size_gb,edge_zone,encryption_settings,gallery_image_reference_id,hyper_v_generation,image_reference_id,location,logical_sector_size,max_shares,name,network_access_policy,on_demand_bursting_enabled,optimized_frequent_attach_enabled,os_type,performance_plus_enabled,public_network_access_enabled,resource_group_name,secure_vm_disk_encryption_set_id,security_type,source_resource_id,source_uri,storage_account_id,storage_account_type,tags,tier,trusted_launch_enabled,upload_size_bytes,zone encryption_settings=disk_encryption_key,key_encryption_key | data | unique
+azurerm_managed_disk_sas_token | unrated
 azurerm_managed_lustre_file_system | always hsm_setting identity location name resource_group_name sku_name storage_capacity_in_tb subnet_id zones | sometimes encryption_key | counted hsm_setting identity | sets identity.identity_ids zones | arguments encryption_key,hsm_setting,identity,location,maintenance_window,name,resource_group_name,root_squash,sku_name,storage_capacity_in_tb,subnet_id,tags,zones encryption_key=key_url,source_vault_id hsm_setting=container_id,import_prefix,logging_container_id identity=identity_ids,type maintenance_window=day_of_week,time_of_day_in_utc root_squash=mode,no_squash_nids,squash_gid,squash_uid | data
+azurerm_managed_redis | unrated | data
+azurerm_managed_redis_access_policy_assignment | unrated
+azurerm_managed_redis_geo_replication | unrated
 azurerm_management_group | always name | kept display_name name parent_management_group_id subscription_ids | arguments display_name,name,parent_management_group_id,subscription_ids
+azurerm_management_group_policy_assignment | unrated
+azurerm_management_group_policy_exemption | unrated
+azurerm_management_group_policy_remediation | unrated
+azurerm_management_group_policy_set_definition | unrated
+azurerm_management_group_subscription_association | unrated
+azurerm_management_group_template_deployment | unrated
 azurerm_management_lock | always lock_level name notes scope | arguments lock_level,name,notes,scope | unique
+azurerm_maps_creator | unrated | data
+azurerm_mariadb_configuration | unrated
+azurerm_mariadb_database | unrated | data
+azurerm_mariadb_firewall_rule | unrated
+azurerm_mariadb_server | unrated | data
+azurerm_mariadb_virtual_network_rule | unrated
+azurerm_marketplace_agreement | unrated
+azurerm_marketplace_role_assignment | unrated
+azurerm_media_asset | unrated | data
+azurerm_media_asset_filter | unrated
+azurerm_media_job | unrated
+azurerm_media_live_event | unrated
+azurerm_media_services_account | unrated | data
+azurerm_media_services_account_filter | unrated
+azurerm_media_streaming_endpoint | unrated
+azurerm_media_streaming_policy | unrated
+azurerm_media_transform | unrated
+azurerm_mobile_network | unrated
+azurerm_mobile_network_attached_data_network | unrated
+azurerm_mobile_network_data_network | unrated
+azurerm_mobile_network_packet_core_control_plane | unrated
+azurerm_mobile_network_packet_core_data_plane | unrated
+azurerm_mobile_network_service | unrated
+azurerm_mobile_network_sim | unrated
+azurerm_mobile_network_sim_policy | unrated
+azurerm_mobile_network_site | unrated
+azurerm_mobile_network_slice | unrated
 azurerm_mongo_cluster | always administrator_username create_mode@-4.37 location name preview_features resource_group_name restore shard_count source_location source_server_id storage_type | sometimes create_mode@4.37- data_api_mode_enabled identity | counted customer_managed_key restore | kept authentication_methods | defaults create_mode=Default public_network_access=Enabled storage_type=PremiumSSD | sets identity.identity_ids | secret administrator_password | arguments administrator_password,administrator_username,authentication_methods,compute_tier,create_mode,customer_managed_key,data_api_mode_enabled,high_availability_mode,identity,location,name,preview_features,public_network_access,resource_group_name,restore,shard_count,source_location,source_server_id,storage_size_in_gb,storage_type,tags,version customer_managed_key=key_vault_key_id,user_assigned_identity_id identity=identity_ids,type restore=point_in_time_utc,source_id | data
+azurerm_mongo_cluster_firewall_rule | unrated
+azurerm_mongo_cluster_user | unrated
+azurerm_monitor_aad_diagnostic_setting | unrated
 azurerm_monitor_action_group | always location name resource_group_name | defaults enabled=true location=global | arguments arm_role_receiver,automation_runbook_receiver,azure_app_push_receiver,azure_function_receiver,email_receiver,enabled,event_hub_receiver,itsm_receiver,location,logic_app_receiver,name,resource_group_name,short_name,sms_receiver,tags,voice_receiver,webhook_receiver arm_role_receiver=name,role_id,use_common_alert_schema automation_runbook_receiver=automation_account_id,is_global_runbook,name,runbook_name,service_uri,use_common_alert_schema,webhook_resource_id azure_app_push_receiver=email_address,name azure_function_receiver=function_app_resource_id,function_name,http_trigger_url,name,use_common_alert_schema email_receiver=email_address,name,use_common_alert_schema event_hub_receiver=event_hub_name,event_hub_namespace,name,subscription_id,tenant_id,use_common_alert_schema itsm_receiver=connection_id,name,region,ticket_configuration,workspace_id logic_app_receiver=callback_url,name,resource_id,use_common_alert_schema sms_receiver=country_code,name,phone_number voice_receiver=country_code,name,phone_number webhook_receiver=aad_auth,name,service_uri,use_common_alert_schema | unique
+azurerm_monitor_action_rule_action_group | unrated
+azurerm_monitor_action_rule_suppression | unrated
 azurerm_monitor_activity_log_alert | always location name resource_group_name | defaults enabled=true | arguments action,criteria,description,enabled,location,name,resource_group_name,scopes,tags action=action_group_id,webhook_properties criteria=caller,category,level,levels,operation_name,recommendation_category,recommendation_impact,recommendation_type,resource_group,resource_groups,resource_health,resource_id,resource_ids,resource_provider,resource_providers,resource_type,resource_types,service_health,status,statuses,sub_status,sub_statuses
+azurerm_monitor_alert_processing_rule_action_group | unrated
+azurerm_monitor_alert_processing_rule_suppression | unrated
+azurerm_monitor_alert_prometheus_rule_group | unrated
 azurerm_monitor_autoscale_setting | always location name resource_group_name target_resource_id | defaults enabled=true | arguments enabled,location,name,notification,predictive,profile,resource_group_name,tags,target_resource_id notification=email,webhook predictive=look_ahead_time,scale_mode profile=capacity,fixed_date,name,recurrence,rule
+azurerm_monitor_data_collection_endpoint | unrated
 azurerm_monitor_data_collection_rule | always location name resource_group_name | sometimes kind | arguments data_collection_endpoint_id,data_flow,data_sources,description,destinations,identity,kind,location,name,resource_group_name,stream_declaration,tags data_flow=built_in_transform,destinations,output_stream,streams,transform_kql data_sources=data_import,extension,iis_log,log_file,performance_counter,platform_telemetry,prometheus_forwarder,syslog,windows_event_log,windows_firewall_log destinations=azure_monitor_metrics,event_hub,event_hub_direct,log_analytics,monitor_account,storage_blob,storage_blob_direct,storage_table_direct identity=identity_ids,type stream_declaration=column,stream_name
 azurerm_monitor_data_collection_rule_association | always name target_resource_id | defaults name=configurationAccessEndpoint | arguments data_collection_endpoint_id,data_collection_rule_id,description,name,target_resource_id
 azurerm_monitor_diagnostic_setting | always name target_resource_id | kept enabled_metric@-5.0 log_analytics_destination_type metric@4.31- | hashed enabled_log=category,category_group,days,enabled,retention_policy@-5.1 enabled_log=category,category_group@5.1- metric=category,days,enabled,retention_policy | arguments enabled_log,enabled_metric,eventhub_authorization_rule_id,eventhub_name,log_analytics_destination_type,log_analytics_workspace_id,metric,name,partner_solution_id,storage_account_id,target_resource_id enabled_log=category,category_group,retention_policy enabled_metric=category metric=category,enabled,retention_policy | unique
+azurerm_monitor_log_profile | unrated
 azurerm_monitor_metric_alert | always name resource_group_name | kept target_resource_location target_resource_type | defaults auto_mitigate=true enabled=true frequency=PT1M severity=3 window_size=PT5M | hashed action=action_group_id,webhook_properties | arguments action,application_insights_web_test_location_availability_criteria,auto_mitigate,criteria,description,dynamic_criteria,enabled,frequency,name,resource_group_name,scopes,severity,tags,target_resource_location,target_resource_type,window_size action=action_group_id,webhook_properties application_insights_web_test_location_availability_criteria=component_id,failed_location_count,web_test_id criteria=aggregation,dimension,metric_name,metric_namespace,operator,skip_metric_validation,threshold dynamic_criteria=aggregation,alert_sensitivity,dimension,evaluation_failure_count,evaluation_total_count,ignore_data_before,metric_name,metric_namespace,operator,skip_metric_validation | unique
+azurerm_monitor_private_link_scope | unrated
 azurerm_monitor_private_link_scoped_service | always linked_resource_id name resource_group_name scope_name | arguments linked_resource_id,name,resource_group_name,scope_name | unique
 azurerm_monitor_scheduled_query_rules_alert | always data_source_id location name resource_group_name | defaults enabled=true query_type=ResultCount | arguments action,authorized_resource_ids,auto_mitigation_enabled,data_source_id,description,enabled,frequency,location,name,query,query_type,resource_group_name,severity,tags,throttling,time_window,trigger action=action_group,custom_webhook_payload,email_subject trigger=metric_trigger,operator,threshold
 azurerm_monitor_scheduled_query_rules_alert_v2 | always location name resource_group_name scopes | defaults enabled=true | arguments action,auto_mitigation_enabled,criteria,description,display_name,enabled,evaluation_frequency,identity,location,mute_actions_after_alert_duration,name,query_time_range_override,resource_group_name,scopes,severity,skip_query_validation,tags,target_resource_types,window_duration,workspace_alerts_storage_enabled action=action_groups,custom_properties,email_subject criteria=dimension,failing_periods,metric_measure_column,operator,query,resource_id_column,threshold,time_aggregation_method identity=identity_ids,type | unique
+azurerm_monitor_scheduled_query_rules_log | unrated
+azurerm_monitor_smart_detector_alert_rule | unrated
+azurerm_monitor_workspace | unrated | data
 azurerm_mssql_database | always collation create_mode creation_source_database_id ledger_enabled name secondary_type server_id | sometimes enclave_type sku_name | kept auto_pause_delay_in_minutes collation creation_source_database_id enclave_type@-5.0 ledger_enabled license_type long_term_retention_policy maintenance_configuration_name max_size_gb min_capacity read_replica_count read_scale restore_point_in_time sample_name secondary_type short_term_retention_policy sku_name threat_detection_policy zone_redundant | defaults create_mode=Default geo_backup_enabled=true storage_account_type=Geo transparent_data_encryption_enabled=true | secret import threat_detection_policy | arguments auto_pause_delay_in_minutes,collation,create_mode,creation_source_database_id,elastic_pool_id,enclave_type,geo_backup_enabled,identity,import,ledger_enabled,license_type,long_term_retention_policy,maintenance_configuration_name,max_size_gb,min_capacity,name,read_replica_count,read_scale,recover_database_id,recovery_point_id,restore_dropped_database_id,restore_long_term_retention_backup_id,restore_point_in_time,sample_name,secondary_type,server_id,short_term_retention_policy,sku_name,storage_account_type,tags,threat_detection_policy,transparent_data_encryption_enabled,transparent_data_encryption_key_automatic_rotation_enabled,transparent_data_encryption_key_vault_key_id,zone_redundant identity=identity_ids,type import=administrator_login,administrator_login_password,authentication_type,storage_account_id,storage_key,storage_key_type,storage_uri long_term_retention_policy=immutable_backups_enabled,monthly_retention,week_of_year,weekly_retention,yearly_retention short_term_retention_policy=backup_interval_in_hours,retention_days threat_detection_policy=disabled_alerts,email_account_admins,email_account_admins_enabled,email_addresses,retention_days,state,storage_account_access_key,storage_endpoint | data | unique
+azurerm_mssql_database_extended_auditing_policy | unrated
+azurerm_mssql_database_vulnerability_assessment_rule_baseline | unrated
+azurerm_mssql_elasticpool | unrated
+azurerm_mssql_failover_group | unrated
 azurerm_mssql_firewall_rule | always name server_id | arguments end_ip_address,name,server_id,start_ip_address | unique
+azurerm_mssql_job | unrated
+azurerm_mssql_job_agent | unrated
+azurerm_mssql_job_credential | unrated
+azurerm_mssql_job_schedule | unrated
+azurerm_mssql_job_step | unrated
+azurerm_mssql_job_target_group | unrated
 azurerm_mssql_managed_database | always managed_instance_id name point_in_time_restore | counted point_in_time_restore | kept long_term_retention_policy | defaults short_term_retention_days=7 | loose point_in_time_restore.restore_point_in_time | arguments long_term_retention_policy,managed_instance_id,name,point_in_time_restore,short_term_retention_days,tags long_term_retention_policy=immutable_backups_enabled,monthly_retention,week_of_year,weekly_retention,yearly_retention point_in_time_restore=restore_point_in_time,source_database_id | data
 azurerm_mssql_managed_instance | always administrator_login collation location name resource_group_name storage_account_type@-4.7 subnet_id@-4.15 timezone_id | sometimes database_format dns_zone_partner_id identity | kept administrator_login@4.38- proxy_override@4.59-5.0 storage_iops | defaults collation=SQL_Latin1_General_CP1_CI_AS database_format=SQLServer2022 hybrid_secondary_usage=Active maintenance_configuration_name=SQL_Default minimum_tls_version=1.2 proxy_override=Default@-4.59 proxy_override=Redirect@5.0- storage_account_type=GRS timezone_id=UTC | sets identity.identity_ids | secret administrator_login_password | arguments administrator_login,administrator_login_password,azure_active_directory_administrator,collation,database_format,dns_zone_partner_id,general_purpose_v2_enabled,hybrid_secondary_usage,identity,license_type,location,maintenance_configuration_name,minimum_tls_version,name,proxy_override,public_data_endpoint_enabled,resource_group_name,service_principal_type,sku_name,storage_account_type,storage_iops,storage_size_in_gb,subnet_id,tags,timezone_id,vcores,zone_redundant_enabled azure_active_directory_administrator=azuread_authentication_only_enabled,login_username,object_id,principal_type,tenant_id identity=identity_ids,type | data | unique
+azurerm_mssql_managed_instance_active_directory_administrator | unrated
+azurerm_mssql_managed_instance_failover_group | unrated
+azurerm_mssql_managed_instance_security_alert_policy | unrated
+azurerm_mssql_managed_instance_start_stop_schedule | unrated
+azurerm_mssql_managed_instance_transparent_data_encryption | unrated
+azurerm_mssql_managed_instance_vulnerability_assessment | unrated
+azurerm_mssql_outbound_firewall_rule | unrated
 azurerm_mssql_server | always administrator_login location name resource_group_name version | kept administrator_login primary_user_assigned_identity_id | defaults connection_policy=Default minimum_tls_version=1.2 public_network_access_enabled=true | secret administrator_login_password administrator_login_password_wo | arguments administrator_login,administrator_login_password,administrator_login_password_wo,administrator_login_password_wo_version,azuread_administrator,connection_policy,express_vulnerability_assessment_enabled,identity,location,minimum_tls_version,name,outbound_network_restriction_enabled,primary_user_assigned_identity_id,public_network_access_enabled,resource_group_name,tags,transparent_data_encryption_key_vault_key_id,version azuread_administrator=azuread_authentication_only,login_username,object_id,tenant_id identity=identity_ids,type | data | unique
+azurerm_mssql_server_dns_alias | unrated
+azurerm_mssql_server_extended_auditing_policy | unrated
+azurerm_mssql_server_microsoft_support_auditing_policy | unrated
+azurerm_mssql_server_security_alert_policy | unrated
+azurerm_mssql_server_transparent_data_encryption | unrated
+azurerm_mssql_server_vulnerability_assessment | unrated
+azurerm_mssql_virtual_machine | unrated
+azurerm_mssql_virtual_machine_availability_group_listener | unrated
+azurerm_mssql_virtual_machine_group | unrated
+azurerm_mssql_virtual_network_rule | unrated
+azurerm_mysql_active_directory_administrator | unrated
+azurerm_mysql_configuration | unrated
+azurerm_mysql_database | unrated | data
+azurerm_mysql_firewall_rule | unrated
 azurerm_mysql_flexible_database | always charset collation name resource_group_name server_name | arguments charset,collation,name,resource_group_name,server_name | data | unique
 azurerm_mysql_flexible_server | always administrator_login create_mode delegated_subnet_id geo_redundant_backup_enabled location name point_in_time_restore_time_in_utc private_dns_zone_id resource_group_name source_server_id version@-4.34 | shrinks storage.size_gb | kept administrator_login public_network_access replication_role sku_name storage version zone@4.26- | defaults backup_retention_days=7 | secret administrator_password | arguments administrator_login,administrator_password,administrator_password_wo,administrator_password_wo_version,backup_retention_days,create_mode,customer_managed_key,delegated_subnet_id,geo_redundant_backup_enabled,high_availability,identity,location,maintenance_window,name,point_in_time_restore_time_in_utc,private_dns_zone_id,public_network_access,replication_role,resource_group_name,sku_name,source_server_id,storage,tags,version,zone customer_managed_key=geo_backup_key_vault_key_id,geo_backup_user_assigned_identity_id,key_vault_key_id,managed_hsm_key_id,primary_user_assigned_identity_id high_availability=mode,standby_availability_zone identity=identity_ids,type maintenance_window=day_of_week,start_hour,start_minute storage=auto_grow_enabled,io_scaling_enabled,iops,log_on_disk_enabled,size_gb | data | unique | slow
+azurerm_mysql_flexible_server_active_directory_administrator | unrated
+azurerm_mysql_flexible_server_configuration | unrated
+azurerm_mysql_flexible_server_firewall_rule | unrated
+azurerm_mysql_server | unrated | data
+azurerm_mysql_server_key | unrated
+azurerm_mysql_virtual_network_rule | unrated
 azurerm_nat_gateway | always location name resource_group_name sku_name@4.67- zones | defaults idle_timeout_in_minutes=4 sku_name=Standard | sets zones | loose zones@4.67- | arguments idle_timeout_in_minutes,location,name,resource_group_name,sku_name,tags,zones | unique
 azurerm_nat_gateway_public_ip_association | always nat_gateway_id public_ip_address_id | arguments nat_gateway_id,public_ip_address_id
 azurerm_nat_gateway_public_ip_prefix_association | always nat_gateway_id public_ip_prefix_id | arguments nat_gateway_id,public_ip_prefix_id
+azurerm_netapp_account | unrated | data
+azurerm_netapp_account_encryption | unrated
+azurerm_netapp_backup_policy | unrated
+azurerm_netapp_backup_vault | unrated | data
+azurerm_netapp_pool | unrated | data
+azurerm_netapp_snapshot | unrated | data
+azurerm_netapp_snapshot_policy | unrated
 azurerm_netapp_volume | always accept_grow_capacity_pool_for_short_term_clone_split account_name azure_vmware_data_store_enabled create_from_snapshot_resource_id data_protection_replication.remote_volume_location encryption_key_source kerberos_enabled key_vault_private_endpoint_id location name pool_name@-4.26 protocols@-4.46 resource_group_name security_style service_level@-4.26 smb3_protocol_encryption_enabled smb_continuous_availability_enabled subnet_id volume_path zone | sometimes pool_name@4.26- service_level@4.26- | counted data_protection_replication | kept encryption_key_source key_vault_private_endpoint_id network_features@4.15- protocols security_style snapshot_directory_visible@-4.10 throughput_in_mibps | defaults network_features=Basic@-4.15 snapshot_directory_visible=true@4.10- | sets protocols | arguments accept_grow_capacity_pool_for_short_term_clone_split,account_name,azure_vmware_data_store_enabled,cool_access,create_from_snapshot_resource_id,data_protection_advanced_ransomware,data_protection_backup_policy,data_protection_replication,data_protection_snapshot_policy,encryption_key_source,export_policy_rule,kerberos_enabled,key_vault_private_endpoint_id,large_volume_enabled,location,name,network_features,pool_name,protocols,resource_group_name,security_style,service_level,smb3_protocol_encryption_enabled,smb_access_based_enumeration_enabled,smb_continuous_availability_enabled,smb_non_browsable_enabled,snapshot_directory_visible,storage_quota_in_gb,subnet_id,tags,throughput_in_mibps,volume_path,zone cool_access=coolness_period_in_days,retrieval_policy,tiering_policy data_protection_advanced_ransomware=protection_enabled data_protection_backup_policy=backup_policy_id,backup_vault_id,policy_enabled data_protection_replication=endpoint_type,remote_volume_location,remote_volume_resource_id,replication_frequency data_protection_snapshot_policy=snapshot_policy_id export_policy_rule=allowed_clients,kerberos_5_read_only_enabled,kerberos_5_read_write_enabled,kerberos_5i_read_only_enabled,kerberos_5i_read_write_enabled,kerberos_5p_read_only_enabled,kerberos_5p_read_write_enabled,protocol,protocols_enabled,root_access_enabled,rule_index,unix_read_only,unix_read_write | data
+azurerm_netapp_volume_bucket | unrated
+azurerm_netapp_volume_bucket_with_server | unrated
+azurerm_netapp_volume_group_oracle | unrated | data
+azurerm_netapp_volume_group_sap_hana | unrated | data
+azurerm_netapp_volume_quota_rule | unrated
+azurerm_network_connection_monitor | unrated
+azurerm_network_ddos_protection_plan | unrated
+azurerm_network_function_azure_traffic_collector | unrated
+azurerm_network_function_collector_policy | unrated
 azurerm_network_interface | always edge_zone location name resource_group_name | arguments accelerated_networking_enabled,auxiliary_mode,auxiliary_sku,dns_servers,edge_zone,internal_dns_name_label,ip_configuration,ip_forwarding_enabled,location,name,resource_group_name,tags ip_configuration=gateway_load_balancer_frontend_ip_configuration_id,name,primary,private_ip_address,private_ip_address_allocation,private_ip_address_version,public_ip_address_id,subnet_id | unique
+azurerm_network_interface_application_gateway_backend_address_pool_association | unrated
+azurerm_network_interface_application_security_group_association | unrated
+azurerm_network_interface_backend_address_pool_association | unrated
+azurerm_network_interface_nat_rule_association | unrated
 azurerm_network_interface_security_group_association | always network_interface_id network_security_group_id | arguments network_interface_id,network_security_group_id
+azurerm_network_manager | unrated
+azurerm_network_manager_admin_rule | unrated
+azurerm_network_manager_admin_rule_collection | unrated
+azurerm_network_manager_connectivity_configuration | unrated
+azurerm_network_manager_deployment | unrated
+azurerm_network_manager_ipam_pool | unrated
+azurerm_network_manager_ipam_pool_static_cidr | unrated
+azurerm_network_manager_management_group_connection | unrated
+azurerm_network_manager_network_group | unrated
+azurerm_network_manager_routing_configuration | unrated
+azurerm_network_manager_routing_rule | unrated
+azurerm_network_manager_routing_rule_collection | unrated
+azurerm_network_manager_scope_connection | unrated
+azurerm_network_manager_security_admin_configuration | unrated
+azurerm_network_manager_static_member | unrated
+azurerm_network_manager_subscription_connection | unrated
+azurerm_network_manager_verifier_workspace | unrated
+azurerm_network_manager_verifier_workspace_reachability_analysis_intent | unrated
+azurerm_network_packet_capture | unrated
+azurerm_network_profile | unrated
 azurerm_network_security_group | always location name resource_group_name | kept security_rule | hashed security_rule=access,description,destination_address_prefix,destination_address_prefixes,destination_application_security_group_ids,destination_port_range,destination_port_ranges,direction,name,priority,protocol,source_address_prefix,source_address_prefixes,source_application_security_group_ids,source_port_range,source_port_ranges@4.71- | arguments location,name,resource_group_name,security_rule,tags security_rule=access,description,destination_address_prefix,destination_address_prefixes,destination_application_security_group_ids,destination_port_range,destination_port_ranges,direction,name,priority,protocol,source_address_prefix,source_address_prefixes,source_application_security_group_ids,source_port_range,source_port_ranges | unique
+azurerm_network_security_perimeter | unrated
+azurerm_network_security_perimeter_access_rule | unrated
+azurerm_network_security_perimeter_association | unrated
+azurerm_network_security_perimeter_profile | unrated
 azurerm_network_security_rule | always name network_security_group_name resource_group_name | arguments access,description,destination_address_prefix,destination_address_prefixes,destination_application_security_group_ids,destination_port_range,destination_port_ranges,direction,name,network_security_group_name,priority,protocol,resource_group_name,source_address_prefix,source_address_prefixes,source_application_security_group_ids,source_port_range,source_port_ranges | unique
+azurerm_network_watcher | unrated
+azurerm_network_watcher_flow_log | unrated
+azurerm_new_relic_tag_rule | unrated
+azurerm_nginx_api_key | unrated
+azurerm_nginx_certificate | unrated
+azurerm_nginx_configuration | unrated
+azurerm_nginx_deployment | unrated
+azurerm_notification_hub | unrated | data
+azurerm_notification_hub_authorization_rule | unrated
+azurerm_notification_hub_namespace | unrated | data
+azurerm_oracle_autonomous_database | unrated | data
+azurerm_oracle_autonomous_database_backup | unrated | data
+azurerm_oracle_autonomous_database_clone_from_backup | unrated | data
+azurerm_oracle_autonomous_database_clone_from_database | unrated | data
+azurerm_oracle_cloud_vm_cluster | unrated | data
+azurerm_oracle_exadata_infrastructure | unrated | data
+azurerm_oracle_exascale_database_storage_vault | unrated | data
+azurerm_orbital_contact | unrated
+azurerm_orbital_contact_profile | unrated
+azurerm_orbital_spacecraft | unrated
+azurerm_orchestrated_virtual_machine_scale_set | unrated
+azurerm_palo_alto_local_rulestack | unrated
+azurerm_palo_alto_local_rulestack_certificate | unrated
+azurerm_palo_alto_local_rulestack_fqdn_list | unrated
+azurerm_palo_alto_local_rulestack_outbound_trust_certificate_association | unrated
+azurerm_palo_alto_local_rulestack_outbound_untrust_certificate_association | unrated
+azurerm_palo_alto_local_rulestack_prefix_list | unrated
+azurerm_palo_alto_local_rulestack_rule | unrated
+azurerm_palo_alto_next_generation_firewall_virtual_hub_local_rulestack | unrated
+azurerm_palo_alto_next_generation_firewall_virtual_hub_panorama | unrated
+azurerm_palo_alto_next_generation_firewall_virtual_hub_strata_cloud_manager | unrated
+azurerm_palo_alto_next_generation_firewall_virtual_network_local_rulestack | unrated
+azurerm_palo_alto_next_generation_firewall_virtual_network_panorama | unrated
+azurerm_palo_alto_next_generation_firewall_virtual_network_strata_cloud_manager | unrated
+azurerm_palo_alto_virtual_network_appliance | unrated
+azurerm_pim_active_role_assignment | unrated
+azurerm_pim_eligible_role_assignment | unrated
+azurerm_point_to_site_vpn_gateway | unrated
 azurerm_policy_definition | always management_group_id name policy_type | sometimes parameters | kept metadata | arguments description,display_name,management_group_id,metadata,mode,name,parameters,policy_rule,policy_type
+azurerm_policy_set_definition | unrated
+azurerm_policy_virtual_machine_configuration_assignment | unrated
 azurerm_portal_dashboard | always location name resource_group_name | arguments dashboard_properties,location,name,resource_group_name,tags
+azurerm_portal_tenant_configuration | unrated
+azurerm_postgresql_active_directory_administrator | unrated
+azurerm_postgresql_configuration | unrated
 azurerm_postgresql_database | like azurerm_mysql_flexible_database
+azurerm_postgresql_firewall_rule | unrated
 azurerm_postgresql_flexible_server | always cluster.default_database_name delegated_subnet_id geo_redundant_backup_enabled location name point_in_time_restore_time_in_utc resource_group_name source_server_id | sometimes administrator_login create_mode@-4.27 identity.type@4.33- version | shrinks cluster.size storage_mb | counted cluster customer_managed_key | kept administrator_login authentication backup_retention_days private_dns_zone_id sku_name storage_mb storage_tier version | defaults cluster.default_database_name=postgres public_network_access_enabled=true | secret administrator_password | arguments administrator_login,administrator_password,administrator_password_wo,administrator_password_wo_version,authentication,auto_grow_enabled,backup_retention_days,cluster,create_mode,customer_managed_key,delegated_subnet_id,geo_redundant_backup_enabled,high_availability,identity,location,maintenance_window,name,point_in_time_restore_time_in_utc,private_dns_zone_id,public_network_access_enabled,replication_role,resource_group_name,sku_name,source_server_id,storage_mb,storage_tier,tags,version,zone authentication=active_directory_auth_enabled,password_auth_enabled,tenant_id cluster=default_database_name,size customer_managed_key=geo_backup_key_vault_key_id,geo_backup_user_assigned_identity_id,key_vault_key_id,primary_user_assigned_identity_id high_availability=mode,standby_availability_zone identity=identity_ids,type maintenance_window=day_of_week,start_hour,start_minute | data | unique | slow
+azurerm_postgresql_flexible_server_active_directory_administrator | unrated
+azurerm_postgresql_flexible_server_backup | unrated | data
 azurerm_postgresql_flexible_server_configuration | always name server_id | arguments name,server_id,value
 azurerm_postgresql_flexible_server_database | always charset collation name server_id | defaults charset=UTF8 collation=en_US.utf8 | arguments charset,collation,name,server_id | data | unique
 azurerm_postgresql_flexible_server_firewall_rule | always name server_id | arguments end_ip_address,name,server_id,start_ip_address | unique
 azurerm_postgresql_flexible_server_virtual_endpoint | always name source_server_id type | arguments name,replica_server_id,source_server_id,type
 azurerm_postgresql_server | always administrator_login geo_redundant_backup_enabled infrastructure_encryption_enabled location name resource_group_name version | sometimes create_mode sku_name | kept administrator_login backup_retention_days storage_mb | defaults auto_grow_enabled=true create_mode=Default public_network_access_enabled=true ssl_minimal_tls_version_enforced=TLS1_2 | secret administrator_login_password threat_detection_policy | arguments administrator_login,administrator_login_password,administrator_login_password_wo,administrator_login_password_wo_version,auto_grow_enabled,backup_retention_days,create_mode,creation_source_server_id,geo_redundant_backup_enabled,identity,infrastructure_encryption_enabled,location,name,public_network_access_enabled,resource_group_name,restore_point_in_time,sku_name,ssl_enforcement_enabled,ssl_minimal_tls_version_enforced,storage_mb,tags,threat_detection_policy,version identity=type threat_detection_policy=disabled_alerts,email_account_admins,email_addresses,enabled,retention_days,storage_account_access_key,storage_endpoint | data | unique
+azurerm_postgresql_server_key | unrated
+azurerm_postgresql_virtual_network_rule | unrated
+azurerm_powerbi_embedded | unrated
 azurerm_private_dns_a_record | always name private_dns_zone_id resource_group_name zone_name | arguments name,private_dns_zone_id,records,resource_group_name,tags,ttl,zone_name | unique
+azurerm_private_dns_aaaa_record | unrated
 azurerm_private_dns_cname_record | always name private_dns_zone_id resource_group_name zone_name | arguments name,private_dns_zone_id,record,resource_group_name,tags,ttl,zone_name
+azurerm_private_dns_mx_record | unrated
+azurerm_private_dns_ptr_record | unrated
+azurerm_private_dns_resolver | unrated
+azurerm_private_dns_resolver_dns_forwarding_ruleset | unrated
+azurerm_private_dns_resolver_forwarding_rule | unrated
+azurerm_private_dns_resolver_inbound_endpoint | unrated
+azurerm_private_dns_resolver_outbound_endpoint | unrated
+azurerm_private_dns_resolver_virtual_network_link | unrated
+azurerm_private_dns_srv_record | unrated
+azurerm_private_dns_txt_record | unrated
 azurerm_private_dns_zone | always name resource_group_name | counted soa_record | kept soa_record | arguments name,resource_group_name,soa_record,tags soa_record=email,expire_time,minimum_ttl,refresh_time,retry_time,tags,ttl | data zone | unique
 azurerm_private_dns_zone_virtual_network_link | always name private_dns_zone_id private_dns_zone_name resource_group_name virtual_network_id | kept resolution_policy | arguments name,private_dns_zone_id,private_dns_zone_name,registration_enabled,resolution_policy,resource_group_name,tags,virtual_network_id | unique
 azurerm_private_endpoint | always custom_network_interface_name edge_zone ip_configuration location name private_service_connection.is_manual_connection private_service_connection.name private_service_connection.private_connection_resource_alias private_service_connection.private_connection_resource_id private_service_connection.subresource_names resource_group_name subnet_id | kept ip_configuration.member_name | arguments custom_network_interface_name,edge_zone,ip_configuration,location,name,private_dns_zone_group,private_service_connection,resource_group_name,subnet_id,tags ip_configuration=member_name,name,private_ip_address,subresource_name private_dns_zone_group=name,private_dns_zone_ids private_service_connection=is_manual_connection,name,private_connection_resource_alias,private_connection_resource_id,request_message,subresource_names | unique
+azurerm_private_endpoint_application_security_group_association | unrated
+azurerm_private_link_service | unrated
+azurerm_proximity_placement_group | unrated
 azurerm_public_ip | always edge_zone ip_tags ip_version location name public_ip_prefix_id resource_group_name sku sku_tier zones | sometimes domain_name_label_scope | defaults ddos_protection_mode=VirtualNetworkInherited idle_timeout_in_minutes=4 ip_version=IPv4 sku=Standard sku_tier=Regional | sets zones | arguments allocation_method,ddos_protection_mode,ddos_protection_plan_id,domain_name_label,domain_name_label_scope,edge_zone,idle_timeout_in_minutes,ip_tags,ip_version,location,name,public_ip_prefix_id,resource_group_name,reverse_fqdn,sku,sku_tier,tags,zones | data address | spared allocation_method=Dynamic | unique
 azurerm_public_ip_prefix | always custom_ip_prefix_id ip_version location name prefix_length resource_group_name sku sku_tier zones | defaults ip_version=IPv4 prefix_length=28 sku=Standard sku_tier=Regional | sets zones | arguments custom_ip_prefix_id,ip_version,location,name,prefix_length,resource_group_name,sku,sku_tier,tags,zones | data address | unique
+azurerm_purview_account | unrated | data
+azurerm_qumulo_file_system | unrated | data
 azurerm_recovery_services_vault | always classic_vmware_replication_enabled location name resource_group_name | sometimes cross_region_restore_enabled immutability | kept immutability | defaults public_network_access_enabled=true soft_delete_enabled=true storage_mode_type=GeoRedundant | arguments classic_vmware_replication_enabled,cross_region_restore_enabled,encryption,identity,immutability,location,monitoring,name,public_network_access_enabled,resource_group_name,sku,soft_delete_enabled,storage_mode_type,tags encryption=infrastructure_encryption_enabled,key_id,use_system_assigned_identity,user_assigned_identity_id identity=identity_ids,type monitoring=alerts_for_all_failover_issues_enabled,alerts_for_all_job_failures_enabled,alerts_for_all_replication_issues_enabled,alerts_for_critical_operation_failures_enabled,email_notifications_for_site_recovery_enabled | data | unique
+azurerm_recovery_services_vault_resource_guard_association | unrated
 azurerm_redhat_openshift_cluster | always api_server_profile cluster_profile ingress_profile location main_profile name network_profile.outbound_type network_profile.pod_cidr network_profile.preconfigured_network_security_group_enabled network_profile.service_cidr resource_group_name worker_profile | sometimes identity service_principal@5.2- | counted api_server_profile cluster_profile ingress_profile main_profile network_profile@-5.2 worker_profile | defaults network_profile.outbound_type=Loadbalancer | sets identity.identity_ids | loose cluster_profile.managed_resource_group_name | secret cluster_profile service_principal | arguments api_server_profile,cluster_profile,identity,ingress_profile,location,main_profile,name,network_profile,platform_workload_identity_profile,resource_group_name,service_principal,tags,worker_profile api_server_profile=visibility cluster_profile=domain,fips_enabled,managed_resource_group_name,pull_secret,version identity=identity_ids,type ingress_profile=visibility main_profile=disk_encryption_set_id,encryption_at_host_enabled,subnet_id,vm_size network_profile=load_balancer_profile,outbound_type,pod_cidr,preconfigured_network_security_group_enabled,service_cidr platform_workload_identity_profile=platform_workload_identity,upgradeable_to service_principal=client_id,client_secret worker_profile=disk_encryption_set_id,disk_size_gb,encryption_at_host_enabled,node_count,subnet_id,vm_size | data cluster
 azurerm_redis_cache | always location name private_static_ip_address resource_group_name subnet_id zones | sometimes sku_name | kept private_static_ip_address redis_configuration replicas_per_master replicas_per_primary | defaults access_keys_authentication_enabled=true minimum_tls_version=1.2 public_network_access_enabled=true redis_version=6 | sets zones | secret redis_configuration | arguments access_keys_authentication_enabled,capacity,family,identity,location,minimum_tls_version,name,non_ssl_port_enabled,patch_schedule,private_static_ip_address,public_network_access_enabled,redis_configuration,redis_version,replicas_per_master,replicas_per_primary,resource_group_name,shard_count,sku_name,subnet_id,tags,tenant_settings,zones identity=identity_ids,type patch_schedule=day_of_week,maintenance_window,start_hour_utc redis_configuration=active_directory_authentication_enabled,aof_backup_enabled,aof_storage_connection_string_0,aof_storage_connection_string_1,authentication_enabled,data_persistence_authentication_method,maxfragmentationmemory_reserved,maxmemory_delta,maxmemory_policy,maxmemory_reserved,notify_keyspace_events,rdb_backup_enabled,rdb_backup_frequency,rdb_backup_max_snapshot_count,rdb_storage_connection_string,storage_account_subscription_id | data | unique | slow
+azurerm_redis_cache_access_policy | unrated
+azurerm_redis_cache_access_policy_assignment | unrated
+azurerm_redis_enterprise_cluster | unrated | data
+azurerm_redis_enterprise_database | unrated | data
+azurerm_redis_firewall_rule | unrated
+azurerm_redis_linked_server | unrated
+azurerm_relay_hybrid_connection | unrated
+azurerm_relay_hybrid_connection_authorization_rule | unrated
+azurerm_relay_namespace | unrated
+azurerm_relay_namespace_authorization_rule | unrated
+azurerm_resource_deployment_script_azure_cli | unrated
+azurerm_resource_deployment_script_azure_power_shell | unrated
 azurerm_resource_group | always location name | arguments location,managed_by,name,tags | data contents | unique
+azurerm_resource_group_cost_management_export | unrated
+azurerm_resource_group_cost_management_view | unrated
+azurerm_resource_group_policy_assignment | unrated
+azurerm_resource_group_policy_exemption | unrated
+azurerm_resource_group_policy_remediation | unrated
+azurerm_resource_management_private_link | unrated
+azurerm_resource_management_private_link_association | unrated
+azurerm_resource_policy_assignment | unrated
+azurerm_resource_policy_exemption | unrated
+azurerm_resource_policy_remediation | unrated
+azurerm_resource_provider_feature_registration | unrated
+azurerm_resource_provider_registration | unrated
+azurerm_restore_point_collection | unrated | data
 azurerm_role_assignment | always condition@-5.2 condition_version@-5.2 delegated_managed_identity_resource_id description@-5.2 name principal_id principal_type role_definition_id role_definition_name scope | kept condition_version@4.11- name principal_type role_definition_id role_definition_name skip_service_principal_aad_check | arguments condition,condition_version,delegated_managed_identity_resource_id,description,name,principal_id,principal_type,role_definition_id,role_definition_name,scope,skip_service_principal_aad_check
 azurerm_role_definition | always role_definition_id scope | kept assignable_scopes role_definition_id | arguments assignable_scopes,description,name,permissions,role_definition_id,scope permissions=actions,data_actions,not_actions,not_data_actions
+azurerm_role_management_policy | unrated
 azurerm_route | always name resource_group_name route_table_name | arguments address_prefix,name,next_hop_in_ip_address,next_hop_type,resource_group_name,route_table_name | unique
+azurerm_route_filter | unrated
+azurerm_route_map | unrated
+azurerm_route_server | unrated
+azurerm_route_server_bgp_connection | unrated
 azurerm_route_table | always location name resource_group_name | kept route | defaults bgp_route_propagation_enabled=true | arguments bgp_route_propagation_enabled,location,name,resource_group_name,route,tags route=address_prefix,name,next_hop_in_ip_address,next_hop_type | unique
 azurerm_search_service | always hosting_mode location name resource_group_name sku@-4.49 | sometimes sku@4.49- | defaults hosting_mode=Default@4.48- hosting_mode=default@-4.48 local_authentication_enabled=true network_rule_bypass_option=None partition_count=1 public_network_access_enabled=true replica_count=1 | arguments allowed_ips,authentication_failure_mode,customer_managed_key_enforcement_enabled,hosting_mode,identity,local_authentication_enabled,location,name,network_rule_bypass_option,partition_count,public_network_access_enabled,replica_count,resource_group_name,semantic_search_sku,sku,tags identity=identity_ids,type | data
+azurerm_search_shared_private_link_service | unrated
+azurerm_security_center_assessment | unrated
+azurerm_security_center_assessment_policy | unrated
+azurerm_security_center_auto_provisioning | unrated
+azurerm_security_center_automation | unrated
+azurerm_security_center_contact | unrated
+azurerm_security_center_server_vulnerability_assessment | unrated
+azurerm_security_center_server_vulnerability_assessment_virtual_machine | unrated
+azurerm_security_center_server_vulnerability_assessments_setting | unrated
+azurerm_security_center_setting | unrated
 azurerm_security_center_storage_defender | always storage_account_id | defaults malware_scanning_on_upload_cap_gb_per_month=-1 | arguments malware_scanning_on_upload_cap_gb_per_month,malware_scanning_on_upload_enabled,override_subscription_settings_enabled,scan_results_event_grid_topic_id,sensitive_data_discovery_enabled,storage_account_id
+azurerm_security_center_subscription_pricing | unrated
+azurerm_security_center_workspace | unrated
+azurerm_sentinel_alert_rule_anomaly_built_in | unrated
+azurerm_sentinel_alert_rule_anomaly_duplicate | unrated
+azurerm_sentinel_alert_rule_fusion | unrated
+azurerm_sentinel_alert_rule_machine_learning_behavior_analytics | unrated
+azurerm_sentinel_alert_rule_ms_security_incident | unrated
+azurerm_sentinel_alert_rule_nrt | unrated
+azurerm_sentinel_alert_rule_scheduled | unrated
+azurerm_sentinel_alert_rule_threat_intelligence | unrated
+azurerm_sentinel_automation_rule | unrated
+azurerm_sentinel_data_connector_aws_cloud_trail | unrated
+azurerm_sentinel_data_connector_aws_s3 | unrated
+azurerm_sentinel_data_connector_azure_active_directory | unrated
+azurerm_sentinel_data_connector_azure_advanced_threat_protection | unrated
+azurerm_sentinel_data_connector_azure_security_center | unrated
+azurerm_sentinel_data_connector_dynamics_365 | unrated
+azurerm_sentinel_data_connector_iot | unrated
+azurerm_sentinel_data_connector_microsoft_cloud_app_security | unrated
+azurerm_sentinel_data_connector_microsoft_defender_advanced_threat_protection | unrated
+azurerm_sentinel_data_connector_microsoft_threat_intelligence | unrated
+azurerm_sentinel_data_connector_microsoft_threat_protection | unrated
+azurerm_sentinel_data_connector_office_365 | unrated
+azurerm_sentinel_data_connector_office_365_project | unrated
+azurerm_sentinel_data_connector_office_atp | unrated
+azurerm_sentinel_data_connector_office_irm | unrated
+azurerm_sentinel_data_connector_office_power_bi | unrated
+azurerm_sentinel_data_connector_threat_intelligence | unrated
+azurerm_sentinel_data_connector_threat_intelligence_taxii | unrated
+azurerm_sentinel_metadata | unrated
+azurerm_sentinel_threat_intelligence_indicator | unrated
+azurerm_sentinel_watchlist_item | unrated
+azurerm_service_fabric_cluster | unrated | data cluster
+azurerm_service_fabric_managed_cluster | unrated | data cluster
 azurerm_service_plan | always location name os_type resource_group_name zone_balancing_enabled@-4.36 | sometimes zone_balancing_enabled@4.36- | kept maximum_elastic_worker_count worker_count | arguments app_service_environment_id,location,maximum_elastic_worker_count,name,os_type,per_site_scaling_enabled,premium_plan_auto_scale_enabled,resource_group_name,sku_name,tags,worker_count,zone_balancing_enabled | unique
 azurerm_servicebus_namespace | always customer_managed_key.infrastructure_encryption_enabled location name premium_messaging_partitions resource_group_name | sometimes customer_managed_key.identity_id customer_managed_key.key_vault_key_id sku | kept network_rule_set | defaults local_auth_enabled=true minimum_tls_version=1.2 public_network_access_enabled=true | hashed network_rule_set.network_rules=subnet_id | arguments capacity,customer_managed_key,identity,local_auth_enabled,location,minimum_tls_version,name,network_rule_set,premium_messaging_partitions,public_network_access_enabled,resource_group_name,sku,tags customer_managed_key=identity_id,infrastructure_encryption_enabled,key_vault_key_id identity=identity_ids,type network_rule_set=default_action,ip_rules,network_rules,public_network_access_enabled,trusted_services_allowed | data messages | unique
+azurerm_servicebus_namespace_authorization_rule | unrated
+azurerm_servicebus_namespace_customer_managed_key | unrated
+azurerm_servicebus_namespace_disaster_recovery_config | unrated
+azurerm_servicebus_namespace_network_rule_set | unrated
 azurerm_servicebus_queue | always name namespace_id partitioning_enabled requires_duplicate_detection requires_session | kept auto_delete_on_idle@4.2- default_message_ttl@4.2- max_message_size_in_kilobytes max_size_in_megabytes | defaults auto_delete_on_idle=P10675199DT2H48M5.4775807S@-4.2 batched_operations_enabled=true default_message_ttl=P10675199DT2H48M5.4775807S@-4.2 duplicate_detection_history_time_window=PT10M lock_duration=PT1M max_delivery_count=10 status=Active | arguments auto_delete_on_idle,batched_operations_enabled,dead_lettering_on_message_expiration,default_message_ttl,duplicate_detection_history_time_window,express_enabled,forward_dead_lettered_messages_to,forward_to,lock_duration,max_delivery_count,max_message_size_in_kilobytes,max_size_in_megabytes,name,namespace_id,partitioning_enabled,requires_duplicate_detection,requires_session,status | data messages | unique
 azurerm_servicebus_queue_authorization_rule | always name queue_id | arguments listen,manage,name,queue_id,send | unique
 azurerm_servicebus_subscription | always client_scoped_subscription name requires_session topic_id | defaults auto_delete_on_idle=P10675199DT2H48M5.4775807S client_scoped_subscription.is_client_scoped_subscription_shareable=true dead_lettering_on_filter_evaluation_error=true default_message_ttl=P10675199DT2H48M5.4775807S lock_duration=PT1M status=Active | arguments auto_delete_on_idle,batched_operations_enabled,client_scoped_subscription,client_scoped_subscription_enabled,dead_lettering_on_filter_evaluation_error,dead_lettering_on_message_expiration,default_message_ttl,forward_dead_lettered_messages_to,forward_to,lock_duration,max_delivery_count,name,requires_session,status,topic_id client_scoped_subscription=client_id,is_client_scoped_subscription_shareable | data messages | unique
+azurerm_servicebus_subscription_rule | unrated
 azurerm_servicebus_topic | always name namespace_id partitioning_enabled requires_duplicate_detection | kept max_message_size_in_kilobytes max_size_in_megabytes | defaults auto_delete_on_idle=P10675199DT2H48M5.4775807S default_message_ttl=P10675199DT2H48M5.4775807S duplicate_detection_history_time_window=PT10M status=Active | arguments auto_delete_on_idle,batched_operations_enabled,default_message_ttl,duplicate_detection_history_time_window,express_enabled,max_message_size_in_kilobytes,max_size_in_megabytes,name,namespace_id,partitioning_enabled,requires_duplicate_detection,status,support_ordering | data messages | unique
+azurerm_servicebus_topic_authorization_rule | unrated
 azurerm_shared_image | always accelerated_network_support_enabled architecture confidential_vm_enabled confidential_vm_supported disk_controller_type_nvme_enabled eula gallery_name hibernation_enabled hyper_v_generation identifier location name os_type privacy_statement_uri purchase_plan resource_group_name specialized trusted_launch_enabled trusted_launch_supported | sometimes end_of_life_date | defaults architecture=x64 hyper_v_generation=V1 | arguments accelerated_network_support_enabled,architecture,confidential_vm_enabled,confidential_vm_supported,description,disk_controller_type_nvme_enabled,disk_types_not_allowed,end_of_life_date,eula,gallery_name,hibernation_enabled,hyper_v_generation,identifier,location,max_recommended_memory_in_gb,max_recommended_vcpu_count,min_recommended_memory_in_gb,min_recommended_vcpu_count,name,os_type,privacy_statement_uri,purchase_plan,release_note_uri,resource_group_name,specialized,tags,trusted_launch_enabled,trusted_launch_supported identifier=offer,publisher,sku purchase_plan=name,product,publisher | unique
 azurerm_shared_image_gallery | always location name resource_group_name sharing | counted sharing sharing.community_gallery | arguments description,location,name,resource_group_name,sharing,tags sharing=community_gallery,permission | unique
+azurerm_shared_image_version | unrated | data
+azurerm_signalr_service | unrated
+azurerm_signalr_service_custom_certificate | unrated
+azurerm_signalr_service_custom_domain | unrated
+azurerm_signalr_service_network_acl | unrated
+azurerm_signalr_shared_private_link_resource | unrated
+azurerm_site_recovery_fabric | unrated
+azurerm_site_recovery_hyperv_network_mapping | unrated
+azurerm_site_recovery_hyperv_replication_policy | unrated
+azurerm_site_recovery_hyperv_replication_policy_association | unrated
+azurerm_site_recovery_network_mapping | unrated
+azurerm_site_recovery_protection_container | unrated
+azurerm_site_recovery_protection_container_mapping | unrated
+azurerm_site_recovery_replication_policy | unrated
+azurerm_site_recovery_replication_recovery_plan | unrated
+azurerm_site_recovery_services_vault_hyperv_site | unrated
+azurerm_site_recovery_vmware_replication_policy | unrated
+azurerm_site_recovery_vmware_replication_policy_association | unrated
 azurerm_snapshot | always incremental_enabled location name resource_group_name source_resource_id source_uri storage_account_id | sometimes encryption_settings | kept disk_size_gb | defaults network_access_policy=AllowAll public_network_access_enabled=true | arguments create_option,disk_access_id,disk_size_gb,encryption_settings,incremental_enabled,location,name,network_access_policy,public_network_access_enabled,resource_group_name,source_resource_id,source_uri,storage_account_id,tags encryption_settings=disk_encryption_key,key_encryption_key | data
+azurerm_source_control_token | unrated
+azurerm_spatial_anchors_account | unrated | data
+azurerm_spring_cloud_accelerator | unrated
+azurerm_spring_cloud_active_deployment | unrated
+azurerm_spring_cloud_api_portal | unrated
+azurerm_spring_cloud_api_portal_custom_domain | unrated
+azurerm_spring_cloud_app_cosmosdb_association | unrated
+azurerm_spring_cloud_app_dynamics_application_performance_monitoring | unrated
+azurerm_spring_cloud_app_mysql_association | unrated
+azurerm_spring_cloud_app_redis_association | unrated
+azurerm_spring_cloud_application_insights_application_performance_monitoring | unrated
+azurerm_spring_cloud_application_live_view | unrated
+azurerm_spring_cloud_build_deployment | unrated
+azurerm_spring_cloud_build_pack_binding | unrated
+azurerm_spring_cloud_builder | unrated
+azurerm_spring_cloud_certificate | unrated
+azurerm_spring_cloud_configuration_service | unrated
+azurerm_spring_cloud_connection | unrated
+azurerm_spring_cloud_container_deployment | unrated
+azurerm_spring_cloud_custom_domain | unrated
+azurerm_spring_cloud_customized_accelerator | unrated
+azurerm_spring_cloud_dev_tool_portal | unrated
+azurerm_spring_cloud_dynatrace_application_performance_monitoring | unrated
+azurerm_spring_cloud_elastic_application_performance_monitoring | unrated
+azurerm_spring_cloud_gateway | unrated
+azurerm_spring_cloud_gateway_custom_domain | unrated
+azurerm_spring_cloud_gateway_route_config | unrated
+azurerm_spring_cloud_java_deployment | unrated
+azurerm_spring_cloud_new_relic_application_performance_monitoring | unrated
+azurerm_spring_cloud_storage | unrated
+azurerm_sql_active_directory_administrator | unrated
+azurerm_sql_database | unrated | data
+azurerm_sql_elasticpool | unrated
+azurerm_sql_failover_group | unrated
+azurerm_sql_firewall_rule | unrated
+azurerm_sql_managed_database | unrated | data
+azurerm_sql_managed_instance | unrated | data
+azurerm_sql_managed_instance_active_directory_administrator | unrated
+azurerm_sql_managed_instance_failover_group | unrated
+azurerm_sql_server | unrated | data
+azurerm_sql_virtual_network_rule | unrated
+azurerm_ssh_public_key | unrated
+azurerm_stack_hci_extension | unrated
+azurerm_stack_hci_logical_network | unrated
+azurerm_stack_hci_marketplace_gallery_image | unrated
+azurerm_stack_hci_network_interface | unrated
+azurerm_stack_hci_virtual_hard_disk | unrated | data
+azurerm_static_site | unrated
+azurerm_static_site_custom_domain | unrated
 azurerm_static_web_app | always location name resource_group_name | defaults configuration_file_changes_enabled=true preview_environments_enabled=true public_network_access_enabled=true sku_size=Free sku_tier=Free | secret basic_auth repository_token | arguments app_settings,basic_auth,configuration_file_changes_enabled,identity,location,name,preview_environments_enabled,public_network_access_enabled,repository_branch,repository_token,repository_url,resource_group_name,sku_size,sku_tier,tags basic_auth=environments,password identity=identity_ids,type
+azurerm_static_web_app_custom_domain | unrated
+azurerm_static_web_app_function_app_registration | unrated
 azurerm_storage_account | always account_tier dns_endpoint_type edge_zone infrastructure_encryption_enabled is_hns_enabled location name nfsv3_enabled provisioned_billing_model_version queue_encryption_key_type resource_group_name table_encryption_key_type | sometimes account_kind immutability_policy.state@4.21- large_file_share_enabled | across account_replication_type=Z | counted immutability_policy | kept access_tier blob_properties large_file_share_enabled network_rules queue_properties routing share_properties static_website@4.9- | defaults account_kind=StorageV2 allow_nested_items_to_be_public=true dns_endpoint_type=Standard https_traffic_only_enabled=true local_user_enabled=true min_tls_version=TLS1_2 public_network_access_enabled=true queue_encryption_key_type=Service shared_access_key_enabled=true table_encryption_key_type=Service | arguments access_tier,account_kind,account_replication_type,account_tier,allow_nested_items_to_be_public,allowed_copy_scope,azure_files_authentication,blob_properties,cross_tenant_replication_enabled,custom_domain,customer_managed_key,default_to_oauth_authentication,dns_endpoint_type,edge_zone,https_traffic_only_enabled,identity,immutability_policy,infrastructure_encryption_enabled,is_hns_enabled,large_file_share_enabled,local_user_enabled,location,min_tls_version,name,network_rules,nfsv3_enabled,provisioned_billing_model_version,public_network_access_enabled,queue_encryption_key_type,queue_properties,resource_group_name,routing,sas_policy,sftp_enabled,share_properties,shared_access_key_enabled,static_website,table_encryption_key_type,tags azure_files_authentication=active_directory,default_share_level_permission,directory_type blob_properties=change_feed_enabled,change_feed_retention_in_days,container_delete_retention_policy,cors_rule,default_service_version,delete_retention_policy,last_access_time_enabled,restore_policy,versioning_enabled custom_domain=name,use_subdomain customer_managed_key=key_vault_key_id,managed_hsm_key_id,user_assigned_identity_id identity=identity_ids,type immutability_policy=allow_protected_append_writes,period_since_creation_in_days,state network_rules=bypass,default_action,ip_rules,private_link_access,virtual_network_subnet_ids queue_properties=cors_rule,hour_metrics,logging,minute_metrics routing=choice,publish_internet_endpoints,publish_microsoft_endpoints sas_policy=expiration_action,expiration_period share_properties=cors_rule,retention_policy,smb static_website=error_404_document,index_document | data | unique
+azurerm_storage_account_customer_managed_key | unrated
+azurerm_storage_account_local_user | unrated
 azurerm_storage_account_network_rules | always storage_account_id | kept bypass | arguments bypass,default_action,ip_rules,private_link_access,storage_account_id,virtual_network_subnet_ids private_link_access=endpoint_resource_id,endpoint_tenant_id
+azurerm_storage_account_queue_properties | unrated
+azurerm_storage_account_static_website | unrated
+azurerm_storage_account_table_properties | unrated
 azurerm_storage_blob | always content_md5 encryption_scope name parallelism size source source_content@-4.3 source_content@4.4- source_uri storage_account_name storage_container_id storage_container_name type | kept access_tier metadata storage_account_name@4.77- storage_container_id@-5.0 storage_container_name@4.77- | defaults content_type=application/octet-stream parallelism=8 | arguments access_tier,cache_control,content_md5,content_type,encryption_scope,metadata,name,parallelism,size,source,source_content,source_uri,storage_account_name,storage_container_id,storage_container_name,type | unique
+azurerm_storage_blob_inventory_policy | unrated
 azurerm_storage_container | always default_encryption_scope encryption_scope_override_enabled name storage_account_id@-4.20 storage_account_id@5.0- storage_account_name@-4.20 | sometimes storage_account_id@4.20-5.0 storage_account_name@4.20- | kept default_encryption_scope metadata | defaults container_access_type=private encryption_scope_override_enabled=true | arguments container_access_type,default_encryption_scope,encryption_scope_override_enabled,metadata,name,storage_account_id,storage_account_name | data | unique
+azurerm_storage_container_immutability_policy | unrated
 azurerm_storage_data_lake_gen2_filesystem | always default_encryption_scope name storage_account_id | kept ace default_encryption_scope group owner | arguments ace,default_encryption_scope,group,name,owner,properties,storage_account_id ace=id,permissions,scope,type | data | unique
+azurerm_storage_data_lake_gen2_path | unrated | data
 azurerm_storage_encryption_scope | always infrastructure_encryption_required name storage_account_id | arguments infrastructure_encryption_required,key_vault_key_id,name,source,storage_account_id
 azurerm_storage_management_policy | always storage_account_id | arguments rule,storage_account_id rule=actions,enabled,filters,name
+azurerm_storage_mover | unrated
+azurerm_storage_mover_agent | unrated
+azurerm_storage_mover_job_definition | unrated
+azurerm_storage_mover_project | unrated
+azurerm_storage_mover_source_endpoint | unrated
+azurerm_storage_mover_target_endpoint | unrated
 azurerm_storage_object_replication | always destination_storage_account_id rules.destination_container_name@-4.3 rules.source_container_name@-4.3 source_storage_account_id | sometimes rules.copy_blobs_created_after@-4.3 rules.filter_out_blobs_with_prefix@-4.3 | sets rules rules.filter_out_blobs_with_prefix | arguments destination_storage_account_id,metrics_enabled,rules,source_storage_account_id rules=copy_blobs_created_after,destination_container_name,filter_out_blobs_with_prefix,source_container_name
 azurerm_storage_queue | always name storage_account_id@-4.49 storage_account_id@5.0- storage_account_name@-4.49 | sometimes storage_account_id@4.49-5.0 storage_account_name@4.49- | arguments metadata,name,storage_account_id,storage_account_name | data messages | unique
 azurerm_storage_share | always enabled_protocol name storage_account_id@-4.20 storage_account_id@5.0- storage_account_name@-4.20 | sometimes storage_account_id@4.20-5.0 storage_account_name@4.20- | kept access_tier metadata | defaults enabled_protocol=SMB | arguments access_tier,acl,enabled_protocol,metadata,name,quota,storage_account_id,storage_account_name acl=access_policy,id | data | unique
 azurerm_storage_share_directory | always name storage_share_id storage_share_url | kept storage_share_id@4.54- storage_share_url@-5.0 | arguments metadata,name,storage_share_id,storage_share_url
 azurerm_storage_share_file | always content_md5 name path source source_content storage_share_id storage_share_url | kept storage_share_id@4.54- storage_share_url@-5.0 | defaults content_type=application/octet-stream | arguments content_disposition,content_encoding,content_md5,content_type,metadata,name,path,source,source_content,storage_share_id,storage_share_url
+azurerm_storage_sync | unrated
+azurerm_storage_sync_group | unrated
 azurerm_storage_table | always name storage_account_id@-4.81 storage_account_id@5.0- storage_account_name@-4.81 | sometimes storage_account_id@4.81-5.0 storage_account_name@4.81- | arguments acl,name,storage_account_id,storage_account_name acl=access_policy,id | data | unique
+azurerm_storage_table_entity | unrated
+azurerm_stream_analytics_cluster | unrated
+azurerm_stream_analytics_function_javascript_uda | unrated
+azurerm_stream_analytics_function_javascript_udf | unrated
+azurerm_stream_analytics_job | unrated
+azurerm_stream_analytics_job_schedule | unrated
+azurerm_stream_analytics_job_storage_account | unrated
+azurerm_stream_analytics_managed_private_endpoint | unrated
+azurerm_stream_analytics_output_blob | unrated
+azurerm_stream_analytics_output_cosmosdb | unrated
+azurerm_stream_analytics_output_eventhub | unrated
+azurerm_stream_analytics_output_function | unrated
+azurerm_stream_analytics_output_mssql | unrated
+azurerm_stream_analytics_output_powerbi | unrated
+azurerm_stream_analytics_output_servicebus_queue | unrated
+azurerm_stream_analytics_output_servicebus_topic | unrated
+azurerm_stream_analytics_output_synapse | unrated
+azurerm_stream_analytics_output_table | unrated
+azurerm_stream_analytics_reference_input_blob | unrated
+azurerm_stream_analytics_reference_input_mssql | unrated
+azurerm_stream_analytics_stream_input_blob | unrated
+azurerm_stream_analytics_stream_input_eventhub | unrated
+azurerm_stream_analytics_stream_input_eventhub_v2 | unrated
+azurerm_stream_analytics_stream_input_iothub | unrated
 azurerm_subnet | always default_outbound_access_enabled@-4.9 name resource_group_name virtual_network_name | defaults default_outbound_access_enabled=true private_endpoint_network_policies=Disabled private_link_service_network_policies_enabled=true | arguments address_prefixes,default_outbound_access_enabled,delegation,ip_address_pool,name,network_security_group_id_wo,network_security_group_id_wo_version,private_endpoint_network_policies,private_link_service_network_policies_enabled,resource_group_name,route_table_id_wo,route_table_id_wo_version,service_endpoint,service_endpoint_policy_ids,service_endpoints,sharing_scope,virtual_network_name delegation=name,service_delegation ip_address_pool=id,number_of_ip_addresses service_endpoint=network_identifier,service | unique | exclusive address_prefixes
 azurerm_subnet_nat_gateway_association | always nat_gateway_id subnet_id | arguments nat_gateway_id,subnet_id
 azurerm_subnet_network_security_group_association | always network_security_group_id subnet_id | arguments network_security_group_id,subnet_id
 azurerm_subnet_route_table_association | always route_table_id subnet_id | arguments route_table_id,subnet_id
+azurerm_subnet_service_endpoint_storage_policy | unrated
 azurerm_subscription | always alias subscription_id workload | kept alias subscription_id | loose workload=presence | arguments alias,billing_scope_id,subscription_id,subscription_name,tags,workload | data contents
+azurerm_subscription_cost_management_export | unrated
+azurerm_subscription_cost_management_view | unrated
+azurerm_subscription_policy_assignment | unrated
+azurerm_subscription_policy_exemption | unrated
+azurerm_subscription_policy_remediation | unrated
+azurerm_subscription_template_deployment | unrated
+azurerm_synapse_firewall_rule | unrated
+azurerm_synapse_integration_runtime_azure | unrated
+azurerm_synapse_integration_runtime_self_hosted | unrated
+azurerm_synapse_linked_service | unrated
+azurerm_synapse_managed_private_endpoint | unrated
+azurerm_synapse_private_link_hub | unrated
+azurerm_synapse_role_assignment | unrated
+azurerm_synapse_spark_pool | unrated
 azurerm_synapse_sql_pool | always collation create_mode name recovery_database_id restore storage_account_type synapse_workspace_id | counted restore | kept collation | defaults create_mode=Default geo_backup_policy_enabled=true | arguments collation,create_mode,data_encrypted,geo_backup_policy_enabled,name,recovery_database_id,restore,sku_name,storage_account_type,synapse_workspace_id,tags restore=point_in_time,source_database_id | data
+azurerm_synapse_sql_pool_extended_auditing_policy | unrated
+azurerm_synapse_sql_pool_security_alert_policy | unrated
+azurerm_synapse_sql_pool_vulnerability_assessment | unrated
+azurerm_synapse_sql_pool_vulnerability_assessment_baseline | unrated
+azurerm_synapse_sql_pool_workload_classifier | unrated
+azurerm_synapse_sql_pool_workload_group | unrated
+azurerm_synapse_workspace | unrated | data
+azurerm_synapse_workspace_aad_admin | unrated
+azurerm_synapse_workspace_extended_auditing_policy | unrated
+azurerm_synapse_workspace_key | unrated
+azurerm_synapse_workspace_security_alert_policy | unrated
+azurerm_synapse_workspace_sql_aad_admin | unrated
+azurerm_synapse_workspace_vulnerability_assessment | unrated
+azurerm_system_center_virtual_machine_manager_availability_set | unrated
+azurerm_system_center_virtual_machine_manager_cloud | unrated
+azurerm_system_center_virtual_machine_manager_server | unrated
+azurerm_system_center_virtual_machine_manager_virtual_machine_instance_guest_agent | unrated
+azurerm_system_center_virtual_machine_manager_virtual_machine_template | unrated
+azurerm_system_center_virtual_machine_manager_virtual_network | unrated
+azurerm_tenant_template_deployment | unrated
+azurerm_traffic_manager_azure_endpoint | unrated
+azurerm_traffic_manager_external_endpoint | unrated
+azurerm_traffic_manager_nested_endpoint | unrated
+azurerm_traffic_manager_profile | unrated
 azurerm_user_assigned_identity | always location name resource_group_name | computed client_id principal_id | arguments isolation_scope,location,name,resource_group_name,tags | unique
+azurerm_video_analyzer_edge_module | unrated
+azurerm_video_indexer_account | unrated | data
+azurerm_virtual_desktop_application | unrated
+azurerm_virtual_desktop_application_group | unrated
+azurerm_virtual_desktop_host_pool | unrated
+azurerm_virtual_desktop_host_pool_registration_info | unrated
+azurerm_virtual_desktop_scaling_plan | unrated
+azurerm_virtual_desktop_scaling_plan_host_pool_association | unrated
+azurerm_virtual_desktop_workspace | unrated
+azurerm_virtual_desktop_workspace_application_group_association | unrated
+azurerm_virtual_hub | unrated
+azurerm_virtual_hub_bgp_connection | unrated
+azurerm_virtual_hub_connection | unrated
+azurerm_virtual_hub_ip | unrated
+azurerm_virtual_hub_route_table | unrated
+azurerm_virtual_hub_route_table_route | unrated
+azurerm_virtual_hub_routing_intent | unrated
+azurerm_virtual_hub_security_partner_provider | unrated
 azurerm_virtual_machine | always additional_capabilities availability_set_id location name os_profile.computer_name os_profile.custom_data os_profile_windows_config.timezone proximity_placement_group_id resource_group_name storage_image_reference storage_os_disk.managed_disk_id storage_os_disk.vhd_uri zones | sometimes os_profile.admin_password os_profile.admin_username os_profile_windows_config.additional_unattend_config os_profile_windows_config.enable_automatic_upgrades os_profile_windows_config.provision_vm_agent os_profile_windows_config.winrm | counted storage_image_reference | kept availability_set_id license_type os_profile.custom_data storage_data_disk storage_image_reference storage_image_reference.version storage_os_disk.managed_disk_id | sets os_profile os_profile_windows_config storage_image_reference | hashed os_profile=admin_username,computer_name os_profile_linux_config=disable_password_authentication os_profile_windows_config=enable_automatic_upgrades,provision_vm_agent,timezone storage_image_reference=id,offer,publisher,sku | loose os_profile.custom_data | secret os_profile os_profile_windows_config | arguments additional_capabilities,availability_set_id,boot_diagnostics,delete_data_disks_on_termination,delete_os_disk_on_termination,identity,license_type,location,name,network_interface_ids,os_profile,os_profile_linux_config,os_profile_secrets,os_profile_windows_config,plan,primary_network_interface_id,proximity_placement_group_id,resource_group_name,storage_data_disk,storage_image_reference,storage_os_disk,tags,vm_size,zones additional_capabilities=ultra_ssd_enabled boot_diagnostics=enabled,storage_uri identity=identity_ids,type os_profile=admin_password,admin_username,computer_name,custom_data os_profile_linux_config=disable_password_authentication,ssh_keys os_profile_secrets=source_vault_id,vault_certificates os_profile_windows_config=additional_unattend_config,enable_automatic_upgrades,provision_vm_agent,timezone,winrm plan=name,product,publisher storage_data_disk=caching,create_option,disk_size_gb,lun,managed_disk_id,managed_disk_type,name,vhd_uri,write_accelerator_enabled storage_image_reference=id,offer,publisher,sku,version storage_os_disk=caching,create_option,disk_size_gb,image_uri,managed_disk_id,managed_disk_type,name,os_type,vhd_uri,write_accelerator_enabled | data disks | spared delete_data_disks_on_termination=false,none storage_data_disk.name=none | unique
+azurerm_virtual_machine_automanage_configuration_assignment | unrated
 azurerm_virtual_machine_data_disk_attachment | always create_option lun managed_disk_id virtual_machine_id | defaults create_option=Attach | arguments caching,create_option,lun,managed_disk_id,virtual_machine_id,write_accelerator_enabled
 azurerm_virtual_machine_extension | always name publisher virtual_machine_id | secret protected_settings | arguments auto_upgrade_minor_version,automatic_upgrade_enabled,failure_suppression_enabled,name,protected_settings,protected_settings_from_key_vault,provision_after_extensions,publisher,settings,tags,type,type_handler_version,virtual_machine_id protected_settings_from_key_vault=secret_url,source_vault_id | unique
+azurerm_virtual_machine_gallery_application_assignment | unrated
+azurerm_virtual_machine_implicit_data_disk_from_source | unrated | data
+azurerm_virtual_machine_packet_capture | unrated
+azurerm_virtual_machine_restore_point | unrated | data
+azurerm_virtual_machine_restore_point_collection | unrated | data
+azurerm_virtual_machine_run_command | unrated
+azurerm_virtual_machine_scale_set | unrated
 azurerm_virtual_machine_scale_set_extension | always name publisher type virtual_machine_scale_set_id | defaults auto_upgrade_minor_version=true | secret protected_settings | arguments auto_upgrade_minor_version,automatic_upgrade_enabled,failure_suppression_enabled,force_update_tag,name,protected_settings,protected_settings_from_key_vault,provision_after_extensions,publisher,settings,type,type_handler_version,virtual_machine_scale_set_id protected_settings_from_key_vault=secret_url,source_vault_id
+azurerm_virtual_machine_scale_set_packet_capture | unrated
+azurerm_virtual_machine_scale_set_standby_pool | unrated
 azurerm_virtual_network | always edge_zone location name resource_group_name | kept dns_servers subnet | defaults private_endpoint_vnet_policies=Disabled | arguments address_space,bgp_community,ddos_protection_plan,dns_servers,edge_zone,encryption,flow_timeout_in_minutes,ip_address_pool,location,name,private_endpoint_vnet_policies,resource_group_name,subnet,tags ddos_protection_plan=enable,id encryption=enforcement ip_address_pool=id,number_of_ip_addresses subnet=address_prefixes,default_outbound_access_enabled,delegation,name,private_endpoint_network_policies,private_link_service_network_policies_enabled,route_table_id,security_group,service_endpoint,service_endpoint_policy_ids,service_endpoints | unique
+azurerm_virtual_network_dns_servers | unrated
 azurerm_virtual_network_gateway | always edge_zone generation location name private_ip_address_enabled resource_group_name type vpn_type | sometimes sku@4.79- | counted ip_configuration@4.11- | kept active_active bgp_enabled@-5.0 bgp_settings enable_bgp generation maximum_scale_unit minimum_scale_unit | defaults ip_sec_replay_protection_enabled=true vpn_type=RouteBased | hashed vpn_client_configuration.revoked_certificate=name,thumbprint vpn_client_configuration.root_certificate=name,public_cert_data | secret vpn_client_configuration | arguments active_active,bgp_enabled,bgp_route_translation_for_nat_enabled,bgp_settings,custom_route,default_local_network_gateway_id,dns_forwarding_enabled,edge_zone,enable_bgp,generation,ip_configuration,ip_sec_replay_protection_enabled,location,maximum_scale_unit,minimum_scale_unit,name,policy_group,private_ip_address_enabled,remote_vnet_traffic_enabled,resource_group_name,sku,tags,type,virtual_wan_traffic_enabled,vpn_client_configuration,vpn_type bgp_settings=asn,peer_weight,peering_addresses custom_route=address_prefixes ip_configuration=name,private_ip_address_allocation,public_ip_address_id,subnet_id policy_group=is_default,name,policy_member,priority vpn_client_configuration=aad_audience,aad_issuer,aad_tenant,address_space,ipsec_policy,radius_server,radius_server_address,radius_server_secret,revoked_certificate,root_certificate,virtual_network_gateway_client_connection,vpn_auth_types,vpn_client_protocols | slow
+azurerm_virtual_network_gateway_connection | unrated
+azurerm_virtual_network_gateway_nat_rule | unrated
 azurerm_virtual_network_peering | always name only_ipv6_peering_enabled peer_complete_virtual_networks_enabled remote_virtual_network_id resource_group_name virtual_network_name | defaults allow_virtual_network_access=true peer_complete_virtual_networks_enabled=true | arguments allow_forwarded_traffic,allow_gateway_transit,allow_virtual_network_access,local_subnet_names,name,only_ipv6_peering_enabled,peer_complete_virtual_networks_enabled,remote_subnet_names,remote_virtual_network_id,resource_group_name,triggers,use_remote_gateways,virtual_network_name | unique
+azurerm_virtual_wan | unrated
+azurerm_vmware_cluster | unrated | data cluster
+azurerm_vmware_express_route_authorization | unrated
+azurerm_vmware_netapp_volume_attachment | unrated
+azurerm_vmware_private_cloud | unrated | data cluster
+azurerm_voice_services_communications_gateway | unrated
+azurerm_voice_services_communications_gateway_test_line | unrated
+azurerm_vpn_gateway | unrated
+azurerm_vpn_gateway_connection | unrated
+azurerm_vpn_gateway_nat_rule | unrated
+azurerm_vpn_server_configuration | unrated
+azurerm_vpn_server_configuration_policy_group | unrated
+azurerm_vpn_site | unrated
+azurerm_web_app_active_slot | unrated
+azurerm_web_app_hybrid_connection | unrated
 azurerm_web_application_firewall_policy | always location name resource_group_name | arguments custom_rules,location,managed_rules,name,policy_settings,resource_group_name,tags custom_rules=action,enabled,group_rate_limit_by,match_conditions,name,priority,rate_limit_duration,rate_limit_threshold,rule_type managed_rules=exclusion,managed_rule_set policy_settings=enabled,file_upload_enforcement,file_upload_limit_in_mb,js_challenge_cookie_expiration_in_minutes,log_scrubbing,max_request_body_size_in_kb,mode,request_body_check,request_body_enforcement,request_body_inspect_limit_in_kb | unique
+azurerm_web_pubsub | unrated
+azurerm_web_pubsub_custom_certificate | unrated
+azurerm_web_pubsub_custom_domain | unrated
+azurerm_web_pubsub_hub | unrated
+azurerm_web_pubsub_network_acl | unrated
+azurerm_web_pubsub_shared_private_link_resource | unrated
+azurerm_web_pubsub_socketio | unrated
 azurerm_windows_function_app | always location name resource_group_name | sometimes service_plan_id | kept https_only key_vault_reference_identity_id zip_deploy_file | defaults builtin_logging_enabled=true client_certificate_mode=Optional enabled=true ftp_publish_basic_authentication_enabled=true functions_extension_version=~4 public_network_access_enabled=true webdeploy_publish_basic_authentication_enabled=true | secret auth_settings backup connection_string site_config storage_account storage_account_access_key | arguments app_settings,auth_settings,auth_settings_v2,backup,builtin_logging_enabled,client_certificate_enabled,client_certificate_exclusion_paths,client_certificate_mode,connection_string,content_share_force_disabled,daily_memory_time_quota,enabled,ftp_publish_basic_authentication_enabled,functions_extension_version,https_only,identity,key_vault_reference_identity_id,location,name,public_network_access_enabled,resource_group_name,service_plan_id,site_config,sticky_settings,storage_account,storage_account_access_key,storage_account_name,storage_key_vault_secret_id,storage_uses_managed_identity,tags,virtual_network_backup_restore_enabled,virtual_network_subnet_id,vnet_image_pull_enabled,webdeploy_publish_basic_authentication_enabled,zip_deploy_file auth_settings=active_directory,additional_login_parameters,allowed_external_redirect_urls,default_provider,enabled,facebook,github,google,issuer,microsoft,runtime_version,token_refresh_extension_hours,token_store_enabled,twitter,unauthenticated_client_action auth_settings_v2=active_directory_v2,apple_v2,auth_enabled,azure_static_web_app_v2,config_file_path,custom_oidc_v2,default_provider,excluded_paths,facebook_v2,forward_proxy_convention,forward_proxy_custom_host_header_name,forward_proxy_custom_scheme_header_name,github_v2,google_v2,http_route_api_prefix,login,microsoft_v2,require_authentication,require_https,runtime_version,twitter_v2,unauthenticated_action backup=enabled,name,schedule,storage_account_url connection_string=name,type,value identity=identity_ids,type site_config=always_on,api_definition_url,api_management_api_id,app_command_line,app_scale_limit,app_service_logs,application_insights_connection_string,application_insights_key,application_stack,cors,default_documents,elastic_instance_minimum,ftps_state,health_check_eviction_time_in_min,health_check_path,http2_enabled,ip_restriction,ip_restriction_default_action,load_balancing_mode,managed_pipeline_mode,minimum_tls_cipher_suite,minimum_tls_version,pre_warmed_instance_count,remote_debugging_enabled,remote_debugging_version,runtime_scale_monitoring_enabled,scm_ip_restriction,scm_ip_restriction_default_action,scm_minimum_tls_version,scm_use_main_ip_restriction,use_32_bit_worker,vnet_route_all_enabled,websockets_enabled,worker_count sticky_settings=app_setting_names,connection_string_names storage_account=access_key,account_name,mount_path,name,share_name,type
+azurerm_windows_function_app_slot | unrated
 azurerm_windows_virtual_machine | always additional_unattend_content admin_password admin_username automatic_updates_enabled availability_set_id computer_name custom_data edge_zone enable_automatic_updates eviction_policy location name os_disk.diff_disk_settings os_disk.name os_disk.secure_vm_disk_encryption_set_id os_disk.security_encryption_type os_disk.storage_account_type os_managed_disk_id plan platform_fault_domain priority provision_vm_agent resource_group_name secure_boot_enabled source_image_id source_image_reference timezone vtpm_enabled winrm_listener zone | counted additional_unattend_content os_disk.diff_disk_settings plan source_image_reference winrm_listener | kept allow_extension_operations@4.42- automatic_updates_enabled computer_name disk_controller_type enable_automatic_updates@4.42- hotpatching_enabled@4.42- os_disk.name os_disk.storage_account_type@4.42- os_managed_disk_id patch_assessment_mode@4.42- patch_mode@4.42- provision_vm_agent@4.42- termination_notification vm_agent_platform_updates_enabled@4.26-5.0 | defaults allow_extension_operations=true@-4.42 enable_automatic_updates=true@-4.42 extensions_time_budget=PT1H30M max_bid_price=-1 os_disk.diff_disk_settings.placement=CacheDisk patch_assessment_mode=ImageDefault@-4.42 patch_mode=AutomaticByOS@-4.42 platform_fault_domain=-1 priority=Regular provision_vm_agent=true@-4.42 | sets winrm_listener | loose admin_password enable_automatic_updates@4.42- os_disk.storage_account_type@4.42- | secret additional_unattend_content admin_password custom_data | arguments additional_capabilities,additional_unattend_content,admin_password,admin_username,allow_extension_operations,automatic_updates_enabled,availability_set_id,boot_diagnostics,bypass_platform_safety_checks_on_user_schedule_enabled,capacity_reservation_group_id,computer_name,custom_data,dedicated_host_group_id,dedicated_host_id,disk_controller_type,edge_zone,enable_automatic_updates,encryption_at_host_enabled,eviction_policy,extensions_time_budget,gallery_application,hotpatching_enabled,identity,license_type,location,max_bid_price,name,network_interface_ids,os_disk,os_image_notification,os_managed_disk_id,patch_assessment_mode,patch_mode,plan,platform_fault_domain,priority,provision_vm_agent,proximity_placement_group_id,reboot_setting,resource_group_name,secret,secure_boot_enabled,size,source_image_id,source_image_reference,tags,termination_notification,timezone,user_data,virtual_machine_scale_set_id,vm_agent_platform_updates_enabled,vtpm_enabled,winrm_listener,zone additional_capabilities=hibernation_enabled,ultra_ssd_enabled additional_unattend_content=content,setting boot_diagnostics=storage_account_uri gallery_application=automatic_upgrade_enabled,configuration_blob_uri,order,tag,treat_failure_as_deployment_failure_enabled,version_id identity=identity_ids,type os_disk=caching,diff_disk_settings,disk_encryption_set_id,disk_size_gb,name,secure_vm_disk_encryption_set_id,security_encryption_type,storage_account_type,write_accelerator_enabled os_image_notification=timeout plan=name,product,publisher secret=certificate,key_vault_id source_image_reference=offer,publisher,sku,version termination_notification=enabled,timeout winrm_listener=certificate_url,protocol | unique
+azurerm_windows_virtual_machine_scale_set | unrated
 azurerm_windows_web_app | always location name resource_group_name | kept key_vault_reference_identity_id virtual_network_image_pull_enabled@-5.0 zip_deploy_file | defaults client_certificate_mode=Required enabled=true ftp_publish_basic_authentication_enabled=true public_network_access_enabled=true webdeploy_publish_basic_authentication_enabled=true | secret auth_settings backup connection_string site_config storage_account | arguments app_settings,auth_settings,auth_settings_v2,backup,client_affinity_enabled,client_certificate_enabled,client_certificate_exclusion_paths,client_certificate_mode,connection_string,enabled,ftp_publish_basic_authentication_enabled,https_only,identity,key_vault_reference_identity_id,location,logs,name,public_network_access_enabled,resource_group_name,service_plan_id,site_config,sticky_settings,storage_account,tags,virtual_network_backup_restore_enabled,virtual_network_image_pull_enabled,virtual_network_subnet_id,webdeploy_publish_basic_authentication_enabled,zip_deploy_file auth_settings=active_directory,additional_login_parameters,allowed_external_redirect_urls,default_provider,enabled,facebook,github,google,issuer,microsoft,runtime_version,token_refresh_extension_hours,token_store_enabled,twitter,unauthenticated_client_action auth_settings_v2=active_directory_v2,apple_v2,auth_enabled,azure_static_web_app_v2,config_file_path,custom_oidc_v2,default_provider,excluded_paths,facebook_v2,forward_proxy_convention,forward_proxy_custom_host_header_name,forward_proxy_custom_scheme_header_name,github_v2,google_v2,http_route_api_prefix,login,microsoft_v2,require_authentication,require_https,runtime_version,twitter_v2,unauthenticated_action backup=enabled,name,schedule,storage_account_url connection_string=name,type,value identity=identity_ids,type logs=application_logs,detailed_error_messages,failed_request_tracing,http_logs site_config=always_on,api_definition_url,api_management_api_id,app_command_line,application_stack,auto_heal_setting,container_registry_managed_identity_client_id,container_registry_use_managed_identity,cors,default_documents,ftps_state,handler_mapping,health_check_eviction_time_in_min,health_check_path,http2_enabled,ip_restriction,ip_restriction_default_action,load_balancing_mode,local_mysql_enabled,managed_pipeline_mode,minimum_tls_cipher_suite,minimum_tls_version,remote_debugging_enabled,remote_debugging_version,scm_ip_restriction,scm_ip_restriction_default_action,scm_minimum_tls_version,scm_use_main_ip_restriction,use_32_bit_worker,virtual_application,vnet_route_all_enabled,websockets_enabled,worker_count sticky_settings=app_setting_names,connection_string_names storage_account=access_key,account_name,mount_path,name,share_name,type | unique
+azurerm_windows_web_app_slot | unrated
+azurerm_workloads_sap_discovery_virtual_instance | unrated
 b2_bucket | unrated | data
 civo_kubernetes_cluster | unrated | data cluster | cluster
 cloudflare | version 4.0.0 5.22.0
@@ -33447,7 +35506,7 @@ cloudflare_mtls_certificate | always account_id ca certificates@-5.17 name priva
 cloudflare_notification_policy | always account_id@5.0- | refreshes created modified | kept filters@5.0-5.4 | defaults enabled=true@5.0- | strict | arguments account_id,alert_interval,alert_type,description,email_integration,enabled,filters,mechanisms,name,pagerduty_integration,webhooks_integration email_integration=id,name filters=actions,affected_asns,affected_components,affected_locations,airport_code,alert_trigger_preferences,alert_trigger_preferences_value,enabled,environment,event,event_source,event_type,group_by,health_check_id,incident_impact,input_id,insight_class,limit,logo_tag,megabits_per_second,new_health,new_status,packets_per_second,pool_id,pop_names,product,project_id,protocol,query_tag,requests_per_second,selectors,services,slo,status,target_host,target_hostname,target_ip,target_zone_name,traffic_exclusions,tunnel_id,tunnel_name,type,where,zones mechanisms=email,pagerduty,webhooks pagerduty_integration=id,name webhooks_integration=id,name
 cloudflare_notification_policy_webhooks | always account_id@5.0- url@4.2-5.0 | refreshes created_at last_failure last_success type | strict | secret secret | arguments account_id,name,secret,url
 cloudflare_oauth_client | always account_id oauth_client_id | refreshes updated_at | strict | arguments account_id,allowed_cors_origins,client_name,client_uri,grant_types,logo_uri,oauth_client_id,policy_uri,post_logout_redirect_uris,redirect_uris,response_types,scopes,token_endpoint_auth_method,tos_uri,visibility
-cloudflare_observatory_scheduled_test | always frequency@-5.19 region@-5.19 url zone_id | refreshes frequency schedule test | kept frequency@5.19- | defaults region=us-central1@5.19- | loose url@-5.0 | strict | arguments frequency,region,url,zone_id
+cloudflare_observatory_scheduled_test | always frequency@-5.19 region@-5.19 url zone_id | refreshes frequency schedule test | kept frequency@5.19- | defaults region=us-central1@5.19- | loose url=spelling@-5.0 | strict | arguments frequency,region,url,zone_id
 cloudflare_organization | refreshes create_time meta parent | kept parent | strict | arguments name,parent,profile parent=id profile=business_address,business_email,business_name,business_phone,external_metadata | data contents
 cloudflare_organization_profile | always organization_id | strict | arguments business_address,business_email,business_name,business_phone,external_metadata,organization_id
 cloudflare_origin_ca_certificate | always csr hostnames request_type requested_validity | sometimes min_days_for_renewal | refreshes certificate expires_on | kept requested_validity@-5.0 | defaults requested_validity=5475@5.0- | sets hostnames@-5.0 | loose requested_validity=presence@5.6- | strict | arguments csr,hostnames,min_days_for_renewal,request_type,requested_validity
@@ -33642,24 +35701,162 @@ databricks_schema | unrated | data
 databricks_sql_table | unrated | data
 databricks_volume | unrated | data
 datadog | version 3.0.0 4.19.0
+datadog_action_connection | unrated
+datadog_agentless_scanning_aws_scan_options | unrated
+datadog_agentless_scanning_azure_scan_options | unrated
+datadog_agentless_scanning_gcp_scan_options | unrated
 datadog_api_key | refreshes remote_config_read_enabled | kept remote_config_read_enabled@3.56- | defaults remote_config_read_enabled=true@-3.56 | strict | arguments name,remote_config_read_enabled
+datadog_apm_retention_filter | unrated
+datadog_apm_retention_filter_order | unrated
+datadog_app_builder_app | unrated
+datadog_app_key_registration | unrated
 datadog_application_key | strict | arguments name,scopes
+datadog_appsec_waf_custom_rule | unrated
+datadog_appsec_waf_exclusion_filter | unrated
+datadog_authn_mapping | unrated
+datadog_aws_cur_config | unrated
+datadog_azure_uc_config | unrated
+datadog_child_organization | unrated | data contents
+datadog_cloud_configuration_rule | unrated
+datadog_cloud_inventory_sync_config | unrated
+datadog_cloud_workload_security_agent_rule | unrated
+datadog_compliance_custom_framework | unrated
+datadog_compliance_resource_evaluation_filter | unrated
+datadog_cost_budget | unrated
+datadog_cost_custom_forecast | unrated
+datadog_csm_threats_agent_rule | unrated
+datadog_csm_threats_policy | unrated
+datadog_custom_allocation_rule | unrated
+datadog_custom_allocation_rules | unrated
 datadog_dashboard | always layout_type | kept url | arguments dashboard_lists,description,is_read_only,layout_type,notify_list,reflow_type,restricted_roles,tab,tags,template_variable,template_variable_preset,title,url,widget tab=name,widget_ids template_variable=available_values,default,defaults,name,prefix template_variable_preset=name,template_variable widget=alert_graph_definition,alert_value_definition,change_definition,check_status_definition,distribution_definition,event_stream_definition,event_timeline_definition,free_text_definition,geomap_definition,group_definition,heatmap_definition,hostmap_definition,iframe_definition,image_definition,list_stream_definition,log_stream_definition,manage_status_definition,note_definition,powerpack_definition,query_table_definition,query_value_definition,run_workflow_definition,scatterplot_definition,service_level_objective_definition,servicemap_definition,slo_list_definition,split_graph_definition,sunburst_definition,timeseries_definition,toplist_definition,topology_map_definition,trace_service_definition,treemap_definition,widget_layout
 datadog_dashboard_json | kept url | arguments dashboard,dashboard_lists,url
+datadog_dashboard_list | unrated
+datadog_dashboard_secure_embed_dashboard | unrated
+datadog_dashboard_v2 | unrated
+datadog_dataset | unrated
 datadog_datastore | refreshes created_at creator_user_id creator_user_uuid modified_at org_id | strict | arguments description,name,org_access,primary_column_name,primary_key_generation_strategy | data
+datadog_datastore_item | unrated
+datadog_deployment_gate | unrated
+datadog_domain_allowlist | unrated
+datadog_downtime | unrated
+datadog_downtime_schedule | unrated
+datadog_gcp_uc_config | unrated
+datadog_governance_control | unrated
+datadog_incident_notification_rule | unrated
+datadog_incident_notification_template | unrated
+datadog_incident_postmortem_template | unrated
+datadog_incident_type | unrated
+datadog_incident_user_defined_field | unrated
+datadog_incident_user_defined_role | unrated
+datadog_integration_aws | unrated
 datadog_integration_aws_account | refreshes account_tags | kept account_tags | strict | secret auth_config | arguments account_tags,auth_config,aws_account_id,aws_partition,aws_regions,logs_config,metrics_config,resources_config,traces_config auth_config=aws_auth_config_keys,aws_auth_config_role aws_regions=include_all,include_only logs_config=lambda_forwarder metrics_config=automute_enabled,collect_cloudwatch_alarms,collect_custom_metrics,enabled,metric_name_filters,namespace_filters,tag_filters resources_config=cloud_security_posture_management_collection,extended_collection traces_config=xray_services
+datadog_integration_aws_account_ccm_config | unrated
+datadog_integration_aws_event_bridge | unrated
+datadog_integration_aws_external_id | unrated
+datadog_integration_aws_lambda_arn | unrated
+datadog_integration_aws_log_collection | unrated
+datadog_integration_aws_tag_filter | unrated
+datadog_integration_azure | unrated
+datadog_integration_cloudflare_account | unrated
+datadog_integration_confluent_account | unrated
+datadog_integration_confluent_resource | unrated
+datadog_integration_databricks_account | unrated
 datadog_integration_fastly_account | always name | strict | secret api_key api_key_wo | arguments api_key,api_key_wo,api_key_wo_version,name
 datadog_integration_fastly_service | always account_id service_id | strict | arguments account_id,service_id,tags
+datadog_integration_gcp | unrated
+datadog_integration_gcp_sts | unrated
+datadog_integration_ms_teams_tenant_based_handle | unrated
+datadog_integration_ms_teams_workflows_webhook_handle | unrated
+datadog_integration_opsgenie_service_object | unrated
+datadog_integration_pagerduty | unrated
+datadog_integration_pagerduty_service_object | unrated
+datadog_integration_slack_channel | unrated
+datadog_ip_allowlist | unrated
+datadog_logs_archive | unrated
+datadog_logs_archive_order | unrated
+datadog_logs_custom_destination | unrated
+datadog_logs_custom_pipeline | unrated
 datadog_logs_index | always name@3.40- | kept daily_limit_reset@3.37- daily_limit_warning_threshold_percentage disable_daily_limit flex_retention_days retention_days@3.2- tags | arguments daily_limit,daily_limit_reset,daily_limit_warning_threshold_percentage,disable_daily_limit,exclusion_filter,filter,flex_retention_days,name,retention_days,tags daily_limit_reset=reset_time,reset_utc_offset exclusion_filter=filter,is_enabled,name filter=query | data
+datadog_logs_index_order | unrated
+datadog_logs_integration_pipeline | unrated
+datadog_logs_metric | unrated
+datadog_logs_pipeline_order | unrated
+datadog_logs_restriction_query | unrated
+datadog_metric_metadata | unrated
+datadog_metric_tag_configuration | unrated
 datadog_monitor | always type | kept evaluation_delay restricted_roles@3.66- tags@3.43- | defaults draft_status=? include_tags=true new_host_delay=300 no_data_timeframe=10 require_full_window=true | loose type@3.1- | arguments assets,draft_status,enable_logs_sample,enable_samples,escalation_message,evaluation_delay,force_delete,group_retention_duration,groupby_simple_monitor,ignore_tag_keys,include_tags,locked,message,monitor_threshold_windows,monitor_thresholds,name,new_group_delay,new_host_delay,no_data_timeframe,notification_preset_name,notify_audit,notify_by,notify_no_data,on_missing_data,priority,query,renotify_interval,renotify_occurrences,renotify_statuses,require_full_window,restricted_roles,scheduling_options,tags,timeout_h,type,validate,variables assets=category,name,resource_key,resource_type,url monitor_threshold_windows=recovery_window,trigger_window monitor_thresholds=critical,critical_query,critical_recovery,critical_recovery_query,ok,unknown,warning,warning_recovery scheduling_options=custom_schedule,evaluation_window variables=aggregate_augmented_query,aggregate_filtered_query,cloud_cost_query,data_jobs_query,data_quality_query,event_query
 datadog_monitor_config_policy | arguments policy_type,tag_policy tag_policy=tag_key,tag_key_required,valid_tag_values
+datadog_monitor_json | unrated
+datadog_monitor_notification_rule | unrated
+datadog_observability_pipeline | unrated
+datadog_on_call_escalation_policy | unrated
+datadog_on_call_schedule | unrated
+datadog_on_call_team_routing_rules | unrated
+datadog_on_call_user_notification_channel | unrated
+datadog_on_call_user_notification_rule | unrated
+datadog_openapi_api | unrated
+datadog_org_connection | unrated
+datadog_org_group | unrated
+datadog_org_group_membership | unrated
+datadog_org_group_policy | unrated
+datadog_org_group_policy_override | unrated
+datadog_organization_settings | unrated
+datadog_powerpack | unrated
+datadog_powerpack_v2 | unrated
+datadog_restriction_policy | unrated
 datadog_role | arguments default_permissions_opt_out,name,permission,validate permission=id
+datadog_rum_metric | unrated
+datadog_rum_retention_filter | unrated
+datadog_rum_retention_filters_order | unrated
+datadog_secure_embed_dashboard | unrated
+datadog_security_findings_due_date_rule | unrated
+datadog_security_findings_due_date_rules_order | unrated
+datadog_security_findings_mute_rule | unrated
+datadog_security_findings_mute_rules_order | unrated
+datadog_security_findings_ticket_creation_rule | unrated
+datadog_security_findings_ticket_creation_rules_order | unrated
+datadog_security_monitoring_critical_asset | unrated
+datadog_security_monitoring_default_rule | unrated
+datadog_security_monitoring_filter | unrated
+datadog_security_monitoring_rule | unrated
+datadog_security_monitoring_rule_json | unrated
+datadog_security_monitoring_suppression | unrated
+datadog_security_notification_rule | unrated
+datadog_sensitive_data_scanner_group | unrated
+datadog_sensitive_data_scanner_group_order | unrated
+datadog_sensitive_data_scanner_rule | unrated
+datadog_service_access_token | unrated
+datadog_service_account | unrated
+datadog_service_account_application_key | unrated
+datadog_service_definition_yaml | unrated
 datadog_service_level_objective | always type | kept tags@3.63- target_threshold timeframe warning_threshold | arguments description,force_delete,groups,ignore_tag_keys,monitor_ids,name,query,sli_specification,tags,target_threshold,thresholds,timeframe,type,validate,warning_threshold query=denominator,numerator sli_specification=count,time_slice thresholds=target,target_display,timeframe,warning,warning_display
+datadog_slo_correction | unrated
+datadog_software_catalog | unrated
+datadog_spans_metric | unrated
+datadog_synthetics_concurrency_cap | unrated
+datadog_synthetics_global_variable | unrated
+datadog_synthetics_private_location | unrated
+datadog_synthetics_suite | unrated
 datadog_synthetics_test | secret api_step options_list request_basicauth request_client_certificate | arguments api_step,assertion,browser_step,browser_variable,config_initial_application_arguments,config_variable,device_ids,force_delete_dependencies,locations,message,mobile_options_list,mobile_step,name,options_list,request_basicauth,request_client_certificate,request_definition,request_file,request_headers,request_metadata,request_proxy,request_query,set_cookie,status,subtype,tags,type,variables_from_script api_step=allow_failure,assertion,exit_if_succeed,extracted_value,extracted_values_from_script,is_critical,name,request_basicauth,request_client_certificate,request_definition,request_file,request_headers,request_metadata,request_proxy,request_query,retry,subtest_public_id,subtype,value assertion=code,operator,property,target,target_mcp_capabilities,targetjsonpath,targetjsonschema,targetxpath,timings_scope,type browser_step=allow_failure,always_execute,exit_if_succeed,force_element_update,is_critical,local_key,name,no_screenshot,params,timeout,type browser_variable=example,id,name,pattern,secure,type config_variable=example,id,name,pattern,secure,type mobile_options_list=allow_application_crash,bindings,ci,default_step_timeout,device_ids,disable_auto_accept_alert,min_failure_duration,mobile_application,monitor_name,monitor_options,monitor_priority,no_screenshot,restricted_roles,retry,scheduling,tick_every,verbosity mobile_step=allow_failure,has_new_step_element,is_critical,name,no_screenshot,params,public_id,timeout,type options_list=accept_self_signed,allow_insecure,blocked_request_patterns,capture_network_payloads,check_certificate_revocation,ci,disable_aia_intermediate_fetching,disable_cors,disable_csp,follow_redirects,http_version,ignore_certificate_validation,ignore_server_certificate_error,initial_navigation_timeout,min_failure_duration,min_location_failed,monitor_name,monitor_options,monitor_priority,no_screenshot,restricted_roles,retry,rum_settings,scheduling,tick_every request_basicauth=access_key,access_token_url,add_claims_exp,add_claims_iat,algorithm,audience,client_id,client_secret,domain,expires_in,header,password,payload,region,resource,scope,secret,secret_key,service_name,session_token,token_api_authentication,token_prefix,type,username,workstation request_client_certificate=cert,key request_definition=body,body_type,call_type,certificate_domains,destination_service,dns_server,dns_server_port,e2e_queries,form,host,http_version,is_message_base64_encoded,max_ttl,mcp_protocol_version,message,method,no_saving_response_body,number_of_packets,persist_cookies,plain_proto_file,port,proto_json_descriptor,servername,service,should_track_hops,source_service,tcp_method,timeout,tool_args,tool_name,traceroute_queries,url request_file=content,encoding,name,original_file_name,size,type request_proxy=headers,url
+datadog_tag_indexing_rule | unrated
+datadog_tag_indexing_rule_exemption | unrated
+datadog_tag_indexing_rule_order | unrated
+datadog_tag_pipeline_ruleset | unrated
+datadog_tag_pipeline_rulesets | unrated
 datadog_team | refreshes link_count summary user_count | strict | arguments description,handle,name
+datadog_team_connection | unrated
+datadog_team_hierarchy_links | unrated
+datadog_team_link | unrated
 datadog_team_membership | always team_id user_id | strict | arguments role,team_id,user_id
+datadog_team_notification_rule | unrated
+datadog_team_permission_setting | unrated
+datadog_team_sync | unrated
 datadog_user | kept name@3.55- roles@3.39- | defaults send_user_invitation=true | arguments disabled,email,name,roles,send_user_invitation
+datadog_user_role | unrated
 datadog_webhook | refreshes encode_as id payload | kept encode_as payload | strict | arguments custom_headers,encode_as,name,payload,url
+datadog_webhook_custom_variable | unrated
+datadog_webhook_oauth2_client_credentials | unrated
+datadog_workflow_automation | unrated
 digitalocean | version 1.0.0 2.99.1
 digitalocean_app | always project_id | kept dedicated_ips project_id | defaults deployment_per_page=20 | secret spec | arguments dedicated_ips,deployment_per_page,project_id,spec dedicated_ips=id,ip,status spec=alert,database,disable_edge_cache,disable_email_obfuscation,domain,domains,egress,enhanced_threat_control_enabled,env,features,function,ingress,job,maintenance,name,region,service,static_site,vpc,worker
 digitalocean_byoip_prefix | arguments advertised,prefix,region,signature
@@ -33750,10 +35947,110 @@ digitalocean_volume_snapshot | always name volume_id | arguments name,tags,volum
 digitalocean_vpc | always ip_range region | kept ip_range | arguments description,ip_range,name,region
 digitalocean_vpc_nat_gateway | always vpcs.subnet_uuid vpcs.vpc_uuid@2.66- | sometimes vpcs.default_gateway@2.66- | kept egresses@2.99- icmp_timeout_seconds project_id tcp_timeout_seconds udp_timeout_seconds vpcs.subnet_uuid | sets vpcs | arguments egresses,icmp_timeout_seconds,name,project_id,region,size,tcp_timeout_seconds,type,udp_timeout_seconds,vpcs egresses=public_gateways vpcs=default_gateway,subnet_uuid,vpc_uuid
 digitalocean_vpc_peering | always vpc_ids | sets vpc_ids | arguments name,vpc_ids
+docker_buildx_builder | unrated
+docker_config | unrated
+docker_container | unrated
+docker_image | unrated
+docker_network | unrated
+docker_plugin | unrated
+docker_secret | unrated
+docker_service | unrated
+docker_tag | unrated
 docker_volume | unrated | data
 ec_deployment | unrated | data
+ec_deployment_elasticsearch_keystore | unrated
+ec_deployment_extension | unrated
+ec_deployment_traffic_filter | unrated
+ec_deployment_traffic_filter_association | unrated
+ec_elasticsearch_project | unrated | data
+ec_observability_project | unrated | data
+ec_organization | unrated
+ec_security_project | unrated | data
+ec_serverless_traffic_filter | unrated
+ec_snapshot_repository | unrated
 elasticsearch_index | unrated | data
+elasticstack_apm_agent_configuration | unrated
+elasticstack_apm_source_map | unrated
+elasticstack_elasticsearch_ccr_auto_follow_pattern | unrated
+elasticstack_elasticsearch_ccr_follower_index | unrated | data
+elasticstack_elasticsearch_cluster_settings | unrated
+elasticstack_elasticsearch_component_template | unrated
+elasticstack_elasticsearch_connector | unrated
+elasticstack_elasticsearch_data_stream | unrated | data
+elasticstack_elasticsearch_data_stream_lifecycle | unrated
+elasticstack_elasticsearch_enrich_policy | unrated
 elasticstack_elasticsearch_index | unrated | data
+elasticstack_elasticsearch_index_alias | unrated
+elasticstack_elasticsearch_index_lifecycle | unrated
+elasticstack_elasticsearch_index_mappings | unrated
+elasticstack_elasticsearch_index_template | unrated
+elasticstack_elasticsearch_index_template_ilm_attachment | unrated
+elasticstack_elasticsearch_inference_endpoint | unrated
+elasticstack_elasticsearch_ingest_pipeline | unrated
+elasticstack_elasticsearch_logstash_pipeline | unrated
+elasticstack_elasticsearch_ml_anomaly_detection_job | unrated | data
+elasticstack_elasticsearch_ml_calendar | unrated
+elasticstack_elasticsearch_ml_calendar_event | unrated
+elasticstack_elasticsearch_ml_calendar_job | unrated
+elasticstack_elasticsearch_ml_datafeed | unrated
+elasticstack_elasticsearch_ml_datafeed_state | unrated
+elasticstack_elasticsearch_ml_filter | unrated
+elasticstack_elasticsearch_ml_job_state | unrated
+elasticstack_elasticsearch_ml_trained_model_alias | unrated
+elasticstack_elasticsearch_ml_trained_model_deployment | unrated
+elasticstack_elasticsearch_query_ruleset | unrated
+elasticstack_elasticsearch_script | unrated
+elasticstack_elasticsearch_security_api_key | unrated
+elasticstack_elasticsearch_security_role | unrated
+elasticstack_elasticsearch_security_role_mapping | unrated
+elasticstack_elasticsearch_security_system_user | unrated
+elasticstack_elasticsearch_security_user | unrated
+elasticstack_elasticsearch_snapshot_lifecycle | unrated
+elasticstack_elasticsearch_snapshot_repository | unrated
+elasticstack_elasticsearch_synonym_set | unrated
+elasticstack_elasticsearch_watch | unrated
+elasticstack_fleet_agent_download_source | unrated
+elasticstack_fleet_agent_policy | unrated
+elasticstack_fleet_custom_integration | unrated
+elasticstack_fleet_elastic_defend_integration_policy | unrated
+elasticstack_fleet_integration | unrated
+elasticstack_fleet_integration_policy | unrated
+elasticstack_fleet_output | unrated
+elasticstack_fleet_package | unrated
+elasticstack_fleet_package_policy | unrated
+elasticstack_fleet_proxy | unrated
+elasticstack_fleet_server_host | unrated
+elasticstack_kibana_action_connector | unrated
+elasticstack_kibana_agentbuilder_agent | unrated
+elasticstack_kibana_agentbuilder_skill | unrated
+elasticstack_kibana_agentbuilder_tool | unrated
+elasticstack_kibana_agentbuilder_workflow | unrated
+elasticstack_kibana_alerting_rule | unrated
+elasticstack_kibana_dashboard | unrated
+elasticstack_kibana_data_view | unrated
+elasticstack_kibana_default_data_view | unrated
+elasticstack_kibana_import_saved_objects | unrated
+elasticstack_kibana_install_prebuilt_rules | unrated
+elasticstack_kibana_maintenance_window | unrated
+elasticstack_kibana_osquery_pack | unrated
+elasticstack_kibana_osquery_saved_query | unrated
+elasticstack_kibana_security_detection_rule | unrated
+elasticstack_kibana_security_enable_rule | unrated
+elasticstack_kibana_security_entity_store | unrated | data
+elasticstack_kibana_security_entity_store_entity | unrated
+elasticstack_kibana_security_entity_store_entity_link | unrated
+elasticstack_kibana_security_exception_item | unrated
+elasticstack_kibana_security_exception_list | unrated | data
+elasticstack_kibana_security_list | unrated | data
+elasticstack_kibana_security_list_data_streams | unrated | data
+elasticstack_kibana_security_list_item | unrated
+elasticstack_kibana_security_role | unrated
+elasticstack_kibana_slo | unrated
+elasticstack_kibana_space | unrated | data contents
+elasticstack_kibana_stream | unrated | data
+elasticstack_kibana_synthetics_monitor | unrated
+elasticstack_kibana_synthetics_parameter | unrated
+elasticstack_kibana_synthetics_private_location | unrated
 fastly | version 5.0.0 9.5.1
 fastly_alert | always service_id source | arguments description,dimensions,evaluation_strategy,integration_ids,metric,name,service_id,source dimensions=domains,origins evaluation_strategy=ignore_below,period,threshold,type
 fastly_api_security_operation | always domain method path service_id | arguments description,domain,method,path,service_id,tag_ids
@@ -33901,36 +36198,181 @@ gitlab_project | unrated | data
 google | version 6.0.0 7.45.0 | inherits project region
 google_* | caseless location | spared deletion_policy=ABANDON
 google_access_context_manager_access_level | always name parent | kept deletion_policy | arguments basic,custom,deletion_policy,description,name,parent,title basic=combining_function,conditions custom=expr | unique
+google_access_context_manager_access_level_condition | unrated
+google_access_context_manager_access_levels | unrated
 google_access_context_manager_access_policy | always parent scopes@6.48- | kept deletion_policy | arguments deletion_policy,parent,scopes,title
 google_access_context_manager_access_policy_iam_binding | always condition name role | counted condition | loose name=name | arguments condition,members,name,role condition=description,expression,title | unique
 google_access_context_manager_access_policy_iam_member | always condition member name role | counted condition | loose name=name | arguments condition,member,name,role condition=description,expression,title | unique
+google_access_context_manager_access_policy_iam_policy | unrated
+google_access_context_manager_authorized_orgs_desc | unrated
+google_access_context_manager_egress_policy | unrated
 google_access_context_manager_gcp_user_access_binding | always group_key organization_id principal | kept deletion_policy | arguments access_levels,deletion_policy,dry_run_access_levels,group_key,organization_id,principal,scoped_access_settings,session_settings principal=service_account,service_account_project_number scoped_access_settings=active_settings,dry_run_settings,scope session_settings=max_inactivity,session_length,session_length_enabled,session_reauth_method,use_oidc_max_age
+google_access_context_manager_ingress_policy | unrated
 google_access_context_manager_service_perimeter | always name parent perimeter_type | kept deletion_policy | defaults perimeter_type=PERIMETER_TYPE_REGULAR | arguments deletion_policy,description,name,parent,perimeter_type,spec,status,title,use_explicit_dry_run_spec spec=access_levels,egress_policies,ingress_policies,resources,restricted_services,vpc_accessible_services status=access_levels,egress_policies,ingress_policies,resources,restricted_services,vpc_accessible_services | unique
+google_access_context_manager_service_perimeter_dry_run_egress_policy | unrated
+google_access_context_manager_service_perimeter_dry_run_ingress_policy | unrated
 google_access_context_manager_service_perimeter_dry_run_resource | always perimeter_name resource | kept deletion_policy | loose perimeter_name=name | arguments deletion_policy,perimeter_name,resource
+google_access_context_manager_service_perimeter_egress_policy | unrated
+google_access_context_manager_service_perimeter_ingress_policy | unrated
 google_access_context_manager_service_perimeter_resource | like google_access_context_manager_service_perimeter_dry_run_resource
+google_access_context_manager_service_perimeters | unrated
+google_active_directory_domain | unrated | data
+google_active_directory_domain_trust | unrated
+google_active_directory_peering | unrated
+google_agent_identity_auth_provider | unrated
+google_agent_registry_binding | unrated
+google_agent_registry_service | unrated
+google_agentic_applications_analyst_agent_persona | unrated
+google_alloydb_backup | unrated | data
 google_alloydb_cluster | always cluster_id encryption_config location project restore_backup_source restore_backupdr_backup_source restore_backupdr_pitr_source restore_continuous_backup_source | counted restore_backup_source restore_backupdr_backup_source restore_backupdr_pitr_source restore_continuous_backup_source | kept automated_backup_policy continuous_backup_config database_version dataplex_config deletion_policy@7.33- network_config project subscription_type | defaults cluster_type=PRIMARY deletion_policy=DEFAULT@-7.33 deletion_protection=true skip_await_major_version_upgrade=true | secret initial_user | arguments annotations,automated_backup_policy,cluster_id,cluster_type,continuous_backup_config,database_version,dataplex_config,deletion_policy,deletion_protection,display_name,encryption_config,etag,initial_user,labels,location,maintenance_update_policy,network_config,project,psc_config,restore_backup_source,restore_backupdr_backup_source,restore_backupdr_pitr_source,restore_continuous_backup_source,secondary_config,skip_await_major_version_upgrade,subscription_type automated_backup_policy=backup_window,enabled,encryption_config,labels,location,quantity_based_retention,time_based_retention,weekly_schedule continuous_backup_config=enabled,encryption_config,recovery_window_days dataplex_config=enabled encryption_config=kms_key_name initial_user=password,password_wo,password_wo_version,user maintenance_update_policy=maintenance_windows network_config=allocated_ip_range,network psc_config=psc_enabled restore_backup_source=backup_name restore_backupdr_backup_source=backup restore_backupdr_pitr_source=data_source,point_in_time restore_continuous_backup_source=cluster,point_in_time secondary_config=primary_cluster_name | tagged | data | unique
+google_alloydb_instance | unrated
+google_alloydb_user | unrated
+google_api_gateway_api | unrated
+google_api_gateway_api_config | unrated
+google_api_gateway_api_config_iam_binding | unrated
+google_api_gateway_api_config_iam_member | unrated
+google_api_gateway_api_config_iam_policy | unrated
+google_api_gateway_api_iam_binding | unrated
+google_api_gateway_api_iam_member | unrated
+google_api_gateway_api_iam_policy | unrated
+google_api_gateway_gateway | unrated
+google_api_gateway_gateway_iam_binding | unrated
+google_api_gateway_gateway_iam_member | unrated
+google_api_gateway_gateway_iam_policy | unrated
 google_apigee_addons_config | always org | kept deletion_policy | arguments addons_config,deletion_policy,org addons_config=advanced_api_ops_config,api_security_config,connectors_platform_config,integration_config,monetization_config
+google_apigee_api_deployment | unrated
+google_apigee_api_product | unrated
+google_apigee_control_plane_access | unrated
+google_apigee_data_collector | unrated
+google_apigee_datastore | unrated
 google_apigee_dns_zone | always description dns_zone_id domain org_id peering_config | counted peering_config | kept deletion_policy | arguments deletion_policy,description,dns_zone_id,domain,org_id,peering_config peering_config=target_network_id,target_project_id
 google_apigee_endpoint_attachment | always endpoint_attachment_id location org_id service_attachment | kept deletion_policy | arguments deletion_policy,endpoint_attachment_id,location,org_id,service_attachment
+google_apigee_env_references | unrated
 google_apigee_envgroup | always name org_id | kept deletion_policy | arguments deletion_policy,hostnames,name,org_id | unique
 google_apigee_envgroup_attachment | always envgroup_id environment | kept deletion_policy | arguments deletion_policy,envgroup_id,environment
 google_apigee_environment | always api_proxy_type deployment_type description@-6.11 display_name@-6.11 name org_id | kept api_proxy_type deletion_policy deployment_type node_config type | arguments api_proxy_type,client_ip_resolution_config,deletion_policy,deployment_type,description,display_name,forward_proxy_uri,name,node_config,org_id,properties,type client_ip_resolution_config=header_index_algorithm node_config=max_node_count,min_node_count properties=property | unique
+google_apigee_environment_addons_config | unrated
+google_apigee_environment_api_revision_deployment | unrated
+google_apigee_environment_debugmask | unrated
 google_apigee_environment_iam_binding | always condition env_id org_id role | counted condition | loose env_id=name | arguments condition,env_id,members,org_id,role condition=description,expression,title
 google_apigee_environment_iam_member | always condition env_id member org_id role | counted condition | loose env_id=name | arguments condition,env_id,member,org_id,role condition=description,expression,title
-google_apigee_instance | always access_logging_config consumer_accept_list@-6.4 description disk_encryption_key_name display_name ip_range location name org_id peering_cidr_range | counted access_logging_config | kept consumer_accept_list deletion_policy peering_cidr_range | loose consumer_accept_list | arguments access_logging_config,consumer_accept_list,deletion_policy,description,disk_encryption_key_name,display_name,ip_range,location,name,org_id,peering_cidr_range access_logging_config=enabled,filter | unique
+google_apigee_environment_iam_policy | unrated
+google_apigee_environment_keyvaluemaps | unrated | data
+google_apigee_environment_keyvaluemaps_entries | unrated
+google_apigee_flowhook | unrated
+google_apigee_instance | always access_logging_config consumer_accept_list@-6.4 description disk_encryption_key_name display_name ip_range location name org_id peering_cidr_range | counted access_logging_config | kept consumer_accept_list deletion_policy peering_cidr_range | loose consumer_accept_list | arguments access_logging_config,consumer_accept_list,deletion_policy,description,disk_encryption_key_name,display_name,ip_range,location,name,org_id,peering_cidr_range access_logging_config=enabled,filter | data | unique
 google_apigee_instance_attachment | always environment instance_id | kept deletion_policy | arguments deletion_policy,environment,instance_id
+google_apigee_keystores_aliases_key_cert_file | unrated
+google_apigee_keystores_aliases_pkcs12 | unrated
 google_apigee_nat_address | always instance_id name | kept deletion_policy | arguments activate,deletion_policy,instance_id,name | data address | unique
 google_apigee_organization | always analytics_region api_consumer_data_encryption_key_name api_consumer_data_location billing_type control_plane_encryption_key_name project_id runtime_database_encryption_key_name runtime_type | kept billing_type deletion_policy properties | defaults retention=DELETION_RETENTION_UNSPECIFIED runtime_type=CLOUD | arguments analytics_region,api_consumer_data_encryption_key_name,api_consumer_data_location,authorized_network,billing_type,control_plane_encryption_key_name,deletion_policy,description,disable_vpc_peering,display_name,project_id,properties,retention,runtime_database_encryption_key_name,runtime_type properties=property | data contents
+google_apigee_security_action | unrated
+google_apigee_security_feedback | unrated
+google_apigee_security_monitoring_condition | unrated
+google_apigee_security_profile_v2 | unrated
+google_apigee_sharedflow_deployment | unrated
+google_apigee_sync_authorization | unrated
+google_apigee_target_server | unrated
+google_apihub_api_hub_instance | unrated | data
+google_apihub_curation | unrated
+google_apihub_host_project_registration | unrated
+google_apihub_plugin | unrated
+google_apihub_plugin_instance | unrated
+google_apihub_runtime_project_attachment | unrated
 google_apikeys_key | always name project service_account_email | kept deletion_policy project | loose project=name service_account_email=name | arguments deletion_policy,display_name,name,project,restrictions,service_account_email restrictions=android_key_restrictions,api_targets,browser_key_restrictions,ios_key_restrictions,server_key_restrictions | unique
 google_app_engine_application | always project | kept auth_domain database_type feature_settings iap project serving_status ssl_policy | secret iap | arguments auth_domain,database_type,feature_settings,iap,location_id,project,serving_status,ssl_policy feature_settings=split_health_checks iap=enabled,oauth2_client_id,oauth2_client_secret
+google_app_engine_application_url_dispatch_rules | unrated
+google_app_engine_domain_mapping | unrated
+google_app_engine_firewall_rule | unrated
+google_app_engine_flexible_app_version | unrated
+google_app_engine_service_network_settings | unrated
+google_app_engine_service_split_traffic | unrated
+google_app_engine_standard_app_version | unrated
+google_apphub_application | unrated
+google_apphub_boundary | unrated
+google_apphub_service | unrated
+google_apphub_service_project_attachment | unrated
+google_apphub_workload | unrated
+google_artifact_registry_project_config | unrated
 google_artifact_registry_repository | always format kms_key_name location maven_config mode project remote_repository_config.apt_repository remote_repository_config.common_repository remote_repository_config.description remote_repository_config.docker_repository remote_repository_config.maven_repository remote_repository_config.npm_repository remote_repository_config.python_repository remote_repository_config.upstream_credentials@-7.38 remote_repository_config.yum_repository repository_id | counted remote_repository_config remote_repository_config.apt_repository remote_repository_config.apt_repository.public_repository remote_repository_config.common_repository remote_repository_config.docker_repository remote_repository_config.docker_repository.custom_repository remote_repository_config.maven_repository remote_repository_config.maven_repository.custom_repository remote_repository_config.no_cache remote_repository_config.npm_repository remote_repository_config.npm_repository.custom_repository remote_repository_config.python_repository remote_repository_config.python_repository.custom_repository remote_repository_config.upstream_credentials.username_password_credentials@-7.38 remote_repository_config.upstream_credentials@-7.38 remote_repository_config.yum_repository remote_repository_config.yum_repository.public_repository | kept deletion_policy location project vulnerability_scanning_config | defaults maven_config.version_policy=VERSION_POLICY_UNSPECIFIED mode=STANDARD_REPOSITORY remote_repository_config.docker_repository.public_repository=DOCKER_HUB@-7.0 remote_repository_config.maven_repository.public_repository=MAVEN_CENTRAL@-7.0 remote_repository_config.npm_repository.public_repository=NPMJS@-7.0 remote_repository_config.python_repository.public_repository=PYPI@-7.0 | hashed cleanup_policies=@6.44- cleanup_policies=id@6.17-6.44 | loose maven_config@6.18- | arguments cleanup_policies,cleanup_policy_dry_run,deletion_policy,description,docker_config,format,kms_key_name,labels,location,maven_config,mode,project,remote_repository_config,repository_id,virtual_repository_config,vulnerability_scanning_config cleanup_policies=action,condition,id,most_recent_versions docker_config=immutable_tags maven_config=allow_snapshot_overwrites,version_policy remote_repository_config=apt_repository,common_repository,description,disable_upstream_validation,docker_repository,maven_repository,no_cache,npm_repository,python_repository,upstream_credentials,yum_repository virtual_repository_config=upstream_policies vulnerability_scanning_config=enablement_config | tagged | data | unique
+google_artifact_registry_repository_iam_binding | unrated
 google_artifact_registry_repository_iam_member | always condition location member project repository role | counted condition | kept location project | loose repository=name | arguments condition,location,member,project,repository,role condition=description,expression,title
 google_artifact_registry_repository_iam_policy | always location project repository | kept location project | loose repository=name | arguments location,policy_data,project,repository
+google_artifact_registry_rule | unrated
+google_artifact_registry_vpcsc_config | unrated
 google_assured_workloads_workload | always billing_account compliance_regime enable_sovereign_controls kms_settings location organization partner partner_permissions partner_services_billing_account provisioned_resources_parent resource_settings violation_notifications_enabled workload_options | counted kms_settings partner_permissions resource_settings workload_options | kept deletion_policy enable_sovereign_controls violation_notifications_enabled | loose billing_account=name organization=name | arguments billing_account,compliance_regime,deletion_policy,display_name,enable_sovereign_controls,kms_settings,labels,location,organization,partner,partner_permissions,partner_services_billing_account,provisioned_resources_parent,resource_settings,violation_notifications_enabled,workload_options kms_settings=next_rotation_time,rotation_period partner_permissions=assured_workloads_monitoring,data_logs_viewer,service_access_approver resource_settings=display_name,resource_id,resource_type workload_options=kaj_enrollment_type | tagged | data contents
+google_backup_dr_backup_plan | unrated
+google_backup_dr_backup_plan_association | unrated
 google_backup_dr_backup_vault | always access_restriction@-7.41 backup_vault_id location project | kept deletion_policy project | defaults access_restriction=WITHIN_ORGANIZATION | arguments access_restriction,allow_missing,annotations,backup_minimum_enforced_retention_duration,backup_retention_inheritance,backup_vault_id,deletion_policy,description,effective_time,encryption_config,force_delete,force_update,force_update_access_restriction,ignore_backup_plan_references,ignore_inactive_datasources,labels,location,project encryption_config=kms_key_name | tagged | data
+google_backup_dr_service_config | unrated
+google_beyondcorp_app_connection | unrated
+google_beyondcorp_app_connector | unrated
+google_beyondcorp_app_gateway | unrated
+google_beyondcorp_application | unrated
+google_beyondcorp_application_iam_binding | unrated
+google_beyondcorp_application_iam_member | unrated
+google_beyondcorp_application_iam_policy | unrated
+google_beyondcorp_security_gateway | unrated
+google_beyondcorp_security_gateway_application | unrated
+google_beyondcorp_security_gateway_application_iam_binding | unrated
+google_beyondcorp_security_gateway_application_iam_member | unrated
+google_beyondcorp_security_gateway_application_iam_policy | unrated
+google_beyondcorp_security_gateway_iam_binding | unrated
+google_beyondcorp_security_gateway_iam_member | unrated
+google_beyondcorp_security_gateway_iam_policy | unrated
+google_biglake_catalog | unrated | data
+google_biglake_database | unrated | data
+google_biglake_hive_catalog | unrated | data
+google_biglake_hive_catalog_iam_binding | unrated
+google_biglake_hive_catalog_iam_member | unrated
+google_biglake_hive_catalog_iam_policy | unrated
+google_biglake_hive_database | unrated | data
+google_biglake_hive_database_iam_binding | unrated
+google_biglake_hive_database_iam_member | unrated
+google_biglake_hive_database_iam_policy | unrated
+google_biglake_hive_table | unrated
+google_biglake_hive_table_iam_binding | unrated
+google_biglake_hive_table_iam_member | unrated
+google_biglake_hive_table_iam_policy | unrated
+google_biglake_iceberg_catalog | unrated | data
+google_biglake_iceberg_catalog_iam_binding | unrated
+google_biglake_iceberg_catalog_iam_member | unrated
+google_biglake_iceberg_catalog_iam_policy | unrated
+google_biglake_iceberg_namespace | unrated | data
+google_biglake_iceberg_namespace_iam_binding | unrated
+google_biglake_iceberg_namespace_iam_member | unrated
+google_biglake_iceberg_namespace_iam_policy | unrated
+google_biglake_iceberg_table | unrated | data
+google_biglake_iceberg_table_iam_binding | unrated
+google_biglake_iceberg_table_iam_member | unrated
+google_biglake_iceberg_table_iam_policy | unrated
+google_biglake_table | unrated
+google_bigquery_analytics_hub_data_exchange | unrated
+google_bigquery_analytics_hub_data_exchange_iam_binding | unrated
+google_bigquery_analytics_hub_data_exchange_iam_member | unrated
+google_bigquery_analytics_hub_data_exchange_iam_policy | unrated
+google_bigquery_analytics_hub_data_exchange_subscription | unrated
+google_bigquery_analytics_hub_listing | unrated
+google_bigquery_analytics_hub_listing_iam_binding | unrated
+google_bigquery_analytics_hub_listing_iam_member | unrated
+google_bigquery_analytics_hub_listing_iam_policy | unrated
+google_bigquery_analytics_hub_listing_subscription | unrated
+google_bigquery_analytics_hub_query_template | unrated
+google_bigquery_bi_reservation | unrated
+google_bigquery_capacity_commitment | unrated
 google_bigquery_connection | always configuration.connector_id connection_id location project | kept connection_id deletion_policy project | secret cloud_sql | arguments aws,azure,cloud_resource,cloud_spanner,cloud_sql,configuration,connection_id,deletion_policy,description,friendly_name,kms_key_name,location,project,spark aws=access_role azure=customer_tenant_id,federated_application_client_id cloud_spanner=database,database_role,max_parallelism,use_data_boost,use_parallelism,use_serverless_analytics cloud_sql=credential,database,instance_id,type configuration=asset,authentication,connector_id,endpoint,network spark=metastore_service_config,spark_history_server_config
+google_bigquery_connection_iam_binding | unrated
+google_bigquery_connection_iam_member | unrated
 google_bigquery_connection_iam_policy | always connection_id location project | kept location project | loose connection_id=name | arguments connection_id,location,policy_data,project
 google_bigquery_data_transfer_config | always data_source_id location project | sometimes params | kept deletion_policy project | defaults location=US | secret sensitive_params | arguments data_refresh_window_days,data_source_id,deletion_policy,destination_dataset_id,disabled,display_name,email_preferences,encryption_configuration,location,notification_pubsub_topic,params,project,schedule,schedule_options,sensitive_params,service_account_name email_preferences=enable_failure_email encryption_configuration=kms_key_name schedule_options=disable_auto_scheduling,end_time,start_time sensitive_params=secret_access_key,secret_access_key_wo,secret_access_key_wo_version
+google_bigquery_datapolicy_data_policy | unrated
+google_bigquery_datapolicy_data_policy_iam_binding | unrated
+google_bigquery_datapolicy_data_policy_iam_member | unrated
+google_bigquery_datapolicy_data_policy_iam_policy | unrated
+google_bigquery_datapolicyv2_data_policy | unrated
+google_bigquery_datapolicyv2_data_policy_iam_binding | unrated
+google_bigquery_datapolicyv2_data_policy_iam_member | unrated
+google_bigquery_datapolicyv2_data_policy_iam_policy | unrated
 google_bigquery_dataset | always dataset_id external_dataset_reference location project | counted external_dataset_reference | kept access default_collation deletion_policy is_case_insensitive max_time_travel_hours project storage_billing_model | defaults location=US | hashed access=group_by_email,role,user_by_email@7.13- access=role@6.48-7.13 | arguments access,dataset_id,default_collation,default_encryption_configuration,default_partition_expiration_ms,default_table_expiration_ms,delete_contents_on_destroy,deletion_policy,description,external_catalog_dataset_options,external_dataset_reference,friendly_name,is_case_insensitive,labels,location,max_time_travel_hours,project,resource_tags,storage_billing_model access=condition,dataset,domain,group_by_email,iam_member,role,routine,special_group,user_by_email,view default_encryption_configuration=kms_key_name external_catalog_dataset_options=default_storage_location_uri,parameters external_dataset_reference=connection,external_source | tagged | data | unique
 google_bigquery_dataset_access | always condition dataset dataset_id domain group_by_email iam_member project role routine special_group user_by_email view | counted condition dataset dataset.dataset routine view | kept deletion_policy project | loose domain group_by_email iam_member role special_group user_by_email | arguments condition,dataset,dataset_id,deletion_policy,domain,group_by_email,iam_member,project,role,routine,special_group,user_by_email,view condition=description,expression,location,title dataset=dataset,target_types routine=dataset_id,project_id,routine_id view=dataset_id,project_id,table_id
 google_bigquery_dataset_iam_binding | always condition dataset_id project role | counted condition | kept project | arguments condition,dataset_id,members,project,role condition=description,expression,title
@@ -33939,230 +36381,1127 @@ google_bigquery_dataset_iam_policy | always dataset_id project | kept project | 
 google_bigquery_job | always copy extract job_id job_timeout_ms load location project query reservation terraform_labels | sometimes labels | counted copy copy.destination_encryption_configuration copy.destination_table copy.source_tables extract extract.source_model extract.source_table load load.destination_encryption_configuration load.destination_table load.parquet_options load.time_partitioning query query.connection_properties query.default_dataset query.destination_encryption_configuration query.destination_table query.script_options query.user_defined_function_resources | kept copy.destination_table.dataset_id copy.destination_table.project_id copy.source_tables.dataset_id copy.source_tables.project_id extract.destination_format extract.field_delimiter extract.source_table.dataset_id extract.source_table.project_id load.destination_table.dataset_id load.destination_table.project_id load.field_delimiter load.quote project query.default_dataset.project_id query.destination_table query.destination_table.dataset_id query.destination_table.project_id | defaults copy.create_disposition=CREATE_IF_NEEDED copy.write_disposition=WRITE_EMPTY extract.compression=NONE extract.print_header=true load.create_disposition=CREATE_IF_NEEDED load.encoding=UTF-8 load.source_format=CSV load.write_disposition=WRITE_EMPTY location=US query.create_disposition=CREATE_IF_NEEDED query.priority=INTERACTIVE query.use_query_cache=true query.write_disposition=WRITE_EMPTY | loose copy.destination_table.table_id=name copy.source_tables.table_id=name extract.source_table.table_id=name load.destination_table.table_id=name query.default_dataset.dataset_id=name query.destination_table.table_id=name | arguments copy,extract,job_id,job_timeout_ms,labels,load,location,project,query,reservation copy=create_disposition,destination_encryption_configuration,destination_table,source_tables,write_disposition extract=compression,destination_format,destination_uris,field_delimiter,print_header,source_model,source_table,use_avro_logical_types load=allow_jagged_rows,allow_quoted_newlines,autodetect,create_disposition,destination_encryption_configuration,destination_table,encoding,field_delimiter,ignore_unknown_values,json_extension,max_bad_records,null_marker,parquet_options,projection_fields,quote,schema_update_options,skip_leading_rows,source_format,source_uris,time_partitioning,write_disposition query=allow_large_results,connection_properties,continuous,create_disposition,default_dataset,destination_encryption_configuration,destination_table,flatten_results,maximum_billing_tier,maximum_bytes_billed,parameter_mode,priority,query,schema_update_options,script_options,use_legacy_sql,use_query_cache,user_defined_function_resources,write_disposition | tagged
 google_bigquery_reservation | always edition location name project | kept deletion_policy edition project | defaults location=US | arguments autoscale,concurrency,deletion_policy,edition,ignore_idle_slots,labels,location,max_slots,name,project,reservation_group,scaling_mode,secondary_location,slot_capacity autoscale=max_slots | tagged | unique
 google_bigquery_reservation_assignment | always assignee job_type location principal project reservation | kept deletion_policy location project | loose assignee=name reservation=name | arguments assignee,deletion_policy,job_type,location,principal,project,reservation
+google_bigquery_reservation_group | unrated
 google_bigquery_routine | always dataset_id project routine_id routine_type | kept deletion_policy project | arguments arguments,data_governance_type,dataset_id,definition_body,deletion_policy,description,determinism_level,external_runtime_options,imported_libraries,language,project,python_options,remote_function_options,return_table_type,return_type,routine_id,routine_type,security_mode,spark_options arguments=argument_kind,data_type,mode,name,table_type external_runtime_options=container_cpu,container_memory,container_request_concurrency,max_batching_rows,runtime_connection,runtime_version python_options=entry_point,packages remote_function_options=connection,endpoint,max_batching_rows,user_defined_context spark_options=archive_uris,connection,container_image,file_uris,jar_uris,main_class,main_file_uri,properties,py_file_uris,runtime_version
+google_bigquery_routine_iam_binding | unrated
+google_bigquery_routine_iam_member | unrated
+google_bigquery_routine_iam_policy | unrated
+google_bigquery_row_access_policy | unrated
 google_bigquery_table | always biglake_configuration dataset_id external_data_configuration.schema materialized_view.allow_non_incremental_definition materialized_view.query project range_partitioning.field table_id table_replication_info time_partitioning.field | sometimes ignore_auto_generated_schema@7.31- ignore_schema_changes@7.16- schema | counted biglake_configuration encryption_configuration schema_foreign_type_info table_replication_info | kept deletion_policy expiration_time external_data_configuration.schema max_staleness@6.24- project schema | defaults deletion_protection=true table_replication_info.replication_interval_ms=300000 | loose biglake_configuration.connection_id external_data_configuration.schema | arguments biglake_configuration,clustering,dataset_id,deletion_policy,deletion_protection,description,encryption_configuration,expiration_time,external_catalog_table_options,external_data_configuration,friendly_name,ignore_auto_generated_schema,ignore_schema_changes,labels,materialized_view,max_staleness,project,range_partitioning,require_partition_filter,resource_tags,schema,schema_foreign_type_info,table_constraints,table_id,table_metadata_view,table_replication_info,time_partitioning,view biglake_configuration=connection_id,file_format,storage_uri,table_format encryption_configuration=kms_key_name external_catalog_table_options=connection_id,parameters,storage_descriptor external_data_configuration=autodetect,avro_options,bigtable_options,compression,connection_id,csv_options,decimal_target_types,file_set_spec_type,google_sheets_options,hive_partitioning_options,ignore_unknown_values,json_extension,json_options,max_bad_records,metadata_cache_mode,object_metadata,parquet_options,reference_file_schema_uri,schema,source_format,source_uris materialized_view=allow_non_incremental_definition,enable_refresh,query,refresh_interval_ms range_partitioning=field,range schema_foreign_type_info=type_system table_constraints=foreign_keys,primary_key table_replication_info=replication_interval_ms,source_dataset_id,source_project_id,source_table_id time_partitioning=expiration_ms,field,require_partition_filter,type view=query,use_legacy_sql | tagged | data | spared external_data_configuration materialized_view view | unique
+google_bigquery_table_iam_binding | unrated
+google_bigquery_table_iam_member | unrated
+google_bigquery_table_iam_policy | unrated
+google_bigtable_app_profile | unrated
+google_bigtable_authorized_view | unrated
+google_bigtable_gc_policy | unrated
 google_bigtable_instance | always cluster.node_scaling_factor@-7.4 name project tags | sometimes cluster.cluster_id cluster.kms_key_name cluster.node_scaling_factor@7.4- cluster.storage_type cluster.zone | kept cluster deletion_policy display_name project | defaults cluster.node_scaling_factor=NodeScalingFactor1X cluster.storage_type=SSD deletion_protection=true edition=ENTERPRISE instance_type=PRODUCTION | arguments cluster,deletion_policy,deletion_protection,display_name,edition,force_destroy,instance_type,labels,name,project,tags cluster=autoscaling_config,cluster_id,kms_key_name,node_scaling_factor,num_nodes,storage_type,zone | tagged | data | unique
+google_bigtable_instance_iam_binding | unrated
+google_bigtable_instance_iam_member | unrated
+google_bigtable_instance_iam_policy | unrated
+google_bigtable_logical_view | unrated
+google_bigtable_materialized_view | unrated
+google_bigtable_schema_bundle | unrated
 google_bigtable_table | always instance_name name project split_keys | kept automated_backup_policy@6.28- change_stream_retention deletion_policy deletion_protection project | hashed column_family=family,type@6.2- | loose instance_name=name | arguments automated_backup_policy,change_stream_retention,column_family,deletion_policy,deletion_protection,instance_name,name,project,row_key_schema,split_keys automated_backup_policy=frequency,locations,retention_period column_family=family,type | data | unique
+google_bigtable_table_iam_binding | unrated
+google_bigtable_table_iam_member | unrated
+google_bigtable_table_iam_policy | unrated
 google_billing_account_iam_binding | always billing_account_id condition role | counted condition | arguments billing_account_id,condition,members,role condition=description,expression,title
 google_billing_account_iam_member | always billing_account_id condition member role | counted condition | arguments billing_account_id,condition,member,role condition=description,expression,title
+google_billing_account_iam_policy | unrated
 google_billing_budget | always billing_account | kept budget_filter deletion_policy | arguments all_updates_rule,amount,billing_account,budget_filter,deletion_policy,display_name,ownership_scope,threshold_rules all_updates_rule=disable_default_iam_recipients,enable_project_level_recipients,monitoring_notification_channels,pubsub_topic,schema_version amount=last_period_amount,specified_amount budget_filter=calendar_period,credit_types,credit_types_treatment,custom_period,labels,projects,resource_ancestors,services,subaccounts threshold_rules=spend_basis,threshold_percent
 google_billing_project_info | always project | kept deletion_policy project | arguments billing_account,deletion_policy,project
+google_billing_subaccount | unrated
 google_binary_authorization_attestor | always attestation_authority_note.note_reference name project | kept deletion_policy project | loose attestation_authority_note.note_reference=name | arguments attestation_authority_note,deletion_policy,description,name,project attestation_authority_note=note_reference,public_keys
+google_binary_authorization_attestor_iam_binding | unrated
+google_binary_authorization_attestor_iam_member | unrated
+google_binary_authorization_attestor_iam_policy | unrated
+google_binary_authorization_policy | unrated
+google_certificate_manager_certificate | unrated
+google_certificate_manager_certificate_issuance_config | unrated
+google_certificate_manager_certificate_map | unrated
+google_certificate_manager_certificate_map_entry | unrated
+google_certificate_manager_dns_authorization | unrated
 google_certificate_manager_trust_config | always location name project | kept deletion_policy project | secret trust_stores | arguments allowlisted_certificates,deletion_policy,description,labels,location,name,project,trust_stores allowlisted_certificates=pem_certificate trust_stores=intermediate_cas,trust_anchors | tagged | unique
+google_ces_agent | unrated
+google_ces_app | unrated | data
+google_ces_app_root_agent_association | unrated
+google_ces_deployment | unrated
+google_ces_evaluation | unrated
+google_ces_example | unrated
+google_ces_guardrail | unrated
+google_ces_security_settings | unrated
+google_ces_tool | unrated
+google_ces_toolset | unrated
+google_chronicle_big_query_export | unrated
+google_chronicle_custom_list | unrated
+google_chronicle_dashboard_chart | unrated
 google_chronicle_data_access_label | always data_access_label_id instance location project | kept deletion_policy project | arguments data_access_label_id,deletion_policy,description,instance,location,project,udm_query
 google_chronicle_data_access_scope | always data_access_scope_id instance location project | kept deletion_policy project | arguments allow_all,allowed_data_access_labels,data_access_scope_id,deletion_policy,denied_data_access_labels,description,instance,location,project allowed_data_access_labels=asset_namespace,data_access_label,ingestion_label,log_type denied_data_access_labels=asset_namespace,data_access_label,ingestion_label,log_type
+google_chronicle_data_export | unrated
+google_chronicle_data_table | unrated | data
+google_chronicle_data_table_row | unrated
+google_chronicle_environment | unrated | data
+google_chronicle_environment_group | unrated
+google_chronicle_feed | unrated
+google_chronicle_findings_refinement | unrated
+google_chronicle_findings_refinement_deployment | unrated
+google_chronicle_native_dashboard | unrated
+google_chronicle_parser | unrated
+google_chronicle_parser_extension | unrated
 google_chronicle_reference_list | always instance location project reference_list_id | kept project | arguments description,entries,instance,location,project,reference_list_id,scope_info,syntax_type entries=value scope_info=reference_list_scope
+google_chronicle_retrohunt | unrated
 google_chronicle_rule | always instance location project | kept deletion_policy@7.33- etag project rule_id | defaults deletion_policy=DEFAULT@-7.33 | arguments deletion_policy,etag,instance,location,project,rule_id,scope,text
 google_chronicle_rule_deployment | always instance location project rule | kept project | arguments alerting,archived,enabled,instance,location,project,rule,run_frequency,schedule_customizations schedule_customizations=ensure_enrichment_completeness,late_arriving_data_adjustment
+google_chronicle_soar_domain | unrated
+google_chronicle_soar_network | unrated
+google_chronicle_watchlist | unrated
 google_cloud_asset_folder_feed | always billing_project feed_id folder | kept deletion_policy | arguments asset_names,asset_types,billing_project,condition,content_type,deletion_policy,feed_id,feed_output_config,folder condition=description,expression,location,title feed_output_config=pubsub_destination
 google_cloud_asset_organization_feed | always billing_project feed_id org_id | kept deletion_policy | arguments asset_names,asset_types,billing_project,condition,content_type,deletion_policy,feed_id,feed_output_config,org_id condition=description,expression,location,title feed_output_config=pubsub_destination
 google_cloud_asset_project_feed | always billing_project feed_id project | kept deletion_policy project | arguments asset_names,asset_types,billing_project,condition,content_type,deletion_policy,feed_id,feed_output_config,project condition=description,expression,location,title feed_output_config=pubsub_destination
+google_cloud_identity_group_membership | unrated
+google_cloud_identity_policy | unrated
+google_cloud_ids_endpoint | unrated
+google_cloud_quotas_quota_adjuster_settings | unrated
 google_cloud_quotas_quota_preference | always parent | kept dimensions name parent quota_id service | defaults ignore_safety_checks=QUOTA_SAFETY_CHECK_UNSPECIFIED | arguments contact_email,dimensions,ignore_safety_checks,justification,name,parent,quota_config,quota_id,service quota_config=annotations,preferred_value
+google_cloud_run_domain_mapping | unrated
 google_cloud_run_service | always location name project template.spec.containers.working_dir | counted template.spec.containers.env_from | kept deletion_policy metadata project traffic | arguments autogenerate_revision_name,deletion_policy,location,metadata,name,project,template,traffic metadata=annotations,labels,namespace template=metadata,spec traffic=latest_revision,percent,revision_name,tag | unique
 google_cloud_run_service_iam_binding | always condition location project role service | counted condition | kept location project | loose service=name | arguments condition,location,members,project,role,service condition=description,expression,title
 google_cloud_run_service_iam_member | always condition location member project role service | counted condition | kept location project | loose service=name | arguments condition,location,member,project,role,service condition=description,expression,title
 google_cloud_run_service_iam_policy | always location project service | kept location project | loose service=name | arguments location,policy_data,project,service
 google_cloud_run_v2_job | always location name project tags | kept deletion_policy launch_stage project | defaults deletion_protection=true | loose name=name | arguments annotations,binary_authorization,client,client_version,deletion_policy,deletion_protection,labels,launch_stage,location,name,project,run_execution_token,start_execution_token,tags,template binary_authorization=breakglass_justification,policy,use_default template=annotations,labels,parallelism,task_count,template | tagged | unique
 google_cloud_run_v2_job_iam_binding | always condition location name project role | counted condition | kept location project | loose name=name | arguments condition,location,members,name,project,role condition=description,expression,title | unique
+google_cloud_run_v2_job_iam_member | unrated
+google_cloud_run_v2_job_iam_policy | unrated
 google_cloud_run_v2_service | always location name project tags | kept deletion_policy ingress launch_stage project scaling@7.13- traffic | defaults deletion_protection=true | loose name=name | arguments annotations,binary_authorization,build_config,client,client_version,custom_audiences,default_uri_disabled,deletion_policy,deletion_protection,description,iap_enabled,ingress,invoker_iam_disabled,labels,launch_stage,location,multi_region_settings,name,project,scaling,tags,template,traffic binary_authorization=breakglass_justification,policy,use_default build_config=base_image,enable_automatic_updates,environment_variables,function_target,image_uri,service_account,source_location,worker_pool multi_region_settings=regions scaling=manual_instance_count,max_instance_count,min_instance_count,scaling_mode template=annotations,containers,encryption_key,execution_environment,gpu_zonal_redundancy_disabled,health_check_disabled,labels,max_instance_request_concurrency,node_selector,revision,sandboxes,scaling,service_account,service_mesh,session_affinity,timeout,volumes,vpc_access traffic=percent,revision,tag,type | tagged | unique
 google_cloud_run_v2_service_iam_binding | like google_cloud_run_v2_job_iam_binding
 google_cloud_run_v2_service_iam_member | always condition location member name project role | counted condition | kept location project | loose name=name | arguments condition,location,member,name,project,role condition=description,expression,title
 google_cloud_run_v2_service_iam_policy | always location name project | kept location project | loose name=name | arguments location,name,policy_data,project | unique
 google_cloud_run_v2_worker_pool | always location name project template.containers.depends_on@7.10- | kept deletion_policy instance_splits launch_stage project scaling | defaults deletion_protection=true | loose name=name | arguments annotations,binary_authorization,client,client_version,custom_audiences,deletion_policy,deletion_protection,description,instance_splits,labels,launch_stage,location,name,project,scaling,template binary_authorization=breakglass_justification,policy,use_default instance_splits=percent,revision,type scaling=manual_instance_count,max_instance_count,min_instance_count,scaling_mode template=annotations,client,client_version,containers,encryption_key,encryption_key_revocation_action,encryption_key_shutdown_duration,gpu_zonal_redundancy_disabled,labels,node_selector,revision,service_account,volumes,vpc_access | tagged | unique
 google_cloud_run_v2_worker_pool_iam_binding | like google_cloud_run_v2_job_iam_binding
+google_cloud_run_v2_worker_pool_iam_member | unrated
+google_cloud_run_v2_worker_pool_iam_policy | unrated
 google_cloud_scheduler_job | always name project region | kept deletion_policy paused project region | defaults attempt_deadline=180s time_zone=Etc/UTC | arguments app_engine_http_target,attempt_deadline,deletion_policy,description,http_target,name,paused,project,pubsub_target,region,retry_config,schedule,time_zone app_engine_http_target=app_engine_routing,body,headers,http_method,relative_uri http_target=body,headers,http_method,oauth_token,oidc_token,uri pubsub_target=attributes,data,topic_name retry_config=max_backoff_duration,max_doublings,max_retry_duration,min_backoff_duration,retry_count | unique
+google_cloud_security_compliance_cloud_control | unrated
+google_cloud_security_compliance_framework | unrated
+google_cloud_security_compliance_framework_deployment | unrated
+google_cloud_support_support_event_subscription | unrated
 google_cloud_tasks_queue | always location name project | kept deletion_policy project rate_limits retry_config | defaults desired_state=RUNNING | arguments app_engine_routing_override,deletion_policy,desired_state,http_target,location,name,project,rate_limits,retry_config,stackdriver_logging_config app_engine_routing_override=instance,service,version http_target=header_overrides,http_method,oauth_token,oidc_token,uri_override rate_limits=max_concurrent_dispatches,max_dispatches_per_second retry_config=max_attempts,max_backoff,max_doublings,max_retry_duration,min_backoff stackdriver_logging_config=sampling_ratio | data messages
+google_cloud_tasks_queue_iam_binding | unrated
+google_cloud_tasks_queue_iam_member | unrated
+google_cloud_tasks_queue_iam_policy | unrated
+google_cloudbuild_bitbucket_server_config | unrated
 google_cloudbuild_trigger | always location project | kept approval_config deletion_policy name project | defaults location=global | arguments approval_config,bitbucket_server_trigger_config,build,deletion_policy,description,developer_connect_event_config,disabled,filename,filter,git_file_source,github,ignored_files,include_build_logs,included_files,location,name,project,pubsub_config,repository_event_config,service_account,source_to_build,substitutions,tags,trigger_template,webhook_config approval_config=approval_required bitbucket_server_trigger_config=bitbucket_server_config_resource,project_key,pull_request,push,repo_slug build=artifacts,available_secrets,images,logs_bucket,options,queue_ttl,secret,source,step,substitutions,tags,timeout developer_connect_event_config=git_repository_link,pull_request,push git_file_source=bitbucket_server_config,github_enterprise_config,path,repo_type,repository,revision,uri github=enterprise_config_resource_name,name,owner,pull_request,push pubsub_config=service_account_email,topic repository_event_config=pull_request,push,repository source_to_build=bitbucket_server_config,github_enterprise_config,ref,repo_type,repository,uri trigger_template=branch_name,commit_sha,dir,invert_regex,project_id,repo_name,tag_name webhook_config=secret
 google_cloudbuild_worker_pool | always location name network_config private_service_connect project | counted network_config private_service_connect | kept deletion_policy project worker_config | loose network_config.peered_network=name private_service_connect.network_attachment=name project=name | arguments annotations,deletion_policy,display_name,location,name,network_config,private_service_connect,project,worker_config network_config=peered_network,peered_network_ip_range private_service_connect=network_attachment,route_all_traffic worker_config=disk_size_gb,enable_nested_virtualization,machine_type,no_external_ip | unique
+google_cloudbuildv2_connection | unrated
+google_cloudbuildv2_connection_iam_binding | unrated
+google_cloudbuildv2_connection_iam_member | unrated
+google_cloudbuildv2_connection_iam_policy | unrated
+google_cloudbuildv2_repository | unrated
+google_clouddeploy_automation | unrated
+google_clouddeploy_custom_target_type | unrated
+google_clouddeploy_custom_target_type_iam_binding | unrated
+google_clouddeploy_custom_target_type_iam_member | unrated
+google_clouddeploy_custom_target_type_iam_policy | unrated
+google_clouddeploy_delivery_pipeline_iam_binding | unrated
+google_clouddeploy_delivery_pipeline_iam_member | unrated
+google_clouddeploy_delivery_pipeline_iam_policy | unrated
+google_clouddeploy_deploy_policy | unrated
+google_clouddeploy_target | unrated
+google_clouddeploy_target_iam_binding | unrated
+google_clouddeploy_target_iam_member | unrated
+google_clouddeploy_target_iam_policy | unrated
+google_clouddomains_registration | unrated
 google_cloudfunctions2_function | always build_config.source.repo_source.project_id location name project | kept deletion_policy project | arguments build_config,deletion_policy,description,event_trigger,kms_key_name,labels,location,name,project,service_config build_config=automatic_update_policy,docker_repository,entry_point,environment_variables,on_deploy_update_policy,runtime,service_account,source,worker_pool event_trigger=event_filters,event_type,pubsub_topic,retry_policy,service_account_email,trigger_region service_config=all_traffic_on_latest_revision,available_cpu,available_memory,binary_authorization_policy,direct_vpc_egress,direct_vpc_network_interface,environment_variables,ingress_settings,max_instance_count,max_instance_request_concurrency,min_instance_count,secret_environment_variables,secret_volumes,service,service_account_email,timeout_seconds,vpc_connector,vpc_connector_egress_settings | tagged | unique
+google_cloudfunctions2_function_iam_binding | unrated
+google_cloudfunctions2_function_iam_member | unrated
+google_cloudfunctions2_function_iam_policy | unrated
 google_cloudfunctions_function | always entry_point event_trigger.event_type name project region service_account_email trigger_http | kept automatic_update_policy build_service_account deletion_policy docker_registry event_trigger https_trigger_security_level https_trigger_url max_instances project region service_account_email vpc_connector_egress_settings | defaults available_memory_mb=256 ingress_settings=ALLOW_ALL timeout=60 | arguments automatic_update_policy,available_memory_mb,build_environment_variables,build_service_account,build_worker_pool,deletion_policy,description,docker_registry,docker_repository,entry_point,environment_variables,event_trigger,https_trigger_security_level,https_trigger_url,ingress_settings,kms_key_name,labels,max_instances,min_instances,name,on_deploy_update_policy,project,region,runtime,secret_environment_variables,secret_volumes,service_account_email,source_archive_bucket,source_archive_object,source_repository,timeout,trigger_http,vpc_connector,vpc_connector_egress_settings event_trigger=event_type,failure_policy,resource secret_environment_variables=key,project_id,secret,version secret_volumes=mount_path,project_id,secret,versions source_repository=url | tagged | unique
+google_cloudfunctions_function_iam_binding | unrated
 google_cloudfunctions_function_iam_member | always cloud_function condition member project region role | counted condition | kept project region | loose cloud_function=name | arguments cloud_function,condition,member,project,region,role condition=description,expression,title
+google_cloudfunctions_function_iam_policy | unrated
+google_colab_notebook_execution | unrated
+google_colab_runtime | unrated | data
+google_colab_runtime_template | unrated
+google_colab_runtime_template_iam_binding | unrated
+google_colab_runtime_template_iam_member | unrated
+google_colab_runtime_template_iam_policy | unrated
+google_colab_schedule | unrated
 google_composer_environment | always config.database_config.zone config.encryption_config config.node_config.composer_internal_ipv4_cidr_block config.node_config.disk_size_gb config.node_config.enable_ip_masq_agent config.node_config.ip_allocation_policy config.node_config.machine_type config.node_config.max_pods_per_node config.node_config.oauth_scopes config.node_config.service_account config.node_config.tags config.node_config.zone config.private_environment_config config.software_config.python_version name project region storage_config | sometimes config.node_config.network config.node_config.subnetwork | counted config.node_config.ip_allocation_policy config.private_environment_config | kept config config.encryption_config config.node_config.composer_internal_ipv4_cidr_block config.node_config.disk_size_gb config.node_config.enable_ip_masq_agent config.node_config.ip_allocation_policy config.node_config.machine_type config.node_config.max_pods_per_node config.node_config.oauth_scopes config.node_config.service_account config.node_config.zone config.private_environment_config config.private_environment_config.cloud_composer_connection_subnetwork config.private_environment_config.cloud_composer_network_ipv4_cidr_block config.private_environment_config.cloud_sql_ipv4_cidr_block config.private_environment_config.connection_type config.private_environment_config.enable_privately_used_public_ips config.private_environment_config.master_ipv4_cidr_block config.private_environment_config.web_server_ipv4_cidr_block config.software_config.python_version deletion_policy project region storage_config | defaults config.private_environment_config.enable_private_endpoint=true | sets config.node_config.oauth_scopes config.node_config.tags | loose config.node_config.ip_allocation_policy.cluster_ipv4_cidr_block=cidr config.node_config.ip_allocation_policy.services_ipv4_cidr_block=cidr config.node_config.machine_type=name config.node_config.service_account config.node_config.zone=name config.private_environment_config.cloud_composer_connection_subnetwork=name storage_config.bucket@6.5- | arguments config,deletion_policy,labels,name,project,region,storage_config config=data_retention_config,database_config,enable_private_builds_only,enable_private_environment,encryption_config,environment_size,maintenance_window,master_authorized_networks_config,node_config,node_count,private_environment_config,recovery_config,resilience_mode,software_config,web_server_config,web_server_network_access_control,workloads_config storage_config=bucket | tagged | data
+google_composer_user_workloads_config_map | unrated
+google_composer_user_workloads_secret | unrated
 google_compute_address | always address address_type description ip_collection ip_version ipv6_endpoint_type name network network_tier prefix_length project purpose region subnetwork | kept address deletion_policy network_tier prefix_length project purpose region subnetwork | defaults address_type=EXTERNAL | loose ip_collection ip_version=presence network=name region=name subnetwork=name | arguments address,address_type,deletion_policy,description,ip_collection,ip_version,ipv6_endpoint_type,labels,name,network,network_tier,prefix_length,project,purpose,region,subnetwork | tagged | data address | spared address_type=INTERNAL | unique
+google_compute_attached_disk | unrated
+google_compute_autoscaler | unrated
 google_compute_backend_bucket | always name params project | counted params | kept cdn_policy deletion_policy project | arguments bucket_name,cdn_policy,compression_mode,custom_response_headers,deletion_policy,description,edge_security_policy,enable_cdn,load_balancing_scheme,name,params,project cdn_policy=bypass_cache_on_request_headers,cache_key_policy,cache_mode,client_ttl,default_ttl,max_ttl,negative_caching,negative_caching_policy,request_coalescing,serve_while_stale,signed_url_cache_max_age_sec params=resource_manager_tags | unique
+google_compute_backend_bucket_iam_binding | unrated
+google_compute_backend_bucket_iam_member | unrated
+google_compute_backend_bucket_iam_policy | unrated
+google_compute_backend_bucket_signed_url_key | unrated
 google_compute_backend_service | always dynamic_forwarding load_balancing_scheme@-6.36 name params project | counted params | kept cdn_policy deletion_policy iap@6.4- log_config port_name project protocol session_affinity timeout_sec | defaults connection_draining_timeout_sec=300 load_balancing_scheme=EXTERNAL | hashed backend=balancing_mode,capacity_scaler,description,failover,group,max_connections,max_connections_per_endpoint,max_connections_per_instance,max_rate,max_rate_per_endpoint,max_rate_per_instance,max_utilization | secret iap security_settings | arguments affinity_cookie_ttl_sec,backend,cdn_policy,circuit_breakers,compression_mode,connection_draining_timeout_sec,consistent_hash,custom_metrics,custom_request_headers,custom_response_headers,deletion_policy,description,dynamic_forwarding,edge_security_policy,enable_cdn,external_managed_migration_state,external_managed_migration_testing_percentage,health_checks,iap,ip_address_selection_policy,load_balancing_scheme,locality_lb_policies,locality_lb_policy,log_config,max_stream_duration,name,network_pass_through_lb_traffic_policy,outlier_detection,params,port_name,project,protocol,security_policy,security_settings,service_lb_policy,session_affinity,strong_session_affinity_cookie,timeout_sec,tls_settings backend=balancing_mode,capacity_scaler,custom_metrics,description,group,max_connections,max_connections_per_endpoint,max_connections_per_instance,max_in_flight_requests,max_in_flight_requests_per_endpoint,max_in_flight_requests_per_instance,max_rate,max_rate_per_endpoint,max_rate_per_instance,max_utilization,preference,traffic_duration cdn_policy=bypass_cache_on_request_headers,cache_key_policy,cache_mode,client_ttl,default_ttl,max_ttl,negative_caching,negative_caching_policy,request_coalescing,serve_while_stale,signed_url_cache_max_age_sec circuit_breakers=connect_timeout,max_connections,max_pending_requests,max_requests,max_requests_per_connection,max_retries consistent_hash=http_cookie,http_header_name,minimum_ring_size custom_metrics=dry_run,name dynamic_forwarding=ip_port_selection iap=enabled,oauth2_client_id,oauth2_client_secret locality_lb_policies=custom_policy,policy log_config=enable,optional_fields,optional_mode,request_headers,response_headers,sample_rate max_stream_duration=nanos,seconds network_pass_through_lb_traffic_policy=zonal_affinity outlier_detection=base_ejection_time,consecutive_errors,consecutive_gateway_failure,enforcing_consecutive_errors,enforcing_consecutive_gateway_failure,enforcing_success_rate,interval,max_ejection_percent,success_rate_minimum_hosts,success_rate_request_volume,success_rate_stdev_factor params=resource_manager_tags security_settings=aws_v4_authentication,client_tls_policy,subject_alt_names strong_session_affinity_cookie=name,path,ttl tls_settings=authentication_config,sni,subject_alt_names | unique
+google_compute_backend_service_iam_binding | unrated
+google_compute_backend_service_iam_member | unrated
+google_compute_backend_service_iam_policy | unrated
+google_compute_backend_service_signed_url_key | unrated
+google_compute_bulk_per_instance_config | unrated
+google_compute_cross_site_network | unrated
 google_compute_disk | always architecture async_primary_disk description disk_encryption_key enable_confidential_compute erase_windows_vss_signature guest_os_features image interface licenses multi_writer name params physical_block_size_bytes project resource_policies snapshot source_disk source_image_encryption_key source_instant_snapshot source_snapshot_encryption_key source_storage_object storage_pool type zone | sometimes provisioned_iops | shrinks size | counted async_primary_disk disk_encryption_key guest_os_features params source_image_encryption_key source_snapshot_encryption_key | kept access_mode deletion_policy enable_confidential_compute guest_os_features licenses physical_block_size_bytes project provisioned_iops provisioned_throughput resource_policies size zone | defaults interface=SCSI type=pd-standard | sets guest_os_features | loose async_primary_disk=name disk_encryption_key.kms_key_self_link=name image interface licenses=name resource_policies=name snapshot=name source_disk source_image_encryption_key.kms_key_self_link=name source_instant_snapshot=name source_snapshot_encryption_key.kms_key_self_link=name storage_pool=name type=name zone=name | secret disk_encryption_key source_image_encryption_key source_snapshot_encryption_key | arguments access_mode,architecture,async_primary_disk,create_snapshot_before_destroy,create_snapshot_before_destroy_prefix,deletion_policy,description,disk_encryption_key,enable_confidential_compute,erase_windows_vss_signature,guest_os_features,image,interface,labels,licenses,multi_writer,name,params,physical_block_size_bytes,project,provisioned_iops,provisioned_throughput,resource_policies,size,snapshot,source_disk,source_image_encryption_key,source_instant_snapshot,source_snapshot_encryption_key,source_storage_object,storage_pool,type,zone async_primary_disk=disk disk_encryption_key=kms_key_self_link,kms_key_service_account,raw_key,rsa_encrypted_key guest_os_features=type params=resource_manager_tags source_image_encryption_key=kms_key_self_link,kms_key_service_account,raw_key source_snapshot_encryption_key=kms_key_self_link,kms_key_service_account,raw_key | tagged | data | unique
+google_compute_disk_async_replication | unrated
+google_compute_disk_iam_binding | unrated
+google_compute_disk_iam_member | unrated
+google_compute_disk_iam_policy | unrated
 google_compute_disk_resource_policy_attachment | always disk name project zone | kept deletion_policy project zone | loose disk=name zone=name | arguments deletion_policy,disk,name,project,zone | unique
 google_compute_external_vpn_gateway | always description interface name params project redundancy_type | counted interface params | kept deletion_policy project | arguments deletion_policy,description,interface,labels,name,params,project,redundancy_type interface=id,ip_address,ipv6_address params=resource_manager_tags | tagged | unique
 google_compute_firewall | always direction name project | counted params | kept deletion_policy destination_ranges direction enable_logging project | defaults priority=1000 | hashed allow=ports,protocol deny=ports,protocol | arguments allow,deletion_policy,deny,description,destination_ranges,direction,disabled,enable_logging,log_config,name,network,params,priority,project,source_ranges,source_service_accounts,source_tags,target_service_accounts,target_tags allow=ports,protocol deny=ports,protocol log_config=metadata params=resource_manager_tags | unique
 google_compute_firewall_policy | always parent short_name | kept deletion_policy | loose parent=name | arguments deletion_policy,description,parent,short_name
 google_compute_firewall_policy_association | always attachment_target firewall_policy@-6.25 name | kept deletion_policy | loose attachment_target=name firewall_policy=name | arguments attachment_target,deletion_policy,firewall_policy,name | unique
+google_compute_firewall_policy_iam_binding | unrated
+google_compute_firewall_policy_iam_member | unrated
+google_compute_firewall_policy_iam_policy | unrated
 google_compute_firewall_policy_rule | always firewall_policy priority | kept deletion_policy | loose firewall_policy=name | arguments action,deletion_policy,description,direction,disabled,enable_logging,firewall_policy,match,priority,security_profile_group,target_resources,target_secure_tags,target_service_accounts,tls_inspect match=dest_address_groups,dest_fqdns,dest_ip_ranges,dest_network_context,dest_network_scope,dest_region_codes,dest_threat_intelligences,layer4_configs,src_address_groups,src_fqdns,src_ip_ranges,src_network_context,src_network_scope,src_networks,src_region_codes,src_secure_tags,src_threat_intelligences target_secure_tags=name
+google_compute_firewall_policy_with_rules | unrated
 google_compute_forwarding_rule | always all_ports backend_service description ip_address ip_collection ip_protocol ip_version is_mirroring_collector load_balancing_scheme name network network_tier no_automate_dns_zone port_range ports project region service_directory_registrations service_label source_ip_ranges subnetwork | sometimes allow_global_access@7.3- recreate_closed_psc target | counted service_directory_registrations | refreshes psc_connection_status=allow_global_access,load_balancing_scheme,recreate_closed_psc,target | kept deletion_policy ip_address ip_protocol ip_version network network_tier port_range project region service_directory_registrations service_directory_registrations.namespace subnetwork | defaults load_balancing_scheme=EXTERNAL | sets ports | loose backend_service=name ip_address ip_collection network=name port_range region=name subnetwork=name | arguments all_ports,allow_global_access,allow_psc_global_access,backend_service,deletion_policy,description,ip_address,ip_collection,ip_protocol,ip_version,is_mirroring_collector,labels,load_balancing_scheme,name,network,network_tier,no_automate_dns_zone,port_range,ports,project,recreate_closed_psc,region,service_directory_registrations,service_label,source_ip_ranges,subnetwork,target service_directory_registrations=namespace,service | tagged | unique
+google_compute_future_reservation | unrated
 google_compute_global_address | always address address_type description ip_version name network prefix_length project purpose | kept address deletion_policy prefix_length project | defaults address_type=EXTERNAL | loose address_type=presence ip_version=presence network=name | arguments address,address_type,deletion_policy,description,ip_version,labels,name,network,prefix_length,project,purpose | tagged | data address | spared address_type=INTERNAL | unique
 google_compute_global_forwarding_rule | always allow_psc_global_access description ip_address ip_protocol ip_version load_balancing_scheme@-6.36 metadata_filters name network network_tier no_automate_dns_zone port_range project service_directory_registrations source_ip_ranges subnetwork | counted metadata_filters metadata_filters.filter_labels service_directory_registrations | kept deletion_policy ip_address ip_protocol network network_tier project service_directory_registrations service_directory_registrations.namespace subnetwork | defaults load_balancing_scheme=EXTERNAL | loose ip_address network=name port_range subnetwork=name | arguments allow_psc_global_access,deletion_policy,description,external_managed_backend_bucket_migration_state,external_managed_backend_bucket_migration_testing_percentage,ip_address,ip_protocol,ip_version,labels,load_balancing_scheme,metadata_filters,name,network,network_tier,no_automate_dns_zone,port_range,project,service_directory_registrations,source_ip_ranges,subnetwork,target metadata_filters=filter_labels,filter_match_criteria service_directory_registrations=namespace,service_directory_region | tagged | unique
 google_compute_global_network_endpoint | always fqdn global_network_endpoint_group ip_address port project | kept deletion_policy project | loose global_network_endpoint_group=name | arguments deletion_policy,fqdn,global_network_endpoint_group,ip_address,port,project
 google_compute_global_network_endpoint_group | always default_port description name network_endpoint_type project | kept deletion_policy project | arguments default_port,deletion_policy,description,name,network_endpoint_type,project | unique
+google_compute_global_vm_extension_policy | unrated
 google_compute_ha_vpn_gateway | always description gateway_ip_version name network params project region stack_type vpn_interfaces | counted params vpn_interfaces | kept deletion_policy project region vpn_interfaces | defaults gateway_ip_version=IPV4 stack_type=IPV4_ONLY | loose network=name region=name vpn_interfaces.interconnect_attachment=name | arguments deletion_policy,description,gateway_ip_version,labels,name,network,params,project,region,stack_type,vpn_interfaces params=resource_manager_tags vpn_interfaces=id,interconnect_attachment | tagged | unique
 google_compute_health_check | always name project | kept deletion_policy log_config project | defaults check_interval_sec=5 healthy_threshold=2 timeout_sec=5 unhealthy_threshold=2 | arguments check_interval_sec,deletion_policy,description,grpc_health_check,grpc_tls_health_check,healthy_threshold,http2_health_check,http_health_check,https_health_check,log_config,name,project,source_regions,ssl_health_check,tcp_health_check,timeout_sec,unhealthy_threshold grpc_health_check=grpc_service_name,port,port_name,port_specification grpc_tls_health_check=grpc_service_name,port,port_specification http2_health_check=host,port,port_name,port_specification,proxy_header,request_path,response http_health_check=host,port,port_name,port_specification,proxy_header,request_path,response https_health_check=host,port,port_name,port_specification,proxy_header,request_path,response log_config=enable ssl_health_check=port,port_name,port_specification,proxy_header,request,response tcp_health_check=port,port_name,port_specification,proxy_header,request,response | unique
 google_compute_http_health_check | always name project | kept deletion_policy project | defaults check_interval_sec=5 healthy_threshold=2 port=80 request_path=/ timeout_sec=5 unhealthy_threshold=2 | arguments check_interval_sec,deletion_policy,description,healthy_threshold,host,name,port,project,request_path,timeout_sec,unhealthy_threshold
-google_compute_instance | always advanced_machine_features.enable_uefi_networking attached_disk.force_attach boot_disk.auto_delete@-6.14 boot_disk.device_name boot_disk.disk_encryption_key_raw boot_disk.disk_encryption_key_rsa boot_disk.disk_encryption_service_account boot_disk.force_attach boot_disk.guest_os_features boot_disk.initialize_params.architecture boot_disk.initialize_params.enable_confidential_compute boot_disk.initialize_params.image boot_disk.initialize_params.labels@-7.3 boot_disk.initialize_params.provisioned_iops boot_disk.initialize_params.provisioned_throughput boot_disk.initialize_params.replica_zones boot_disk.initialize_params.resource_manager_tags boot_disk.initialize_params.resource_policies boot_disk.initialize_params.size@-7.22 boot_disk.initialize_params.snapshot boot_disk.initialize_params.source_image_encryption_key boot_disk.initialize_params.source_snapshot_encryption_key boot_disk.initialize_params.storage_pool boot_disk.initialize_params.type boot_disk.kms_key_self_link boot_disk.mode boot_disk.source erase_windows_vss_signature guest_accelerator hostname instance_encryption_key key_revocation_action_type metadata_startup_script@-6.14 name network_interface.ipv6_access_config.external_ipv6 network_interface.ipv6_access_config.external_ipv6_prefix_length network_interface.ipv6_access_config.name network_interface.network_attachment network_interface.nic_type network_interface.queue_count network_interface.vlan network_performance_config project reservation_affinity scheduling.local_ssd_recovery_timeout scheduling.max_run_duration scheduling.on_instance_stop_action scheduling.preemptible scheduling.provisioning_model scheduling.termination_time scratch_disk.size workload_identity_config zone | sometimes metadata_startup_script@6.14- network_interface.network_ip | counted boot_disk boot_disk.initialize_params confidential_instance_config guest_accelerator instance_encryption_key network_interface network_performance_config params reservation_affinity reservation_affinity.specific_reservation scheduling.local_ssd_recovery_timeout scheduling.max_run_duration scheduling.on_instance_stop_action scratch_disk | kept boot_disk.device_name boot_disk.guest_os_features boot_disk.initialize_params boot_disk.initialize_params.architecture boot_disk.initialize_params.image boot_disk.initialize_params.labels boot_disk.initialize_params.provisioned_iops boot_disk.initialize_params.provisioned_throughput boot_disk.initialize_params.resource_policies@6.6- boot_disk.initialize_params.size boot_disk.initialize_params.snapshot boot_disk.initialize_params.source_image_encryption_key.kms_key_self_link boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_self_link boot_disk.initialize_params.type boot_disk.kms_key_self_link boot_disk.source confidential_instance_config deletion_policy guest_accelerator instance_encryption_key.kms_key_self_link min_cpu_platform network_interface.ipv6_access_config.external_ipv6 network_interface.ipv6_access_config.external_ipv6_prefix_length network_interface.ipv6_access_config.name network_interface.network_attachment project reservation_affinity scheduling scheduling.provisioning_model shielded_instance_config zone | defaults boot_disk.auto_delete=true boot_disk.mode=READ_WRITE scratch_disk.size=375 | loose attached_disk.force_attach boot_disk.force_attach boot_disk.initialize_params.image boot_disk.initialize_params.replica_zones=name boot_disk.initialize_params.resource_policies=name boot_disk.initialize_params.snapshot=name boot_disk.initialize_params.source_image_encryption_key.kms_key_self_link boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_self_link boot_disk.initialize_params.storage_pool=name boot_disk.kms_key_self_link=name boot_disk.source=name guest_accelerator guest_accelerator.type=name instance_encryption_key.kms_key_self_link network_interface.ipv6_access_config.external_ipv6 network_interface.network_attachment=name | secret attached_disk boot_disk | arguments advanced_machine_features,allow_stopping_for_update,attached_disk,boot_disk,can_ip_forward,confidential_instance_config,deletion_policy,deletion_protection,description,desired_status,enable_display,erase_windows_vss_signature,guest_accelerator,hostname,instance_encryption_key,key_revocation_action_type,labels,machine_type,metadata,metadata_startup_script,min_cpu_platform,name,network_interface,network_performance_config,params,partner_metadata,project,reservation_affinity,resource_policies,scheduling,scratch_disk,service_account,shielded_instance_config,tags,workload_identity_config,zone advanced_machine_features=enable_nested_virtualization,enable_uefi_networking,performance_monitoring_unit,threads_per_core,turbo_mode,visible_core_count attached_disk=device_name,disk_encryption_key_raw,disk_encryption_key_rsa,disk_encryption_service_account,force_attach,kms_key_self_link,mode,source boot_disk=auto_delete,device_name,disk_encryption_key_raw,disk_encryption_key_rsa,disk_encryption_service_account,force_attach,guest_os_features,initialize_params,interface,kms_key_self_link,mode,source confidential_instance_config=confidential_instance_type,enable_confidential_compute guest_accelerator=count,type instance_encryption_key=kms_key_self_link,kms_key_service_account network_interface=access_config,alias_ip_range,alias_ipv6_range,igmp_query,internal_ipv6_prefix_length,ipv6_access_config,ipv6_address,network,network_attachment,network_ip,nic_type,queue_count,security_policy,stack_type,subnetwork,subnetwork_project,vlan network_performance_config=total_egress_bandwidth_tier params=resource_manager_tags reservation_affinity=specific_reservation,type scheduling=automatic_restart,availability_domain,graceful_shutdown,host_error_timeout_seconds,instance_termination_action,local_ssd_recovery_timeout,maintenance_interval,max_run_duration,min_node_cpus,node_affinities,on_host_maintenance,on_instance_stop_action,preemptible,preemption_notice_duration,provisioning_model,skip_guest_os_shutdown,termination_time scratch_disk=device_name,interface,size service_account=email,scopes shielded_instance_config=enable_integrity_monitoring,enable_secure_boot,enable_vtpm workload_identity_config=identity,identity_certificate_enabled | tagged | unique
+google_compute_https_health_check | unrated
+google_compute_image | unrated | data
+google_compute_image_iam_binding | unrated
+google_compute_image_iam_member | unrated
+google_compute_image_iam_policy | unrated
+google_compute_instance | always advanced_machine_features.enable_uefi_networking attached_disk.force_attach boot_disk.auto_delete@-6.14 boot_disk.device_name boot_disk.disk_encryption_key_raw boot_disk.disk_encryption_key_rsa boot_disk.disk_encryption_service_account boot_disk.force_attach boot_disk.guest_os_features boot_disk.initialize_params.architecture boot_disk.initialize_params.enable_confidential_compute boot_disk.initialize_params.image boot_disk.initialize_params.labels@-7.3 boot_disk.initialize_params.provisioned_iops boot_disk.initialize_params.provisioned_throughput boot_disk.initialize_params.replica_zones boot_disk.initialize_params.resource_manager_tags boot_disk.initialize_params.resource_policies boot_disk.initialize_params.size@-7.22 boot_disk.initialize_params.snapshot boot_disk.initialize_params.source_image_encryption_key boot_disk.initialize_params.source_snapshot_encryption_key boot_disk.initialize_params.storage_pool boot_disk.initialize_params.type boot_disk.kms_key_self_link boot_disk.mode boot_disk.source erase_windows_vss_signature guest_accelerator hostname instance_encryption_key key_revocation_action_type metadata_startup_script@-6.14 name network_interface.ipv6_access_config.external_ipv6 network_interface.ipv6_access_config.external_ipv6_prefix_length network_interface.ipv6_access_config.name network_interface.network_attachment network_interface.nic_type network_interface.queue_count network_interface.vlan network_performance_config project reservation_affinity scheduling.local_ssd_recovery_timeout scheduling.max_run_duration scheduling.on_instance_stop_action scheduling.preemptible scheduling.provisioning_model scheduling.termination_time scratch_disk.size workload_identity_config zone | sometimes metadata_startup_script@6.14- network_interface.network_ip | counted boot_disk boot_disk.initialize_params confidential_instance_config guest_accelerator instance_encryption_key network_interface network_performance_config params reservation_affinity reservation_affinity.specific_reservation scheduling.local_ssd_recovery_timeout scheduling.max_run_duration scheduling.on_instance_stop_action scratch_disk | kept boot_disk.device_name boot_disk.guest_os_features boot_disk.initialize_params boot_disk.initialize_params.architecture boot_disk.initialize_params.image boot_disk.initialize_params.labels boot_disk.initialize_params.provisioned_iops boot_disk.initialize_params.provisioned_throughput boot_disk.initialize_params.resource_policies@6.6- boot_disk.initialize_params.size boot_disk.initialize_params.snapshot boot_disk.initialize_params.source_image_encryption_key.kms_key_self_link boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_self_link boot_disk.initialize_params.type boot_disk.kms_key_self_link boot_disk.source confidential_instance_config deletion_policy guest_accelerator instance_encryption_key.kms_key_self_link min_cpu_platform network_interface.ipv6_access_config.external_ipv6 network_interface.ipv6_access_config.external_ipv6_prefix_length network_interface.ipv6_access_config.name network_interface.network_attachment project reservation_affinity scheduling scheduling.provisioning_model shielded_instance_config zone | defaults boot_disk.auto_delete=true boot_disk.mode=READ_WRITE scratch_disk.size=375 | loose attached_disk.force_attach=spelling@-6.37 attached_disk.force_attach@6.37- boot_disk.force_attach=spelling@-6.37 boot_disk.force_attach@6.37- boot_disk.initialize_params.image boot_disk.initialize_params.replica_zones=name boot_disk.initialize_params.resource_policies=name boot_disk.initialize_params.snapshot=name boot_disk.initialize_params.source_image_encryption_key.kms_key_self_link boot_disk.initialize_params.source_snapshot_encryption_key.kms_key_self_link boot_disk.initialize_params.storage_pool=name boot_disk.kms_key_self_link=name boot_disk.source=name guest_accelerator guest_accelerator.type=name instance_encryption_key.kms_key_self_link network_interface.ipv6_access_config.external_ipv6 network_interface.network_attachment=name | secret attached_disk boot_disk | arguments advanced_machine_features,allow_stopping_for_update,attached_disk,boot_disk,can_ip_forward,confidential_instance_config,deletion_policy,deletion_protection,description,desired_status,enable_display,erase_windows_vss_signature,guest_accelerator,hostname,instance_encryption_key,key_revocation_action_type,labels,machine_type,metadata,metadata_startup_script,min_cpu_platform,name,network_interface,network_performance_config,params,partner_metadata,project,reservation_affinity,resource_policies,scheduling,scratch_disk,service_account,shielded_instance_config,tags,workload_identity_config,zone advanced_machine_features=enable_nested_virtualization,enable_uefi_networking,performance_monitoring_unit,threads_per_core,turbo_mode,visible_core_count attached_disk=device_name,disk_encryption_key_raw,disk_encryption_key_rsa,disk_encryption_service_account,force_attach,kms_key_self_link,mode,source boot_disk=auto_delete,device_name,disk_encryption_key_raw,disk_encryption_key_rsa,disk_encryption_service_account,force_attach,guest_os_features,initialize_params,interface,kms_key_self_link,mode,source confidential_instance_config=confidential_instance_type,enable_confidential_compute guest_accelerator=count,type instance_encryption_key=kms_key_self_link,kms_key_service_account network_interface=access_config,alias_ip_range,alias_ipv6_range,igmp_query,internal_ipv6_prefix_length,ipv6_access_config,ipv6_address,network,network_attachment,network_ip,nic_type,queue_count,security_policy,stack_type,subnetwork,subnetwork_project,vlan network_performance_config=total_egress_bandwidth_tier params=resource_manager_tags reservation_affinity=specific_reservation,type scheduling=automatic_restart,availability_domain,graceful_shutdown,host_error_timeout_seconds,instance_termination_action,local_ssd_recovery_timeout,maintenance_interval,max_run_duration,min_node_cpus,node_affinities,on_host_maintenance,on_instance_stop_action,preemptible,preemption_notice_duration,provisioning_model,skip_guest_os_shutdown,termination_time scratch_disk=device_name,interface,size service_account=email,scopes shielded_instance_config=enable_integrity_monitoring,enable_secure_boot,enable_vtpm workload_identity_config=identity,identity_certificate_enabled | tagged | unique
+google_compute_instance_from_machine_image | unrated
+google_compute_instance_from_template | unrated
 google_compute_instance_group | always description name network project zone | kept deletion_policy instances network project zone | loose network=name | arguments deletion_policy,description,instances,name,named_port,network,project,zone named_port=name,port | unique
 google_compute_instance_group_manager | always base_instance_name name params project target_size_policy zone | sometimes resource_policies | counted params | kept deletion_policy instance_lifecycle_policy project standby_policy target_size target_size_policy target_stopped_size target_suspended_size update_policy zone | defaults list_managed_instances_results=PAGELESS wait_for_instances_status=STABLE | arguments all_instances_config,auto_healing_policies,base_instance_name,deletion_policy,description,instance_lifecycle_policy,list_managed_instances_results,name,named_port,params,project,resource_policies,standby_policy,stateful_disk,stateful_external_ip,stateful_internal_ip,target_pools,target_size,target_size_policy,target_stopped_size,target_suspended_size,update_policy,version,wait_for_instances,wait_for_instances_status,zone all_instances_config=labels,metadata auto_healing_policies=health_check,initial_delay_sec instance_lifecycle_policy=default_action_on_failure,force_update_on_repair,on_failed_health_check,on_repair named_port=name,port params=resource_manager_tags resource_policies=workload_policy standby_policy=initial_delay_sec,mode stateful_disk=delete_rule,device_name stateful_external_ip=delete_rule,interface_name stateful_internal_ip=delete_rule,interface_name target_size_policy=mode update_policy=max_surge_fixed,max_surge_percent,max_unavailable_fixed,max_unavailable_percent,min_ready_sec,minimal_action,most_disruptive_allowed_action,replacement_method,type version=instance_template,name,target_size
+google_compute_instance_group_membership | unrated
+google_compute_instance_group_named_port | unrated
+google_compute_instance_iam_binding | unrated
+google_compute_instance_iam_member | unrated
+google_compute_instance_iam_policy | unrated
+google_compute_instance_settings | unrated
 google_compute_instance_template | always advanced_machine_features.enable_nested_virtualization advanced_machine_features.enable_uefi_networking advanced_machine_features.performance_monitoring_unit advanced_machine_features.threads_per_core advanced_machine_features.visible_core_count can_ip_forward confidential_instance_config description disk enable_display guest_accelerator instance_description key_revocation_action_type machine_type metadata metadata_startup_script min_cpu_platform name name_prefix network_interface.access_config network_interface.alias_ip_range network_interface.alias_ipv6_range network_interface.internal_ipv6_prefix_length network_interface.ipv6_access_config network_interface.ipv6_address network_interface.network network_interface.network_attachment network_interface.network_ip network_interface.nic_type network_interface.queue_count network_interface.stack_type network_interface.subnetwork network_interface.subnetwork_project network_interface.vlan network_performance_config project region reservation_affinity resource_manager_tags resource_policies scheduling.automatic_restart scheduling.availability_domain scheduling.graceful_shutdown scheduling.host_error_timeout_seconds scheduling.instance_termination_action scheduling.local_ssd_recovery_timeout scheduling.maintenance_interval scheduling.max_run_duration scheduling.min_node_cpus scheduling.on_host_maintenance scheduling.on_instance_stop_action scheduling.preemptible scheduling.provisioning_model scheduling.termination_time service_account shielded_instance_config tags terraform_labels workload_identity_config | sometimes labels | counted advanced_machine_features confidential_instance_config disk disk.disk_encryption_key disk.source_image_encryption_key disk.source_snapshot_encryption_key guest_accelerator network_interface network_interface.access_config network_interface.alias_ip_range network_interface.alias_ipv6_range network_interface.ipv6_access_config network_performance_config reservation_affinity reservation_affinity.specific_reservation scheduling scheduling.graceful_shutdown scheduling.local_ssd_recovery_timeout scheduling.max_run_duration scheduling.node_affinities scheduling.on_instance_stop_action service_account shielded_instance_config workload_identity_config | kept confidential_instance_config disk.architecture disk.boot disk.device_name disk.disk_size_gb disk.disk_type disk.interface disk.mode disk.provisioned_iops disk.provisioned_throughput disk.source_image disk.type name name_prefix network_interface.access_config.nat_ip network_interface.access_config.network_tier network_interface.internal_ipv6_prefix_length network_interface.ipv6_address network_interface.network network_interface.network_attachment network_interface.stack_type network_interface.subnetwork network_interface.subnetwork_project project region scheduling scheduling.on_host_maintenance scheduling.provisioning_model service_account.email shielded_instance_config | defaults disk.auto_delete=true scheduling.automatic_restart=true shielded_instance_config.enable_integrity_monitoring=true shielded_instance_config.enable_vtpm=true | sets service_account.scopes tags | loose advanced_machine_features.performance_monitoring_unit=presence@7.39- disk.disk_encryption_key.kms_key_self_link=name disk.resource_policies=name disk.source_image disk.storage_pool=name guest_accelerator.type=name network_interface.alias_ip_range.ip_cidr_range=cidr network_interface.alias_ipv6_range.ip_cidr_range=cidr network_interface.ipv6_address network_interface.network=name network_interface.network_attachment=name network_interface.subnetwork=name resource_policies=name scheduling.node_affinities=presence service_account.scopes shielded_instance_config=presence | secret disk | arguments advanced_machine_features,can_ip_forward,confidential_instance_config,description,disk,enable_display,guest_accelerator,instance_description,key_revocation_action_type,labels,machine_type,metadata,metadata_startup_script,min_cpu_platform,name,name_prefix,network_interface,network_performance_config,partner_metadata,project,region,reservation_affinity,resource_manager_tags,resource_policies,scheduling,service_account,shielded_instance_config,tags,workload_identity_config advanced_machine_features=enable_nested_virtualization,enable_uefi_networking,performance_monitoring_unit,threads_per_core,turbo_mode,visible_core_count confidential_instance_config=confidential_instance_type,enable_confidential_compute disk=architecture,auto_delete,boot,device_name,disk_encryption_key,disk_name,disk_size_gb,disk_type,guest_os_features,interface,labels,mode,provisioned_iops,provisioned_throughput,resource_manager_tags,resource_policies,source,source_image,source_image_encryption_key,source_snapshot,source_snapshot_encryption_key,storage_pool,type guest_accelerator=count,type network_interface=access_config,alias_ip_range,alias_ipv6_range,igmp_query,internal_ipv6_prefix_length,ipv6_access_config,ipv6_address,network,network_attachment,network_ip,nic_type,queue_count,stack_type,subnetwork,subnetwork_project,vlan network_performance_config=total_egress_bandwidth_tier reservation_affinity=specific_reservation,type scheduling=automatic_restart,availability_domain,graceful_shutdown,host_error_timeout_seconds,instance_termination_action,local_ssd_recovery_timeout,maintenance_interval,max_run_duration,min_node_cpus,node_affinities,on_host_maintenance,on_instance_stop_action,preemptible,preemption_notice_duration,provisioning_model,skip_guest_os_shutdown,termination_time service_account=email,scopes shielded_instance_config=enable_integrity_monitoring,enable_secure_boot,enable_vtpm workload_identity_config=identity,identity_certificate_enabled | tagged | unique
+google_compute_instance_template_iam_binding | unrated
+google_compute_instance_template_iam_member | unrated
+google_compute_instance_template_iam_policy | unrated
+google_compute_instant_snapshot | unrated | data
+google_compute_instant_snapshot_iam_binding | unrated
+google_compute_instant_snapshot_iam_member | unrated
+google_compute_instant_snapshot_iam_policy | unrated
+google_compute_interconnect | unrated
 google_compute_interconnect_attachment | always candidate_cloud_router_ip_address candidate_cloud_router_ipv6_address candidate_customer_router_ip_address candidate_customer_router_ipv6_address candidate_subnets edge_availability_domain encryption interconnect ipsec_internal_addresses name project router subnet_length type vlan_tag8021q | counted params | kept bandwidth deletion_policy edge_availability_domain mtu project region stack_type type vlan_tag8021q | defaults admin_enabled=true encryption=NONE | loose interconnect=name ipsec_internal_addresses=name router=name | arguments admin_enabled,bandwidth,candidate_cloud_router_ip_address,candidate_cloud_router_ipv6_address,candidate_customer_router_ip_address,candidate_customer_router_ipv6_address,candidate_subnets,deletion_policy,description,edge_availability_domain,encryption,interconnect,ipsec_internal_addresses,l2_forwarding,labels,mtu,name,params,project,region,router,stack_type,subnet_length,type,vlan_tag8021q l2_forwarding=appliance_mappings,default_appliance_ip_address,geneve_header,network,tunnel_endpoint_ip_address params=resource_manager_tags | tagged | unique
-google_compute_managed_ssl_certificate | always description managed name project type | counted managed | kept deletion_policy project | defaults type=MANAGED | loose managed.domains | arguments deletion_policy,description,managed,name,project,type managed=domains
+google_compute_interconnect_attachment_group | unrated
+google_compute_interconnect_group | unrated
+google_compute_machine_image | unrated | data
+google_compute_machine_image_iam_binding | unrated
+google_compute_machine_image_iam_member | unrated
+google_compute_machine_image_iam_policy | unrated
+google_compute_managed_ssl_certificate | always description managed name project type | counted managed | kept deletion_policy project | defaults type=MANAGED | loose managed.domains=spelling | arguments deletion_policy,description,managed,name,project,type managed=domains
 google_compute_network | always auto_create_subnetworks description enable_ula_internal_ipv6@-7.14 internal_ipv6_range mtu@-6.37 name network_profile params project | counted params | kept bgp_always_compare_med bgp_best_path_selection_mode bgp_inter_region_cost deletion_policy internal_ipv6_range mtu project routing_mode | defaults auto_create_subnetworks=true network_firewall_policy_enforcement_order=AFTER_CLASSIC_FIREWALL | loose network_profile=name@6.39- | arguments auto_create_subnetworks,bgp_always_compare_med,bgp_best_path_selection_mode,bgp_inter_region_cost,delete_bgp_always_compare_med,delete_default_routes_on_create,deletion_policy,description,enable_ula_internal_ipv6,internal_ipv6_range,mtu,name,network_firewall_policy_enforcement_order,network_profile,params,project,routing_mode params=resource_manager_tags | unique
 google_compute_network_attachment | always connection_preference description@-6.35 name producer_accept_lists@-6.35 producer_reject_lists@-6.35 project region subnetworks@-6.35 | kept deletion_policy project region | loose region=name subnetworks=name | arguments connection_preference,deletion_policy,description,name,producer_accept_lists,producer_reject_lists,project,region,subnetworks | unique
+google_compute_network_edge_security_service | unrated
+google_compute_network_endpoint | unrated
+google_compute_network_endpoint_group | unrated
+google_compute_network_endpoints | unrated
 google_compute_network_firewall_policy | always name policy_type project | kept deletion_policy policy_type project | arguments deletion_policy,description,name,policy_type,project
 google_compute_network_firewall_policy_association | always attachment_target firewall_policy name project | kept deletion_policy project | loose attachment_target=name firewall_policy=name project=name@-6.9 | arguments attachment_target,deletion_policy,firewall_policy,name,project | unique
+google_compute_network_firewall_policy_iam_binding | unrated
+google_compute_network_firewall_policy_iam_member | unrated
+google_compute_network_firewall_policy_iam_policy | unrated
 google_compute_network_firewall_policy_packet_mirroring_rule | always firewall_policy priority project | kept deletion_policy project | loose firewall_policy=name | arguments action,deletion_policy,description,direction,disabled,firewall_policy,match,priority,project,rule_name,security_profile_group,target_secure_tags,tls_inspect match=dest_ip_ranges,layer4_configs,src_ip_ranges target_secure_tags=name
 google_compute_network_firewall_policy_rule | always firewall_policy priority project | kept deletion_policy project target_type | loose firewall_policy=name project=name@-6.8 | arguments action,deletion_policy,description,direction,disabled,enable_logging,firewall_policy,match,priority,project,rule_name,security_profile_group,target_forwarding_rules,target_secure_tags,target_service_accounts,target_type,tls_inspect match=dest_address_groups,dest_fqdns,dest_ip_ranges,dest_network_context,dest_network_scope,dest_region_codes,dest_threat_intelligences,layer4_configs,src_address_groups,src_fqdns,src_ip_ranges,src_network_context,src_network_scope,src_networks,src_region_codes,src_secure_tags,src_threat_intelligences target_secure_tags=name
+google_compute_network_firewall_policy_with_rules | unrated
 google_compute_network_peering | always export_subnet_routes_with_public_ip import_subnet_routes_with_public_ip name network peer_network | kept deletion_policy | defaults export_subnet_routes_with_public_ip=true stack_type=IPV4_ONLY update_strategy=INDEPENDENT | loose network=name peer_network=name | arguments deletion_policy,export_custom_routes,export_subnet_routes_with_public_ip,import_custom_routes,import_subnet_routes_with_public_ip,name,network,peer_network,stack_type,update_strategy | unique
 google_compute_network_peering_routes_config | always project | kept export_subnet_routes_with_public_ip import_subnet_routes_with_public_ip project | arguments export_custom_routes,export_subnet_routes_with_public_ip,import_custom_routes,import_subnet_routes_with_public_ip,network,peering,project
 google_compute_node_group | always project | kept autoscaling_policy deletion_policy maintenance_interval project share_settings zone | defaults maintenance_policy=DEFAULT | arguments autoscaling_policy,deletion_policy,description,initial_size,maintenance_interval,maintenance_policy,maintenance_window,name,node_template,project,share_settings,zone autoscaling_policy=max_nodes,min_nodes,mode maintenance_window=start_time share_settings=project_map,share_type
 google_compute_node_template | always accelerators cpu_overcommit_type description disks name node_affinity_labels node_type node_type_flexibility project region server_binding | counted accelerators disks node_type_flexibility server_binding | kept deletion_policy project region server_binding | defaults cpu_overcommit_type=NONE | loose region=name | arguments accelerators,cpu_overcommit_type,deletion_policy,description,disks,name,node_affinity_labels,node_type,node_type_flexibility,project,region,server_binding accelerators=accelerator_count,accelerator_type disks=disk_count,disk_size_gb,disk_type node_type_flexibility=cpus,memory server_binding=type
+google_compute_organization_security_policy | unrated
+google_compute_organization_security_policy_association | unrated
+google_compute_organization_security_policy_rule | unrated
 google_compute_packet_mirroring | always description network project | counted network | kept deletion_policy enable priority project region | hashed mirrored_resources.instances=url@7.0- mirrored_resources.subnetworks=url@7.0- | loose network.url=name | arguments collector_ilb,deletion_policy,description,enable,filter,mirrored_resources,name,network,priority,project,region collector_ilb=url filter=cidr_ranges,direction,ip_protocols mirrored_resources=instances,subnetworks,tags network=url
+google_compute_per_instance_config | unrated
+google_compute_preview_feature | unrated
 google_compute_project_cloud_armor_tier | always project | kept deletion_policy project | arguments cloud_armor_tier,deletion_policy,project
 google_compute_project_default_network_tier | always project | kept project | arguments network_tier,project
 google_compute_project_metadata | always project | kept deletion_policy project | arguments deletion_policy,metadata,project
 google_compute_project_metadata_item | always key project | kept deletion_policy project | arguments deletion_policy,key,project,value
 google_compute_region_autoscaler | always name project region | kept deletion_policy project region | loose region=name | arguments autoscaling_policy,deletion_policy,description,name,project,region,target autoscaling_policy=cooldown_period,cpu_utilization,load_balancing_utilization,max_replicas,metric,min_replicas,mode,scale_down_control,scale_in_control,scaling_schedules,stabilization_period
+google_compute_region_backend_bucket | unrated
+google_compute_region_backend_bucket_iam_binding | unrated
+google_compute_region_backend_bucket_iam_member | unrated
+google_compute_region_backend_bucket_iam_policy | unrated
 google_compute_region_backend_service | always dynamic_forwarding.forward_proxy.enabled dynamic_forwarding.ip_port_selection ha_policy.fast_ip_move load_balancing_scheme name network@7.4- params project | counted params | kept cdn_policy deletion_policy iap@6.4- log_config port_name project protocol region session_affinity timeout_sec | defaults connection_draining_timeout_sec=300 load_balancing_scheme=INTERNAL | hashed backend=balancing_mode,capacity_scaler,description,failover,group,max_connections,max_connections_per_endpoint,max_connections_per_instance,max_rate,max_rate_per_endpoint,max_rate_per_instance,max_utilization | loose network=name | secret iap | arguments affinity_cookie_ttl_sec,backend,cdn_policy,circuit_breakers,connection_draining_timeout_sec,connection_tracking_policy,consistent_hash,custom_metrics,deletion_policy,description,dynamic_forwarding,enable_cdn,failover_policy,ha_policy,health_checks,iap,ip_address_selection_policy,load_balancing_scheme,locality_lb_policy,log_config,name,network,network_pass_through_lb_traffic_policy,outlier_detection,params,port_name,project,protocol,region,security_policy,session_affinity,strong_session_affinity_cookie,subsetting,timeout_sec,tls_settings backend=balancing_mode,capacity_scaler,custom_metrics,description,failover,group,max_connections,max_connections_per_endpoint,max_connections_per_instance,max_in_flight_requests,max_in_flight_requests_per_endpoint,max_in_flight_requests_per_instance,max_rate,max_rate_per_endpoint,max_rate_per_instance,max_utilization,traffic_duration cdn_policy=cache_key_policy,cache_mode,client_ttl,default_ttl,max_ttl,negative_caching,negative_caching_policy,serve_while_stale,signed_url_cache_max_age_sec circuit_breakers=connect_timeout,max_connections,max_pending_requests,max_requests,max_requests_per_connection,max_retries connection_tracking_policy=connection_persistence_on_unhealthy_backends,enable_strong_affinity,idle_timeout_sec,tracking_mode consistent_hash=http_cookie,http_header_name,minimum_ring_size custom_metrics=dry_run,name dynamic_forwarding=forward_proxy,ip_port_selection failover_policy=disable_connection_drain_on_failover,drop_traffic_if_unhealthy,failover_ratio ha_policy=fast_ip_move,leader iap=enabled,oauth2_client_id,oauth2_client_secret log_config=enable,optional_fields,optional_mode,request_headers,response_headers,sample_rate network_pass_through_lb_traffic_policy=zonal_affinity outlier_detection=base_ejection_time,consecutive_errors,consecutive_gateway_failure,enforcing_consecutive_errors,enforcing_consecutive_gateway_failure,enforcing_success_rate,interval,max_ejection_percent,success_rate_minimum_hosts,success_rate_request_volume,success_rate_stdev_factor params=resource_manager_tags strong_session_affinity_cookie=name,path,ttl subsetting=policy,subset_size tls_settings=authentication_config,sni,subject_alt_names
+google_compute_region_backend_service_iam_binding | unrated
+google_compute_region_backend_service_iam_member | unrated
+google_compute_region_backend_service_iam_policy | unrated
+google_compute_region_commitment | unrated
+google_compute_region_composite_health_check | unrated
 google_compute_region_disk | always async_primary_disk description disk_encryption_key erase_windows_vss_signature guest_os_features image interface licenses name physical_block_size_bytes project provisioned_iops@-6.46 provisioned_throughput@-6.46 region replica_zones snapshot source_disk source_image_encryption_key source_snapshot_encryption_key type | sometimes access_mode@-6.44 create_snapshot_before_destroy@-6.44 create_snapshot_before_destroy_prefix@-6.44 labels@-6.44 provisioned_iops@6.46- | shrinks size | counted async_primary_disk disk_encryption_key guest_os_features source_image_encryption_key source_snapshot_encryption_key | kept access_mode deletion_policy guest_os_features licenses physical_block_size_bytes project provisioned_iops provisioned_throughput region size | defaults interface=SCSI type=pd-standard | sets guest_os_features | loose async_primary_disk=name image interface licenses=name region=name replica_zones=name snapshot=name source_disk type=name | secret disk_encryption_key source_image_encryption_key source_snapshot_encryption_key | arguments access_mode,async_primary_disk,create_snapshot_before_destroy,create_snapshot_before_destroy_prefix,deletion_policy,description,disk_encryption_key,erase_windows_vss_signature,guest_os_features,image,interface,labels,licenses,name,physical_block_size_bytes,project,provisioned_iops,provisioned_throughput,region,replica_zones,size,snapshot,source_disk,source_image_encryption_key,source_snapshot_encryption_key,type async_primary_disk=disk disk_encryption_key=kms_key_name,raw_key,rsa_encrypted_key guest_os_features=type source_image_encryption_key=kms_key_name,kms_key_service_account,raw_key,rsa_encrypted_key source_snapshot_encryption_key=kms_key_name,raw_key | tagged | data | unique
+google_compute_region_disk_iam_binding | unrated
+google_compute_region_disk_iam_member | unrated
+google_compute_region_disk_iam_policy | unrated
+google_compute_region_disk_resource_policy_attachment | unrated
+google_compute_region_health_aggregation_policy | unrated
 google_compute_region_health_check | always name project region | kept deletion_policy log_config project region | defaults check_interval_sec=5 healthy_threshold=2 timeout_sec=5 unhealthy_threshold=2 | loose region=name | arguments check_interval_sec,deletion_policy,description,grpc_health_check,grpc_tls_health_check,healthy_threshold,http2_health_check,http_health_check,https_health_check,log_config,name,project,region,ssl_health_check,tcp_health_check,timeout_sec,unhealthy_threshold grpc_health_check=grpc_service_name,port,port_name,port_specification grpc_tls_health_check=grpc_service_name,port,port_specification http2_health_check=host,port,port_name,port_specification,proxy_header,request_path,response http_health_check=host,port,port_name,port_specification,proxy_header,request_path,response https_health_check=host,port,port_name,port_specification,proxy_header,request_path,response log_config=enable ssl_health_check=port,port_name,port_specification,proxy_header,request,response tcp_health_check=port,port_name,port_specification,proxy_header,request,response
+google_compute_region_health_source | unrated
 google_compute_region_instance_group_manager | always base_instance_name description distribution_policy_zones name params project region target_size_policy | sometimes resource_policies | counted params | kept deletion_policy distribution_policy_target_shape distribution_policy_zones instance_lifecycle_policy project region standby_policy target_size target_size_policy target_stopped_size target_suspended_size update_policy | defaults list_managed_instances_results=PAGELESS wait_for_instances_status=STABLE | sets distribution_policy_zones | loose distribution_policy_zones=name | arguments all_instances_config,auto_healing_policies,base_instance_name,deletion_policy,description,distribution_policy_target_shape,distribution_policy_zones,instance_flexibility_policy,instance_lifecycle_policy,list_managed_instances_results,name,named_port,params,project,region,resource_policies,standby_policy,stateful_disk,stateful_external_ip,stateful_internal_ip,target_pools,target_size,target_size_policy,target_stopped_size,target_suspended_size,update_policy,version,wait_for_instances,wait_for_instances_status all_instances_config=labels,metadata auto_healing_policies=health_check,initial_delay_sec instance_flexibility_policy=instance_selections instance_lifecycle_policy=default_action_on_failure,force_update_on_repair,on_failed_health_check,on_repair named_port=name,port params=resource_manager_tags resource_policies=workload_policy standby_policy=initial_delay_sec,mode stateful_disk=delete_rule,device_name stateful_external_ip=delete_rule,interface_name stateful_internal_ip=delete_rule,interface_name target_size_policy=mode update_policy=instance_redistribution_type,max_surge_fixed,max_surge_percent,max_unavailable_fixed,max_unavailable_percent,min_ready_sec,minimal_action,most_disruptive_allowed_action,replacement_method,type version=instance_template,name,target_size
+google_compute_region_instance_template | unrated
+google_compute_region_instant_snapshot | unrated | data
+google_compute_region_instant_snapshot_iam_binding | unrated
+google_compute_region_instant_snapshot_iam_member | unrated
+google_compute_region_instant_snapshot_iam_policy | unrated
+google_compute_region_network_endpoint | unrated
 google_compute_region_network_endpoint_group | always app_engine cloud_function cloud_run description name network network_endpoint_type project psc_data psc_target_service region serverless_deployment subnetwork | counted app_engine cloud_function cloud_run psc_data serverless_deployment | kept deletion_policy network@7.1- project psc_data@6.15- | defaults network_endpoint_type=SERVERLESS | loose network=name region=name subnetwork=name | arguments app_engine,cloud_function,cloud_run,deletion_policy,description,name,network,network_endpoint_type,project,psc_data,psc_target_service,region,serverless_deployment,subnetwork app_engine=service,url_mask,version cloud_function=function,url_mask cloud_run=service,tag,url_mask psc_data=producer_port serverless_deployment=platform,resource,url_mask,version | unique
 google_compute_region_network_firewall_policy | always name policy_type project region | kept deletion_policy policy_type project region | arguments deletion_policy,description,name,policy_type,project,region
 google_compute_region_network_firewall_policy_association | always attachment_target firewall_policy name priority project region | kept deletion_policy priority project region | loose attachment_target=name firewall_policy=name project=name@-6.9 | arguments attachment_target,deletion_policy,firewall_policy,name,priority,project,region
+google_compute_region_network_firewall_policy_iam_binding | unrated
+google_compute_region_network_firewall_policy_iam_member | unrated
+google_compute_region_network_firewall_policy_iam_policy | unrated
 google_compute_region_network_firewall_policy_rule | always firewall_policy priority project region | kept deletion_policy project region target_type | loose firewall_policy=name project=name@-6.8 | arguments action,deletion_policy,description,direction,disabled,enable_logging,firewall_policy,match,priority,project,region,rule_name,security_profile_group,target_forwarding_rules,target_secure_tags,target_service_accounts,target_type,tls_inspect match=dest_address_groups,dest_fqdns,dest_ip_ranges,dest_network_context,dest_network_scope,dest_region_codes,dest_threat_intelligences,layer4_configs,src_address_groups,src_fqdns,src_ip_ranges,src_network_context,src_network_scope,src_networks,src_region_codes,src_secure_tags,src_threat_intelligences target_secure_tags=name
+google_compute_region_network_firewall_policy_with_rules | unrated
+google_compute_region_network_policy | unrated
+google_compute_region_network_policy_traffic_classification_rule | unrated
+google_compute_region_per_instance_config | unrated
+google_compute_region_resize_request | unrated
+google_compute_region_security_policy | unrated
+google_compute_region_security_policy_rule | unrated
+google_compute_region_ssl_certificate | unrated
+google_compute_region_ssl_policy | unrated
+google_compute_region_target_http_proxy | unrated
+google_compute_region_target_https_proxy | unrated
+google_compute_region_target_tcp_proxy | unrated
+google_compute_region_url_map | unrated
+google_compute_reservation | unrated
+google_compute_resize_request | unrated
 google_compute_resource_policy | always disk_consistency_group_policy group_placement_policy.gpu_topology group_placement_policy.tpu_topology project region workload_policy | kept deletion_policy project region | loose region=name | arguments deletion_policy,description,disk_consistency_group_policy,group_placement_policy,instance_schedule_policy,name,project,region,snapshot_schedule_policy,workload_policy disk_consistency_group_policy=enabled group_placement_policy=availability_domain_count,collocation,gpu_topology,max_distance,tpu_topology,vm_count instance_schedule_policy=expiration_time,start_time,time_zone,vm_start_schedule,vm_stop_schedule snapshot_schedule_policy=retention_policy,schedule,snapshot_properties workload_policy=accelerator_topology,accelerator_topology_mode,max_topology_distance,type
+google_compute_resource_policy_attachment | unrated
+google_compute_rollout_plan | unrated
 google_compute_route | always description dest_range name network next_hop_gateway next_hop_ilb next_hop_instance next_hop_instance_zone next_hop_ip next_hop_vpn_tunnel params priority project tags | counted params | kept deletion_policy next_hop_instance_zone next_hop_ip project | defaults priority=1000 | sets tags | loose network=name next_hop_gateway=name next_hop_ilb=name next_hop_instance=name next_hop_vpn_tunnel=name | arguments deletion_policy,description,dest_range,name,network,next_hop_gateway,next_hop_ilb,next_hop_instance,next_hop_instance_zone,next_hop_ip,next_hop_vpn_tunnel,params,priority,project,tags params=resource_manager_tags | unique
 google_compute_router | always encrypted_interconnect_router name ncc_gateway network project region | counted params | kept deletion_policy project region | loose ncc_gateway=name network=name region=name | arguments bgp,deletion_policy,description,encrypted_interconnect_router,md5_authentication_keys,name,ncc_gateway,network,params,project,region bgp=advertise_mode,advertised_groups,advertised_ip_ranges,asn,identifier_range,keepalive_interval md5_authentication_keys=key,name params=resource_manager_tags | unique
 google_compute_router_interface | always interconnect_attachment ip_range ip_version name private_ip_address project redundant_interface region router subnetwork vpn_tunnel | kept deletion_policy ip_range ip_version project redundant_interface region | loose interconnect_attachment=name subnetwork=name vpn_tunnel=name | arguments deletion_policy,interconnect_attachment,ip_range,ip_version,name,private_ip_address,project,redundant_interface,region,router,subnetwork,vpn_tunnel | unique
+google_compute_router_named_set | unrated
 google_compute_router_nat | always endpoint_types initial_nat_ips name project region router type | kept auto_network_tier deletion_policy drain_nat_ips@6.5- enable_dynamic_port_allocation enable_endpoint_independent_mapping endpoint_types min_ports_per_vm nat_ips@6.5- project region | defaults icmp_idle_timeout_sec=30 tcp_established_idle_timeout_sec=1200 tcp_time_wait_timeout_sec=120 tcp_transitory_idle_timeout_sec=30 type=PUBLIC udp_idle_timeout_sec=30 | sets initial_nat_ips | hashed nat64_subnetwork=name,secondary_ip_range_names,source_ip_ranges_to_nat rules=action,description,match,rule_number,source_nat_active_ips,source_nat_active_ranges,source_nat_drain_ips,source_nat_drain_ranges subnetwork=name,secondary_ip_range_names,source_ip_ranges_to_nat | loose initial_nat_ips=name region=name router=name | arguments auto_network_tier,deletion_policy,drain_nat_ips,enable_dynamic_port_allocation,enable_endpoint_independent_mapping,endpoint_types,icmp_idle_timeout_sec,initial_nat_ips,log_config,max_ports_per_vm,min_ports_per_vm,name,nat64_subnetwork,nat_ip_allocate_option,nat_ips,project,region,router,rules,source_subnetwork_ip_ranges_to_nat,source_subnetwork_ip_ranges_to_nat64,subnetwork,tcp_established_idle_timeout_sec,tcp_time_wait_timeout_sec,tcp_transitory_idle_timeout_sec,type,udp_idle_timeout_sec log_config=enable,filter nat64_subnetwork=name rules=action,description,match,rule_number subnetwork=name,secondary_ip_range_names,source_ip_ranges_to_nat | unique
+google_compute_router_nat_address | unrated
 google_compute_router_peer | always interface name project region router | kept bfd deletion_policy enable_ipv4 ip_address ipv4_nexthop_address ipv6_nexthop_address peer_ip_address peer_ipv4_nexthop_address peer_ipv6_nexthop_address project region | defaults advertise_mode=DEFAULT enable=true | loose region=name router=name | secret md5_authentication_key | arguments advertise_mode,advertised_groups,advertised_ip_ranges,advertised_route_priority,bfd,custom_learned_ip_ranges,custom_learned_route_priority,deletion_policy,enable,enable_ipv4,enable_ipv6,export_policies,import_policies,interface,ip_address,ipv4_nexthop_address,ipv6_nexthop_address,md5_authentication_key,name,peer_asn,peer_ip_address,peer_ipv4_nexthop_address,peer_ipv6_nexthop_address,project,region,router,router_appliance_instance,zero_advertised_route_priority,zero_custom_learned_route_priority advertised_ip_ranges=description,range bfd=min_receive_interval,min_transmit_interval,multiplier,session_initialization_mode custom_learned_ip_ranges=range md5_authentication_key=key,name | unique
+google_compute_router_route_policy | unrated
 google_compute_security_policy | always name project type@6.12- | kept advanced_options_config deletion_policy project rule type | hashed rule=@7.42- rule=action,priority@7.37-7.42 | arguments adaptive_protection_config,advanced_options_config,deletion_policy,description,labels,name,project,recaptcha_options_config,rule,type adaptive_protection_config=auto_deploy_config,layer_7_ddos_defense_config advanced_options_config=json_custom_config,json_parsing,log_level,request_body_inspection_size,user_ip_request_headers recaptcha_options_config=redirect_site_key rule=action,description,header_action,match,preconfigured_waf_config,preview,priority,rate_limit_options,redirect_options | tagged
+google_compute_security_policy_rule | unrated
 google_compute_service_attachment | always domain_names name project region target_service@-7.18 | kept deletion_policy project propagated_connection_limit reconcile_connections region | hashed consumer_accept_lists=connection_limit,network_url,project_id_or_num@7.36- consumer_accept_lists=network_url,project_id_or_num@-7.36 | loose region=name target_service=name | arguments connection_preference,consumer_accept_lists,consumer_reject_lists,deletion_policy,description,domain_names,enable_proxy_protocol,name,nat_subnets,project,propagated_connection_limit,reconcile_connections,region,send_propagated_connection_limit_if_zero,show_nat_ips,target_service,tunneling_config consumer_accept_lists=connection_limit,endpoint_url,network_url,project_id_or_num tunneling_config=encapsulation_profile,routing_mode | unique
 google_compute_shared_vpc_host_project | always project | kept deletion_policy | arguments deletion_policy,project
 google_compute_shared_vpc_service_project | always host_project service_project | arguments deletion_policy,host_project,service_project
 google_compute_snapshot | always chain_name description guest_flush name params project snapshot_encryption_key snapshot_type source_disk source_disk_encryption_key source_instant_snapshot storage_locations zone | counted params snapshot_encryption_key source_disk_encryption_key | kept deletion_policy project source_disk@7.17- storage_locations zone | loose source_disk=name source_instant_snapshot=name zone=name | secret snapshot_encryption_key source_disk_encryption_key | arguments chain_name,deletion_policy,description,guest_flush,labels,name,params,project,snapshot_encryption_key,snapshot_type,source_disk,source_disk_encryption_key,source_instant_snapshot,storage_locations,zone params=resource_manager_tags snapshot_encryption_key=kms_key_self_link,kms_key_service_account,raw_key,rsa_encrypted_key source_disk_encryption_key=kms_key_self_link,kms_key_service_account,raw_key,rsa_encrypted_key | tagged | data
+google_compute_snapshot_iam_binding | unrated
+google_compute_snapshot_iam_member | unrated
+google_compute_snapshot_iam_policy | unrated
+google_compute_snapshot_settings | unrated
+google_compute_ssl_certificate | unrated
 google_compute_ssl_policy | always description name project | kept deletion_policy project | defaults min_tls_version=TLS_1_0 profile=COMPATIBLE | arguments custom_features,deletion_policy,description,min_tls_version,name,post_quantum_key_exchange,profile,project
+google_compute_storage_pool | unrated | data
+google_compute_storage_pool_iam_binding | unrated
+google_compute_storage_pool_iam_member | unrated
+google_compute_storage_pool_iam_policy | unrated
 google_compute_subnetwork | always description enable_flow_logs@6.28- external_ipv6_prefix internal_ipv6_prefix ip_collection@-7.32 name network params project purpose@-6.25 region reserved_internal_range resolve_subnet_mask | sometimes ip_cidr_range | counted params | kept allow_subnet_cidr_routes_overlap deletion_policy enable_flow_logs external_ipv6_prefix internal_ipv6_prefix@7.11- ip_cidr_range log_config@6.26-6.28 private_ip_google_access private_ipv6_google_access project purpose region secondary_ip_range stack_type | loose internal_ipv6_prefix@7.11- ip_collection=name@7.32- network=name region=name reserved_internal_range=name | arguments allow_subnet_cidr_routes_overlap,deletion_policy,description,enable_flow_logs,external_ipv6_prefix,internal_ipv6_prefix,ip_cidr_range,ip_collection,ipv6_access_type,log_config,name,network,params,private_ip_google_access,private_ipv6_google_access,project,purpose,region,reserved_internal_range,resolve_subnet_mask,role,secondary_ip_range,send_secondary_ip_range_if_empty,stack_type log_config=aggregation_interval,filter_expr,flow_sampling,metadata,metadata_fields params=resource_manager_tags secondary_ip_range=ip_cidr_range,ip_collection,ip_version,range_name,reserved_internal_range | unique | exclusive ip_cidr_range
 google_compute_subnetwork_iam_binding | always condition project region role subnetwork | counted condition | kept project region | loose subnetwork=name | arguments condition,members,project,region,role,subnetwork condition=description,expression,title
 google_compute_subnetwork_iam_member | always condition member project region role subnetwork | counted condition | kept project region | loose subnetwork=name | arguments condition,member,project,region,role,subnetwork condition=description,expression,title
+google_compute_subnetwork_iam_policy | unrated
+google_compute_target_grpc_proxy | unrated
 google_compute_target_http_proxy | always description http_keep_alive_timeout_sec name project proxy_bind | kept deletion_policy project proxy_bind | arguments deletion_policy,description,http_keep_alive_timeout_sec,name,project,proxy_bind,url_map | unique
 google_compute_target_https_proxy | always description http_keep_alive_timeout_sec name project proxy_bind tls_early_data | kept deletion_policy project proxy_bind tls_early_data | defaults quic_override=NONE | arguments certificate_manager_certificates,certificate_map,deletion_policy,description,http_keep_alive_timeout_sec,name,project,proxy_bind,quic_override,server_tls_policy,ssl_certificates,ssl_policy,tls_early_data,url_map | unique
 google_compute_target_instance | always description instance name nat_policy network project zone | kept deletion_policy project zone | defaults nat_policy=NO_NAT | loose instance=name zone=name | arguments deletion_policy,description,instance,name,nat_policy,network,project,security_policy,zone
+google_compute_target_pool | unrated
+google_compute_target_ssl_proxy | unrated
+google_compute_target_tcp_proxy | unrated
 google_compute_url_map | always name project | kept deletion_policy project | arguments default_custom_error_response_policy,default_route_action,default_service,default_url_redirect,deletion_policy,description,header_action,host_rule,name,path_matcher,project,test default_custom_error_response_policy=error_response_rule,error_service default_route_action=cache_policy,cors_policy,fault_injection_policy,max_stream_duration,request_mirror_policy,retry_policy,timeout,url_rewrite,weighted_backend_services default_url_redirect=host_redirect,https_redirect,path_redirect,prefix_redirect,redirect_response_code,strip_query header_action=request_headers_to_add,request_headers_to_remove,response_headers_to_add,response_headers_to_remove host_rule=description,hosts,path_matcher path_matcher=default_custom_error_response_policy,default_route_action,default_service,default_url_redirect,description,header_action,name,path_rule,route_rules test=description,expected_output_url,expected_redirect_response_code,headers,host,path,service | unique
+google_compute_vpn_gateway | unrated
 google_compute_vpn_tunnel | always cipher_suite description ike_version local_traffic_selector name params peer_external_gateway peer_external_gateway_interface peer_gcp_gateway peer_ip project region remote_traffic_selector router shared_secret shared_secret_wo_version target_vpn_gateway vpn_gateway vpn_gateway_interface | counted cipher_suite cipher_suite.phase1 cipher_suite.phase2 params | kept deletion_policy local_traffic_selector peer_ip project region remote_traffic_selector | defaults ike_version=2 | sets cipher_suite.phase1.dh@-7.15 cipher_suite.phase1.encryption@-7.15 cipher_suite.phase1.integrity@-7.15 cipher_suite.phase1.prf@-7.15 cipher_suite.phase2.encryption@-7.15 cipher_suite.phase2.integrity@-7.15 cipher_suite.phase2.pfs@-7.15 local_traffic_selector remote_traffic_selector | loose peer_external_gateway=name peer_gcp_gateway=name region=name router=name target_vpn_gateway=name vpn_gateway=name | secret shared_secret | arguments cipher_suite,deletion_policy,description,ike_version,labels,local_traffic_selector,name,params,peer_external_gateway,peer_external_gateway_interface,peer_gcp_gateway,peer_ip,project,region,remote_traffic_selector,router,shared_secret,shared_secret_wo,shared_secret_wo_version,target_vpn_gateway,vpn_gateway,vpn_gateway_interface cipher_suite=phase1,phase2 params=resource_manager_tags | tagged | unique
+google_compute_wire_group | unrated
+google_compute_zone_vm_extension_policy | unrated
+google_contact_center_insights_analysis_rule | unrated
+google_contact_center_insights_assessment_rule | unrated
+google_contact_center_insights_auto_labeling_rule | unrated
+google_contact_center_insights_encryption_spec | unrated
+google_contact_center_insights_qa_question | unrated
+google_contact_center_insights_qa_scorecard_revision | unrated
+google_contact_center_insights_view | unrated
 google_container_analysis_note | always name project | kept deletion_policy project | arguments attestation_authority,deletion_policy,expiration_time,long_description,name,project,related_note_names,related_url,short_description attestation_authority=hint related_url=label,url
+google_container_analysis_note_iam_binding | unrated
+google_container_analysis_note_iam_member | unrated
+google_container_analysis_note_iam_policy | unrated
+google_container_analysis_occurrence | unrated
+google_container_attached_cluster | unrated
+google_container_aws_cluster | unrated | data cluster
+google_container_aws_node_pool | unrated
+google_container_azure_client | unrated
+google_container_azure_cluster | unrated | data cluster
+google_container_azure_node_pool | unrated
 google_container_cluster | always cluster_autoscaling.auto_provisioning_defaults.boot_disk_kms_key cluster_ipv4_cidr confidential_nodes datapath_provider dataplane_optimization_mode default_max_pods_per_node description enable_autopilot enable_kubernetes_alpha enable_multi_networking@-6.37 enable_tpu initial_node_count ip_allocation_policy.cluster_ipv4_cidr_block ip_allocation_policy.cluster_secondary_range_name ip_allocation_policy.services_ipv4_cidr_block ip_allocation_policy.services_secondary_range_name ip_allocation_policy.stack_type@-6.37 location master_auth name network networking_mode node_config.advanced_machine_features.enable_nested_virtualization node_config.advanced_machine_features.threads_per_core node_config.boot_disk_kms_key node_config.confidential_nodes.confidential_instance_type node_config.confidential_nodes.enabled@-6.31 node_config.enable_confidential_storage node_config.ephemeral_storage_config node_config.ephemeral_storage_local_ssd_config node_config.flex_start node_config.gcfs_config@-6.2 node_config.guest_accelerator node_config.gvnic@-6.33 node_config.host_maintenance_policy node_config.labels@-6.10 node_config.local_nvme_ssd_block_config node_config.local_ssd_count node_config.local_ssd_encryption_mode node_config.max_run_duration node_config.metadata node_config.min_cpu_platform node_config.node_group node_config.oauth_scopes node_config.preemptible node_config.reservation_affinity node_config.resource_manager_tags@-6.10 node_config.secondary_boot_disks node_config.service_account node_config.shielded_instance_config node_config.sole_tenant_config.node_affinity node_config.spot node_config.storage_pools@-6.36 node_config.windows_node_config@-6.36 node_config.workload_metadata_config@-6.10 node_pool.initial_node_count node_pool.max_pods_per_node node_pool.name node_pool.name_prefix node_pool.network_config.accelerator_network_profile node_pool.network_config.additional_node_network_configs node_pool.network_config.additional_pod_network_configs node_pool.network_config.create_pod_range node_pool.network_config.pod_ipv4_cidr_block node_pool.network_config.pod_range node_pool.network_config.subnetwork node_pool.node_config.advanced_machine_features.enable_nested_virtualization node_pool.node_config.advanced_machine_features.threads_per_core node_pool.node_config.boot_disk_kms_key node_pool.node_config.confidential_nodes.confidential_instance_type node_pool.node_config.confidential_nodes.enabled@-6.31 node_pool.node_config.enable_confidential_storage node_pool.node_config.ephemeral_storage_config node_pool.node_config.ephemeral_storage_local_ssd_config node_pool.node_config.flex_start node_pool.node_config.gcfs_config@-6.2 node_pool.node_config.guest_accelerator node_pool.node_config.gvnic@-6.33 node_pool.node_config.host_maintenance_policy node_pool.node_config.local_nvme_ssd_block_config node_pool.node_config.local_ssd_count node_pool.node_config.local_ssd_encryption_mode node_pool.node_config.max_run_duration node_pool.node_config.metadata node_pool.node_config.min_cpu_platform node_pool.node_config.node_group node_pool.node_config.oauth_scopes node_pool.node_config.preemptible node_pool.node_config.reservation_affinity node_pool.node_config.secondary_boot_disks node_pool.node_config.service_account node_pool.node_config.shielded_instance_config node_pool.node_config.sole_tenant_config.node_affinity node_pool.node_config.spot node_pool.node_config.storage_pools@-6.36 node_pool.node_config.windows_node_config@-6.36 node_pool.placement_policy.policy_name node_pool.queued_provisioning private_cluster_config.enable_private_nodes@-7.13 private_cluster_config.master_ipv4_cidr_block private_cluster_config.private_endpoint_subnetwork project subnetwork tpu_config user_managed_keys_config.aggregation_ca@6.48- user_managed_keys_config.cluster_ca@6.48- user_managed_keys_config.etcd_api_ca@6.48- user_managed_keys_config.etcd_peer_ca@6.48- | sometimes dns_config.additive_vpc_scope_dns_domain@6.18- enable_fqdn_network_policy enable_intranode_visibility enable_k8s_beta_apis enable_l4_ilb_subsetting | counted confidential_nodes ip_allocation_policy ip_allocation_policy.pod_cidr_overprovision_config master_auth.client_certificate_config node_config node_config.advanced_machine_features node_config.confidential_nodes@-6.31 node_config.ephemeral_storage_config node_config.ephemeral_storage_local_ssd_config node_config.gcfs_config@-6.2 node_config.guest_accelerator node_config.guest_accelerator.gpu_driver_installation_config node_config.guest_accelerator.gpu_sharing_config node_config.gvnic@-6.33 node_config.host_maintenance_policy node_config.local_nvme_ssd_block_config node_config.reservation_affinity node_config.sandbox_config node_config.secondary_boot_disks node_config.shielded_instance_config node_config.sole_tenant_config node_config.sole_tenant_config.node_affinity node_config.workload_metadata_config@-6.10 node_pool node_pool.network_config.additional_node_network_configs node_pool.network_config.additional_pod_network_configs node_pool.network_config.pod_cidr_overprovision_config node_pool.node_config node_pool.node_config.advanced_machine_features node_pool.node_config.confidential_nodes@-6.31 node_pool.node_config.ephemeral_storage_config node_pool.node_config.ephemeral_storage_local_ssd_config node_pool.node_config.gcfs_config@-6.2 node_pool.node_config.guest_accelerator node_pool.node_config.guest_accelerator.gpu_driver_installation_config node_pool.node_config.guest_accelerator.gpu_sharing_config node_pool.node_config.gvnic@-6.33 node_pool.node_config.host_maintenance_policy node_pool.node_config.local_nvme_ssd_block_config node_pool.node_config.reservation_affinity node_pool.node_config.sandbox_config node_pool.node_config.secondary_boot_disks node_pool.node_config.shielded_instance_config node_pool.node_config.sole_tenant_config node_pool.node_config.sole_tenant_config.node_affinity node_pool.placement_policy node_pool.queued_provisioning user_managed_keys_config@6.12-6.48 | refreshes network_policy | kept addons_config anonymous_authentication_config authenticator_groups_config autopilot_cluster_policy_config autopilot_privileged_admission cluster_autoscaling cluster_ipv4_cidr cluster_telemetry confidential_nodes control_plane_endpoints_config cost_management_config database_encryption datapath_provider default_max_pods_per_node default_snat_status deletion_policy enable_intranode_visibility enable_l4_ilb_subsetting@7.13- enable_tpu enterprise_config gateway_api_config gke_auto_upgrade_config identity_service_config ip_allocation_policy ip_allocation_policy.cluster_ipv4_cidr_block ip_allocation_policy.cluster_secondary_range_name ip_allocation_policy.pod_cidr_overprovision_config ip_allocation_policy.services_ipv4_cidr_block ip_allocation_policy.services_secondary_range_name location logging_config logging_service managed_machine_learning_diagnostics_config managed_opentelemetry_config master_auth master_authorized_networks_config mesh_certificates monitoring_config monitoring_service networking_mode node_config node_config.confidential_nodes@-6.31 node_config.gcfs_config@6.4- node_config.guest_accelerator node_config.guest_accelerator.gpu_driver_installation_config node_config.labels node_config.local_ssd_count node_config.metadata node_config.min_cpu_platform node_config.oauth_scopes node_config.service_account node_config.shielded_instance_config node_config.windows_node_config node_config.workload_metadata_config node_creation_config node_locations node_pool node_pool.initial_node_count node_pool.max_pods_per_node node_pool.name node_pool.name_prefix node_pool.network_config.additional_node_network_configs.network@7.17- node_pool.network_config.additional_node_network_configs.subnetwork@7.17- node_pool.network_config.additional_node_network_configs@7.17- node_pool.network_config.additional_pod_network_configs.max_pods_per_node node_pool.network_config.pod_cidr_overprovision_config node_pool.network_config.pod_ipv4_cidr_block node_pool.network_config.pod_range node_pool.network_config.subnetwork@7.24- node_pool.node_config node_pool.node_config.confidential_nodes@-6.31 node_pool.node_config.gcfs_config@6.4- node_pool.node_config.guest_accelerator node_pool.node_config.guest_accelerator.gpu_driver_installation_config node_pool.node_config.local_ssd_count node_pool.node_config.metadata node_pool.node_config.min_cpu_platform node_pool.node_config.oauth_scopes node_pool.node_config.service_account node_pool.node_config.shielded_instance_config node_pool.node_config.windows_node_config node_pool_auto_config node_pool_defaults node_version notification_config pod_autoscaling private_cluster_config private_cluster_config.master_ipv4_cidr_block private_ipv6_google_access project protect_config rbac_binding_config release_channel security_posture_config service_external_ips_config subnetwork tpu_config vertical_pod_autoscaling workload_alts_config workload_identity_config | defaults deletion_protection=true enable_shielded_nodes=true ip_allocation_policy.stack_type=IPV4 network=default node_config.shielded_instance_config.enable_integrity_monitoring=true node_config.windows_node_config.osversion=OS_VERSION_UNSPECIFIED node_pool.management.auto_repair=true node_pool.management.auto_upgrade=true node_pool.node_config.shielded_instance_config.enable_integrity_monitoring=true node_pool.node_config.windows_node_config.osversion=OS_VERSION_UNSPECIFIED node_pool.upgrade_settings.strategy=SURGE | sets enable_k8s_beta_apis.enabled_apis node_config.oauth_scopes node_config.reservation_affinity.values node_config.sole_tenant_config.node_affinity node_pool.node_config.oauth_scopes node_pool.node_config.reservation_affinity.values node_pool.node_config.sole_tenant_config.node_affinity | loose confidential_nodes.confidential_instance_type datapath_provider=presence ip_allocation_policy.cluster_ipv4_cidr_block=cidr ip_allocation_policy.services_ipv4_cidr_block=cidr network=name node_config.confidential_nodes.confidential_instance_type node_config.guest_accelerator node_config.guest_accelerator.type=name node_config.labels node_config.oauth_scopes node_pool.network_config.pod_ipv4_cidr_block=cidr@6.39- node_pool.network_config.subnetwork=name@7.24- node_pool.node_config.confidential_nodes.confidential_instance_type node_pool.node_config.guest_accelerator.type=name node_pool.node_config.oauth_scopes private_cluster_config.enable_private_nodes private_cluster_config.private_endpoint_subnetwork subnetwork=name | arguments addons_config,allow_net_admin,anonymous_authentication_config,authenticator_groups_config,autopilot_cluster_policy_config,autopilot_privileged_admission,binary_authorization,cluster_autoscaling,cluster_ipv4_cidr,cluster_telemetry,confidential_nodes,control_plane_endpoints_config,cost_management_config,database_encryption,datapath_provider,dataplane_optimization_mode,default_max_pods_per_node,default_snat_status,deletion_policy,deletion_protection,description,desired_emulated_version,disable_l4_lb_firewall_reconciliation,dns_config,enable_autopilot,enable_cilium_clusterwide_network_policy,enable_fqdn_network_policy,enable_intranode_visibility,enable_k8s_beta_apis,enable_kubernetes_alpha,enable_l4_ilb_subsetting,enable_legacy_abac,enable_multi_networking,enable_shielded_nodes,enable_tpu,enterprise_config,fleet,gateway_api_config,gke_auto_upgrade_config,identity_service_config,ignore_node_count_changes,in_transit_encryption_config,initial_node_count,ip_allocation_policy,location,logging_config,logging_service,maintenance_policy,managed_machine_learning_diagnostics_config,managed_opentelemetry_config,master_auth,master_authorized_networks_config,mesh_certificates,min_master_version,monitoring_config,monitoring_service,name,network,network_performance_config,network_policy,networking_mode,node_config,node_creation_config,node_locations,node_pool,node_pool_auto_config,node_pool_defaults,node_version,notification_config,pod_autoscaling,pod_security_policy_config,private_cluster_config,private_ipv6_google_access,project,protect_config,rbac_binding_config,release_channel,remove_default_node_pool,resource_labels,resource_usage_export_config,rollback_safe_upgrade,secret_manager_config,secret_sync_config,security_posture_config,service_external_ips_config,skip_node_pool_refresh,subnetwork,tpu_config,user_managed_keys_config,vertical_pod_autoscaling,workload_alts_config,workload_identity_config addons_config=agent_sandbox_config,cloudrun_config,config_connector_config,dns_cache_config,gce_persistent_disk_csi_driver_config,gcp_filestore_csi_driver_config,gcs_fuse_csi_driver_config,gke_backup_agent_config,high_scale_checkpointing_config,horizontal_pod_autoscaling,http_load_balancing,istio_config,kalm_config,lustre_csi_driver_config,network_policy_config,node_readiness_config,parallelstore_csi_driver_config,pod_snapshot_config,ray_operator_config,slice_controller_config,slurm_operator_config,stateful_ha_config anonymous_authentication_config=mode authenticator_groups_config=security_group autopilot_cluster_policy_config=no_standard_node_pools,no_system_impersonation,no_system_mutation,no_unsafe_webhooks binary_authorization=enabled,evaluation_mode cluster_autoscaling=auto_provisioning_defaults,auto_provisioning_locations,autoscaling_profile,default_compute_class_enabled,enabled,resource_limits cluster_telemetry=type confidential_nodes=confidential_instance_type,enabled control_plane_endpoints_config=dns_endpoint_config,ip_endpoints_config cost_management_config=enabled database_encryption=key_name,state default_snat_status=disabled dns_config=additive_vpc_scope_dns_domain,cluster_dns,cluster_dns_domain,cluster_dns_scope enable_k8s_beta_apis=enabled_apis enterprise_config=desired_tier fleet=membership_type,project gateway_api_config=channel gke_auto_upgrade_config=patch_mode identity_service_config=enabled ip_allocation_policy=additional_ip_ranges_config,additional_pod_ranges_config,auto_ipam_config,cluster_ipv4_cidr_block,cluster_secondary_range_name,network_tier_config,pod_cidr_overprovision_config,services_ipv4_cidr_block,services_secondary_range_name,stack_type logging_config=enable_components maintenance_policy=daily_maintenance_window,disruption_budget,maintenance_exclusion,recurring_maintenance_window,recurring_window managed_machine_learning_diagnostics_config=enabled managed_opentelemetry_config=scope master_auth=client_certificate_config master_authorized_networks_config=cidr_blocks,gcp_public_cidrs_access_enabled,private_endpoint_enforcement_enabled mesh_certificates=enable_certificates monitoring_config=advanced_datapath_observability_config,enable_components,managed_prometheus network_performance_config=total_egress_bandwidth_tier network_policy=enabled,provider node_config=advanced_machine_features,boot_disk,boot_disk_kms_key,confidential_nodes,containerd_config,disk_size_gb,disk_type,enable_confidential_storage,ephemeral_storage_config,ephemeral_storage_local_ssd_config,fast_socket,flex_start,gcfs_config,gpudirect_strategy,guest_accelerator,gvnic,host_maintenance_policy,image_type,kubelet_config,labels,linux_node_config,local_nvme_ssd_block_config,local_ssd_count,local_ssd_encryption_mode,logging_variant,machine_type,max_run_duration,metadata,min_cpu_platform,node_group,node_image_config,oauth_scopes,preemptible,reservation_affinity,resource_labels,resource_manager_tags,sandbox_config,secondary_boot_disks,service_account,shielded_instance_config,sole_tenant_config,spot,storage_pools,tags,taint,taint_config,windows_node_config,workload_metadata_config node_creation_config=node_creation_mode node_pool=autoscaling,ignore_node_count_changes,initial_node_count,maintenance_policy,management,max_pods_per_node,name,name_prefix,network_config,node_config,node_count,node_drain_config,node_locations,placement_policy,queued_provisioning,upgrade_settings,version node_pool_auto_config=linux_node_config,network_tags,node_kubelet_config,resource_manager_tags node_pool_defaults=node_config_defaults notification_config=pubsub pod_autoscaling=hpa_profile pod_security_policy_config=enabled private_cluster_config=enable_private_endpoint,enable_private_nodes,master_global_access_config,master_ipv4_cidr_block,private_endpoint_subnetwork protect_config=workload_config,workload_vulnerability_mode rbac_binding_config=enable_insecure_binding_system_authenticated,enable_insecure_binding_system_unauthenticated release_channel=channel resource_usage_export_config=bigquery_destination,enable_network_egress_metering,enable_resource_consumption_metering rollback_safe_upgrade=control_plane_soak_duration secret_manager_config=enabled,rotation_config secret_sync_config=enabled,rotation_config security_posture_config=mode,vulnerability_mode service_external_ips_config=enabled tpu_config=enabled,use_service_networking user_managed_keys_config=aggregation_ca,cluster_ca,control_plane_disk_encryption_key,etcd_api_ca,etcd_peer_ca,gkeops_etcd_backup_encryption_key,service_account_signing_keys,service_account_verification_keys vertical_pod_autoscaling=enabled workload_alts_config=enable_alts workload_identity_config=workload_pool | tagged | data cluster | unique | slow | cluster
 google_container_node_pool | always cluster initial_node_count location max_pods_per_node name name_prefix network_config.accelerator_network_profile network_config.additional_node_network_configs network_config.additional_pod_network_configs network_config.create_pod_range network_config.pod_ipv4_cidr_block network_config.pod_range network_config.subnetwork node_config.advanced_machine_features.enable_nested_virtualization node_config.advanced_machine_features.threads_per_core node_config.boot_disk_kms_key node_config.confidential_nodes.confidential_instance_type node_config.confidential_nodes.enabled@-6.31 node_config.enable_confidential_storage node_config.ephemeral_storage_config node_config.ephemeral_storage_local_ssd_config node_config.flex_start node_config.gcfs_config@-6.2 node_config.guest_accelerator node_config.gvnic@-6.33 node_config.host_maintenance_policy node_config.local_nvme_ssd_block_config node_config.local_ssd_count node_config.local_ssd_encryption_mode node_config.max_run_duration node_config.metadata node_config.min_cpu_platform node_config.node_group node_config.oauth_scopes node_config.preemptible node_config.reservation_affinity node_config.secondary_boot_disks node_config.service_account node_config.shielded_instance_config node_config.sole_tenant_config.node_affinity node_config.spot node_config.storage_pools@-6.36 node_config.windows_node_config@-6.36 placement_policy.policy_name project queued_provisioning | counted network_config.additional_node_network_configs network_config.additional_pod_network_configs network_config.pod_cidr_overprovision_config node_config node_config.advanced_machine_features node_config.confidential_nodes@-6.31 node_config.ephemeral_storage_config node_config.ephemeral_storage_local_ssd_config node_config.gcfs_config@-6.2 node_config.guest_accelerator node_config.guest_accelerator.gpu_driver_installation_config node_config.guest_accelerator.gpu_sharing_config node_config.gvnic@-6.33 node_config.host_maintenance_policy node_config.local_nvme_ssd_block_config node_config.reservation_affinity node_config.sandbox_config node_config.secondary_boot_disks node_config.shielded_instance_config node_config.sole_tenant_config node_config.sole_tenant_config.node_affinity placement_policy queued_provisioning | kept deletion_policy initial_node_count location management max_pods_per_node name name_prefix network_config network_config.additional_node_network_configs.network@7.17- network_config.additional_node_network_configs.subnetwork@7.17- network_config.additional_node_network_configs@7.17- network_config.additional_pod_network_configs.max_pods_per_node network_config.pod_cidr_overprovision_config network_config.pod_ipv4_cidr_block network_config.pod_range network_config.subnetwork@7.24- node_config node_config.confidential_nodes@-6.31 node_config.gcfs_config@6.4- node_config.guest_accelerator node_config.guest_accelerator.gpu_driver_installation_config node_config.local_ssd_count node_config.metadata node_config.min_cpu_platform node_config.oauth_scopes node_config.service_account node_config.shielded_instance_config node_config.windows_node_config node_count node_drain_config node_locations project upgrade_settings version | defaults node_config.shielded_instance_config.enable_integrity_monitoring=true node_config.windows_node_config.osversion=OS_VERSION_UNSPECIFIED | sets node_config.oauth_scopes node_config.reservation_affinity.values node_config.sole_tenant_config.node_affinity | loose network_config.pod_ipv4_cidr_block=cidr@6.39- network_config.subnetwork=name@7.24- node_config.confidential_nodes.confidential_instance_type node_config.guest_accelerator node_config.guest_accelerator.type=name node_config.oauth_scopes | arguments autoscaling,cluster,deletion_policy,ignore_node_count_changes,initial_node_count,location,maintenance_policy,management,max_pods_per_node,name,name_prefix,network_config,node_config,node_count,node_drain_config,node_locations,placement_policy,project,queued_provisioning,upgrade_settings,version autoscaling=location_policy,max_node_count,min_node_count,total_max_node_count,total_min_node_count maintenance_policy=exclusion_until_end_of_support management=auto_repair,auto_upgrade network_config=accelerator_network_profile,additional_node_network_configs,additional_pod_network_configs,create_pod_range,enable_private_nodes,network_performance_config,pod_cidr_overprovision_config,pod_ipv4_cidr_block,pod_range,subnetwork node_config=advanced_machine_features,boot_disk,boot_disk_kms_key,confidential_nodes,containerd_config,disk_size_gb,disk_type,enable_confidential_storage,ephemeral_storage_config,ephemeral_storage_local_ssd_config,fast_socket,flex_start,gcfs_config,gpudirect_strategy,guest_accelerator,gvnic,host_maintenance_policy,image_type,kubelet_config,labels,linux_node_config,local_nvme_ssd_block_config,local_ssd_count,local_ssd_encryption_mode,logging_variant,machine_type,max_run_duration,metadata,min_cpu_platform,node_group,node_image_config,oauth_scopes,preemptible,reservation_affinity,resource_labels,resource_manager_tags,sandbox_config,secondary_boot_disks,service_account,shielded_instance_config,sole_tenant_config,spot,storage_pools,tags,taint,taint_config,windows_node_config,workload_metadata_config node_drain_config=grace_termination_duration,pdb_timeout_duration,respect_pdb_during_node_pool_deletion placement_policy=policy_name,tpu_topology,type queued_provisioning=enabled upgrade_settings=blue_green_settings,max_surge,max_unavailable,strategy | unique | slow
+google_container_registry | unrated
+google_data_catalog_entry | unrated
+google_data_catalog_entry_group | unrated | data
+google_data_catalog_entry_group_iam_binding | unrated
+google_data_catalog_entry_group_iam_member | unrated
+google_data_catalog_entry_group_iam_policy | unrated
+google_data_catalog_policy_tag | unrated
 google_data_catalog_policy_tag_iam_binding | always condition policy_tag role | counted condition | loose policy_tag=name | arguments condition,members,policy_tag,role condition=description,expression,title
+google_data_catalog_policy_tag_iam_member | unrated
+google_data_catalog_policy_tag_iam_policy | unrated
+google_data_catalog_tag | unrated
+google_data_catalog_tag_template_iam_binding | unrated
+google_data_catalog_tag_template_iam_member | unrated
+google_data_catalog_tag_template_iam_policy | unrated
 google_data_catalog_taxonomy_iam_binding | always condition project region role taxonomy | counted condition | kept project region | loose taxonomy=name | arguments condition,members,project,region,role,taxonomy condition=description,expression,title
+google_data_catalog_taxonomy_iam_member | unrated
+google_data_catalog_taxonomy_iam_policy | unrated
+google_data_fusion_instance | unrated | data
+google_data_fusion_instance_iam_binding | unrated
+google_data_fusion_instance_iam_member | unrated
+google_data_fusion_instance_iam_policy | unrated
+google_data_lineage_config | unrated
+google_data_loss_prevention_deidentify_template | unrated
+google_data_loss_prevention_discovery_config | unrated
+google_data_loss_prevention_inspect_template | unrated
+google_data_loss_prevention_job_trigger | unrated
+google_data_loss_prevention_stored_info_type | unrated
+google_data_pipeline_pipeline | unrated
+google_database_migration_service_private_connection | unrated
+google_dataform_config | unrated
+google_dataform_folder | unrated | data
 google_dataform_repository | always name project region | kept deletion_policy@7.33- project | defaults deletion_policy=DELETE@-7.33 | arguments deletion_policy,display_name,git_remote_settings,kms_key_name,labels,name,npmrc_environment_variables_secret_version,project,region,service_account,workspace_compilation_overrides git_remote_settings=authentication_token_secret_version,default_branch,git_repository_link,ssh_authentication_config,url workspace_compilation_overrides=default_database,schema_suffix,table_prefix | tagged | data
+google_dataform_repository_iam_binding | unrated
+google_dataform_repository_iam_member | unrated
+google_dataform_repository_iam_policy | unrated
 google_dataform_repository_release_config | always name project region repository | kept deletion_policy project | arguments code_compilation_config,cron_schedule,deletion_policy,disabled,git_commitish,name,project,region,repository,time_zone code_compilation_config=assertion_schema,database_suffix,default_database,default_location,default_schema,schema_suffix,table_prefix,vars
 google_dataform_repository_workflow_config | always name project region repository | kept deletion_policy project | arguments cron_schedule,deletion_policy,disabled,invocation_config,name,project,region,release_config,repository,time_zone invocation_config=fully_refresh_incremental_tables_enabled,included_tags,included_targets,service_account,transitive_dependencies_included,transitive_dependents_included
+google_dataform_team_folder | unrated | data
+google_dataplex_aspect_type | unrated
 google_dataplex_aspect_type_iam_binding | always aspect_type_id condition location project role | counted condition | kept location project | loose aspect_type_id=name | arguments aspect_type_id,condition,location,members,project,role condition=description,expression,title
+google_dataplex_aspect_type_iam_member | unrated
+google_dataplex_aspect_type_iam_policy | unrated
+google_dataplex_asset | unrated
+google_dataplex_asset_iam_binding | unrated
+google_dataplex_asset_iam_member | unrated
+google_dataplex_asset_iam_policy | unrated
+google_dataplex_data_asset | unrated
+google_dataplex_data_product | unrated
+google_dataplex_data_product_data_asset | unrated
+google_dataplex_data_product_iam_binding | unrated
+google_dataplex_data_product_iam_member | unrated
+google_dataplex_data_product_iam_policy | unrated
+google_dataplex_datascan_iam_binding | unrated
+google_dataplex_datascan_iam_member | unrated
+google_dataplex_datascan_iam_policy | unrated
+google_dataplex_entry | unrated
+google_dataplex_entry_group | unrated | data
+google_dataplex_entry_group_iam_binding | unrated
+google_dataplex_entry_group_iam_member | unrated
+google_dataplex_entry_group_iam_policy | unrated
+google_dataplex_entry_link | unrated
+google_dataplex_entry_type | unrated
+google_dataplex_entry_type_iam_binding | unrated
+google_dataplex_entry_type_iam_member | unrated
+google_dataplex_entry_type_iam_policy | unrated
+google_dataplex_glossary | unrated | data
+google_dataplex_glossary_category | unrated
+google_dataplex_glossary_iam_binding | unrated
+google_dataplex_glossary_iam_member | unrated
+google_dataplex_glossary_iam_policy | unrated
+google_dataplex_glossary_term | unrated
+google_dataplex_lake_iam_binding | unrated
+google_dataplex_lake_iam_member | unrated
+google_dataplex_lake_iam_policy | unrated
+google_dataplex_metadata_feed | unrated
+google_dataplex_task | unrated
+google_dataplex_task_iam_binding | unrated
+google_dataplex_task_iam_member | unrated
+google_dataplex_task_iam_policy | unrated
+google_dataplex_zone_iam_binding | unrated
+google_dataplex_zone_iam_member | unrated
+google_dataplex_zone_iam_policy | unrated
+google_dataproc_autoscaling_policy | unrated
+google_dataproc_autoscaling_policy_iam_binding | unrated
+google_dataproc_autoscaling_policy_iam_member | unrated
+google_dataproc_autoscaling_policy_iam_policy | unrated
+google_dataproc_batch | unrated
 google_dataproc_cluster | always cluster_config.auxiliary_node_groups cluster_config.cluster_tier cluster_config.cluster_type cluster_config.dataproc_metric_config cluster_config.endpoint_config cluster_config.engine cluster_config.gce_cluster_config cluster_config.initialization_action cluster_config.master_config cluster_config.metastore_config cluster_config.preemptible_worker_config.disk_config cluster_config.preemptible_worker_config.instance_flexibility_policy cluster_config.preemptible_worker_config.preemptibility cluster_config.software_config.image_version cluster_config.software_config.override_properties cluster_config.staging_bucket cluster_config.temp_bucket cluster_config.worker_config.accelerators cluster_config.worker_config.disk_config cluster_config.worker_config.image_uri cluster_config.worker_config.instance_flexibility_policy cluster_config.worker_config.machine_type cluster_config.worker_config.min_cpu_platform name project region virtual_cluster_config | counted cluster_config.auxiliary_node_groups.node_group.node_group_config.accelerators cluster_config.initialization_action cluster_config.master_config.accelerators cluster_config.master_config.instance_flexibility_policy.instance_selection_list cluster_config.master_config.instance_flexibility_policy.instance_selection_list.disk_config cluster_config.preemptible_worker_config.instance_flexibility_policy.instance_selection_list cluster_config.preemptible_worker_config.instance_flexibility_policy.instance_selection_list.disk_config cluster_config.preemptible_worker_config.instance_flexibility_policy.provisioning_model_mix cluster_config.worker_config.accelerators cluster_config.worker_config.instance_flexibility_policy.instance_selection_list cluster_config.worker_config.instance_flexibility_policy.instance_selection_list.disk_config | kept cluster_config cluster_config.auxiliary_node_groups cluster_config.auxiliary_node_groups.node_group.node_group_config cluster_config.auxiliary_node_groups.node_group_id cluster_config.cluster_tier cluster_config.cluster_type cluster_config.dataproc_metric_config cluster_config.endpoint_config cluster_config.engine cluster_config.gce_cluster_config cluster_config.gce_cluster_config.confidential_instance_config cluster_config.gce_cluster_config.metadata@6.45- cluster_config.gce_cluster_config.network cluster_config.gce_cluster_config.node_group_affinity cluster_config.gce_cluster_config.reservation_affinity cluster_config.gce_cluster_config.resource_manager_tags cluster_config.gce_cluster_config.service_account_scopes cluster_config.gce_cluster_config.shielded_instance_config cluster_config.gce_cluster_config.zone cluster_config.master_config cluster_config.master_config.disk_config cluster_config.master_config.disk_config.boot_disk_size_gb cluster_config.master_config.disk_config.num_local_ssds cluster_config.master_config.image_uri cluster_config.master_config.instance_flexibility_policy cluster_config.master_config.instance_flexibility_policy.instance_selection_list cluster_config.master_config.machine_type cluster_config.master_config.min_cpu_platform cluster_config.master_config.num_instances cluster_config.preemptible_worker_config.disk_config cluster_config.preemptible_worker_config.disk_config.boot_disk_size_gb cluster_config.preemptible_worker_config.disk_config.num_local_ssds cluster_config.preemptible_worker_config.instance_flexibility_policy cluster_config.preemptible_worker_config.instance_flexibility_policy.instance_selection_list cluster_config.software_config.image_version cluster_config.temp_bucket cluster_config.worker_config.disk_config cluster_config.worker_config.disk_config.boot_disk_size_gb cluster_config.worker_config.disk_config.num_local_ssds cluster_config.worker_config.image_uri cluster_config.worker_config.instance_flexibility_policy cluster_config.worker_config.instance_flexibility_policy.instance_selection_list cluster_config.worker_config.machine_type cluster_config.worker_config.min_cpu_platform deletion_policy project virtual_cluster_config virtual_cluster_config.auxiliary_services_config virtual_cluster_config.kubernetes_cluster_config virtual_cluster_config.kubernetes_cluster_config.kubernetes_software_config.properties | defaults cluster_config.auxiliary_node_groups.node_group.node_group_config=? cluster_config.initialization_action.timeout_sec=300 cluster_config.master_config.disk_config.boot_disk_type=pd-standard cluster_config.master_config.instance_flexibility_policy.instance_selection_list=? cluster_config.preemptible_worker_config.disk_config.boot_disk_type=pd-standard cluster_config.preemptible_worker_config.instance_flexibility_policy.instance_selection_list=? cluster_config.preemptible_worker_config.preemptibility=PREEMPTIBLE cluster_config.worker_config.disk_config.boot_disk_type=pd-standard cluster_config.worker_config.instance_flexibility_policy.instance_selection_list=? graceful_decommission_timeout=0s region=global virtual_cluster_config.kubernetes_cluster_config.gke_cluster_config.node_pool_target=? | sets cluster_config.auxiliary_node_groups.node_group.node_group_config.accelerators cluster_config.dataproc_metric_config.metrics.metric_overrides cluster_config.gce_cluster_config.reservation_affinity.values cluster_config.gce_cluster_config.service_account_scopes cluster_config.gce_cluster_config.tags cluster_config.master_config.accelerators cluster_config.worker_config.accelerators virtual_cluster_config.kubernetes_cluster_config.gke_cluster_config.node_pool_target.node_pool_config.locations virtual_cluster_config.kubernetes_cluster_config.gke_cluster_config.node_pool_target.roles | loose cluster_config.gce_cluster_config.network=name cluster_config.gce_cluster_config.node_group_affinity.node_group_uri=name cluster_config.gce_cluster_config.service_account_scopes cluster_config.gce_cluster_config.subnetwork=name cluster_config.software_config.image_version virtual_cluster_config.kubernetes_cluster_config.kubernetes_software_config.properties | arguments cluster_config,deletion_policy,graceful_decommission_timeout,labels,name,project,region,virtual_cluster_config cluster_config=autoscaling_config,auxiliary_node_groups,cluster_tier,cluster_type,dataproc_metric_config,encryption_config,endpoint_config,engine,gce_cluster_config,initialization_action,lifecycle_config,master_config,metastore_config,preemptible_worker_config,security_config,software_config,staging_bucket,temp_bucket,worker_config virtual_cluster_config=auxiliary_services_config,kubernetes_cluster_config,staging_bucket | tagged
+google_dataproc_cluster_iam_binding | unrated
+google_dataproc_cluster_iam_member | unrated
+google_dataproc_cluster_iam_policy | unrated
+google_dataproc_gdc_application_environment | unrated
+google_dataproc_gdc_spark_application | unrated
+google_dataproc_job | unrated
+google_dataproc_job_iam_binding | unrated
+google_dataproc_job_iam_member | unrated
+google_dataproc_job_iam_policy | unrated
+google_dataproc_metastore_database_iam_binding | unrated
+google_dataproc_metastore_database_iam_member | unrated
+google_dataproc_metastore_database_iam_policy | unrated
+google_dataproc_metastore_federation | unrated
+google_dataproc_metastore_federation_iam_binding | unrated
+google_dataproc_metastore_federation_iam_member | unrated
+google_dataproc_metastore_federation_iam_policy | unrated
+google_dataproc_metastore_service | unrated | data
+google_dataproc_metastore_service_iam_binding | unrated
+google_dataproc_metastore_service_iam_member | unrated
+google_dataproc_metastore_service_iam_policy | unrated
+google_dataproc_metastore_table_iam_binding | unrated
+google_dataproc_metastore_table_iam_member | unrated
+google_dataproc_metastore_table_iam_policy | unrated
+google_dataproc_session_template | unrated
+google_dataproc_workflow_template | unrated
+google_datastream_connection_profile | unrated
+google_datastream_private_connection | unrated
+google_developer_connect_account_connector | unrated
+google_developer_connect_connection | unrated
+google_developer_connect_git_repository_link | unrated
+google_developer_connect_insights_config | unrated
+google_dialogflow_agent | unrated | data
+google_dialogflow_conversation_profile | unrated
+google_dialogflow_cx_agent | unrated | data
+google_dialogflow_cx_entity_type | unrated
+google_dialogflow_cx_environment | unrated
+google_dialogflow_cx_flow | unrated
+google_dialogflow_cx_generative_settings | unrated
+google_dialogflow_cx_generator | unrated
+google_dialogflow_cx_intent | unrated
+google_dialogflow_cx_page | unrated
+google_dialogflow_cx_playbook | unrated
+google_dialogflow_cx_security_settings | unrated
+google_dialogflow_cx_test_case | unrated
+google_dialogflow_cx_tool | unrated
+google_dialogflow_cx_tool_version | unrated
+google_dialogflow_cx_webhook | unrated
+google_dialogflow_encryption_spec | unrated
+google_dialogflow_entity_type | unrated
+google_dialogflow_environment | unrated
+google_dialogflow_fulfillment | unrated
+google_dialogflow_generator | unrated
+google_dialogflow_intent | unrated
+google_dialogflow_sip_trunk | unrated
+google_discovery_engine_acl_config | unrated
+google_discovery_engine_assistant | unrated
+google_discovery_engine_control | unrated
 google_discovery_engine_data_store | always acl_enabled content_config data_store_id industry_vertical location project solution_types | counted advanced_site_search_config document_processing_config | kept advanced_site_search_config@7.13- deletion_policy project | arguments acl_enabled,advanced_site_search_config,content_config,create_advanced_site_search,data_store_id,deletion_policy,display_name,document_processing_config,industry_vertical,kms_key_name,location,project,skip_default_schema_creation,solution_types advanced_site_search_config=disable_automatic_refresh,disable_initial_index document_processing_config=chunking_config,default_parsing_config,parsing_config_overrides | data
+google_discovery_engine_license_config | unrated
+google_discovery_engine_schema | unrated
 google_discovery_engine_search_engine | always app_type collection_id common_config data_store_ids@-6.26 engine_id industry_vertical location project search_engine_config.required_subscription_tier | counted common_config | kept deletion_policy features@7.24- knowledge_graph_config@7.24- project search_engine_config.required_subscription_tier | defaults industry_vertical=GENERIC | arguments app_type,collection_id,common_config,data_store_ids,deletion_policy,disable_analytics,display_name,engine_id,features,industry_vertical,kms_key_name,knowledge_graph_config,location,project,search_engine_config common_config=company_name knowledge_graph_config=cloud_knowledge_graph_types,enable_cloud_knowledge_graph,enable_private_knowledge_graph,feature_config search_engine_config=required_subscription_tier,search_add_ons,search_tier
+google_discovery_engine_search_engine_iam_binding | unrated
+google_discovery_engine_search_engine_iam_member | unrated
+google_discovery_engine_search_engine_iam_policy | unrated
+google_discovery_engine_serving_config | unrated
+google_discovery_engine_sitemap | unrated
+google_discovery_engine_target_site | unrated
+google_discovery_engine_widget_config | unrated
 google_dns_managed_zone | always dns_name name project reverse_lookup visibility | counted service_directory_config | kept cloud_logging_config deletion_policy dnssec_config@6.4- project | defaults description=ManagedbyTerraform visibility=public | hashed forwarding_config.target_name_servers=ipv4_address private_visibility_config.networks=network_url | arguments cloud_logging_config,deletion_policy,description,dns_name,dnssec_config,force_destroy,forwarding_config,labels,name,peering_config,private_visibility_config,project,reverse_lookup,service_directory_config,visibility cloud_logging_config=enable_logging dnssec_config=default_key_specs,kind,non_existence,state forwarding_config=target_name_servers peering_config=target_network private_visibility_config=gke_clusters,networks service_directory_config=namespace | tagged | data zone | spared forwarding_config peering_config | unique
+google_dns_managed_zone_iam_binding | unrated
+google_dns_managed_zone_iam_member | unrated
+google_dns_managed_zone_iam_policy | unrated
 google_dns_policy | always dns64_config name project | counted dns64_config dns64_config.scope | kept deletion_policy dns64_config project | defaults description=ManagedbyTerraform | hashed alternative_name_server_config.target_name_servers=ipv4_address networks=network_url | arguments alternative_name_server_config,deletion_policy,description,dns64_config,enable_inbound_forwarding,enable_logging,name,networks,project alternative_name_server_config=target_name_servers dns64_config=scope networks=network_url | unique
 google_dns_record_set | always managed_zone name project routing_policy.health_check | kept deletion_policy project | loose managed_zone=name | arguments deletion_policy,managed_zone,name,project,routing_policy,rrdatas,ttl,type routing_policy=enable_geo_fencing,geo,health_check,primary_backup,wrr | unique
+google_dns_response_policy | unrated
+google_dns_response_policy_rule | unrated
+google_document_ai_processor | unrated | data
+google_document_ai_processor_default_version | unrated
+google_document_ai_schema | unrated
+google_document_ai_warehouse_document_schema | unrated
+google_edgecontainer_cluster | unrated | data cluster
+google_edgecontainer_node_pool | unrated
+google_edgecontainer_vpn_connection | unrated
+google_edgenetwork_interconnect_attachment | unrated
+google_edgenetwork_network | unrated
+google_edgenetwork_subnet | unrated
+google_endpoints_service | unrated
+google_endpoints_service_consumers_iam_binding | unrated
+google_endpoints_service_consumers_iam_member | unrated
+google_endpoints_service_consumers_iam_policy | unrated
+google_endpoints_service_iam_binding | unrated
+google_endpoints_service_iam_member | unrated
+google_endpoints_service_iam_policy | unrated
 google_essential_contacts_contact | always email parent | kept deletion_policy | arguments deletion_policy,email,language_tag,notification_category_subscriptions,parent
+google_eventarc_channel | unrated
+google_eventarc_enrollment | unrated
+google_eventarc_google_api_source | unrated
+google_eventarc_google_channel_config | unrated
+google_eventarc_message_bus | unrated
+google_eventarc_pipeline | unrated
 google_eventarc_trigger | always channel location matching_criteria.attribute@6.21- matching_criteria.value@6.21- name project transport | sometimes matching_criteria.operator@6.21- | counted transport transport.pubsub | kept deletion_policy event_data_content_type project transport | sets matching_criteria | loose channel=name name=name@6.21- project=name@-6.21 transport.pubsub.topic=name | arguments channel,deletion_policy,destination,event_data_content_type,labels,location,matching_criteria,name,project,retry_policy,service_account,transport destination=cloud_run_service,gke,http_endpoint,network_config,workflow matching_criteria=attribute,operator,value retry_policy=max_attempts transport=pubsub | tagged | unique
 google_filestore_backup | always location name project source_file_share tags | kept deletion_policy project | arguments deletion_policy,description,labels,location,name,project,source_file_share,source_instance,tags | tagged | data
 google_filestore_instance | always directory_services@-7.13 file_shares.name file_shares.source_backup file_shares.source_backupdr_backup kms_key_name location networks project protocol tags tier zone | counted directory_services.ldap@-7.13 directory_services@-7.13 initial_replication networks | kept deletion_policy location networks.reserved_ip_range project zone | defaults desired_replica_state=READY initial_replication.role=STANDBY networks.connect_mode=DIRECT_PEERING protocol=NFS_V3 | loose networks.network=name | arguments deletion_policy,deletion_protection_enabled,deletion_protection_reason,description,desired_replica_state,directory_services,file_shares,initial_replication,kms_key_name,labels,location,name,networks,performance_config,project,protocol,tags,tier,zone directory_services=ldap file_shares=capacity_gb,name,nfs_export_options,source_backup,source_backupdr_backup initial_replication=replicas,role networks=connect_mode,modes,network,psc_config,reserved_ip_range performance_config=fixed_iops,iops_per_tb | tagged | data
+google_filestore_snapshot | unrated | data
+google_firebase_ai_logic_config | unrated
+google_firebase_ai_logic_prompt_template | unrated
+google_firebase_ai_logic_prompt_template_lock | unrated
+google_firebase_app_check_app_attest_config | unrated
+google_firebase_app_check_debug_token | unrated
+google_firebase_app_check_device_check_config | unrated
+google_firebase_app_check_play_integrity_config | unrated
+google_firebase_app_check_recaptcha_enterprise_config | unrated
+google_firebase_app_check_recaptcha_v3_config | unrated
+google_firebase_app_check_resource_policy | unrated
+google_firebase_app_check_service_config | unrated
+google_firebase_app_hosting_backend | unrated
+google_firebase_app_hosting_build | unrated
+google_firebase_app_hosting_default_domain | unrated
+google_firebase_app_hosting_domain | unrated
+google_firebase_app_hosting_traffic | unrated
+google_firebase_database_instance | unrated | data
+google_firebase_hosting_channel | unrated
+google_firebase_hosting_custom_domain | unrated
+google_firebase_hosting_release | unrated
+google_firebase_hosting_site | unrated | data
+google_firebase_hosting_version | unrated
+google_firebase_project | unrated
+google_firebase_remote_config_remote_config | unrated
+google_firebase_storage_bucket | unrated
+google_firebaserules_release | unrated
+google_firebaserules_ruleset | unrated
+google_firestore_backup_schedule | unrated
 google_firestore_database | always cmek_config database_edition firestore_data_access_mode location_id mongodb_compatible_data_access_mode name project realtime_updates_mode tags | counted cmek_config | kept app_engine_integration_mode concurrency_mode database_edition delete_protection_state deletion_policy@7.33- firestore_data_access_mode mongodb_compatible_data_access_mode project realtime_updates_mode | defaults deletion_policy=ABANDON@-7.33 point_in_time_recovery_enablement=POINT_IN_TIME_RECOVERY_DISABLED | arguments app_engine_integration_mode,cmek_config,concurrency_mode,database_edition,delete_protection_state,deletion_policy,firestore_data_access_mode,location_id,mongodb_compatible_data_access_mode,name,point_in_time_recovery_enablement,project,realtime_updates_mode,tags,type cmek_config=kms_key_name | data | unique
+google_firestore_document | unrated
+google_firestore_field | unrated
+google_firestore_index | unrated
+google_firestore_user_creds | unrated
 google_folder | always tags | kept deletion_policy | defaults deletion_protection=true | arguments deletion_policy,deletion_protection,display_name,parent,tags
+google_folder_access_approval_settings | unrated
+google_folder_iam_audit_config | unrated
 google_folder_iam_binding | always condition folder role | counted condition | arguments condition,folder,members,role condition=description,expression,title
 google_folder_iam_member | always condition folder member role | counted condition | arguments condition,folder,member,role condition=description,expression,title
+google_folder_iam_policy | unrated
+google_folder_organization_policy | unrated
+google_folder_service_identity | unrated
+google_gemini_code_repository_index | unrated
+google_gemini_code_tools_setting | unrated
+google_gemini_code_tools_setting_binding | unrated
+google_gemini_data_sharing_with_google_setting | unrated
+google_gemini_data_sharing_with_google_setting_binding | unrated
+google_gemini_gemini_gcp_enablement_setting | unrated
+google_gemini_gemini_gcp_enablement_setting_binding | unrated
+google_gemini_logging_setting | unrated
+google_gemini_logging_setting_binding | unrated
+google_gemini_release_channel_setting | unrated
+google_gemini_release_channel_setting_binding | unrated
+google_gemini_repository_group | unrated
+google_gemini_repository_group_iam_binding | unrated
+google_gemini_repository_group_iam_member | unrated
+google_gemini_repository_group_iam_policy | unrated
+google_gke_backup_backup_channel | unrated
+google_gke_backup_backup_plan | unrated | data
+google_gke_backup_backup_plan_iam_binding | unrated
+google_gke_backup_backup_plan_iam_member | unrated
+google_gke_backup_backup_plan_iam_policy | unrated
+google_gke_backup_restore_channel | unrated
+google_gke_backup_restore_plan | unrated
+google_gke_backup_restore_plan_iam_binding | unrated
+google_gke_backup_restore_plan_iam_member | unrated
+google_gke_backup_restore_plan_iam_policy | unrated
 google_gke_hub_feature | always location name project | kept deletion_policy project | loose name=name | arguments deletion_policy,fleet_default_member_config,labels,location,name,project,spec fleet_default_member_config=configmanagement,mesh,policycontroller spec=clusterupgrade,fleetobservability,multiclusteringress,rbacrolebindingactuation,workloadidentity | tagged
+google_gke_hub_feature_iam_binding | unrated
+google_gke_hub_feature_iam_member | unrated
+google_gke_hub_feature_iam_policy | unrated
 google_gke_hub_feature_membership | always feature location membership membership_location project | kept deletion_policy project | loose feature=name membership=name project=name | arguments configmanagement,deletion_policy,feature,location,membership,membership_location,mesh,policycontroller,project configmanagement=binauthz,config_sync,hierarchy_controller,management,policy_controller,version mesh=control_plane,management policycontroller=policy_controller_hub_config,version
+google_gke_hub_fleet | unrated
 google_gke_hub_membership | always authority endpoint location membership_id project | counted endpoint endpoint.gke_cluster | kept deletion_policy project | defaults location=global | loose endpoint.gke_cluster.resource_link=name | arguments authority,deletion_policy,description,endpoint,labels,location,membership_id,project authority=issuer endpoint=gke_cluster | tagged
+google_gke_hub_membership_binding | unrated
+google_gke_hub_membership_iam_binding | unrated
+google_gke_hub_membership_iam_member | unrated
+google_gke_hub_membership_iam_policy | unrated
+google_gke_hub_membership_rbac_role_binding | unrated
+google_gke_hub_namespace | unrated | data contents
+google_gke_hub_rollout_sequence | unrated
 google_gke_hub_scope | always project scope_id | kept deletion_policy project | arguments deletion_policy,labels,namespace_labels,project,scope_id | tagged
 google_gke_hub_scope_iam_binding | always condition project role scope_id | counted condition | kept project | loose scope_id=name | arguments condition,members,project,role,scope_id condition=description,expression,title
 google_gke_hub_scope_iam_member | always condition member project role scope_id | counted condition | kept project | loose scope_id=name | arguments condition,member,project,role,scope_id condition=description,expression,title
+google_gke_hub_scope_iam_policy | unrated
 google_gke_hub_scope_rbac_role_binding | always project scope_id scope_rbac_role_binding_id | kept deletion_policy project | arguments deletion_policy,group,labels,project,role,scope_id,scope_rbac_role_binding_id,user role=custom_role,predefined_role | tagged
+google_gkeonprem_bare_metal_cluster | unrated | data cluster
+google_gkeonprem_bare_metal_node_pool | unrated
+google_gkeonprem_vmware_cluster | unrated | data cluster
+google_gkeonprem_vmware_node_pool | unrated
+google_healthcare_consent_store | unrated | data
+google_healthcare_consent_store_iam_binding | unrated
+google_healthcare_consent_store_iam_member | unrated
+google_healthcare_consent_store_iam_policy | unrated
 google_healthcare_dataset | always encryption_spec location name project | counted encryption_spec | kept deletion_policy encryption_spec project time_zone | arguments deletion_policy,encryption_spec,location,name,project,time_zone encryption_spec=kms_key_name | data
+google_healthcare_dataset_iam_binding | unrated
+google_healthcare_dataset_iam_member | unrated
+google_healthcare_dataset_iam_policy | unrated
 google_healthcare_dicom_store | always dataset name | kept deletion_policy | loose dataset=name | arguments dataset,deletion_policy,labels,name,notification_config,stream_configs notification_config=pubsub_topic,send_for_bulk_import stream_configs=bigquery_destination | tagged | data
+google_healthcare_dicom_store_iam_binding | unrated
+google_healthcare_dicom_store_iam_member | unrated
+google_healthcare_dicom_store_iam_policy | unrated
 google_healthcare_fhir_store | always dataset disable_referential_integrity disable_resource_versioning enable_history_import name version | kept complex_data_type_reference_parsing deletion_policy | defaults version=STU3 | loose dataset=name | arguments complex_data_type_reference_parsing,consent_config,dataset,default_search_handling_strict,deletion_policy,disable_referential_integrity,disable_resource_versioning,enable_history_import,enable_history_modifications,enable_update_create,labels,name,notification_config,notification_configs,stream_configs,validation_config,version consent_config=access_determination_log_config,access_enforced,consent_header_handling,version notification_config=pubsub_topic notification_configs=pubsub_topic,send_full_resource,send_previous_resource_on_delete stream_configs=bigquery_destination,resource_types validation_config=disable_fhirpath_validation,disable_profile_validation,disable_reference_type_validation,disable_required_field_validation,enabled_implementation_guides | tagged | data
+google_healthcare_fhir_store_iam_binding | unrated
+google_healthcare_fhir_store_iam_member | unrated
+google_healthcare_fhir_store_iam_policy | unrated
+google_healthcare_hl7_v2_store | unrated | data
+google_healthcare_hl7_v2_store_iam_binding | unrated
+google_healthcare_hl7_v2_store_iam_member | unrated
+google_healthcare_hl7_v2_store_iam_policy | unrated
+google_healthcare_pipeline_job | unrated
+google_iam_access_boundary_policy | unrated
 google_iam_deny_policy | always name parent | kept deletion_policy | arguments deletion_policy,display_name,name,parent,rules rules=deny_rule,description | unique
+google_iam_folder_access_policy | unrated
+google_iam_folders_policy_binding | unrated
+google_iam_oauth_client | unrated
+google_iam_oauth_client_credential | unrated
+google_iam_organization_access_policy | unrated
+google_iam_organizations_policy_binding | unrated
+google_iam_principal_access_boundary_policy | unrated
+google_iam_project_access_policy | unrated
+google_iam_projects_policy_binding | unrated
+google_iam_workforce_pool | unrated
+google_iam_workforce_pool_iam_binding | unrated
+google_iam_workforce_pool_iam_member | unrated
+google_iam_workforce_pool_iam_policy | unrated
+google_iam_workforce_pool_provider | unrated
+google_iam_workforce_pool_provider_key | unrated
+google_iam_workforce_pool_provider_scim_token | unrated
 google_iam_workload_identity_pool | always project workload_identity_pool_id | kept deletion_policy mode@7.26- project | arguments attestation_rules,deletion_policy,description,disabled,display_name,inline_certificate_issuance_config,inline_trust_config,mode,project,workload_identity_pool_id attestation_rules=google_cloud_resource inline_certificate_issuance_config=ca_pools,key_algorithm,lifetime,rotation_window_percentage,use_default_shared_ca inline_trust_config=additional_trust_bundles
+google_iam_workload_identity_pool_iam_binding | unrated
+google_iam_workload_identity_pool_iam_member | unrated
+google_iam_workload_identity_pool_iam_policy | unrated
+google_iam_workload_identity_pool_managed_identity | unrated
+google_iam_workload_identity_pool_namespace | unrated
 google_iam_workload_identity_pool_provider | always project workload_identity_pool_id workload_identity_pool_provider_id | kept deletion_policy project | arguments attribute_condition,attribute_mapping,aws,deletion_policy,description,disabled,display_name,oidc,project,saml,workload_identity_pool_id,workload_identity_pool_provider_id,x509 aws=account_id oidc=allowed_audiences,issuer_uri,jwks_json saml=idp_metadata_xml x509=trust_store
+google_iap_agent_registry_agent_iam_binding | unrated
+google_iap_agent_registry_agent_iam_member | unrated
+google_iap_agent_registry_agent_iam_policy | unrated
+google_iap_agent_registry_endpoint_iam_binding | unrated
+google_iap_agent_registry_endpoint_iam_member | unrated
+google_iap_agent_registry_endpoint_iam_policy | unrated
+google_iap_agent_registry_iam_binding | unrated
+google_iap_agent_registry_iam_member | unrated
+google_iap_agent_registry_iam_policy | unrated
+google_iap_agent_registry_mcp_server_iam_binding | unrated
+google_iap_agent_registry_mcp_server_iam_member | unrated
+google_iap_agent_registry_mcp_server_iam_policy | unrated
+google_iap_app_engine_service_iam_binding | unrated
+google_iap_app_engine_service_iam_member | unrated
+google_iap_app_engine_service_iam_policy | unrated
+google_iap_app_engine_version_iam_binding | unrated
+google_iap_app_engine_version_iam_member | unrated
+google_iap_app_engine_version_iam_policy | unrated
+google_iap_brand | unrated
+google_iap_client | unrated
+google_iap_location_web_iam_binding | unrated
+google_iap_location_web_iam_member | unrated
+google_iap_location_web_iam_policy | unrated
+google_iap_settings | unrated
+google_iap_tunnel_dest_group | unrated
+google_iap_tunnel_dest_group_iam_binding | unrated
+google_iap_tunnel_dest_group_iam_member | unrated
+google_iap_tunnel_dest_group_iam_policy | unrated
+google_iap_tunnel_iam_binding | unrated
+google_iap_tunnel_iam_member | unrated
+google_iap_tunnel_iam_policy | unrated
+google_iap_tunnel_instance_iam_binding | unrated
+google_iap_tunnel_instance_iam_member | unrated
+google_iap_tunnel_instance_iam_policy | unrated
+google_iap_web_backend_service_iam_binding | unrated
+google_iap_web_backend_service_iam_member | unrated
 google_iap_web_backend_service_iam_policy | always project web_backend_service | kept project | loose web_backend_service=name | arguments policy_data,project,web_backend_service
+google_iap_web_cloud_run_service_iam_binding | unrated
+google_iap_web_cloud_run_service_iam_member | unrated
+google_iap_web_cloud_run_service_iam_policy | unrated
+google_iap_web_forwarding_rule_service_iam_binding | unrated
+google_iap_web_forwarding_rule_service_iam_member | unrated
+google_iap_web_forwarding_rule_service_iam_policy | unrated
+google_iap_web_iam_binding | unrated
+google_iap_web_iam_member | unrated
+google_iap_web_iam_policy | unrated
+google_iap_web_region_backend_service_iam_binding | unrated
+google_iap_web_region_backend_service_iam_member | unrated
+google_iap_web_region_backend_service_iam_policy | unrated
+google_iap_web_region_forwarding_rule_service_iam_binding | unrated
+google_iap_web_region_forwarding_rule_service_iam_member | unrated
+google_iap_web_region_forwarding_rule_service_iam_policy | unrated
+google_iap_web_type_app_engine_iam_binding | unrated
+google_iap_web_type_app_engine_iam_member | unrated
+google_iap_web_type_app_engine_iam_policy | unrated
+google_iap_web_type_compute_iam_binding | unrated
+google_iap_web_type_compute_iam_member | unrated
+google_iap_web_type_compute_iam_policy | unrated
+google_identity_platform_config | unrated
+google_identity_platform_default_supported_idp_config | unrated
+google_identity_platform_inbound_saml_config | unrated
+google_identity_platform_oauth_idp_config | unrated
+google_identity_platform_tenant | unrated | data
+google_identity_platform_tenant_default_supported_idp_config | unrated
+google_identity_platform_tenant_inbound_saml_config | unrated
+google_identity_platform_tenant_oauth_idp_config | unrated
+google_integration_connectors_connection | unrated
+google_integration_connectors_endpoint_attachment | unrated
+google_integration_connectors_managed_zone | unrated
+google_integrations_auth_config | unrated
+google_integrations_client | unrated | data
 google_kms_autokey_config | always folder | kept deletion_policy | loose folder@6.2- | arguments deletion_policy,folder,key_project,key_project_resolution_mode
 google_kms_crypto_key | always crypto_key_backend destroy_scheduled_duration import_only key_ring name purpose skip_initial_version_creation@-6.49 version_template.protection_level | kept crypto_key_backend deletion_policy destroy_scheduled_duration import_only key_access_justifications_policy version_template | defaults purpose=ENCRYPT_DECRYPT version_template.protection_level=SOFTWARE | loose key_ring | arguments crypto_key_backend,deletion_policy,destroy_scheduled_duration,import_only,key_access_justifications_policy,key_ring,labels,name,purpose,rotation_period,skip_initial_version_creation,version_template key_access_justifications_policy=allowed_access_reasons version_template=algorithm,protection_level | tagged | data key | unique
 google_kms_crypto_key_iam_binding | always condition crypto_key_id role | counted condition | arguments condition,crypto_key_id,members,role condition=description,expression,title
 google_kms_crypto_key_iam_member | always condition crypto_key_id member role | counted condition | arguments condition,crypto_key_id,member,role condition=description,expression,title
+google_kms_crypto_key_iam_policy | unrated
+google_kms_crypto_key_version | unrated | data key
+google_kms_ekm_connection | unrated
+google_kms_ekm_connection_iam_binding | unrated
+google_kms_ekm_connection_iam_member | unrated
+google_kms_ekm_connection_iam_policy | unrated
+google_kms_folder_kaj_policy_config | unrated
 google_kms_key_handle | always location name project resource_type_selector | kept project | arguments location,name,project,resource_type_selector | unique
 google_kms_key_ring | always location name project | kept project | arguments location,name,project | unique
 google_kms_key_ring_iam_binding | always condition key_ring_id role | counted condition | arguments condition,key_ring_id,members,role condition=description,expression,title
+google_kms_key_ring_iam_member | unrated
 google_kms_key_ring_iam_policy | always key_ring_id | arguments key_ring_id,policy_data
+google_kms_key_ring_import_job | unrated
+google_kms_organization_kaj_policy_config | unrated
+google_kms_project_autokey_config | unrated
+google_kms_project_kaj_policy_config | unrated
+google_kms_secret_ciphertext | unrated
+google_license_manager_configuration | unrated
+google_logging_billing_account_bucket_config | unrated
+google_logging_billing_account_exclusion | unrated
+google_logging_billing_account_sink | unrated
+google_logging_folder_bucket_config | unrated
+google_logging_folder_exclusion | unrated
+google_logging_folder_settings | unrated
+google_logging_folder_sink | unrated
 google_logging_linked_dataset | always bucket description link_id location parent | kept bigquery_dataset deletion_policy location parent | loose bucket=name parent=name | arguments bigquery_dataset,bucket,deletion_policy,description,link_id,location,parent
+google_logging_log_scope | unrated
+google_logging_log_view | unrated
 google_logging_log_view_iam_binding | always bucket condition location name parent role | counted condition | kept location | loose name=name | arguments bucket,condition,location,members,name,parent,role condition=description,expression,title | unique
+google_logging_log_view_iam_member | unrated
+google_logging_log_view_iam_policy | unrated
 google_logging_metric | always metric_descriptor.labels.key metric_descriptor.labels.value_type project | sometimes metric_descriptor.labels.description | kept deletion_policy metric_descriptor project | defaults metric_descriptor.labels.value_type=STRING | sets metric_descriptor.labels | arguments bucket_name,bucket_options,deletion_policy,description,disabled,filter,label_extractors,metric_descriptor,name,project,value_extractor bucket_options=explicit_buckets,exponential_buckets,linear_buckets metric_descriptor=display_name,labels,metric_kind,unit,value_type
+google_logging_organization_bucket_config | unrated
+google_logging_organization_exclusion | unrated
+google_logging_organization_settings | unrated
 google_logging_organization_sink | always name | kept bigquery_options deletion_policy | arguments bigquery_options,deletion_policy,description,destination,disabled,exclusions,filter,include_children,intercept_children,name,org_id bigquery_options=use_partitioned_tables exclusions=description,disabled,filter,name | unique
 google_logging_project_bucket_config | always bucket_id location project | kept deletion_policy description | defaults retention_days=30 | arguments bucket_id,cmek_settings,deletion_policy,description,enable_analytics,index_configs,location,locked,project,retention_days cmek_settings=kms_key_name index_configs=field_path,type | data | spared bucket_id=_Default,_Required
 google_logging_project_exclusion | always name project | kept project | arguments description,disabled,filter,name,project | unique
 google_logging_project_sink | always name project | refreshes writer_identity=bigquery_options,unique_writer_identity | kept bigquery_options deletion_policy project | defaults unique_writer_identity=true | arguments bigquery_options,custom_writer_identity,deletion_policy,description,destination,disabled,exclusions,filter,name,project,unique_writer_identity bigquery_options=use_partitioned_tables exclusions=description,disabled,filter,name | unique
+google_logging_saved_query | unrated
+google_looker_instance | unrated | data
+google_lustre_instance | unrated | data
+google_managed_kafka_acl | unrated
 google_managed_kafka_cluster | always cluster_id gcp_config.kms_key location project | kept deletion_policy project tls_config | loose gcp_config.kms_key | arguments broker_capacity_config,capacity_config,cluster_id,deletion_policy,gcp_config,labels,location,project,rebalance_config,tls_config broker_capacity_config=disk_size_gb,disk_size_gib capacity_config=memory_bytes,vcpu_count gcp_config=access_config,kms_key rebalance_config=mode tls_config=ssl_principal_mapping_rules,trust_config | tagged | data
+google_managed_kafka_connect_cluster | unrated
+google_managed_kafka_connector | unrated
+google_managed_kafka_topic | unrated | data
+google_memcache_instance | unrated
+google_memorystore_instance | unrated | data
+google_memorystore_instance_desired_user_created_endpoints | unrated
+google_migration_center_assets_export_job | unrated
+google_migration_center_discovery_client | unrated
+google_migration_center_group | unrated
+google_migration_center_import_data_file | unrated
+google_migration_center_import_job | unrated
+google_migration_center_preference_set | unrated
+google_migration_center_report | unrated
+google_migration_center_report_config | unrated
+google_migration_center_settings | unrated
+google_ml_engine_model | unrated | data
+google_model_armor_floorsetting | unrated
+google_model_armor_template | unrated
 google_monitoring_alert_policy | always project | kept deletion_policy project | defaults enabled=true | arguments alert_strategy,combiner,conditions,deletion_policy,display_name,documentation,enabled,notification_channels,project,severity,user_labels alert_strategy=auto_close,notification_channel_strategy,notification_prompts,notification_rate_limit conditions=condition_absent,condition_matched_log,condition_monitoring_query_language,condition_prometheus_query_language,condition_sql,condition_threshold,display_name documentation=content,links,mime_type,subject
+google_monitoring_custom_service | unrated
+google_monitoring_dashboard | unrated
+google_monitoring_group | unrated
+google_monitoring_metric_descriptor | unrated | data
+google_monitoring_monitored_project | unrated
 google_monitoring_notification_channel | always project | kept deletion_policy project | defaults enabled=true | secret sensitive_labels | arguments deletion_policy,description,display_name,enabled,force_delete,labels,project,sensitive_labels,type,user_labels sensitive_labels=auth_token,auth_token_wo,auth_token_wo_version,password,password_wo,password_wo_version,service_key,service_key_wo,service_key_wo_version
 google_monitoring_service | always basic_service.service_labels project service_id | counted basic_service | kept deletion_policy project | arguments basic_service,deletion_policy,display_name,project,service_id,user_labels basic_service=service_labels,service_type
 google_monitoring_slo | always project service slo_id | kept deletion_policy project slo_id | arguments basic_sli,calendar_period,deletion_policy,display_name,goal,project,request_based_sli,rolling_period_days,service,slo_id,user_labels,windows_based_sli basic_sli=availability,latency,location,method,version request_based_sli=distribution_cut,good_total_ratio windows_based_sli=good_bad_metric_filter,good_total_ratio_threshold,metric_mean_in_range,metric_sum_in_range,window_period
 google_monitoring_uptime_check_config | always checker_type http_check.auth_info.password_wo_version@-6.49 http_check.auth_info.password_wo_version@6.50- http_check.request_method monitored_resource project resource_group synthetic_monitor | counted monitored_resource resource_group synthetic_monitor synthetic_monitor.cloud_function_v2 | kept checker_type deletion_policy project | defaults http_check.request_method=GET period=300s | loose monitored_resource.labels resource_group.group_id=name | secret http_check | arguments checker_type,content_matchers,deletion_policy,display_name,http_check,log_check_failures,monitored_resource,period,project,resource_group,selected_regions,synthetic_monitor,tcp_check,timeout,user_labels content_matchers=content,json_path_matcher,matcher http_check=accepted_response_status_codes,auth_info,body,content_type,custom_content_type,headers,mask_headers,path,ping_config,port,request_method,service_agent_authentication,use_ssl,validate_ssl monitored_resource=labels,type resource_group=group_id,resource_type synthetic_monitor=cloud_function_v2 tcp_check=ping_config,port
+google_netapp_active_directory | unrated
+google_netapp_backup | unrated | data
+google_netapp_backup_policy | unrated
+google_netapp_backup_vault | unrated | data
+google_netapp_host_group | unrated
+google_netapp_kmsconfig | unrated
+google_netapp_storage_pool | unrated | data
 google_netapp_volume | always block_devices.os_type kerberos_enabled large_capacity@6.49- location name project protocols restore_parameters security_style share_name | counted restore_parameters | kept deletion_policy@7.33- project security_style smb_settings throughput_mibps unix_permissions | defaults deletion_policy=DEFAULT@-7.33 | arguments backup_config,block_devices,cache_parameters,capacity_gib,deletion_policy,description,export_policy,hybrid_replication_parameters,kerberos_enabled,labels,large_capacity,large_capacity_config,location,multiple_endpoints,name,project,protocols,restore_parameters,restricted_actions,security_style,share_name,smb_settings,snapshot_directory,snapshot_policy,storage_pool,throughput_mibps,tiering_policy,unix_permissions backup_config=backup_policies,backup_vault,scheduled_backup_enabled block_devices=host_groups,name,os_type cache_parameters=cache_config,enable_global_file_lock,peer_cluster_name,peer_ip_addresses,peer_svm_name,peer_volume_name,peering_command_expiry_time export_policy=rules hybrid_replication_parameters=cluster_location,description,hybrid_replication_type,labels,large_volume_constituent_count,peer_cluster_name,peer_ip_addresses,peer_svm_name,peer_volume_name,replication,replication_schedule large_capacity_config=constituent_count restore_parameters=source_backup,source_snapshot snapshot_policy=daily_schedule,enabled,hourly_schedule,monthly_schedule,weekly_schedule tiering_policy=cooling_threshold_days,hot_tier_bypass_mode_enabled,tier_action | tagged | data
+google_netapp_volume_quota_rule | unrated
+google_netapp_volume_snapshot | unrated | data
+google_network_connectivity_destination | unrated
+google_network_connectivity_gateway_advertised_route | unrated
 google_network_connectivity_group | always hub name project | kept deletion_policy project | loose hub=name name=name | arguments auto_accept,deletion_policy,description,hub,labels,name,project auto_accept=auto_accept_projects | tagged
 google_network_connectivity_hub | always name policy_mode preset_topology project | kept deletion_policy export_psc name policy_mode preset_topology project | loose name=name | arguments deletion_policy,description,export_psc,labels,name,policy_mode,preset_topology,project | tagged
+google_network_connectivity_hub_iam_binding | unrated
+google_network_connectivity_hub_iam_member | unrated
+google_network_connectivity_hub_iam_policy | unrated
+google_network_connectivity_internal_range | unrated
+google_network_connectivity_multicloud_data_transfer_config | unrated
+google_network_connectivity_policy_based_route | unrated
+google_network_connectivity_regional_endpoint | unrated
+google_network_connectivity_service_connection_policy | unrated
 google_network_connectivity_spoke | always gateway.ip_range_reservations group hub linked_interconnect_attachments.site_to_site_data_transfer linked_interconnect_attachments.uris linked_producer_vpc_network.exclude_export_ranges@-6.15 linked_producer_vpc_network.include_export_ranges@-6.15 linked_producer_vpc_network.network linked_producer_vpc_network.peering linked_router_appliance_instances.instances@-6.46 linked_router_appliance_instances.site_to_site_data_transfer linked_vpc_network.exclude_export_ranges@-6.15 linked_vpc_network.include_export_ranges@-6.15 linked_vpc_network.uri linked_vpn_tunnels.site_to_site_data_transfer linked_vpn_tunnels.uris location name project | counted gateway gateway.ip_range_reservations linked_interconnect_attachments@-6.14 linked_producer_vpc_network linked_router_appliance_instances.instances@-6.46 linked_router_appliance_instances@-6.14 linked_vpc_network@-6.49 linked_vpn_tunnels@-6.14 | kept deletion_policy group project | loose group=name@7.8- hub=name linked_producer_vpc_network.network=name linked_router_appliance_instances.instances.virtual_machine=name linked_vpc_network.uri=name name=name | arguments deletion_policy,description,gateway,group,hub,labels,linked_interconnect_attachments,linked_producer_vpc_network,linked_router_appliance_instances,linked_vpc_network,linked_vpn_tunnels,location,name,project gateway=capacity,ip_range_reservations linked_interconnect_attachments=exclude_export_ranges,exclude_import_ranges,include_export_ranges,include_import_ranges,site_to_site_data_transfer,uris linked_producer_vpc_network=exclude_export_ranges,include_export_ranges,network,peering linked_router_appliance_instances=exclude_export_ranges,exclude_import_ranges,include_export_ranges,include_import_ranges,instances,site_to_site_data_transfer linked_vpc_network=exclude_export_ranges,include_export_ranges,uri linked_vpn_tunnels=exclude_export_ranges,exclude_import_ranges,include_export_ranges,include_import_ranges,site_to_site_data_transfer,uris | tagged | unique
+google_network_connectivity_transport | unrated
+google_network_management_connectivity_test | unrated
+google_network_management_organization_vpc_flow_logs_config | unrated
+google_network_management_vpc_flow_logs_config | unrated
 google_network_security_address_group | always capacity@6.40- parent | kept deletion_policy purpose | arguments capacity,deletion_policy,description,items,labels,location,name,parent,purpose,type | tagged
+google_network_security_address_group_iam_binding | unrated
+google_network_security_address_group_iam_member | unrated
+google_network_security_address_group_iam_policy | unrated
+google_network_security_authorization_policy | unrated
+google_network_security_authz_policy | unrated
+google_network_security_backend_authentication_config | unrated
+google_network_security_client_tls_policy | unrated
+google_network_security_dns_threat_detector | unrated
+google_network_security_firewall_endpoint | unrated
+google_network_security_firewall_endpoint_association | unrated
+google_network_security_gateway_security_policy | unrated
+google_network_security_gateway_security_policy_rule | unrated
+google_network_security_intercept_deployment | unrated
+google_network_security_intercept_deployment_group | unrated
+google_network_security_intercept_endpoint_group | unrated
+google_network_security_intercept_endpoint_group_association | unrated
+google_network_security_mirroring_deployment | unrated
 google_network_security_mirroring_deployment_group | always location mirroring_deployment_group_id network project | kept deletion_policy project | arguments deletion_policy,description,labels,location,mirroring_deployment_group_id,network,project | tagged
+google_network_security_mirroring_endpoint | unrated
 google_network_security_mirroring_endpoint_group | always location mirroring_deployment_group mirroring_deployment_groups mirroring_endpoint_group_id project type | kept deletion_policy project | defaults type=DIRECT | arguments deletion_policy,description,labels,location,mirroring_deployment_group,mirroring_deployment_groups,mirroring_endpoint_group_id,project,type | tagged
+google_network_security_mirroring_endpoint_group_association | unrated
+google_network_security_sac_attachment | unrated
+google_network_security_sac_realm | unrated
 google_network_security_security_profile | always custom_mirroring_profile.mirroring_deployment_groups@-7.14 location name parent type | kept deletion_policy | defaults location=global | arguments custom_intercept_profile,custom_mirroring_profile,deletion_policy,description,labels,location,name,parent,threat_prevention_profile,type,url_filtering_profile custom_intercept_profile=intercept_endpoint_group custom_mirroring_profile=mirroring_deployment_groups,mirroring_endpoint_group threat_prevention_profile=antivirus_overrides,severity_overrides,threat_overrides url_filtering_profile=url_filters | tagged | unique
 google_network_security_security_profile_group | always location name parent | kept deletion_policy | defaults location=global | arguments custom_intercept_profile,custom_mirroring_profile,deletion_policy,description,labels,location,name,parent,threat_prevention_profile,url_filtering_profile | tagged
+google_network_security_server_tls_policy | unrated
 google_network_security_tls_inspection_policy | always project | kept deletion_policy project | defaults min_tls_version=TLS_VERSION_UNSPECIFIED@6.26- tls_feature_profile=PROFILE_UNSPECIFIED@6.26- | arguments ca_pool,custom_tls_features,deletion_policy,description,exclude_public_ca_set,location,min_tls_version,name,project,tls_feature_profile,trust_config
+google_network_security_ull_mirroring_collector | unrated
+google_network_security_ull_mirroring_collector_rule | unrated
+google_network_security_ull_mirroring_engine | unrated
+google_network_security_url_lists | unrated
+google_network_services_agent_gateway | unrated
+google_network_services_authz_extension | unrated
+google_network_services_edge_cache_keyset | unrated
+google_network_services_edge_cache_origin | unrated
+google_network_services_edge_cache_service | unrated
+google_network_services_endpoint_policy | unrated
+google_network_services_gateway | unrated
+google_network_services_grpc_route | unrated
+google_network_services_http_route | unrated
+google_network_services_lb_edge_extension | unrated
+google_network_services_lb_route_extension | unrated
+google_network_services_lb_traffic_extension | unrated
+google_network_services_mesh | unrated
+google_network_services_multicast_consumer_association | unrated
+google_network_services_multicast_domain | unrated
+google_network_services_multicast_domain_activation | unrated
+google_network_services_multicast_domain_group | unrated
+google_network_services_multicast_group_consumer_activation | unrated
+google_network_services_multicast_group_producer_activation | unrated
+google_network_services_multicast_group_range | unrated
+google_network_services_multicast_group_range_activation | unrated
+google_network_services_multicast_producer_association | unrated
+google_network_services_service_binding | unrated
+google_network_services_service_lb_policies | unrated
+google_network_services_tcp_route | unrated
+google_network_services_tls_route | unrated
+google_network_services_wasm_plugin | unrated
+google_notebooks_environment | unrated
+google_notebooks_instance | unrated | data
+google_notebooks_instance_iam_binding | unrated
+google_notebooks_instance_iam_member | unrated
+google_notebooks_instance_iam_policy | unrated
+google_notebooks_location | unrated
+google_notebooks_runtime | unrated | data
+google_notebooks_runtime_iam_binding | unrated
+google_notebooks_runtime_iam_member | unrated
+google_notebooks_runtime_iam_policy | unrated
+google_observability_folder_settings | unrated
+google_observability_organization_settings | unrated
+google_observability_project_settings | unrated
+google_observability_trace_scope | unrated
+google_oracle_database_autonomous_database | unrated | data
+google_oracle_database_cloud_exadata_infrastructure | unrated | data
+google_oracle_database_cloud_exadata_infrastructure_exascale_config | unrated
+google_oracle_database_cloud_vm_cluster | unrated | data
+google_oracle_database_db_system | unrated | data
+google_oracle_database_exadb_vm_cluster | unrated | data
+google_oracle_database_exascale_db_storage_vault | unrated | data
+google_oracle_database_goldengate_connection | unrated
+google_oracle_database_goldengate_connection_assignment | unrated
+google_oracle_database_odb_network | unrated
+google_oracle_database_odb_subnet | unrated
+google_org_policy_custom_constraint | unrated
 google_org_policy_policy | always name parent | kept deletion_policy | loose name=name parent=name | arguments deletion_policy,dry_run_spec,name,parent,spec dry_run_spec=inherit_from_parent,reset,rules spec=inherit_from_parent,reset,rules | unique
+google_organization_access_approval_settings | unrated
+google_organization_iam_audit_config | unrated
 google_organization_iam_binding | always condition org_id role | counted condition | arguments condition,members,org_id,role condition=description,expression,title
+google_organization_iam_custom_role | unrated
 google_organization_iam_member | always condition member org_id role | counted condition | arguments condition,member,org_id,role condition=description,expression,title
+google_organization_iam_policy | unrated
+google_organization_policy | unrated
+google_organization_service_identity | unrated
+google_os_config_guest_policies | unrated
+google_os_config_os_policy_assignment | unrated
+google_os_config_patch_deployment | unrated
+google_os_config_v2_policy_orchestrator | unrated
+google_os_config_v2_policy_orchestrator_for_folder | unrated
+google_os_config_v2_policy_orchestrator_for_organization | unrated
+google_os_login_ssh_public_key | unrated
+google_parallelstore_instance | unrated | data
+google_parameter_manager_parameter | unrated | data
+google_parameter_manager_parameter_version | unrated | data value | drifts parameter_data
+google_parameter_manager_regional_parameter | unrated | data
+google_parameter_manager_regional_parameter_version | unrated | data value | drifts parameter_data
+google_privateca_ca_pool | unrated | data key
 google_privateca_ca_pool_iam_binding | always ca_pool condition location project role | counted condition | kept location project | loose ca_pool=name | arguments ca_pool,condition,location,members,project,role condition=description,expression,title
+google_privateca_ca_pool_iam_member | unrated
+google_privateca_ca_pool_iam_policy | unrated
+google_privateca_certificate | unrated
 google_privateca_certificate_authority | always certificate_authority_id config gcs_bucket key_spec lifetime location pool project type | counted config config.subject_config config.subject_config.subject config.subject_config.subject_alt_name config.subject_key_id config.x509_config config.x509_config.additional_extensions config.x509_config.additional_extensions.object_id config.x509_config.ca_options config.x509_config.key_usage config.x509_config.key_usage.base_key_usage config.x509_config.key_usage.extended_key_usage config.x509_config.key_usage.unknown_extended_key_usages config.x509_config.name_constraints config.x509_config.policy_ids key_spec | kept deletion_policy project | defaults deletion_protection=true lifetime=315360000s type=SELF_SIGNED | arguments certificate_authority_id,config,deletion_policy,deletion_protection,desired_state,gcs_bucket,ignore_active_certificates_on_deletion,key_spec,labels,lifetime,location,pem_ca_certificate,pool,project,skip_grace_period,subordinate_config,type,user_defined_access_urls config=subject_config,subject_key_id,x509_config key_spec=algorithm,cloud_kms_key_version subordinate_config=certificate_authority,pem_issuer_chain user_defined_access_urls=aia_issuing_certificate_urls,crl_access_urls | tagged | data key
+google_privateca_certificate_template | unrated
+google_privateca_certificate_template_iam_binding | unrated
+google_privateca_certificate_template_iam_member | unrated
+google_privateca_certificate_template_iam_policy | unrated
 google_privileged_access_manager_entitlement | always entitlement_id location parent | counted approval_workflow | kept deletion_policy | arguments additional_notification_targets,approval_workflow,deletion_policy,eligible_users,entitlement_id,location,max_request_duration,parent,privileged_access,requester_justification_config additional_notification_targets=admin_email_recipients,requester_email_recipients approval_workflow=manual_approvals eligible_users=principals privileged_access=gcp_iam_access requester_justification_config=not_mandatory,unstructured
+google_privileged_access_manager_settings | unrated
 google_project | always project_id tags | kept deletion_policy@7.33- | defaults auto_create_network=true deletion_policy=PREVENT@-7.33 | computed number | arguments auto_create_network,billing_account,deletion_policy,folder_id,labels,name,org_id,project_id,tags | tagged | data contents
+google_project_access_approval_settings | unrated
 google_project_default_service_accounts | always action project | defaults restore_policy=REVERT | arguments action,project,restore_policy
 google_project_iam_audit_config | always project | loose project | arguments audit_log_config,project,service audit_log_config=exempted_members,log_type
 google_project_iam_binding | always condition project role | counted condition | loose project | arguments condition,members,project,role condition=description,expression,title
 google_project_iam_custom_role | always project role_id | kept deletion_policy project | defaults stage=GA | arguments deletion_policy,description,permissions,project,role_id,stage,title
 google_project_iam_member | always condition member project role | counted condition | loose project | arguments condition,member,project,role condition=description,expression,title
+google_project_iam_member_remove | unrated
 google_project_iam_policy | always project | loose project | arguments policy_data,project
+google_project_organization_policy | unrated
 google_project_service | always project service | kept deletion_policy project | defaults disable_on_destroy=true@-7.0 | loose project=name | arguments check_if_service_has_usage_on_destroy,deletion_policy,disable_dependent_services,disable_on_destroy,project,service
 google_project_service_identity | always project service | kept project | arguments project,service
 google_project_usage_export_bucket | always bucket_name prefix project | kept deletion_policy project | arguments bucket_name,deletion_policy,prefix,project
+google_public_ca_external_account_key | unrated
+google_pubsub_lite_reservation | unrated
+google_pubsub_lite_subscription | unrated | data messages
 google_pubsub_lite_topic | always name project | kept deletion_policy project | loose name=name | arguments deletion_policy,name,partition_config,project,region,reservation_config,retention_config,zone partition_config=capacity,count reservation_config=throughput_reservation retention_config=per_partition_bytes,period | data messages
+google_pubsub_schema | unrated
+google_pubsub_schema_iam_binding | unrated
+google_pubsub_schema_iam_member | unrated
+google_pubsub_schema_iam_policy | unrated
 google_pubsub_subscription | always enable_message_ordering filter name project tags topic | kept ack_deadline_seconds deletion_policy expiration_policy project | defaults message_retention_duration=604800s | loose topic=name | arguments ack_deadline_seconds,bigquery_config,cloud_storage_config,dead_letter_policy,deletion_policy,enable_exactly_once_delivery,enable_message_ordering,expiration_policy,filter,labels,message_retention_duration,message_transforms,name,project,push_config,retain_acked_messages,retry_policy,tags,topic bigquery_config=drop_unknown_fields,service_account_email,table,use_table_schema,use_topic_schema,write_metadata cloud_storage_config=avro_config,bucket,filename_datetime_format,filename_prefix,filename_suffix,max_bytes,max_duration,max_messages,service_account_email,text_config dead_letter_policy=dead_letter_topic,max_delivery_attempts expiration_policy=ttl message_transforms=ai_inference,disabled,javascript_udf push_config=attributes,no_wrapper,oidc_token,push_endpoint retry_policy=maximum_backoff,minimum_backoff | tagged | data messages | unique
 google_pubsub_subscription_iam_binding | always condition project role subscription | counted condition | kept project | loose subscription=name | arguments condition,members,project,role,subscription condition=description,expression,title
 google_pubsub_subscription_iam_member | always condition member project role subscription | counted condition | kept project | loose subscription=name | arguments condition,member,project,role,subscription condition=description,expression,title
+google_pubsub_subscription_iam_policy | unrated
 google_pubsub_topic | always name project tags | kept deletion_policy message_storage_policy project | loose name=name | arguments deletion_policy,ingestion_data_source_settings,kms_key_name,labels,message_retention_duration,message_storage_policy,message_transforms,name,project,schema_settings,tags ingestion_data_source_settings=aws_kinesis,aws_msk,azure_event_hubs,cloud_storage,confluent_cloud,platform_logs_settings message_storage_policy=allowed_persistence_regions,enforce_in_transit message_transforms=ai_inference,disabled,javascript_udf schema_settings=encoding,first_revision_id,last_revision_id,schema | tagged | data messages | unique
 google_pubsub_topic_iam_binding | always condition project role topic | counted condition | kept project | loose topic=name | arguments condition,members,project,role,topic condition=description,expression,title
 google_pubsub_topic_iam_member | always condition member project role topic | counted condition | kept project | loose topic=name | arguments condition,member,project,role,topic condition=description,expression,title
 google_pubsub_topic_iam_policy | always project topic | kept project | loose topic=name | arguments policy_data,project,topic
 google_redis_cluster | always allow_fewer_zones_deployment authorization_mode gcs_source managed_backup_source name node_type@-6.27 project region transit_encryption_mode | counted gcs_source managed_backup_source zone_distribution_config | kept cross_cluster_replication_config deletion_policy name node_type persistence_config project region server_ca_mode zone_distribution_config@6.18- | defaults authorization_mode=AUTH_MODE_DISABLED deletion_protection_enabled=true transit_encryption_mode=TRANSIT_ENCRYPTION_MODE_DISABLED | sets gcs_source.uris | arguments allow_fewer_zones_deployment,authorization_mode,automated_backup_config,cross_cluster_replication_config,deletion_policy,deletion_protection_enabled,gcs_source,kms_key,labels,maintenance_policy,maintenance_version,managed_backup_source,name,node_type,persistence_config,project,psc_configs,redis_configs,region,replica_count,server_ca_mode,server_ca_pool,shard_count,transit_encryption_mode,zone_distribution_config automated_backup_config=fixed_frequency_schedule,retention cross_cluster_replication_config=cluster_role,primary_cluster,secondary_clusters gcs_source=uris maintenance_policy=weekly_maintenance_window managed_backup_source=backup persistence_config=aof_config,mode,rdb_config psc_configs=network zone_distribution_config=mode,zone | tagged | data
+google_redis_cluster_user_created_connections | unrated
 google_redis_instance | always alternative_location_id authorized_network connect_mode customer_managed_key location_id name project region reserved_ip_range tags tier transit_encryption_mode | sometimes redis_version | kept alternative_location_id authorized_network deletion_policy location_id maintenance_version persistence_config project read_replicas_mode redis_version region replica_count reserved_ip_range secondary_ip_range | defaults connect_mode=DIRECT_PEERING tier=BASIC transit_encryption_mode=DISABLED | loose authorized_network=name | arguments alternative_location_id,auth_enabled,authorized_network,connect_mode,customer_managed_key,deletion_policy,deletion_protection,display_name,labels,location_id,maintenance_policy,maintenance_version,memory_size_gb,name,persistence_config,project,read_replicas_mode,redis_configs,redis_version,region,replica_count,reserved_ip_range,secondary_ip_range,tags,tier,transit_encryption_mode maintenance_policy=description,weekly_maintenance_window persistence_config=persistence_mode,rdb_snapshot_period,rdb_snapshot_start_time | tagged | data | unique | slow
+google_resource_manager_capability | unrated
 google_resource_manager_lien | always origin parent reason restrictions | kept deletion_policy | arguments deletion_policy,origin,parent,reason,restrictions
+google_runtimeconfig_config | unrated | data
+google_runtimeconfig_config_iam_binding | unrated
+google_runtimeconfig_config_iam_member | unrated
+google_runtimeconfig_config_iam_policy | unrated
+google_runtimeconfig_variable | unrated | data value | drifts text value
+google_saas_runtime_release | unrated
+google_saas_runtime_rollout_kind | unrated
+google_saas_runtime_saas | unrated
+google_saas_runtime_unit_kind | unrated
+google_saas_runtime_unit_operation | unrated
+google_scc_event_threat_detection_custom_module | unrated
+google_scc_folder_custom_module | unrated
+google_scc_folder_notification_config | unrated
+google_scc_folder_scc_big_query_export | unrated
+google_scc_management_folder_security_health_analytics_custom_module | unrated
+google_scc_management_organization_event_threat_detection_custom_module | unrated
+google_scc_management_organization_security_health_analytics_custom_module | unrated
+google_scc_management_project_security_health_analytics_custom_module | unrated
+google_scc_mute_config | unrated
+google_scc_notification_config | unrated
+google_scc_organization_custom_module | unrated
+google_scc_organization_scc_big_query_export | unrated
+google_scc_project_custom_module | unrated
+google_scc_project_notification_config | unrated
+google_scc_project_scc_big_query_export | unrated
+google_scc_source | unrated
+google_scc_source_iam_binding | unrated
+google_scc_source_iam_member | unrated
+google_scc_source_iam_policy | unrated
+google_scc_v2_folder_mute_config | unrated
+google_scc_v2_folder_notification_config | unrated
+google_scc_v2_folder_scc_big_query_export | unrated
+google_scc_v2_organization_mute_config | unrated
+google_scc_v2_organization_notification_config | unrated
+google_scc_v2_organization_scc_big_query_export | unrated
+google_scc_v2_organization_scc_big_query_exports | unrated
+google_scc_v2_organization_source | unrated
+google_scc_v2_organization_source_iam_binding | unrated
+google_scc_v2_organization_source_iam_member | unrated
+google_scc_v2_organization_source_iam_policy | unrated
+google_scc_v2_project_mute_config | unrated
+google_scc_v2_project_notification_config | unrated
+google_scc_v2_project_scc_big_query_export | unrated
+google_secret_manager_regional_secret | unrated | data
 google_secret_manager_regional_secret_iam_binding | always condition location project role secret_id | counted condition | kept location project | loose secret_id=name | arguments condition,location,members,project,role,secret_id condition=description,expression,title
+google_secret_manager_regional_secret_iam_member | unrated
+google_secret_manager_regional_secret_iam_policy | unrated
+google_secret_manager_regional_secret_version | unrated | data value | drifts secret_data
 google_secret_manager_secret | always project replication.user_managed.replicas.location secret_id tags | sometimes replication.auto | counted replication replication.auto replication.user_managed replication.user_managed.replicas | kept deletion_policy expire_time project | arguments annotations,deletion_policy,deletion_protection,expire_time,labels,project,replication,rotation,secret_id,tags,topics,ttl,version_aliases,version_destroy_ttl replication=auto,user_managed rotation=next_rotation_time,rotation_period topics=name | tagged | data | unique
 google_secret_manager_secret_iam_binding | always condition project role secret_id | counted condition | kept project | loose secret_id=name | arguments condition,members,project,role,secret_id condition=description,expression,title
 google_secret_manager_secret_iam_member | always condition member project role secret_id | counted condition | kept project | loose secret_id=name | arguments condition,member,project,role,secret_id condition=description,expression,title
 google_secret_manager_secret_iam_policy | always project secret_id | kept project | loose secret_id=name | arguments policy_data,project,secret_id
 google_secret_manager_secret_version | always is_secret_data_base64 project secret secret_data secret_data_wo_version | kept deletion_policy@7.33- project | defaults deletion_policy=DELETE@-7.33 enabled=true | loose secret=name | secret secret_data | arguments deletion_policy,enabled,is_secret_data_base64,project,secret,secret_data,secret_data_wo,secret_data_wo_version | data value | drifts secret_data
+google_secure_source_manager_branch_rule | unrated
+google_secure_source_manager_hook | unrated
+google_secure_source_manager_instance | unrated | data
+google_secure_source_manager_instance_iam_binding | unrated
+google_secure_source_manager_instance_iam_member | unrated
+google_secure_source_manager_instance_iam_policy | unrated
 google_secure_source_manager_repository | always description@-6.44 initial_config instance location project repository_id | counted initial_config | kept deletion_policy@7.33- project | defaults deletion_policy=DELETE@-7.0 deletion_policy=PREVENT@7.0-7.33 | loose instance | arguments deletion_policy,description,initial_config,instance,location,project,repository_id,scan_config,service_account initial_config=default_branch,gitignores,license,readme scan_config=secret_scan_config | data
+google_secure_source_manager_repository_iam_binding | unrated
+google_secure_source_manager_repository_iam_member | unrated
+google_secure_source_manager_repository_iam_policy | unrated
+google_security_scanner_scan_config | unrated
+google_securityposture_posture | unrated
+google_securityposture_posture_deployment | unrated
 google_service_account | always account_id project | kept deletion_policy project | planned email member | arguments account_id,create_ignore_already_exists,deletion_policy,description,disabled,display_name,project | unique
 google_service_account_iam_binding | always condition role service_account_id | counted condition | arguments condition,members,role,service_account_id condition=description,expression,title
 google_service_account_iam_member | always condition member role service_account_id | counted condition | arguments condition,member,role,service_account_id condition=description,expression,title
 google_service_account_iam_policy | always service_account_id | arguments policy_data,service_account_id
 google_service_account_key | always keepers key_algorithm private_key_type public_key_data public_key_type service_account_id | kept deletion_policy | defaults key_algorithm=KEY_ALG_RSA_2048 private_key_type=TYPE_GOOGLE_CREDENTIALS_FILE public_key_type=TYPE_X509_PEM_FILE | arguments deletion_policy,keepers,key_algorithm,private_key_type,public_key_data,public_key_type,service_account_id
+google_service_directory_endpoint | unrated
+google_service_directory_namespace | unrated
+google_service_directory_namespace_iam_binding | unrated
+google_service_directory_namespace_iam_member | unrated
+google_service_directory_namespace_iam_policy | unrated
+google_service_directory_service | unrated
+google_service_directory_service_iam_binding | unrated
+google_service_directory_service_iam_member | unrated
+google_service_directory_service_iam_policy | unrated
 google_service_networking_connection | always network service | kept deletion_policy@7.33- | loose network=name | arguments deletion_policy,network,reserved_peering_ranges,service,update_on_creation_fail
+google_service_networking_peered_dns_domain | unrated
+google_service_networking_vpc_service_controls | unrated
 google_service_usage_consumer_quota_override | always dimensions limit metric project service | kept deletion_policy project | arguments deletion_policy,dimensions,force,limit,metric,override_value,project,service
+google_site_verification_owner | unrated
+google_site_verification_web_resource | unrated
 google_sourcerepo_repository | always name project | kept deletion_policy project | hashed pubsub_configs=message_format,service_account_email,topic | arguments create_ignore_already_exists,deletion_policy,name,project,pubsub_configs pubsub_configs=message_format,service_account_email,topic | data | unique
+google_sourcerepo_repository_iam_binding | unrated
 google_sourcerepo_repository_iam_member | always condition member project repository role | counted condition | kept project | loose repository | arguments condition,member,project,repository,role condition=description,expression,title
+google_sourcerepo_repository_iam_policy | unrated
+google_spanner_backup_schedule | unrated
 google_spanner_database | always database_dialect encryption_config instance name project | sometimes ddl | counted encryption_config | kept database_dialect deletion_policy encryption_config.kms_key_names@7.13- project version_retention_period | defaults deletion_protection=true | loose encryption_config.kms_key_names@7.13- instance=name | arguments database_dialect,ddl,default_time_zone,deletion_policy,deletion_protection,enable_drop_protection,encryption_config,instance,name,project,version_retention_period encryption_config=kms_key_name,kms_key_names | data | unique
+google_spanner_database_iam_binding | unrated
+google_spanner_database_iam_member | unrated
+google_spanner_database_iam_policy | unrated
 google_spanner_instance | always config name project | kept default_backup_schedule_type deletion_policy edition instance_type name num_nodes processing_units project | loose config=name | arguments autoscaling_config,config,default_backup_schedule_type,deletion_policy,display_name,edition,force_destroy,instance_type,labels,name,num_nodes,processing_units,project autoscaling_config=asymmetric_autoscaling_options,autoscaling_limits,autoscaling_targets | tagged | data | unique
+google_spanner_instance_config | unrated
+google_spanner_instance_iam_binding | unrated
+google_spanner_instance_iam_member | unrated
+google_spanner_instance_iam_policy | unrated
 google_sql_database | always instance name project | kept charset collation deletion_policy@7.33- project | defaults deletion_policy=DELETE@-7.33 | arguments charset,collation,deletion_policy,instance,name,project | data | unique
 google_sql_database_instance | always encryption_key_name name project region replica_configuration.ca_certificate replica_configuration.client_certificate replica_configuration.client_key replica_configuration.connect_retry_interval replica_configuration.dump_file_path replica_configuration.failover_target replica_configuration.master_heartbeat_period replica_configuration.password replica_configuration.ssl_cipher replica_configuration.username replica_configuration.verify_server_certificate settings.collation settings.disk_type@-7.44 settings.time_zone@-6.6 | sometimes instance_type master_instance_name replica_configuration.cascadable_replica settings.auto_upgrade_enabled settings.disk_size settings.ip_configuration.private_network | shrinks settings.disk_size | kept deletion_policy encryption_key_name enforce_new_sql_network_architecture instance_type maintenance_version master_instance_name name node_count project region replica_configuration replica_names replication_cluster settings settings.disk_type@6.33- | defaults deletion_protection=true settings.disk_type=PD_SSD@-6.33 | id name | secret replica_configuration root_password | arguments backupdr_backup,clone,database_version,deletion_policy,deletion_protection,encryption_key_name,enforce_new_sql_network_architecture,final_backup_description,include_replicas_for_major_version_upgrade,instance_type,maintenance_version,master_instance_name,name,node_count,point_in_time_restore_context,project,region,replica_configuration,replica_names,replication_cluster,restore_backup_context,root_password,root_password_wo,root_password_wo_version,settings,switch_transaction_logs_to_cloud_storage_enabled clone=allocated_ip_range,database_names,point_in_time,preferred_zone,source_instance_deletion_time,source_instance_name,source_project point_in_time_restore_context=allocated_ip_range,datasource,point_in_time,preferred_zone,region,target_instance replica_configuration=ca_certificate,cascadable_replica,client_certificate,client_key,connect_retry_interval,dump_file_path,failover_target,master_heartbeat_period,password,ssl_cipher,username,verify_server_certificate replication_cluster=failover_dr_replica_name,psa_write_endpoint restore_backup_context=backup_run_id,instance_id,project settings=activation_policy,active_directory_config,advanced_machine_features,auto_upgrade_enabled,availability_type,backup_configuration,collation,connection_pool_config,connector_enforcement,data_api_access,data_cache_config,data_disk_provisioned_iops,data_disk_provisioned_throughput,database_flags,deletion_protection_enabled,deny_maintenance_period,disk_autoresize,disk_autoresize_limit,disk_size,disk_type,edition,enable_dataplex_integration,enable_google_ml_integration,entraid_config,final_backup_config,insights_config,ip_configuration,location_preference,maintenance_window,password_validation_policy,performance_capture_config,pricing_plan,read_pool_auto_scale_config,retain_backups_on_delete,sql_server_audit_config,tier,time_zone,user_labels | data | unique | slow
+google_sql_provision_script | unrated
+google_sql_source_representation_instance | unrated
 google_sql_ssl_cert | always common_name instance project | kept deletion_policy project | arguments common_name,deletion_policy,instance,project
 google_sql_user | always host instance name project type | kept deletion_policy@7.33- host project | loose name type=presence | secret password | arguments database_roles,deletion_policy,host,instance,name,password,password_policy,password_wo,password_wo_version,project,type password_policy=allowed_failed_attempts,enable_failed_attempts_check,enable_password_verification,password_expiration_duration | unique
+google_storage_anywhere_cache | unrated
+google_storage_batch_operations_job | unrated
 google_storage_bucket | always custom_placement_config enable_object_retention hierarchical_namespace location name project | sometimes retention_policy.is_locked | counted hierarchical_namespace | kept deletion_policy project public_access_prevention rpo soft_delete_policy uniform_bucket_level_access versioning website | defaults storage_class=STANDARD | sets custom_placement_config.data_locations | hashed lifecycle_rule.action=storage_class,type lifecycle_rule.condition=age,created_before,custom_time_before,days_since_custom_time,days_since_noncurrent_time,matches_prefix,matches_storage_class,matches_suffix,noncurrent_time_before,num_newer_versions,send_age_if_zero,send_days_since_custom_time_if_zero,send_days_since_noncurrent_time_if_zero,send_num_newer_versions_if_zero,size_above_bytes,size_below_bytes,with_state@7.38- lifecycle_rule.condition=age,created_before,custom_time_before,days_since_custom_time,days_since_noncurrent_time,matches_prefix,matches_storage_class,matches_suffix,noncurrent_time_before,num_newer_versions,send_age_if_zero,send_days_since_custom_time_if_zero,send_days_since_noncurrent_time_if_zero,send_num_newer_versions_if_zero,with_state@-7.38 | loose hierarchical_namespace | id name | arguments autoclass,cors,custom_placement_config,default_event_based_hold,deletion_policy,enable_object_retention,encryption,force_destroy,hierarchical_namespace,ip_filter,labels,lifecycle_rule,location,logging,name,project,public_access_prevention,requester_pays,retention_policy,rpo,soft_delete_policy,storage_class,uniform_bucket_level_access,versioning,website autoclass=enabled,terminal_storage_class cors=max_age_seconds,method,origin,response_header custom_placement_config=data_locations encryption=customer_managed_encryption_enforcement_config,customer_supplied_encryption_enforcement_config,default_kms_key_name,google_managed_encryption_enforcement_config hierarchical_namespace=enabled ip_filter=allow_all_service_agent_access,allow_cross_org_vpcs,mode,public_network_source,vpc_network_sources lifecycle_rule=action,condition logging=log_bucket,log_object_prefix retention_policy=is_locked,retention_period soft_delete_policy=retention_duration_seconds versioning=enabled website=main_page_suffix,not_found_page | tagged | data | unique
 google_storage_bucket_access_control | always bucket entity | kept deletion_policy | loose bucket=name | arguments bucket,deletion_policy,entity,role
 google_storage_bucket_acl | always bucket predefined_acl | kept deletion_policy role_entity | arguments bucket,default_acl,deletion_policy,predefined_acl,role_entity
@@ -34170,22 +37509,227 @@ google_storage_bucket_iam_binding | always bucket condition role | counted condi
 google_storage_bucket_iam_member | always bucket condition member role | counted condition | loose bucket | arguments bucket,condition,member,role condition=description,expression,title
 google_storage_bucket_iam_policy | always bucket | loose bucket | arguments bucket,policy_data
 google_storage_bucket_object | always bucket cache_control content_disposition content_encoding content_language content_type customer_encryption force_empty_content_type kms_key_name metadata name source storage_class | refreshes crc32c=content,source,source_md5hash generation=content,source,source_md5hash md5hash=content,source,source_md5hash | kept content content_type deletion_policy@7.33- kms_key_name storage_class | defaults customer_encryption.encryption_algorithm=AES256 detect_md5hash=differenthash | loose kms_key_name | secret content customer_encryption | arguments bucket,cache_control,content,content_disposition,content_encoding,content_language,content_type,contexts,customer_encryption,deletion_policy,detect_md5hash,event_based_hold,force_empty_content_type,kms_key_name,metadata,name,retention,source,source_md5hash,storage_class,temporary_hold contexts=custom customer_encryption=encryption_algorithm,encryption_key retention=mode,retain_until_time
+google_storage_control_folder_intelligence_config | unrated
+google_storage_control_organization_intelligence_config | unrated
+google_storage_control_project_intelligence_config | unrated
+google_storage_default_object_access_control | unrated
 google_storage_default_object_acl | always bucket | kept deletion_policy role_entity | arguments bucket,deletion_policy,role_entity
+google_storage_folder | unrated | data
 google_storage_hmac_key | always project service_account_email | kept deletion_policy project | defaults state=ACTIVE | arguments deletion_policy,project,service_account_email,state
+google_storage_insights_dataset_config | unrated
+google_storage_insights_report_config | unrated
+google_storage_managed_folder | unrated
 google_storage_managed_folder_iam_binding | always bucket condition managed_folder role | counted condition | loose managed_folder=name | arguments bucket,condition,managed_folder,members,role condition=description,expression,title
+google_storage_managed_folder_iam_member | unrated
+google_storage_managed_folder_iam_policy | unrated
 google_storage_notification | always bucket custom_attributes event_types object_name_prefix payload_format topic | refreshes id notification_id self_link | sets event_types | loose topic=name@-7.0 | strict | arguments bucket,custom_attributes,event_types,object_name_prefix,payload_format,topic
+google_storage_object_access_control | unrated
+google_storage_object_acl | unrated
+google_storage_transfer_agent_pool | unrated
 google_storage_transfer_job | always project transfer_spec.sink_agent_pool_name transfer_spec.source_agent_pool_name | kept deletion_policy name project transfer_spec.sink_agent_pool_name transfer_spec.source_agent_pool_name | defaults status=ENABLED | arguments deletion_policy,description,event_stream,logging_config,name,notification_config,project,replication_spec,schedule,service_account,status,transfer_spec event_stream=event_stream_expiration_time,event_stream_start_time,name logging_config=enable_on_prem_gcs_transfer_logs,log_action_states,log_actions notification_config=event_types,payload_format,pubsub_topic replication_spec=gcs_data_sink,gcs_data_source,object_conditions,transfer_options schedule=repeat_interval,schedule_end_date,schedule_start_date,start_time_of_day transfer_spec=aws_s3_compatible_data_source,aws_s3_data_source,azure_blob_storage_data_source,gcs_data_sink,gcs_data_source,hdfs_data_source,http_data_source,object_conditions,posix_data_sink,posix_data_source,sink_agent_pool_name,source_agent_pool_name,transfer_manifest,transfer_options
 google_tags_location_tag_binding | always location parent tag_value | kept deletion_policy | loose parent@6.41- | arguments deletion_policy,location,parent,tag_value
 google_tags_tag_binding | always parent tag_value | kept deletion_policy | arguments deletion_policy,parent,tag_value
+google_tags_tag_binding_collection | unrated
 google_tags_tag_key | always parent purpose purpose_data short_name | kept deletion_policy | loose parent | arguments allowed_values_regex,deletion_policy,description,parent,purpose,purpose_data,short_name
 google_tags_tag_key_iam_binding | always condition role tag_key | counted condition | loose tag_key=name | arguments condition,members,role,tag_key condition=description,expression,title
 google_tags_tag_key_iam_member | always condition member role tag_key | counted condition | loose tag_key=name | arguments condition,member,role,tag_key condition=description,expression,title
+google_tags_tag_key_iam_policy | unrated
 google_tags_tag_value | always parent short_name | kept deletion_policy | arguments deletion_policy,description,parent,short_name
 google_tags_tag_value_iam_binding | always condition role tag_value | counted condition | loose tag_value=name | arguments condition,members,role,tag_value condition=description,expression,title
 google_tags_tag_value_iam_member | always condition member role tag_value | counted condition | loose tag_value=name | arguments condition,member,role,tag_value condition=description,expression,title
+google_tags_tag_value_iam_policy | unrated
+google_tpu_node | unrated
+google_tpu_v2_queued_resource | unrated
+google_tpu_v2_vm | unrated
+google_transcoder_job | unrated
+google_transcoder_job_template | unrated
+google_vector_search_collection | unrated | data
+google_vector_search_data_object | unrated
+google_vector_search_index | unrated
+google_vertex_ai_cache_config | unrated
 google_vertex_ai_dataset | always encryption_spec metadata_schema_uri project region | counted encryption_spec | kept deletion_policy project region | arguments deletion_policy,display_name,encryption_spec,labels,metadata_schema_uri,project,region encryption_spec=kms_key_name | tagged | data
+google_vertex_ai_deployment_resource_pool | unrated
+google_vertex_ai_endpoint | unrated
+google_vertex_ai_endpoint_iam_binding | unrated
+google_vertex_ai_endpoint_iam_member | unrated
+google_vertex_ai_endpoint_iam_policy | unrated
+google_vertex_ai_endpoint_with_model_garden_deployment | unrated
+google_vertex_ai_evaluation_metric | unrated
+google_vertex_ai_feature_group | unrated
+google_vertex_ai_feature_group_feature | unrated
+google_vertex_ai_feature_group_iam_binding | unrated
+google_vertex_ai_feature_group_iam_member | unrated
+google_vertex_ai_feature_group_iam_policy | unrated
+google_vertex_ai_feature_online_store | unrated | data
+google_vertex_ai_feature_online_store_featureview | unrated
+google_vertex_ai_feature_online_store_featureview_iam_binding | unrated
+google_vertex_ai_feature_online_store_featureview_iam_member | unrated
+google_vertex_ai_feature_online_store_featureview_iam_policy | unrated
+google_vertex_ai_feature_online_store_iam_binding | unrated
+google_vertex_ai_feature_online_store_iam_member | unrated
+google_vertex_ai_feature_online_store_iam_policy | unrated
+google_vertex_ai_featurestore | unrated | data
+google_vertex_ai_featurestore_entitytype | unrated | data
+google_vertex_ai_featurestore_entitytype_feature | unrated | data
+google_vertex_ai_featurestore_entitytype_iam_binding | unrated
+google_vertex_ai_featurestore_entitytype_iam_member | unrated
+google_vertex_ai_featurestore_entitytype_iam_policy | unrated
+google_vertex_ai_featurestore_iam_binding | unrated
+google_vertex_ai_featurestore_iam_member | unrated
+google_vertex_ai_featurestore_iam_policy | unrated
+google_vertex_ai_index | unrated | data
+google_vertex_ai_index_endpoint | unrated
+google_vertex_ai_index_endpoint_deployed_index | unrated
+google_vertex_ai_metadata_store | unrated | data
+google_vertex_ai_model_garden_enable_model | unrated
+google_vertex_ai_persistent_resource | unrated
+google_vertex_ai_rag_engine_config | unrated | data
+google_vertex_ai_reasoning_engine | unrated | data
+google_vertex_ai_reasoning_engine_iam_binding | unrated
+google_vertex_ai_reasoning_engine_iam_member | unrated
+google_vertex_ai_reasoning_engine_iam_policy | unrated
+google_vertex_ai_schedule | unrated
+google_vertex_ai_semantic_governance_policy_engine | unrated
+google_vertex_ai_tensorboard | unrated | data
+google_vertex_ai_tensorboard_experiment | unrated | data
+google_vertex_ai_tensorboard_run | unrated | data
+google_vmwareengine_cluster | unrated | data cluster
+google_vmwareengine_external_access_rule | unrated
+google_vmwareengine_external_address | unrated | data address
+google_vmwareengine_network | unrated
+google_vmwareengine_network_peering | unrated
+google_vmwareengine_network_policy | unrated
+google_vmwareengine_private_cloud | unrated | data cluster
+google_vmwareengine_subnet | unrated
 google_vpc_access_connector | always ip_cidr_range machine_type@-6.34 max_instances@-6.34 max_throughput min_instances@-6.34 min_throughput name network project region subnet | shrinks max_instances min_instances | counted subnet | kept deletion_policy max_instances max_throughput min_instances min_throughput network project region subnet.project_id | defaults machine_type=e2-micro | loose network=name | arguments deletion_policy,ip_cidr_range,machine_type,max_instances,max_throughput,min_instances,min_throughput,name,network,project,region,subnet subnet=name,project_id | unique
+google_workbench_instance | unrated | data
+google_workbench_instance_iam_binding | unrated
+google_workbench_instance_iam_member | unrated
+google_workbench_instance_iam_policy | unrated
 google_workflows_workflow | always name name_prefix project region tags | kept deletion_policy description name name_prefix project service_account | defaults deletion_protection=true | arguments call_log_level,crypto_key_name,deletion_policy,deletion_protection,description,execution_history_level,labels,name,name_prefix,project,region,service_account,source_contents,tags,user_env_vars | tagged
+google_workload_identity_service_agent | unrated
+google_workstations_workstation | unrated | data
+google_workstations_workstation_config_iam_binding | unrated
+google_workstations_workstation_config_iam_member | unrated
+google_workstations_workstation_config_iam_policy | unrated
+google_workstations_workstation_iam_binding | unrated
+google_workstations_workstation_iam_member | unrated
+google_workstations_workstation_iam_policy | unrated
+grafana_agento11y_evaluation_rule | unrated
+grafana_agento11y_evaluator | unrated
+grafana_agento11y_hook_rule | unrated
+grafana_agento11y_rule_action | unrated
+grafana_annotation | unrated
+grafana_apps_alertenrichment_alertenrichment_v1beta1 | unrated
+grafana_apps_dashboard_dashboard_v1beta1 | unrated
+grafana_apps_dashboard_dashboard_v2 | unrated
+grafana_apps_dashboard_dashboard_v2beta1 | unrated
+grafana_apps_notifications_inhibitionrule_v0alpha1 | unrated
+grafana_apps_notifications_inhibitionrule_v1beta1 | unrated
+grafana_apps_notifications_routingtree_v1beta1 | unrated
+grafana_apps_playlist_playlist_v0alpha1 | unrated
+grafana_apps_playlist_playlist_v1 | unrated
+grafana_apps_productactivation_appo11yconfig_v1alpha1 | unrated
+grafana_apps_productactivation_dbo11yconfig_v1alpha1 | unrated
+grafana_apps_productactivation_k8so11yconfig_v1alpha1 | unrated
+grafana_apps_provisioning_connection_v0alpha1 | unrated
+grafana_apps_queries_query_v1 | unrated
+grafana_apps_rules_alertrule_v0alpha1 | unrated
+grafana_apps_rules_recordingrule_v0alpha1 | unrated
+grafana_apps_rules_rulesequence_v0alpha1 | unrated
+grafana_apps_secret_keeper_activation_v1beta1 | unrated
+grafana_apps_secret_securevalue_v1beta1 | unrated
+grafana_apps_servicemodel_component_v1alpha1 | unrated
+grafana_asserts_custom_model_rules | unrated
+grafana_asserts_log_config | unrated
+grafana_asserts_notification_alerts_config | unrated
+grafana_asserts_profile_config | unrated
+grafana_asserts_prom_rule_file | unrated
+grafana_asserts_suppressed_assertions_config | unrated
+grafana_asserts_thresholds | unrated
+grafana_asserts_trace_config | unrated
+grafana_assistant_mcp_server | unrated
+grafana_assistant_quickstart | unrated
+grafana_assistant_rule | unrated
+grafana_assistant_skill | unrated
+grafana_assistant_terms_acceptance | unrated
+grafana_cloud_access_policy | unrated
+grafana_cloud_access_policy_rotating_token | unrated
+grafana_cloud_access_policy_token | unrated
+grafana_cloud_integration | unrated
+grafana_cloud_org_member | unrated
+grafana_cloud_plugin_installation | unrated
+grafana_cloud_private_data_source_connect_network | unrated
+grafana_cloud_private_data_source_connect_network_token | unrated
+grafana_cloud_provider_aws_account | unrated
+grafana_cloud_provider_aws_cloudwatch_scrape_job | unrated
+grafana_cloud_provider_aws_resource_metadata_scrape_job | unrated
+grafana_cloud_provider_azure_credential | unrated
+grafana_cloud_stack | unrated | data contents
+grafana_cloud_stack_service_account | unrated
+grafana_cloud_stack_service_account_rotating_token | unrated
+grafana_cloud_stack_service_account_token | unrated
+grafana_connections_metrics_endpoint_scrape_job | unrated
+grafana_contact_point | unrated
+grafana_dashboard | unrated
+grafana_dashboard_permission | unrated
+grafana_dashboard_permission_item | unrated
+grafana_dashboard_public | unrated
+grafana_data_source | unrated
+grafana_data_source_cache_config | unrated
+grafana_data_source_config | unrated
+grafana_data_source_config_lbac_rules | unrated
+grafana_data_source_permission | unrated
+grafana_data_source_permission_item | unrated
+grafana_fleet_management_collector | unrated
+grafana_fleet_management_pipeline | unrated
+grafana_folder | unrated | data contents
+grafana_folder_permission | unrated
+grafana_folder_permission_item | unrated
+grafana_k6_installation | unrated
+grafana_k6_load_test | unrated | data
+grafana_k6_project | unrated | data
+grafana_k6_project_allowed_load_zones | unrated
+grafana_k6_project_limits | unrated
+grafana_k6_schedule | unrated
+grafana_library_panel | unrated
+grafana_machine_learning_alert | unrated
+grafana_machine_learning_holiday | unrated
+grafana_machine_learning_job | unrated
+grafana_machine_learning_outlier_detector | unrated
+grafana_message_template | unrated
+grafana_mute_timing | unrated
+grafana_notification_policy | unrated
+grafana_oncall_escalation | unrated
+grafana_oncall_escalation_chain | unrated
+grafana_oncall_on_call_shift | unrated
+grafana_oncall_outgoing_webhook | unrated
+grafana_oncall_route | unrated
+grafana_oncall_schedule | unrated
+grafana_oncall_user_notification_rule | unrated
+grafana_organization | unrated | data contents
+grafana_organization_preferences | unrated
+grafana_playlist | unrated
+grafana_report | unrated
+grafana_role | unrated
+grafana_role_assignment | unrated
+grafana_role_assignment_item | unrated
+grafana_rule_group | unrated
+grafana_scim_config | unrated
+grafana_service_account | unrated
+grafana_service_account_permission | unrated
+grafana_service_account_permission_item | unrated
+grafana_service_account_rotating_token | unrated
+grafana_service_account_token | unrated
+grafana_slo | unrated
+grafana_sso_settings | unrated
+grafana_synthetic_monitoring_check | unrated
+grafana_synthetic_monitoring_check_alerts | unrated
+grafana_synthetic_monitoring_installation | unrated
+grafana_synthetic_monitoring_probe | unrated
+grafana_team | unrated
+grafana_team_external_group | unrated
+grafana_user | unrated
 hcloud | version 1.2.0 1.68.0
 hcloud_certificate | always certificate@1.21- private_key@1.21- | sometimes labels | loose certificate@1.24- | secret private_key | arguments certificate,labels,name,private_key
 hcloud_firewall | kept apply_to labels@1.31- | arguments apply_to,labels,name,rule apply_to=label_selector,server rule=description,destination_ips,direction,port,protocol,source_ips
@@ -34219,26 +37763,125 @@ hcloud_zone_rrset | always name type zone | refreshes change_protection | kept c
 helm | version 2.0.0 3.1.2
 helm_release | always name namespace | refreshes id manifest metadata resources status version | kept description@3.1- version | defaults atomic=false@3.0- cleanup_on_fail=false@3.0- create_namespace=false@3.0- dependency_update=false@3.0- disable_crd_hooks=false@3.0- disable_openapi_validation=false@3.0- disable_webhooks=false@3.0- force_update=false@3.0- keyring=?@-3.0 lint=false@3.0- max_history=0@3.0- namespace=? pass_credentials=false@3.0- recreate_pods=false@3.0- render_subchart_notes=true replace=false@3.0- reset_values=false@3.0- reuse_values=false@3.0- skip_crds=false@3.0- take_ownership=false timeout=300 upgrade_install=?@-3.1 upgrade_install=false@3.1- verify=false@3.0- wait=true wait_for_jobs=false@3.0- | strict | secret repository_password set_sensitive | arguments atomic,chart,cleanup_on_fail,create_namespace,dependency_update,description,devel,disable_crd_hooks,disable_openapi_validation,disable_webhooks,force_update,keyring,lint,max_history,name,namespace,pass_credentials,postrender,recreate_pods,render_subchart_notes,replace,repository,repository_ca_file,repository_cert_file,repository_key_file,repository_password,repository_username,reset_values,reuse_values,set,set_list,set_sensitive,set_wo,set_wo_revision,skip_crds,take_ownership,timeout,upgrade_install,values,verify,version,wait,wait_for_jobs postrender=args,binary_path set=name,type,value set_list=name,value set_sensitive=name,type,value set_wo=name,type,value
 keycloak | version 4.0.0 5.9.0
+keycloak_attribute_importer_identity_provider_mapper | unrated
+keycloak_attribute_to_role_identity_provider_mapper | unrated
+keycloak_authentication_bindings | unrated
 keycloak_authentication_execution | always authenticator parent_flow_alias realm_id | defaults requirement=DISABLED | arguments authenticator,parent_flow_alias,priority,realm_id,requirement
 keycloak_authentication_execution_config | always alias execution_id realm_id | arguments alias,config,execution_id,realm_id
 keycloak_authentication_flow | always realm_id | defaults provider_id=basic-flow | arguments alias,description,provider_id,realm_id
 keycloak_authentication_subflow | always authenticator parent_flow_alias realm_id | defaults provider_id=basic-flow requirement=DISABLED | arguments alias,authenticator,description,parent_flow_alias,priority,provider_id,realm_id,requirement
+keycloak_custom_identity_provider_mapper | unrated
+keycloak_default_groups | unrated
+keycloak_default_roles | unrated
+keycloak_generic_client_authorization_policy | unrated
+keycloak_generic_client_protocol_mapper | unrated
+keycloak_generic_client_role_mapper | unrated
+keycloak_generic_protocol_mapper | unrated
+keycloak_generic_role_mapper | unrated
 keycloak_group | always organization_id parent_id realm_id | arguments attributes,description,name,organization_id,parent_id,realm_id
+keycloak_group_admin_permissions | unrated
+keycloak_group_memberships | unrated
+keycloak_group_permissions | unrated
 keycloak_group_roles | always group_id realm_id | defaults exhaustive=true | arguments exhaustive,group_id,realm_id,role_ids
+keycloak_hardcoded_attribute_identity_provider_mapper | unrated
+keycloak_hardcoded_attribute_mapper | unrated
+keycloak_hardcoded_group_identity_provider_mapper | unrated
+keycloak_hardcoded_role_identity_provider_mapper | unrated
+keycloak_identity_provider_token_exchange_scope_permission | unrated
+keycloak_kubernetes_identity_provider | unrated
+keycloak_ldap_custom_mapper | unrated
+keycloak_ldap_full_name_mapper | unrated
+keycloak_ldap_group_mapper | unrated
+keycloak_ldap_hardcoded_attribute_mapper | unrated
+keycloak_ldap_hardcoded_group_mapper | unrated
+keycloak_ldap_hardcoded_role_mapper | unrated
+keycloak_ldap_msad_lds_user_account_control_mapper | unrated
+keycloak_ldap_msad_user_account_control_mapper | unrated
+keycloak_ldap_role_mapper | unrated
+keycloak_ldap_user_attribute_mapper | unrated
+keycloak_oidc_facebook_identity_provider | unrated
+keycloak_oidc_github_identity_provider | unrated
+keycloak_oidc_google_identity_provider | unrated
 keycloak_oidc_identity_provider | always add_read_token_role_on_create alias realm | kept display_name@5.1- | defaults backchannel_supported=true default_scopes=openid enabled=true first_broker_login_flow_alias=firstbrokerlogin provider_id=oidc store_token=true sync_mode=LEGACY@5.0- | secret client_secret client_secret_wo | arguments accepts_prompt_none_forward_from_client,add_read_token_role_on_create,alias,authenticate_by_default,authorization_url,backchannel_supported,client_id,client_secret,client_secret_wo,client_secret_wo_version,default_scopes,disable_type_claim_check,disable_user_info,display_name,enabled,extra_config,first_broker_login_flow_alias,gui_order,hide_on_login_page,issuer,jwks_url,link_only,login_hint,logout_url,org_domain,org_redirect_mode_email_matches,organization_id,post_broker_login_flow_alias,provider_id,realm,store_token,sync_mode,token_url,trust_email,ui_locales,user_info_url,validate_signature
+keycloak_oidc_microsoft_identity_provider | unrated
+keycloak_oidc_openshift_v4_identity_provider | unrated
+keycloak_openid_audience_protocol_mapper | unrated
+keycloak_openid_audience_resolve_protocol_mapper | unrated
 keycloak_openid_client | always import realm_id | refreshes client_secret=client_secret_regenerate_when_changed service_account_user_id=service_accounts_enabled | kept access_token_lifespan admin_url@-5.8 base_url@-5.8 client_authenticator_type@-4.1 client_offline_session_idle_timeout client_offline_session_max_lifespan client_secret client_session_idle_timeout client_session_max_lifespan consent_required consent_screen_text@-5.8 description@-5.6 direct_access_grants_enabled display_on_consent_screen exclude_issuer_from_auth_response exclude_session_state_from_auth_response frontchannel_logout_enabled implicit_flow_enabled name@-5.8 require_dpop_bound_tokens root_url@-5.8 service_accounts_enabled standard_flow_enabled valid_post_logout_redirect_uris valid_redirect_uris web_origins | defaults backchannel_logout_session_required=true client_authenticator_type=client-secret@4.1- enabled=true full_scope_allowed=true use_refresh_tokens=true | secret client_secret client_secret_wo | arguments access_token_lifespan,access_type,admin_url,allow_refresh_token_in_standard_token_exchange,always_display_in_console,authentication_flow_binding_overrides,authorization,backchannel_logout_revoke_offline_sessions,backchannel_logout_session_required,backchannel_logout_url,base_url,client_authenticator_type,client_id,client_offline_session_idle_timeout,client_offline_session_max_lifespan,client_secret,client_secret_regenerate_when_changed,client_secret_wo,client_secret_wo_version,client_session_idle_timeout,client_session_max_lifespan,consent_required,consent_screen_text,description,direct_access_grants_enabled,display_on_consent_screen,enabled,exclude_issuer_from_auth_response,exclude_session_state_from_auth_response,extra_config,frontchannel_logout_enabled,frontchannel_logout_url,full_scope_allowed,implicit_flow_enabled,import,login_theme,name,oauth2_device_authorization_grant_enabled,oauth2_device_code_lifespan,oauth2_device_polling_interval,oauth2_jwt_authorization_grant_enabled,oauth2_jwt_authorization_grant_idp,pkce_code_challenge_method,realm_id,require_dpop_bound_tokens,root_url,service_accounts_enabled,standard_flow_enabled,standard_token_exchange_enabled,use_refresh_tokens,use_refresh_tokens_client_credentials,valid_post_logout_redirect_uris,valid_redirect_uris,web_origins authentication_flow_binding_overrides=browser_id,direct_grant_id authorization=allow_remote_resource_management,decision_strategy,keep_defaults,policy_enforcement_mode
+keycloak_openid_client_admin_permissions | unrated
+keycloak_openid_client_aggregate_policy | unrated
+keycloak_openid_client_authorization_aggregate_policy | unrated
+keycloak_openid_client_authorization_client_policy | unrated
+keycloak_openid_client_authorization_client_scope_policy | unrated
+keycloak_openid_client_authorization_group_policy | unrated
+keycloak_openid_client_authorization_js_policy | unrated
+keycloak_openid_client_authorization_permission | unrated
+keycloak_openid_client_authorization_resource | unrated
+keycloak_openid_client_authorization_role_policy | unrated
+keycloak_openid_client_authorization_scope | unrated
+keycloak_openid_client_authorization_time_policy | unrated
+keycloak_openid_client_authorization_user_policy | unrated
+keycloak_openid_client_client_policy | unrated
+keycloak_openid_client_default_scopes | unrated
+keycloak_openid_client_group_policy | unrated
+keycloak_openid_client_js_policy | unrated
 keycloak_openid_client_optional_scopes | always client_id realm_id | arguments client_id,optional_scopes,realm_id
+keycloak_openid_client_permissions | unrated
+keycloak_openid_client_regex_policy | unrated
+keycloak_openid_client_role_policy | unrated
 keycloak_openid_client_scope | always realm_id | defaults include_in_openid_provider_metadata=true include_in_token_scope=true | arguments consent_screen_text,description,extra_config,gui_order,include_in_openid_provider_metadata,include_in_token_scope,name,realm_id
+keycloak_openid_client_service_account_realm_role | unrated
+keycloak_openid_client_service_account_role | unrated
+keycloak_openid_client_time_policy | unrated
+keycloak_openid_client_user_policy | unrated
+keycloak_openid_full_name_protocol_mapper | unrated
 keycloak_openid_group_membership_protocol_mapper | always client_id client_scope_id name realm_id | defaults add_to_access_token=true add_to_id_token=true add_to_userinfo=true full_path=true | arguments add_to_access_token,add_to_id_token,add_to_token_introspection,add_to_userinfo,claim_name,client_id,client_scope_id,full_path,name,realm_id
+keycloak_openid_hardcoded_claim_protocol_mapper | unrated
+keycloak_openid_hardcoded_role_protocol_mapper | unrated
+keycloak_openid_script_protocol_mapper | unrated
+keycloak_openid_sub_protocol_mapper | unrated
+keycloak_openid_user_attribute_protocol_mapper | unrated
+keycloak_openid_user_client_role_protocol_mapper | unrated
+keycloak_openid_user_property_protocol_mapper | unrated
 keycloak_openid_user_realm_role_protocol_mapper | always client_id client_scope_id realm_id | defaults add_to_access_token=true add_to_id_token=true add_to_token_introspection=true add_to_userinfo=true claim_value_type=String | arguments add_to_access_token,add_to_id_token,add_to_token_introspection,add_to_userinfo,claim_name,claim_value_type,client_id,client_scope_id,multivalued,name,realm_id,realm_role_prefix
+keycloak_openid_user_session_note_protocol_mapper | unrated
+keycloak_organization | unrated | data
 keycloak_realm | always internal_id realm | kept access_code_lifespan access_code_lifespan_login access_code_lifespan_user_action access_token_lifespan access_token_lifespan_for_implicit_flow action_token_generated_by_admin_lifespan action_token_generated_by_user_lifespan browser_flow client_authentication_flow client_session_idle_timeout client_session_max_lifespan direct_grant_flow docker_authentication_flow duplicate_emails_allowed edit_username_allowed first_broker_login_flow internal_id@4.2- login_with_email_allowed oauth2_device_code_lifespan oauth2_device_polling_interval offline_session_idle_timeout offline_session_max_lifespan otp_policy registration_allowed registration_email_as_username registration_flow remember_me reset_credentials_flow reset_password_allowed sso_session_idle_timeout sso_session_idle_timeout_remember_me sso_session_max_lifespan sso_session_max_lifespan_remember_me verify_email web_authn_passwordless_policy web_authn_policy | defaults enabled=true ssl_required=external | secret smtp_server | arguments access_code_lifespan,access_code_lifespan_login,access_code_lifespan_user_action,access_token_lifespan,access_token_lifespan_for_implicit_flow,account_theme,action_token_generated_by_admin_lifespan,action_token_generated_by_user_lifespan,admin_permissions_enabled,admin_theme,attributes,browser_flow,client_authentication_flow,client_session_idle_timeout,client_session_max_lifespan,default_default_client_scopes,default_optional_client_scopes,default_signature_algorithm,direct_grant_flow,display_name,display_name_html,docker_authentication_flow,duplicate_emails_allowed,edit_username_allowed,email_theme,enabled,first_broker_login_flow,internal_id,internationalization,login_theme,login_with_email_allowed,oauth2_device_code_lifespan,oauth2_device_polling_interval,offline_session_idle_timeout,offline_session_max_lifespan,offline_session_max_lifespan_enabled,organizations_enabled,otp_policy,password_policy,realm,refresh_token_max_reuse,registration_allowed,registration_email_as_username,registration_flow,remember_me,reset_credentials_flow,reset_password_allowed,revoke_refresh_token,security_defenses,smtp_server,ssl_required,sso_session_idle_timeout,sso_session_idle_timeout_remember_me,sso_session_max_lifespan,sso_session_max_lifespan_remember_me,terraform_deletion_protection,user_managed_access,verify_email,web_authn_passwordless_policy,web_authn_policy internationalization=default_locale,supported_locales otp_policy=algorithm,code_reusable,digits,initial_counter,look_ahead_window,period,type security_defenses=brute_force_detection,headers smtp_server=allow_utf8,auth,envelope_from,from,from_display_name,host,port,reply_to,reply_to_display_name,ssl,starttls,token_auth web_authn_passwordless_policy=acceptable_aaguids,attestation_conveyance_preference,authenticator_attachment,avoid_same_authenticator_register,create_timeout,discoverable_credential,extra_origins,passwordless_passkeys_enabled,relying_party_entity_name,relying_party_id,require_resident_key,signature_algorithms,user_verification_requirement web_authn_policy=acceptable_aaguids,attestation_conveyance_preference,authenticator_attachment,avoid_same_authenticator_register,create_timeout,discoverable_credential,extra_origins,relying_party_entity_name,relying_party_id,require_resident_key,signature_algorithms,user_verification_requirement | data
+keycloak_realm_client_policy_profile | unrated
+keycloak_realm_client_policy_profile_policy | unrated
+keycloak_realm_client_registration_policy | unrated
+keycloak_realm_default_client_scopes | unrated
 keycloak_realm_events | always realm_id | arguments admin_events_details_enabled,admin_events_enabled,enabled_event_types,events_enabled,events_expiration,events_listeners,realm_id
+keycloak_realm_keystore_aes_generated | unrated | data key
+keycloak_realm_keystore_ecdsa_generated | unrated | data key
+keycloak_realm_keystore_hmac_generated | unrated | data key
+keycloak_realm_keystore_java_keystore | unrated
+keycloak_realm_keystore_rsa | unrated
+keycloak_realm_keystore_rsa_generated | unrated | data key
+keycloak_realm_localization | unrated
+keycloak_realm_optional_client_scopes | unrated
 keycloak_realm_user_profile | always realm_id | defaults unmanaged_attribute_policy=DISABLED | arguments attribute,group,realm_id,unmanaged_attribute_policy attribute=annotations,default_value,display_name,enabled_when_scope,group,multi_valued,name,permissions,required_for_roles,required_for_scopes,validator group=annotations,display_description,display_header,name
 keycloak_required_action | kept priority | arguments alias,config,default_action,enabled,name,priority,realm_id
 keycloak_role | always client_id import realm_id | kept attributes@5.0- composite_roles@5.0- description@5.0- | arguments attributes,client_id,composite_roles,description,import,name,realm_id
+keycloak_role_admin_permissions | unrated
 keycloak_saml_client | always realm_id | kept consent_required encryption_certificate encryption_digest_method encryption_key_algorithm encryption_mask_generation_function name_id_format signature_algorithm@5.7- signing_certificate signing_private_key | defaults canonicalization_method=EXCLUSIVE client_signature_required=true enabled=true force_post_binding=true front_channel_logout=true full_scope_allowed=true include_authn_statement=true sign_documents=true signature_key_name=KEY_ID | arguments always_display_in_console,assertion_consumer_post_url,assertion_consumer_redirect_url,authentication_flow_binding_overrides,base_url,canonicalization_method,client_id,client_signature_required,consent_required,description,enabled,encrypt_assertions,encryption_algorithm,encryption_certificate,encryption_digest_method,encryption_key_algorithm,encryption_mask_generation_function,extra_config,force_name_id_format,force_post_binding,front_channel_logout,full_scope_allowed,idp_initiated_sso_relay_state,idp_initiated_sso_url_name,include_authn_statement,login_theme,logout_service_post_binding_url,logout_service_redirect_binding_url,master_saml_processing_url,name,name_id_format,realm_id,root_url,sign_assertions,sign_documents,signature_algorithm,signature_key_name,signing_certificate,signing_private_key,valid_redirect_uris authentication_flow_binding_overrides=browser_id,direct_grant_id
+keycloak_saml_client_default_scopes | unrated
+keycloak_saml_client_scope | unrated
+keycloak_saml_identity_provider | unrated
+keycloak_saml_script_protocol_mapper | unrated
+keycloak_saml_user_attribute_protocol_mapper | unrated
 keycloak_saml_user_property_protocol_mapper | always client_id client_scope_id realm_id | arguments client_id,client_scope_id,friendly_name,name,realm_id,saml_attribute_name,saml_attribute_name_format,user_property
+keycloak_spiffe_identity_provider | unrated
+keycloak_user | unrated
+keycloak_user_groups | unrated
+keycloak_user_roles | unrated
+keycloak_user_template_importer_identity_provider_mapper | unrated
+keycloak_users_admin_permissions | unrated
+keycloak_users_permissions | unrated
+keycloak_workflow | unrated
 kind_cluster | unrated | cluster
+kubectl_manifest | unrated
+kubectl_server_version | unrated
 kubernetes | version 2.0.0 3.2.1
 kubernetes_annotations | always api_version kind metadata | defaults field_manager=Terraform | arguments annotations,api_version,field_manager,force,kind,metadata,template_annotations metadata=name,namespace
 kubernetes_api_service | always metadata.generate_name metadata.name | counted spec.service | kept metadata.name | arguments metadata,spec metadata=annotations,generate_name,labels,name spec=ca_bundle,group,group_priority_minimum,insecure_skip_tls_verify,service,version,version_priority
@@ -34323,9 +37966,52 @@ kubernetes_token_request_v1 | always metadata.generate_name metadata.name metada
 kubernetes_validating_admission_policy_v1 | refreshes id | kept id | strict | arguments id,metadata,spec metadata=annotations,generate_name,generation,labels,name,namespace,resource_version,uid spec=audit_annotations,failure_policy,match_conditions,match_constraints,param_kind,validations,variables
 kubernetes_validating_webhook_configuration | always metadata.generate_name metadata.name | kept metadata.name | arguments metadata,webhook metadata=annotations,generate_name,labels,name webhook=admission_review_versions,client_config,failure_policy,match_policy,name,namespace_selector,object_selector,rule,side_effects,timeout_seconds
 kubernetes_validating_webhook_configuration_v1 | like kubernetes_validating_webhook_configuration
+linode_account_settings | unrated
+linode_consumer_image_share_group_token | unrated
+linode_database_access_controls | unrated
+linode_database_mongodb | unrated | data
+linode_database_mysql | unrated | data
+linode_database_mysql_v2 | unrated | data
+linode_database_postgresql | unrated | data
+linode_database_postgresql_v2 | unrated | data
+linode_domain | unrated | data zone
+linode_domain_record | unrated
+linode_firewall | unrated
+linode_firewall_device | unrated
+linode_firewall_settings | unrated
+linode_iam_user | unrated
+linode_image | unrated | data
+linode_instance | unrated
+linode_instance_config | unrated
+linode_instance_disk | unrated | data
+linode_instance_ip | unrated | data address
+linode_instance_shared_ips | unrated
+linode_interface | unrated
+linode_ipv6_range | unrated | data address
 linode_lke_cluster | unrated | data cluster | cluster
+linode_lke_node_pool | unrated
+linode_lock | unrated
+linode_monitor_alert_definition | unrated
+linode_networking_ip | unrated | data address
+linode_networking_ip_assignment | unrated
+linode_nodebalancer | unrated
+linode_nodebalancer_config | unrated
+linode_nodebalancer_node | unrated
 linode_object_storage_bucket | unrated | data
+linode_object_storage_key | unrated
+linode_object_storage_object | unrated
+linode_placement_group | unrated
+linode_placement_group_assignment | unrated
+linode_producer_image_share_group | unrated
+linode_producer_image_share_group_member | unrated
+linode_rdns | unrated
+linode_sshkey | unrated
+linode_stackscript | unrated
+linode_token | unrated
+linode_user | unrated
 linode_volume | unrated | data
+linode_vpc | unrated
+linode_vpc_subnet | unrated
 local | version 2.9.0
 local_* | literal
 local_file | always content content_base64 directory_permission file_permission filename sensitive_content source | defaults directory_permission=0777 file_permission=0777 | secret sensitive_content | file filename
@@ -34350,25 +38036,67 @@ opensearch_index | unrated | data
 openstack_blockstorage_volume_v3 | unrated | data
 openstack_objectstorage_container_v1 | unrated | data
 pagerduty | version 2.0.0 3.32.4
+pagerduty_addon | unrated
+pagerduty_alert_grouping_setting | unrated
+pagerduty_automation_actions_action | unrated
+pagerduty_automation_actions_action_service_association | unrated
+pagerduty_automation_actions_action_team_association | unrated
+pagerduty_automation_actions_runner | unrated
+pagerduty_automation_actions_runner_team_association | unrated
 pagerduty_business_service | defaults description=ManagedbyTerraform type=business_service | arguments description,name,point_of_contact,team,type
+pagerduty_business_service_subscriber | unrated
+pagerduty_custom_field | unrated
+pagerduty_custom_field_option | unrated
+pagerduty_custom_field_schema | unrated
+pagerduty_custom_field_schema_assignment | unrated
+pagerduty_custom_field_schema_field_configuration | unrated
+pagerduty_enablement | unrated
 pagerduty_escalation_policy | defaults description=ManagedbyTerraform | arguments description,name,num_loops,rule,teams rule=escalation_delay_in_minutes,escalation_rule_assignment_strategy,target
 pagerduty_event_orchestration | kept integration | arguments description,integration,name,team
+pagerduty_event_orchestration_global | unrated
+pagerduty_event_orchestration_global_cache_variable | unrated
 pagerduty_event_orchestration_integration | arguments event_orchestration,label
+pagerduty_event_orchestration_router | unrated
 pagerduty_event_orchestration_service | kept enable_event_orchestration_for_service@3.2- | arguments catch_all,enable_event_orchestration_for_service,service,set catch_all=actions set=id,rule
+pagerduty_event_orchestration_service_cache_variable | unrated
+pagerduty_event_orchestration_unrouted | unrated
+pagerduty_event_rule | unrated
+pagerduty_extension | unrated
+pagerduty_extension_servicenow | unrated
+pagerduty_incident_custom_field | unrated
+pagerduty_incident_custom_field_option | unrated
+pagerduty_incident_type | unrated
+pagerduty_incident_type_custom_field | unrated
+pagerduty_incident_workflow | unrated
+pagerduty_incident_workflow_trigger | unrated
+pagerduty_jira_cloud_account_mapping_rule | unrated
+pagerduty_maintenance_window | unrated
+pagerduty_response_play | unrated
+pagerduty_ruleset | unrated
+pagerduty_ruleset_rule | unrated
 pagerduty_schedule | defaults description=ManagedbyTerraform | arguments description,layer,name,overflow,teams,time_zone layer=end,name,restriction,rotation_turn_length_seconds,rotation_virtual_start,start,users
+pagerduty_schedulev2 | unrated
 pagerduty_service | kept alert_grouping alert_grouping_parameters@2.13-3.27 alert_grouping_timeout auto_pause_notifications_parameters incident_urgency_rule response_play@2.15- | defaults acknowledgement_timeout=1800 alert_creation=create_incidents@-3.10 auto_resolve_timeout=14400 description=ManagedbyTerraform | arguments acknowledgement_timeout,alert_creation,alert_grouping,alert_grouping_parameters,alert_grouping_timeout,auto_pause_notifications_parameters,auto_resolve_timeout,description,escalation_policy,incident_urgency_rule,name,response_play,scheduled_actions,support_hours alert_grouping_parameters=config,type auto_pause_notifications_parameters=enabled,timeout incident_urgency_rule=during_support_hours,outside_support_hours,type,urgency scheduled_actions=at,to_urgency,type support_hours=days_of_week,end_time,start_time,time_zone,type
+pagerduty_service_custom_field | unrated
+pagerduty_service_custom_field_value | unrated
 pagerduty_service_dependency | always dependency.dependent_service dependency.supporting_service dependency.type@3.14- | counted dependency dependency.dependent_service@3.14- dependency.supporting_service@3.14- | kept dependency.type@3.14- | strict | arguments dependency dependency=dependent_service,supporting_service,type
 pagerduty_service_event_rule | arguments actions,conditions,disabled,position,service,time_frame,variable actions=annotate,event_action,extractions,priority,severity,suppress,suspend conditions=operator,subconditions time_frame=active_between,scheduled_weekly variable=name,parameters,type
 pagerduty_service_integration | always service type vendor | counted email_filter | kept email_filter@2.11- email_filter_mode email_incident_creation email_parsing_fallback integration_email integration_key type vendor | arguments email_filter,email_filter_mode,email_incident_creation,email_parser,email_parsing_fallback,integration_email,integration_key,name,service,type,vendor email_filter=body_mode,body_regex,from_email_mode,from_email_regex,subject_mode,subject_regex email_parser=action,match_predicate,value_extractor
 pagerduty_slack_connection | defaults workspace_id=? | arguments channel_id,config,notification_type,source_id,source_type,workspace_id config=events,priorities,urgency
+pagerduty_tag | unrated
+pagerduty_tag_assignment | unrated
 pagerduty_team | kept default_role | defaults description=ManagedbyTerraform | arguments default_role,description,name,parent
 pagerduty_team_membership | always team_id user_id | defaults role=manager | arguments role,team_id,user_id
 pagerduty_user | kept color license teams time_zone | defaults description=ManagedbyTerraform role=user | arguments color,description,email,job_title,license,name,role,teams,time_zone
+pagerduty_user_contact_method | unrated
+pagerduty_user_handoff_notification_rule | unrated
+pagerduty_user_notification_rule | unrated
+pagerduty_webhook_subscription | unrated
 postgresql | version 1.0.0 1.26.0
 postgresql_database | always encoding lc_collate lc_ctype template | kept encoding is_template lc_collate lc_ctype owner tablespace_name template | defaults allow_connections=true connection_limit=-1 | arguments allow_connections,alter_object_ownership,connection_limit,encoding,is_template,lc_collate,lc_ctype,name,owner,tablespace_name,template | data
 postgresql_default_privileges | always database object_type owner role schema with_grant_option | arguments database,object_type,owner,privileges,role,schema,with_grant_option
 postgresql_extension | always database name | kept database schema version | arguments create_cascade,database,drop_cascade,name,schema,version
-postgresql_function | always arg.mode arg.name arg.type database language name returns schema | counted arg | kept database returns@1.19- schema | defaults arg.mode=IN language=plpgsql parallel=UNSAFE volatility=VOLATILE | loose arg.mode@1.19- database@1.19- language returns@1.19- schema@1.19- | arguments arg,body,database,drop_cascade,language,name,parallel,returns,schema,security_definer,strict,volatility arg=default,mode,name,type
+postgresql_function | always arg.mode arg.name arg.type database language name returns schema | counted arg | kept database returns@1.19- schema | defaults arg.mode=IN language=plpgsql parallel=UNSAFE volatility=VOLATILE | loose arg.mode@1.19- database=spelling@1.19- language=spelling returns=spelling@1.19- schema=spelling@1.19- | arguments arg,body,database,drop_cascade,language,name,parallel,returns,schema,security_definer,strict,volatility arg=default,mode,name,type
 postgresql_grant | always columns database object_type objects privileges@1.19-1.25 role schema with_grant_option | sets columns objects privileges@1.2- | arguments columns,database,object_type,objects,privileges,role,schema,with_grant_option
 postgresql_grant_role | always grant_role role with_admin_option | arguments grant_role,role,with_admin_option
 postgresql_physical_replication_slot | always name | arguments name
@@ -34396,24 +38124,217 @@ scaleway_k8s_cluster | unrated | data cluster | cluster
 scaleway_object_bucket | unrated | data
 scaleway_rdb_instance | unrated | data
 snowflake | version 1.0.0 2.20.0
+snowflake_account | unrated | data contents
+snowflake_account_authentication_policy_attachment | unrated
+snowflake_account_parameter | unrated
+snowflake_account_password_policy_attachment | unrated
+snowflake_account_role | unrated
+snowflake_account_session_policy_attachment | unrated
+snowflake_alert | unrated
+snowflake_api_authentication_integration_with_authorization_code_grant | unrated
+snowflake_api_authentication_integration_with_client_credentials | unrated
+snowflake_api_authentication_integration_with_jwt_bearer | unrated
+snowflake_api_integration | unrated
+snowflake_api_integration_amazon_api_gateway | unrated
+snowflake_api_integration_azure_api_management | unrated
+snowflake_api_integration_external_mcp_dynamic_client | unrated
+snowflake_api_integration_external_mcp_oauth2 | unrated
+snowflake_api_integration_git_repository_github_app | unrated
+snowflake_api_integration_git_repository_oauth2 | unrated
+snowflake_api_integration_git_repository_private_link | unrated
+snowflake_api_integration_git_repository_token | unrated
+snowflake_api_integration_google_cloud_api_gateway | unrated
+snowflake_authentication_policy | unrated
+snowflake_catalog_integration_aws_glue | unrated
+snowflake_catalog_integration_iceberg_rest | unrated
+snowflake_catalog_integration_object_storage | unrated
+snowflake_catalog_integration_open_catalog | unrated
+snowflake_compute_pool | unrated
+snowflake_cortex_agent | unrated
+snowflake_cortex_search_service | unrated
+snowflake_current_account | unrated
+snowflake_current_organization_account | unrated
 snowflake_database | unrated | data
+snowflake_database_role | unrated
+snowflake_dynamic_table | unrated | data
+snowflake_email_notification_integration | unrated
+snowflake_external_access_integration | unrated
+snowflake_external_function | unrated
+snowflake_external_oauth_integration | unrated
+snowflake_external_table | unrated
+snowflake_external_volume | unrated
+snowflake_failover_group | unrated
+snowflake_file_format | unrated
+snowflake_file_format_avro | unrated
+snowflake_file_format_csv | unrated
+snowflake_file_format_json | unrated
+snowflake_file_format_orc | unrated
+snowflake_file_format_parquet | unrated
+snowflake_file_format_xml | unrated
+snowflake_function_java | unrated
+snowflake_function_javascript | unrated
+snowflake_function_python | unrated
+snowflake_function_scala | unrated
+snowflake_function_sql | unrated
+snowflake_git_repository | unrated
+snowflake_grant_account_role | unrated
+snowflake_grant_application_role | unrated
+snowflake_grant_database_role | unrated
+snowflake_grant_ownership | unrated
+snowflake_grant_privileges_to_account_role | unrated
+snowflake_grant_privileges_to_database_role | unrated
+snowflake_grant_privileges_to_share | unrated
 snowflake_hybrid_table | unrated | data
 snowflake_iceberg_table | unrated | data
+snowflake_iceberg_table_from_aws_glue | unrated
+snowflake_iceberg_table_from_delta_files | unrated
+snowflake_iceberg_table_from_files | unrated
 snowflake_image_repository | always database encryption name schema | loose database encryption name schema | arguments comment,database,encryption,name,schema | data
+snowflake_job_service | unrated
+snowflake_legacy_service_user | unrated
+snowflake_managed_account | unrated | data contents
+snowflake_masking_policy | unrated
+snowflake_materialized_view | unrated
+snowflake_mcp_server | unrated
+snowflake_network_policy | unrated
+snowflake_network_policy_attachment | unrated
+snowflake_network_rule | unrated
+snowflake_notebook | unrated | data
+snowflake_notification_integration | unrated
+snowflake_oauth_integration_for_custom_clients | unrated
+snowflake_oauth_integration_for_partner_applications | unrated
+snowflake_object_parameter | unrated
+snowflake_password_policy | unrated
+snowflake_pipe | unrated
+snowflake_postgres_instance | unrated | data
+snowflake_primary_connection | unrated
+snowflake_procedure_java | unrated
+snowflake_procedure_javascript | unrated
+snowflake_procedure_python | unrated
+snowflake_procedure_scala | unrated
+snowflake_procedure_sql | unrated
+snowflake_resource_monitor | unrated
+snowflake_row_access_policy | unrated
+snowflake_saml2_integration | unrated
 snowflake_schema | unrated | data
+snowflake_scim_integration | unrated
+snowflake_secondary_connection | unrated
+snowflake_secondary_database | unrated | data
+snowflake_secret_with_authorization_code_grant | unrated
+snowflake_secret_with_basic_authentication | unrated
+snowflake_secret_with_client_credentials | unrated
+snowflake_secret_with_generic_string | unrated
+snowflake_semantic_view | unrated
+snowflake_sequence | unrated | data
+snowflake_service_user | unrated
+snowflake_session_policy | unrated
+snowflake_share | unrated
+snowflake_shared_database | unrated
 snowflake_stage | always database directory name schema | kept aws_external_id snowflake_iam_user | secret credentials | arguments aws_external_id,comment,copy_options,credentials,database,directory,encryption,file_format,name,schema,snowflake_iam_user,storage_integration,tag,url tag=database,name,schema,value | data
+snowflake_stage_external_azure | unrated
+snowflake_stage_external_gcs | unrated
+snowflake_stage_external_s3 | unrated
+snowflake_stage_external_s3_compatible | unrated
+snowflake_stage_internal | unrated | data
+snowflake_storage_integration | unrated
+snowflake_storage_integration_aws | unrated
+snowflake_storage_integration_azure | unrated
+snowflake_storage_integration_gcs | unrated
+snowflake_stream_on_directory_table | unrated | data messages
+snowflake_stream_on_external_table | unrated | data messages
+snowflake_stream_on_table | unrated | data messages
+snowflake_stream_on_view | unrated | data messages
 snowflake_table | always database@-2.18 schema@-2.18 | defaults data_retention_time_in_days=-1 | loose database@2.18- schema@2.18- | arguments change_tracking,cluster_by,column,comment,data_retention_time_in_days,database,name,primary_key,schema,tag column=collate,comment,default,identity,masking_policy,name,nullable,type primary_key=keys,name tag=database,name,schema,value | data
+snowflake_table_column_masking_policy_application | unrated
+snowflake_table_constraint | unrated
+snowflake_table_storage_lifecycle_policy_attachment | unrated
+snowflake_tag | unrated
+snowflake_tag_association | unrated
+snowflake_task | unrated
+snowflake_user | unrated
+snowflake_user_authentication_policy_attachment | unrated
+snowflake_user_password_policy_attachment | unrated
+snowflake_user_programmatic_access_token | unrated
+snowflake_user_public_keys | unrated
+snowflake_user_session_policy_attachment | unrated
+snowflake_view | unrated
+snowflake_warehouse | unrated
+snowflake_warehouse_adaptive | unrated
+snowflake_warehouse_interactive | unrated
 terraform_* | value
 terraform_data | always triggers_replace | renews output | untyped
 tfe | version 0.1.0 0.80.0
+tfe_admin_organization_settings | unrated
+tfe_admin_smtp_settings | unrated
+tfe_agent_pool | unrated
+tfe_agent_pool_allowed_projects | unrated
+tfe_agent_pool_allowed_workspaces | unrated
+tfe_agent_pool_excluded_workspaces | unrated
+tfe_agent_token | unrated
+tfe_audit_trail_token | unrated
+tfe_aws_oidc_configuration | unrated
+tfe_azure_oidc_configuration | unrated
+tfe_data_retention_policy | unrated
+tfe_gcp_oidc_configuration | unrated
+tfe_no_code_module | unrated
+tfe_notification_configuration | unrated
+tfe_oauth_client | unrated
+tfe_opa_version | unrated
+tfe_org_max_token_ttl_policy | unrated
+tfe_organization | unrated | data contents
+tfe_organization_default_settings | unrated
+tfe_organization_membership | unrated
+tfe_organization_module_sharing | unrated
+tfe_organization_run_task | unrated
+tfe_organization_run_task_global_settings | unrated
+tfe_organization_token | unrated
+tfe_policy | unrated
+tfe_policy_set | unrated
+tfe_policy_set_parameter | unrated
 tfe_project | always organization | refreshes description organization tags | kept description@0.65- organization@0.42- tags | strict | arguments auto_destroy_activity_duration,description,ignore_additional_tags,name,organization,tags
+tfe_project_notification_configuration | unrated
+tfe_project_oauth_client | unrated
+tfe_project_policy_set | unrated
+tfe_project_policy_set_exclusion | unrated
+tfe_project_settings | unrated
+tfe_project_variable_set | unrated
+tfe_provider_set | unrated
+tfe_registry_gpg_key | unrated
+tfe_registry_module | unrated | data
+tfe_registry_provider | unrated | data
+tfe_run_trigger | unrated
+tfe_saml_settings | unrated
+tfe_scim_group_mapping | unrated
+tfe_scim_settings | unrated
+tfe_scim_token | unrated
+tfe_sentinel_policy | unrated
+tfe_sentinel_version | unrated
+tfe_ssh_key | unrated
+tfe_stack | unrated | data
+tfe_stack_variable_set | unrated
+tfe_tag_policy_set | unrated
+tfe_tag_policy_set_exclusion | unrated
 tfe_team | always name@-0.34 organization | kept organization@0.42- organization_access@0.18- visibility@0.59- | defaults allow_member_token_management=true visibility=secret@-0.59 | arguments allow_member_token_management,name,organization,organization_access,sso_team_id,visibility organization_access=access_secret_teams,delegate_policy_overrides,manage_agent_pools,manage_membership,manage_modules,manage_organization_access,manage_policies,manage_policy_overrides,manage_projects,manage_providers,manage_run_tasks,manage_teams,manage_vcs_settings,manage_workspaces,read_projects,read_workspaces
+tfe_team_access | unrated
+tfe_team_member | unrated
+tfe_team_members | unrated
+tfe_team_notification_configuration | unrated
+tfe_team_organization_member | unrated
+tfe_team_organization_members | unrated
 tfe_team_project_access | always project_id team_id | kept project_access workspace_access | arguments access,project_access,project_id,team_id,workspace_access project_access=settings,teams,variable_sets workspace_access=create,delete,locking,move,policy_overrides,run_tasks,runs,sentinel_mocks,state_versions,variables
+tfe_team_token | unrated
+tfe_terraform_version | unrated
+tfe_test_variable | unrated
 tfe_variable | always category variable_set_id workspace_id | sometimes key@0.22- sensitive@0.27- value_wo@-0.75 | refreshes readable_value | defaults description=@0.45- hcl=false@0.45- sensitive=false@0.45- value=@0.45- | strict | secret value value_wo | arguments category,description,hcl,key,sensitive,value,value_wo,value_wo_version,variable_set_id,workspace_id
 tfe_variable_set | always organization parent_project_id | sometimes global@0.62- | kept organization@0.42- parent_project_id stack_ids workspace_ids | arguments description,global,name,organization,parent_project_id,priority,stack_ids,workspace_ids
+tfe_vault_oidc_configuration | unrated
 tfe_workspace | always organization source_name@-0.65 source_url@-0.65 | sometimes auto_destroy_activity_duration auto_destroy_at@0.57- execution_mode@0.51- global_remote_state@0.51-0.61 name@0.58- operations@0.51- remote_state_consumer_ids@0.51-0.61 tag_names@0.51- | refreshes execution_mode=auto_destroy_activity_duration,auto_destroy_at,name,operations,organization,tag_names html_url operations=auto_destroy_activity_duration,auto_destroy_at,execution_mode,name,organization,tag_names | kept agent_pool_id@0.51- assessments_enabled@0.68- auto_apply@-0.3 auto_apply@0.68- auto_destroy_activity_duration@0.64- auto_destroy_at@0.57- description@0.68- execution_mode global_remote_state operations@0.23- organization@0.42- project_id remote_state_consumer_ids@0.28- ssh_key_id@-0.9 tag_names tags@0.68- terraform_version trigger_patterns@-0.34 trigger_prefixes@0.28-0.34 working_directory@-0.15 | defaults allow_destroy_plan=true file_triggers_enabled=true operations=true@-0.23 queue_all_runs=true speculative_enabled=true structured_run_output_enabled=true | sets remote_state_consumer_ids tag_names | arguments agent_pool_id,allow_destroy_plan,assessments_enabled,auto_apply,auto_apply_run_trigger,auto_destroy_activity_duration,auto_destroy_at,description,execution_mode,file_triggers_enabled,force_delete,global_remote_state,hyok_enabled,ignore_additional_tag_names,ignore_additional_tags,name,operations,organization,project_id,queue_all_runs,remote_state_consumer_ids,source_name,source_url,speculative_enabled,ssh_key_id,structured_run_output_enabled,tag_names,tags,terraform_version,trigger_patterns,trigger_prefixes,vcs_repo,working_directory vcs_repo=branch,github_app_installation_id,identifier,ingress_submodules,oauth_token_id,tags_regex | data
+tfe_workspace_policy_set | unrated
+tfe_workspace_policy_set_exclusion | unrated
 tfe_workspace_run | always workspace_id | arguments apply,destroy,workspace_id apply=manual_confirm,message,retry,retry_attempts,retry_backoff_max,retry_backoff_min,wait_for_run destroy=manual_confirm,message,retry,retry_attempts,retry_backoff_max,retry_backoff_min,wait_for_run
+tfe_workspace_run_task | unrated
 tfe_workspace_settings | always workspace_id | refreshes agent_pool_id assessments_enabled auto_apply description effective_tags execution_mode global_remote_state overwrites project_remote_state tags | kept agent_pool_id assessments_enabled auto_apply@0.69- description effective_tags execution_mode global_remote_state project_remote_state remote_state_consumer_ids tags | defaults auto_apply=false@-0.69 | strict | arguments agent_pool_id,assessments_enabled,auto_apply,description,effective_tags,execution_mode,global_remote_state,project_remote_state,remote_state_consumer_ids,tags,workspace_id
+tfe_workspace_variable_set | unrated
 time | version 0.14.0
 time_* | literal | strict | value
 time_offset | always triggers | renews day hour minute month rfc3339 second unix year | kept base_rfc3339 | planned *
@@ -34427,13 +38348,198 @@ tls_locally_signed_cert | always allowed_uses ca_cert_pem ca_private_key_pem cer
 tls_private_key | always algorithm ecdsa_curve rsa_bits | defaults ecdsa_curve=P224 rsa_bits=2048
 tls_self_signed_cert | always allowed_uses dns_names ip_addresses is_ca_certificate max_path_length private_key_pem set_authority_key_id set_subject_key_id subject uris validity_period_hours | sometimes early_renewal_hours | kept max_path_length | defaults early_renewal_hours=0 is_ca_certificate=false set_authority_key_id=false set_subject_key_id=false | secret private_key_pem
 vault | version 4.0.0 5.11.0
+vault_activation_flags | unrated
+vault_ad_secret_backend | unrated | data
+vault_ad_secret_library | unrated
+vault_ad_secret_role | unrated
+vault_agent_registration | unrated
+vault_alicloud_auth_backend_role | unrated
+vault_alicloud_secret_backend | unrated | data
+vault_alicloud_secret_backend_role | unrated
+vault_approle_auth_backend_login | unrated
+vault_approle_auth_backend_role | unrated
+vault_approle_auth_backend_role_secret_id | unrated
+vault_audit | unrated
+vault_audit_request_header | unrated
 vault_auth_backend | always local namespace type | sometimes path | kept path tune | arguments description,disable_remount,identity_token_key,local,namespace,path,tune,type tune=allowed_response_headers,audit_non_hmac_request_keys,audit_non_hmac_response_keys,default_lease_ttl,listing_visibility,max_lease_ttl,passthrough_request_headers,token_type | data
+vault_aws_auth_backend_cert | unrated
+vault_aws_auth_backend_client | unrated
+vault_aws_auth_backend_config_identity | unrated
+vault_aws_auth_backend_identity_whitelist | unrated
+vault_aws_auth_backend_login | unrated
+vault_aws_auth_backend_role | unrated
+vault_aws_auth_backend_role_tag | unrated
+vault_aws_auth_backend_roletag_blacklist | unrated
+vault_aws_auth_backend_sts_role | unrated
+vault_aws_secret_backend | unrated | data
+vault_aws_secret_backend_role | unrated
+vault_aws_secret_backend_static_role | unrated
+vault_azure_auth_backend_config | unrated
+vault_azure_auth_backend_role | unrated
+vault_azure_secret_backend | unrated | data
+vault_azure_secret_backend_role | unrated
+vault_azure_secret_backend_static_role | unrated
+vault_cert_auth_backend_role | unrated
+vault_cf_auth_backend_config | unrated
+vault_cf_auth_backend_role | unrated
+vault_config_control_group | unrated
+vault_config_group_policy_application | unrated
+vault_config_ui_custom_message | unrated
+vault_config_ui_default_auth | unrated
+vault_config_ui_header | unrated
+vault_consul_secret_backend | unrated | data
+vault_consul_secret_backend_role | unrated
+vault_database_secret_backend_role | unrated
+vault_database_secret_backend_static_role | unrated
+vault_database_secrets_mount | unrated | data
+vault_egp_policy | unrated
+vault_gcp_auth_backend | unrated | data
+vault_gcp_auth_backend_role | unrated
+vault_gcp_secret_backend | unrated | data
+vault_gcp_secret_impersonated_account | unrated
+vault_gcp_secret_roleset | unrated
+vault_gcp_secret_static_account | unrated
+vault_gcpkms_secret_backend | unrated | data
+vault_gcpkms_secret_backend_key | unrated | data key
 vault_generic_secret | always namespace path | secret data_json | arguments data_json,delete_all_versions,disable_read,namespace,path | data value | drifts data_json
+vault_github_auth_backend | unrated | data
+vault_github_team | unrated
+vault_github_user | unrated
+vault_identity_entity | unrated
+vault_identity_entity_alias | unrated
+vault_identity_entity_policies | unrated
+vault_identity_group | unrated
+vault_identity_group_alias | unrated
+vault_identity_group_member_entity_ids | unrated
+vault_identity_group_member_group_ids | unrated
+vault_identity_group_policies | unrated
+vault_identity_mfa_duo | unrated
+vault_identity_mfa_login_enforcement | unrated
+vault_identity_mfa_okta | unrated
+vault_identity_mfa_pingid | unrated
+vault_identity_oidc | unrated
+vault_identity_oidc_assignment | unrated
+vault_identity_oidc_client | unrated
+vault_identity_oidc_key_allowed_client_id | unrated
+vault_identity_oidc_provider | unrated
+vault_identity_oidc_role | unrated
+vault_identity_oidc_scope | unrated
+vault_jwt_auth_backend | unrated | data
+vault_jwt_auth_backend_role | unrated
+vault_kerberos_auth_backend_config | unrated
+vault_kerberos_auth_backend_group | unrated
+vault_kerberos_auth_backend_ldap_config | unrated
+vault_keymgmt_aws_kms | unrated
+vault_keymgmt_azure_kms | unrated
+vault_keymgmt_gcp_kms | unrated
+vault_keymgmt_key | unrated | data key
+vault_keymgmt_key_rotate | unrated
+vault_keymgmt_replicate_key | unrated
+vault_kmip_secret_backend | unrated | data key
+vault_kmip_secret_ca_generated | unrated | data key
+vault_kmip_secret_listener | unrated
+vault_kmip_secret_role | unrated
+vault_kmip_secret_scope | unrated | data key
+vault_kubernetes_auth_backend_config | unrated
+vault_kubernetes_auth_backend_role | unrated
+vault_kubernetes_secret_backend | unrated | data
+vault_kubernetes_secret_backend_role | unrated
+vault_kv_secret | unrated | data value | drifts data_json
+vault_kv_secret_backend_v2 | unrated
 vault_kv_secret_v2 | always mount name namespace | kept custom_metadata | secret data_json | arguments cas,custom_metadata,data_json,data_json_wo,data_json_wo_version,delete_all_versions,disable_read,mount,name,namespace,options custom_metadata=cas_required,data,delete_version_after,max_versions | data value | drifts data_json
+vault_ldap_auth_backend | unrated | data
+vault_ldap_auth_backend_group | unrated
+vault_ldap_auth_backend_user | unrated
+vault_ldap_secret_backend | unrated | data
+vault_ldap_secret_backend_dynamic_role | unrated
+vault_ldap_secret_backend_library_set | unrated
+vault_ldap_secret_backend_static_role | unrated
+vault_mfa_duo | unrated
+vault_mfa_okta | unrated
+vault_mfa_pingid | unrated
+vault_mongodbatlas_secret_role | unrated
 vault_mount | always allowed_managed_keys@-4.3 external_entropy_access local namespace seal_wrap type | kept audit_non_hmac_request_keys audit_non_hmac_response_keys default_lease_ttl_seconds force_no_cache max_lease_ttl_seconds seal_wrap | sets allowed_managed_keys | arguments allowed_managed_keys,allowed_response_headers,audit_non_hmac_request_keys,audit_non_hmac_response_keys,default_lease_ttl_seconds,delegated_auth_accessors,description,external_entropy_access,force_no_cache,identity_token_key,listing_visibility,local,max_lease_ttl_seconds,namespace,options,passthrough_request_headers,path,plugin_version,seal_wrap,type | data
 vault_namespace | always namespace path | kept custom_metadata path_fq | arguments custom_metadata,namespace,path,path_fq | data
+vault_nomad_secret_backend | unrated | data
+vault_nomad_secret_role | unrated
+vault_oauth_resource_server_config_profile | unrated
+vault_oci_auth_backend | unrated | data
+vault_oci_auth_backend_role | unrated
+vault_okta_auth_backend | unrated | data
+vault_okta_auth_backend_group | unrated
+vault_okta_auth_backend_user | unrated
+vault_os_secret_backend | unrated | data
+vault_password_policy | unrated
+vault_pki_external_ca_secret_backend_acme_account | unrated
+vault_pki_external_ca_secret_backend_order | unrated
+vault_pki_external_ca_secret_backend_order_certificate | unrated
+vault_pki_external_ca_secret_backend_order_challenge_fulfilled | unrated
+vault_pki_external_ca_secret_backend_role | unrated
+vault_pki_secret_backend_acme_account | unrated
+vault_pki_secret_backend_acme_eab | unrated
+vault_pki_secret_backend_cert | unrated
+vault_pki_secret_backend_config_acme | unrated
+vault_pki_secret_backend_config_auto_tidy | unrated
+vault_pki_secret_backend_config_cluster | unrated
+vault_pki_secret_backend_config_cmpv2 | unrated
+vault_pki_secret_backend_config_est | unrated
+vault_pki_secret_backend_config_issuers | unrated
+vault_pki_secret_backend_config_scep | unrated
+vault_pki_secret_backend_config_urls | unrated
+vault_pki_secret_backend_crl_config | unrated
+vault_pki_secret_backend_external_ca_order | unrated
+vault_pki_secret_backend_external_ca_order_certificate | unrated
+vault_pki_secret_backend_external_ca_order_challenge_fulfilled | unrated
+vault_pki_secret_backend_external_ca_role | unrated
+vault_pki_secret_backend_intermediate_cert_request | unrated | data key
+vault_pki_secret_backend_key | unrated | data key
+vault_pki_secret_backend_role | unrated
+vault_pki_secret_backend_root_cert | unrated | data key
+vault_pki_secret_backend_root_sign_intermediate | unrated
+vault_pki_secret_backend_sign | unrated
+vault_plugin | unrated
+vault_plugin_pinned_version | unrated
+vault_plugin_runtime | unrated
 vault_policy | always name namespace | kept allow_overwrite | arguments allow_overwrite,name,namespace,policy
+vault_quota_config | unrated
+vault_quota_lease_count | unrated
+vault_quota_rate_limit | unrated
+vault_rabbitmq_secret_backend | unrated | data
+vault_rabbitmq_secret_backend_role | unrated
+vault_radius_auth_backend_user | unrated
+vault_raft_autopilot | unrated
+vault_raft_snapshot_agent_config | unrated
+vault_rgp_policy | unrated
+vault_rotation_policy | unrated
+vault_saml_auth_backend | unrated | data
+vault_saml_auth_backend_role | unrated
+vault_scep_auth_backend_role | unrated
+vault_secrets_sync_association | unrated
+vault_secrets_sync_aws_destination | unrated
+vault_secrets_sync_azure_destination | unrated
+vault_secrets_sync_config | unrated
+vault_secrets_sync_gcp_destination | unrated
+vault_secrets_sync_gh_destination | unrated
+vault_secrets_sync_github_apps | unrated
+vault_secrets_sync_vercel_destination | unrated
+vault_spiffe_auth_backend_config | unrated
+vault_spiffe_auth_backend_role | unrated
+vault_spiffe_secret_backend_config | unrated
+vault_spiffe_secret_backend_role | unrated
+vault_ssh_secret_backend_ca | unrated | data key
+vault_ssh_secret_backend_role | unrated
+vault_sys_config_cors | unrated
+vault_terraform_cloud_secret_backend | unrated | data
+vault_terraform_cloud_secret_creds | unrated
+vault_terraform_cloud_secret_role | unrated
+vault_token | unrated
+vault_token_auth_backend_role | unrated
+vault_transform_alphabet | unrated
+vault_transform_role | unrated
+vault_transform_template | unrated
 vault_transit_secret_backend_key | always backend context convergent_encryption derived managed_key_id managed_key_name name namespace type | sometimes allow_plaintext_backup exportable | kept auto_rotate_period | defaults min_decryption_version=1 type=aes256-gcm96 | arguments allow_plaintext_backup,auto_rotate_period,backend,context,convergent_encryption,deletion_allowed,derived,exportable,hybrid_key_type_ec,hybrid_key_type_pqc,key_size,managed_key_id,managed_key_name,min_decryption_version,min_encryption_version,name,namespace,parameter_set,type | data key
+vault_transit_secret_cache_config | unrated
+vault_userpass_auth_backend_user | unrated
 vsphere_virtual_disk | unrated | data
 yandex_kubernetes_cluster | unrated | data cluster | cluster
 """  # noqa: E501

@@ -284,3 +284,12 @@ class TheRowsOfATeam(Rules):
                            ("acme_box | shrinks", "is not valid"), ("acme box", "not the name of a type"),
                            ("acme_a | data", "has a row already"), ("acme_box | always a@.-", "is not valid")):
             self.assertRegex(" ".join(self.compared({**self.BOX, **types("acme_a", row)}).err.split()), f"line 3.*{words}")
+
+
+class AProviderThatIgnoresOnlySpellings(Specs):
+
+    def test_replaces_for_sure_if_two_values_differ_in_more(self):
+        self.agree("""
+            «shop¦store».example  ->  replace a
+            «shop¦Shop».example«¦.»  ->  replace? a
+            «*¦\\\\052».example  ->  replace? a""", lambda name: self.forecast(block("aws_route53_zone.a", f'name = "{name}"')))
