@@ -124,7 +124,7 @@ class WhichFileOfVariablesIsUsed(Edited):
             "main.tf": block('variable "size"', "default = 1") + database('db_name = "«a¦b»"'), "dev.tfvars": "«¦size = 2»"}))
 
     def test_a_file_that_goes_while_another_comes_may_only_have_moved(self):
-        self.assertEqual("create a, delete? a", self.forecast(
+        self.assertIn("do not tell whether it has the same state", self.left_out(
             {**self.stack, "prod.tfvars": '«name = "prod"¦»', "env/live.tfvars": '«¦name = "prod"»'}))
 
 
