@@ -1764,6 +1764,13 @@ def wrong(block: Block, path: Path, summary: str, detail: str) -> Diagnostic:
     return Diagnostic(summary, detail, spot_inside(block, path), address=block.address)
 
 
+class Unfetched(NamedTuple):
+    """A folder of modules that a checkout leaves empty."""
+
+    advice: str
+    is_submodule: bool = False
+
+
 class Config:
     """The configuration of one directory: its blocks, their references, and any errors."""
 
@@ -1779,7 +1786,8 @@ class Config:
         self.problems: list[Diagnostic] = []
         self.incomplete = False  # whether blocks may be missing because a file is unreadable
         self.handed: set[str] = set()  # provider configurations that callers pass to this module
-        self.unfetched: set[Spot | None] = set()  # the sources that lie in an empty submodule
+        # The sources that lie in an empty submodule or an ignored folder, with what would fill it.
+        self.unfetched: dict[Spot | None, Unfetched] = {}
         self.releases: dict[str, Release] = {}  # what each call of a remote module asks for
         self.directory = ""  # where the files are, seen from the root module
         self.body_texts: dict[int, tuple[Block, str]] = {}  # keeps each block, so no id is reused
@@ -1868,6 +1876,10 @@ class Disk:
         """Return what a symbolic link holds."""
         return os.readlink(path)
 
+    def is_ignored(self, path: str) -> bool:
+        """Return whether git is known to keep a path out of the repository."""
+        return False
+
     def recalled(self, question: Callable[[Disk, str], Result], path: str) -> Result:
         """Return the answer to a question about a path. A StillDisk works it out only once."""
         return question(self, path)
@@ -1954,6 +1966,10 @@ class MountedDisk(Disk):
     def link_target(self, path: str) -> str:
         """Return what a symbolic link holds."""
         return str(self.ask("link_target", path))
+
+    def is_ignored(self, path: str) -> bool:
+        """Return whether git is known to keep a path out of the repository."""
+        return bool(self.ask("is_ignored", path))
 
     def read(self, path: str) -> bytes:
         """Return a file's content, or raise OSError."""
@@ -5660,6 +5676,8 @@ NOT_CHOSEN = "depends on the file that you choose, as with -var-file="
 NO_WORKSPACE = Origin("terraform.workspace",
                       "is known only if you select a workspace or set TF_WORKSPACE")
 NO_FILE = os.devnull  # as a -var-file, this name chooses none of the files
+GENERATED = ".terragrunt-stack"  # where Terragrunt puts the units of a terragrunt.stack.hcl
+TOOL_FOLDERS = ("node_modules", ".git", ".terraform", ".venv", ".terragrunt-cache", GENERATED)
 FROM_PLAN = "the plan"  # the source of a variable that only a plan has
 
 
@@ -5763,8 +5781,7 @@ class Inputs:
         for name, text in {**os.environ, **(declared or {})}.items():
             if name.startswith("TF_VAR_"):
                 self.variables[name[len("TF_VAR_"):]] = Given(text, name, True)
-        names = self.disk.recalled(variable_files, self.directory)
-        always = [name for name in names if READ_ALWAYS.fullmatch(name) and os.sep not in name]
+        always = self.disk.recalled(files_read_always, self.directory)
         paths = {name: name for name in always}
         if self.files.overlay:
             for name in self.disk.listing(self.files.directory):
@@ -5774,9 +5791,12 @@ class Inputs:
         for name in sorted(paths, key=lambda name: (".auto." in name, name)):
             self.add_file(paths[name])
         above = os.path.dirname(os.path.abspath(self.directory))
-        if is_inside(above, self.files.top):
-            names = names + self.disk.recalled(variable_files_above, above)
-        for name in () if "var-file" in dict(options) else names:
+        offered: list[str] = []
+        if "var-file" not in dict(options):
+            offered += self.disk.recalled(variable_files, self.directory)
+            if is_inside(above, self.files.top):
+                offered += self.disk.recalled(variable_files_above, above)
+        for name in offered:
             if name not in always and VARIABLE_FILE.fullmatch(name):
                 self.leave_open(name)
         for option, text in options:
@@ -5856,10 +5876,22 @@ def variable_files(disk: Disk, directory: str,
         if inside and any(re.search(rf"{CONFIG_FILE}\Z|^terragrunt", name) for name in names):
             below.clear()
             continue
-        below[:] = [name for name in below if not name.startswith(".") and inside.count(os.sep) < 2
-                    and name not in ("node_modules", "example", "examples", "tests")]
+        below[:] = [name for name in below if inside.count(os.sep) < 2
+                    and name not in (*TOOL_FOLDERS, "example", "examples", "tests")]
         found += [os.path.join(inside, name) for name in names if name.endswith(endings)]
-    return sorted(found)
+    return sorted(name for name in found if not is_private(disk, directory, name))
+
+
+def files_read_always(disk: Disk, directory: str) -> list[str]:
+    """Return the files of variables that the real tools read without being told to."""
+    return [name for name in disk.recalled(variable_files, directory)
+            if READ_ALWAYS.fullmatch(name) and os.sep not in name]
+
+
+def is_private(disk: Disk, directory: str, name: str) -> bool:
+    """Return whether a file is in a hidden folder such as .local, and git ignores it."""
+    is_hidden = any(each.startswith(".") and each != ".." for each in name.split(os.sep)[:-1])
+    return is_hidden and disk.is_ignored(os.path.join(directory, name))
 
 
 def variable_files_above(disk: Disk, above: str) -> list[str]:
@@ -7095,6 +7127,16 @@ def awaited_objects(value: Unknown) -> list[str]:
 ModuleTexts = dict[str, dict[str, str]]
 
 
+DOWNLOADS = ".terraform/modules/"  # where init puts each remote module, under the name of its call
+
+
+def library_of(module: ModuleInstance, place: str) -> Release | None:
+    """Return the release whose download would have a directory such as .terraform/modules/kit/db."""
+    *_, root = module.outwards()
+    name = place.removeprefix(DOWNLOADS).partition("/")[0]
+    return root.config.releases.get(f"module.{name}") if place.startswith(DOWNLOADS) else None
+
+
 def empty_directory_around(disk: Disk, directory: str, place: str) -> str:
     """Return the empty directory that a missing module would be in, as a git submodule leaves."""
     while place and not disk.is_directory(os.path.join(directory, place)):
@@ -7194,7 +7236,9 @@ class Loader:
         self.followed.add(root)
         pending = [(ModuleInstance(root, self.inputs), "")]  # each with the start of its keys
         for module, path in pending:  # the list grows in the loop
-            for call in module.config.of_kind("module"):
+            # A call may take its source from the download of another, which has to come first.
+            for call in sorted(module.config.of_kind("module"),
+                               key=lambda each: DOWNLOADS in str(each.body.get("source"))):
                 key = path + call.name
                 child = module.config.modules[call.address] = self.called(module, call, key)
                 if not child:
@@ -7221,6 +7265,8 @@ class Loader:
         if not is_there:
             if local and not self.texts and "/.terraform/" not in f"/{call.body['source']}":
                 self.report_missing(module, call, place)
+            elif local and (library := library_of(module, place)):
+                module.config.releases[call.address] = library
             return known
         # A module that may lead to a computed release is read anew for each call from outside,
         # up to the limit.
@@ -7257,14 +7303,20 @@ class Loader:
         """Add the error for a local module whose directory is not there."""
         spot = spot_inside(call, ("source",))
         empty = empty_directory_around(self.disk, self.directory, place)
+        *_, root = module.outwards()
+        if self.disk.is_ignored(os.path.join(self.location(place), "main.tf")):
+            advice = f"Git ignores {place}. Run the step that fills it, and then ask again."
+            root.config.unfetched[spot] = Unfetched(advice)
+            module.config.report(spot, "Module not found", advice)
+            return
         if not empty:
             module.config.report(spot, "Module not found", f"There is no directory {place}.")
             return
         module.config.report(spot, "Module not found", f"The directory {empty} is empty. If it is a"
                              ' git submodule, run "git submodule update --init".')
         if self.disk.is_file(os.path.join(self.inputs.files.top, ".gitmodules")):
-            *_, root = module.outwards()
-            root.config.unfetched.add(spot)
+            root.config.unfetched[spot] = Unfetched('Fetch it with "git submodule update --init".',
+                                                    is_submodule=True)
 
 
 @cached_for_one_command  # a stack is loaded for each of its environments, in both revisions
@@ -17750,9 +17802,11 @@ def lack_of_module(forecast: Forecast, call: str, reason: str) -> NotCompared:
     sides = forecast.old.config, forecast.new.config
     if any(call in missing_releases(config) for config in sides):
         return NotCompared(OpenKind.MODULE_TO_FETCH, call, reason, Remedy.GET)
-    if any(config.unfetched for config in sides):
-        return NotCompared(OpenKind.SUBMODULE, call, reason,
-                           'Fetch it with "git submodule update --init".')
+    for config in reversed(sides):
+        block = shared_graph(config)[1].block_of(call)
+        if folder := block and config.unfetched.get(spot_inside(block, ("source",))):
+            kind = OpenKind.SUBMODULE if folder.is_submodule else OpenKind.MODULE_MISSING
+            return NotCompared(kind, call, reason, folder.advice)
     return NotCompared(OpenKind.MODULE_MISSING, call, reason)
 
 
@@ -20215,7 +20269,6 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
 # app/terragrunt.hcl: dependency "vpc" { config_path = "../vpc" }  ->  ("vpc", Cause(...))
 
 UNIT, UNITS = "terragrunt.hcl", "terragrunt.stack.hcl"
-GENERATED = ".terragrunt-stack"  # where Terragrunt puts the units of a terragrunt.stack.hcl
 # What read_terragrunt_config() gives of a file, apart from its plain arguments.
 SECTIONS = ("locals", "inputs", "dependency", "dependencies", "feature", "generate", "remote_state",
             "terraform")
@@ -20872,7 +20925,6 @@ def units_made(stack: Unit, above: tuple[str, ...] = ()) -> Iterator[Unit]:
 
 LINK, SUBMODULE, ABSENT = "120000", "160000", "000000"  # modes of entries in a git tree
 WORK_TREE, INDEX = "the work tree", "the index"  # what a GitDisk can show besides a commit
-TOOL_FOLDERS = ("node_modules", ".git", ".terraform", ".venv", ".terragrunt-cache", GENERATED)
 STATE_FILE = lazy_pattern(r"\.tfstate(\.\d+)?(\.(backup|journal|timings|lock\.info))?\Z")
 
 
@@ -21091,6 +21143,13 @@ class GitDisk(StillDisk):
         text, eol = (reader.stdout.readline().rpartition(b" ")[2].strip() for _ in range(2))
         return text in (b"set", b"auto") or text != b"unset" and (
             eol in (b"lf", b"crlf") or self.has_autocrlf)
+
+    @cached_for_one_command
+    def is_ignored(self, path: str) -> bool:
+        """Return whether git keeps a path out of the repository. It need not be there."""
+        with suppress(MinigraphError):  # git answers "no" with its exit status
+            return bool(git(self.top, "check-ignore", "--", path))
+        return False
 
     def mode(self, place: str) -> str:
         """Return git's mode of a path whose directory is real, or "" if the work tree decides."""
@@ -22253,6 +22312,7 @@ def add_stacks(tree: Snapshot, layout: StackLayout, plain: list[str], patterns: 
     called = layout.called
     called.update(found.values(), (child.directory for place in plain
                                    for child in tree.modules_in(tree.config_in(place))[1:]))
+    unsure = []  # these look like stacks, but have the name of a test or of a module
     for place in sorted({*plain} - {tree.top, *found, *found.values(), *patterns, *parents}):
         config = tree.config_in(place)
         name = tree.name(place)
@@ -22262,7 +22322,26 @@ def add_stacks(tree: Snapshot, layout: StackLayout, plain: list[str], patterns: 
                 any(config.of_kind("provider")) or not NO_STACK.search(name)):
             found[place] = place
         elif is_free:
-            layout.samples.append(name)
+            unsure.append(place)
+    for place in unsure:
+        if has_neighbor_like_it(tree, place, found):
+            found[place] = place
+        else:
+            layout.samples.append(tree.name(place))
+
+
+def has_neighbor_like_it(tree: Snapshot, place: str, stacks: Collection[str]) -> bool:
+    """Return whether a directory such as stages/test is built like a stack such as stages/dev."""
+    def parts_of(directory: str) -> set[str]:
+        config = tree.config_in(directory)
+        return {*(each.type for each in config.of_kind("resource")),
+                *(str(each.body.get("source")).partition("?")[0]
+                  for each in config.of_kind("module"))}
+    start, word, end = f"/{tree.name(place)}/".rpartition("/test/")
+    above = tree.top + start
+    neighbors = [path_in(above, name, end) for name in tree.disk.listing(above)] if word else []
+    own = parts_of(place)
+    return any(2 * len(own & parts_of(each)) > len(own) for each in neighbors if each in stacks)
 
 
 # --- the order of many stacks ---------------------------------------------------------
@@ -23212,7 +23291,8 @@ class Binder:
         return [path for path in sorted(paths | self.changed)
                 if (is_variable_file(path) or self.is_under_another_name(path))
                 and not (EXAMPLES.search(whole.name(path)) or whole.is_skipped(path)
-                         or self.is_read_always(path) or self.is_in_module(path))]
+                         or self.is_read_always(path) or self.is_in_module(path)
+                         or is_private(whole.disk, whole.top, whole.name(path)))]
 
     def is_under_another_name(self, path: str) -> bool:
         """Return whether a file such as prod.vars or envs/prod.json sets only known variables."""
@@ -23372,9 +23452,8 @@ class Binder:
                                           path_words(name)))
         own_words = {word for file in found for word in file.words}
         for path in () if is_unit else self.offered.get(stack, ()):
-            below_scope = path[len(self.scope_of(path)):]
-            is_unusual = SAMPLES.search(below_scope) or LIBRARY.search(below_scope)
-            if is_inside(path, stack) or is_unusual or not is_variable_file(path):
+            is_in_library = LIBRARY.search(path[len(self.scope_of(path)):])
+            if is_inside(path, stack) or is_in_library or not is_variable_file(path):
                 continue
             file = self.variable_file(stack, former, path)
             # 2. An empty file with the stack's name shows that the stack is run there.
@@ -23779,7 +23858,8 @@ class StackEnvironments:
         is_settled = self.now and self.had_files
         if self.pairs and self.former and not is_settled and self.can_do_without_files():
             bare = Environment(var_files=(NO_FILE,))
-            sureness = Sureness.POSSIBLE if self.had_files else Sureness.KNOWN
+            is_known_run = not self.had_files or self.has_default_environment()
+            sureness = Sureness.KNOWN if is_known_run else Sureness.POSSIBLE
             found = [*found, EnvironmentPair("", bare, bare, sureness)]
         # New settings end such doubts at once, or else their author would never see a green check.
         taken = {frozenset(each.latest.var_files) for each in found}
@@ -23795,6 +23875,20 @@ class StackEnvironments:
         old = self.binder.old.config_of(self.former)
         return not any(block.name in needed and "default" not in block.body
                        for block in old.of_kind("variable"))
+
+    def has_default_environment(self) -> bool:
+        """Return whether terraform.tfvars is there for a run of its own.
+
+        If it says stage = "dev" and each other file overrides that, it would else be of no use.
+        """
+        declared = self.binder.declared(self.stack, self.former)
+        own = {name for file in ("terraform.tfvars", "terraform.tfvars.json")
+               for name in self.binder.keys_in(path_in(self.stack, file), path_in(self.former, file))
+               if name and name in declared}
+        overridden = own.intersection(*(variables_of(each.files) for each in self.bindings))
+        required = {name for name, lacks_default in declared.items() if lacks_default}
+        return bool(overridden) and required <= own and (
+            overridden == own or not overridden.isdisjoint(required))
 
     def possible_pairs(self) -> Iterator[EnvironmentPair]:
         """Yield the environments that the inference has rejected, if both revisions have them."""

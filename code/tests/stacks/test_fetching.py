@@ -94,6 +94,10 @@ class FromGit(WithLibrary):
         self.assertEqual(2, len(self.entries()))
         self.assertEqual([], list(self.cache.rglob(".git")))
 
+    def test_a_call_whose_download_another_takes_its_source_from_is_fetched_too(self):
+        text = call("./.terraform/modules/kit/store", 'name = "«a¦b»"') + call(f"{self.url}?ref=v1.0.0", name="kit")
+        self.assertEqual(([f"replace {BUCKET}"], []), self.got(text)[:2])
+
     def test_a_release_that_is_computed_is_a_bump_too(self):
         text = block("locals", 'v = "«v1.0.0¦v2.0.0»"') + call(f"{self.url}//store?ref=${{local.v}}")
         self.assertEqual([f"replace {BUCKET}"], self.got(text)[0])

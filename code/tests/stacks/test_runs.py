@@ -130,11 +130,9 @@ class WhatInferenceRejectsStaysPossible(Checked):
         self.says(self.outcome({"s/app/main.tf": ENV.replace("dev", "«a¦b»") + network("var.env"),
                                 "e/prod.tfvars": 'env = "prod"'}), "replace? s/app; possible-run s/app")
 
-    def test_a_file_beside_a_backend_or_in_a_hidden_folder(self):
+    def test_a_file_beside_a_backend(self):
         self.says(self.outcome({"main.tf": BY_ENV, "e/prod/terraform.tfvars": 'env = "prod"', "e/prod/b.tf": backend("k")}), """
             replace? . e/prod/terraform.tfvars; possible-run .""")
-        self.says(self.outcome({"main.tf": BY_ENV, ".e/prod.tfvars": 'env = "prod"'}), """
-            replace? . .e/prod.tfvars; possible-run .""")
 
     def test_a_file_under_another_name_or_below_a_folder_of_modules(self):
         for name, text in (("s/app/envs/prod.json", '{"env": "prod"}'), ("s/modules/prod.tfvars", 'env = "prod"')):

@@ -184,7 +184,7 @@ class WhatIsAStack(Specs):
     def test_one_that_is_left_out_for_its_name_is_listed(self):
         self.says(self.order({
             "examples/a/main.tf": backend(), "examples/b/main.tf": block("x_y.a"),
-            "test/main.tf": block("x_y.a"), "tf-module/main.tf": block("x_y.a"),
+            "test/main.tf": block("x_z.a"), "tf-module/main.tf": block("x_y.a"),
             "my-module/main.tf": block("x_y.a") + block('provider "x"')}), """
             wave 1: my-module, z
             critical path (1 step): my-module

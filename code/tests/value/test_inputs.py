@@ -50,7 +50,7 @@ class Precedence(Given):
             env/eu/a/b/prod.tfvars  ->  1
             example.tfvars  ->  1
             examples/a.tfvars  ->  1
-            .old/a.tfvars  ->  1""", with_file)
+            .terraform/a.tfvars  ->  1""", with_file)
 
     def test_the_workspace_is_the_selected_one(self):
         self.root(block("x_y.a", "for_each = toset([terraform.workspace])"))
