@@ -3606,17 +3606,53 @@ def is_sure_to_lack(table: Value, key: Unknown) -> bool:
     return bool(key.is_not) and isinstance(table, dict) and table.keys() <= key.is_not
 
 
+INPUT_KINDS = (OutsideKind.VARIABLE, OutsideKind.WORKSPACE, OutsideKind.ENVIRONMENT)
+
+
+def table_that_gives(merged: Value, key: Value) -> Document | None:
+    """Return the known map from which an unknown merge is sure to take a key, or None.
+
+    In merge({ name = "web" }, local.sizes[var.stage]), that is the first if no row has a name.
+    """
+    if operation_of(merged) != "merge" or merged.shapes or merged.has_secret_parts or (
+            merged.sample not in (None, ANY)):
+        return None
+    found = None
+    for each in reversed(merged.recipe[1:]):
+        if isinstance(each, dict):
+            found = found or (each if key in each else None)
+            continue
+        # A real plan has to know the row too, or all of the merge would be unknown to it.
+        table, chooser = each.recipe[1:] if operation_of(each) == "index" else (None, None)
+        rows = as_map(table).values()
+        if not (rows and is_input(chooser) and all(isinstance(row, dict) for row in rows)):
+            return None
+        if not found and any(key in row for row in rows):
+            return None
+    return found
+
+
+def is_input(value: Value) -> bool:
+    """Return whether a value is a variable, the workspace or get_env(), which any plan knows."""
+    return operation_of(value) == "get_env" or (
+        operation_of(value) == "outside" and value.recipe[1] in INPUT_KINDS)
+
+
 def follow(value: Value, steps: Sequence[Any], text: str = "") -> Value:
     """Index into a value with each of ``steps`` in turn, such as ("tags", 0) for x.tags[0]."""
     for number, step in enumerate(steps):
         if isinstance(value, Sensitive):
             return as_sensitive(follow(value.value, steps[number:], text))
-        if isinstance(step, Unknown):
+        if type(value) is dict and type(step) is str and step in value:  # by far the most common
+            value = value[step]
+        elif isinstance(step, Unknown):
             if is_sure_to_lack(value, step):
                 raise MissingElement(value, step.origin.name, text)
             value = unknown_from("index", [value, step], blamed=step).but(refined=True)
         elif isinstance(value, LazyObject) and isinstance(step, str):
             value = value.attribute(step)
+        elif (table := table_that_gives(value, step)) is not None:
+            value = table[step]
         elif isinstance(value, Unknown):
             sample = value.sample
             if isinstance(sample, TYPED_COLLECTIONS) and not sample:
@@ -5970,7 +6006,10 @@ def given_value(given: Given, variable: Block) -> Value:
     if not given.is_text or not is_known(given_as) or holds_secret(given_as):
         return given_as
     if is_plain and unmarked(given_as) is None:
-        raise NotComputed  # a plain variable may get the text "null" from Terragrunt
+        # It depends on the release of Terragrunt whether a plain variable gets the text "null".
+        choice = outside_value(OutsideKind.OBJECT, Origin(
+            f"the null in {variable.address}", "Terragrunt may pass as a text"), BOOL)
+        return unknown_from("?", [choice, None, "null"])
     if not isinstance(given_as, str):  # Terragrunt passes it as JSON
         return encode_json(wholly_unmarked(given_as)) if is_plain else given_as
     if is_plain:
@@ -16639,6 +16678,10 @@ class ArgumentRules(NamedTuple):
 
     def level_of(self, path: Path, was: Value, becomes: Value) -> int:
         """Return ``how_different`` two values are to the provider."""
+        # What was one of a few values differs for sure from any that is none of them.
+        if operation_of(was) == "?" and is_known([*was.recipe[2:], becomes]) and becomes is not None:
+            if all(self.level_of(path, each, becomes) == DIFFERS for each in was.recipe[2:]):
+                return DIFFERS
         level = self.plain_level_of(path, was, becomes)
         kinds = self.exact("loose", path) or [  # of a block, the provider overlooks only the end
             kind for kind in self.field("loose", path) if kind != "presence" or becomes is None]
@@ -16771,6 +16814,21 @@ def highest_count(count: Value) -> int:
     return count if type(count) is int and count <= MAX_INSTANCES else 0
 
 
+def entries_of_loop(value: Value) -> Document:
+    """Return the values of { for ... } by symbols of their keys, if only those are not known.
+
+    No two of its keys can be equal, so each value stays with its key whatever else is added.
+    """
+    if operation_of(value) != "for" or value.shapes or value.origin.resource:
+        return {}
+    known, keys, makes, values = value.recipe[1:]
+    if makes != "object" or not isinstance(known, list):
+        return {}
+    conditions_and_keys = computed_part(keys)
+    names = map(value_symbol, map(list, zip(conditions_and_keys[::2], conditions_and_keys[1::2])))
+    return dict(zip(names, computed_part(values)))
+
+
 class Undecided(ConfigError):
     """The arguments of an object cannot be computed, so nothing is known of its change."""
 
@@ -16826,9 +16884,19 @@ class ForecastInstance(ModuleInstance):
         if key is not SOME_KEY:
             return bound
         own_key = outside_value(OutsideKind.OBJECT, Origin("each.key"), STRING)
-        is_over_set = bound["each"]["value"] is bound["each"]["key"]
-        return {"each": {"key": own_key,
-                         "value": own_key if is_over_set else bound["each"]["value"]}}
+        value = bound["each"]["value"]
+        if value is bound["each"]["key"]:  # it goes over a set
+            value = own_key
+        elif entries := self.remembered(f"{block.address}'s entries", self.lasting_entries, block):
+            value = value.but(recipe=("each.value", entries))
+        return {"each": {"key": own_key, "value": value}}
+
+    def lasting_entries(self, block: Block) -> Document:
+        """Return the ``entries_of_loop`` of a for_each, without those that the change adds."""
+        entries = entries_of_loop(self.instances(block))
+        former = entries and self.is_new_side and self.forecast.former(self.address(block, SOME_KEY))
+        old = entries_of_loop(former.module.instances(former.block)) if former else {}
+        return {key: entries[key] for key in entries if key in old} or entries
 
     def value_or_symbol(self, written: Value, bound: Bound) -> Value:
         """Return a value. One that fails here, say for want of a file, can still be compared."""
@@ -17552,6 +17620,8 @@ def key_sources(switch: Unknown) -> set[str]:
             pending += value.recipe[1:]
         elif operation == "object":
             pending.append(value.recipe[1])
+        elif entries := entries_of_loop(value):
+            found |= entries.keys()
         else:  # an edit of the values under its keys destroys nothing
             found.add(part_symbol(value, (Within.KEYS,)))
     return found
@@ -17937,7 +18007,6 @@ def behind_switches(forecast: Forecast, plan: RealPlan) -> Iterator[NotCompared]
 MOST_TRACED_VALUES = 2000  # how many unknown values are looked at for the doubt about one block
 # The recipe of such a value has inputs, but to know them would not make the value known.
 SEALED = ("id", "whole object", "block", "input", "chosen", "dependency", "undeclared", "secret")
-INPUT_KINDS = (OutsideKind.VARIABLE, OutsideKind.WORKSPACE, OutsideKind.ENVIRONMENT)
 
 
 def outside_kind(value: Value) -> OutsideKind | None:

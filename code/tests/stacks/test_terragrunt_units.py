@@ -129,7 +129,7 @@ class Inputs(InUnit):
         self.agree(r"""
             1  ->  "1"
             ["a"]  ->  "[\"a\"]"
-            null  ->  var.v at main.tf:1, which minigraph cannot compute""", self.value)
+            null  ->  the null in var.v, which Terragrunt may pass as a text""", self.value)
 
     def test_the_unit_wins_over_its_includes_and_a_later_include_over_an_earlier_one(self):
         self.files({f"{name}.hcl": f'inputs = {{\n  v = "{name}"\n}}\n' for name in ("a", "b")})
