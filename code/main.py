@@ -4784,6 +4784,9 @@ class Files:
         self.overlay = ""  # the directory of a unit, whose files Terragrunt copies over these
         self.made: list[str] = []  # the files that Terragrunt generates here
         self.matched: dict[tuple[str, str], Value] = {}  # what fileset() has found
+        # Each call of a module may read or hash the same folder, so these two keep the results.
+        self.texts: dict[str, str] = {}
+        self.checksums: dict[tuple[str, str], str] = {}
         self.reads: set[PathRead] = set()  # all that was asked for
         self.unknown_paths: list[Unknown] = []  # ``reads_of`` sets what is behind its patterns
 
@@ -4831,14 +4834,18 @@ class Files:
 
     def text(self, name: str) -> str:
         """Return the result of file()."""
-        try:
-            return self.content(name).decode()
-        except UnicodeDecodeError:
-            raise UnreadableFile("is not UTF-8") from None
+        if name not in self.texts:
+            try:
+                self.texts[name] = self.content(name).decode()
+            except UnicodeDecodeError:
+                raise UnreadableFile("is not UTF-8") from None
+        return self.texts[name]
 
     def encoded(self, form: str, name: str) -> str:
         """Return the result of a function such as filemd5()."""
-        return encoded_bytes(form, self.content(name))
+        if (form, name) not in self.checksums:
+            self.checksums[form, name] = encoded_bytes(form, self.content(name))
+        return self.checksums[form, name]
 
     def exists(self, name: str) -> bool:
         """Return the result of fileexists()."""
@@ -5056,14 +5063,22 @@ def loop_results() -> LoopResults:
     return LoopResults()
 
 
+class LoopInputs(NamedTuple):
+    """What decides the result of a "for"."""
+
+    references: list[Reference]
+    reads_files: bool
+
+
 @cached_for_one_command
-def inputs_of_loop(source: str, start: int, end: int) -> list[Reference] | None:
-    """Return the references that decide a "for" in a template, or None if a file may do so too."""
+def inputs_of_loop(source: str, start: int, end: int) -> LoopInputs | None:
+    """Return what decides a "for" in a template, or None if a template or the clock may too."""
     for loop in nodes_in(tree_of(source)):
         if (loop.kind, loop.start, loop.end) == ("for", start, end):
-            is_pure = all(node.value in FUNCTIONS or node.value in ("try", "can")
-                          for node in nodes_in(loop) if node.kind == "call")
-            return references_in(loop) if is_pure else None
+            others = {node.value for node in nodes_in(loop)
+                      if node.kind == "call" and node.value not in FUNCTIONS} - {"try", "can"}
+            is_pure = all(name.startswith("file") for name in others)
+            return LoopInputs(references_in(loop), bool(others)) if is_pure else None
     return None
 
 
@@ -5414,16 +5429,24 @@ class Evaluator:
         return as_map(value).get(steps[0], UNKNOWN) if is_attribute else value
 
     def compute_for(self, node: Expression, bound: Bound) -> Value:
-        """Return the value of a "for". Inside another one, equal inputs are computed only once."""
+        """Return the value of a "for". Inside another, or over files, equal inputs count once."""
         work = self.work
-        inputs = inputs_of_loop(node.source, node.start, node.end) if bound else None
-        if inputs is None:
+        inputs = inputs_of_loop(node.source, node.start, node.end)
+        if not (inputs and (bound or inputs.reads_files)):
             return self.loop_value(node, bound)
-        values = [self.at_hand(each, bound) for each in inputs]
+        values = [self.at_hand(each, bound) for each in inputs.references]
+        if inputs.reads_files:  # that is worth computing what is not at hand
+            values = [self.possible_result(Expression("reference", each), bound)
+                      for each in inputs.references]
         if any(any(work.contents(value)[1:]) for value in values):  # an unknown or a secret
             return self.loop_value(node, bound)
         known = loop_results()
-        key = node.source, node.start, work.short_circuits, *map(known.form_of, values)
+        # Each run has its own functions on files, which have to record what it reads.
+        reader = self.functions.get("file") if inputs.reads_files else None
+        if inputs.reads_files and not reader:
+            return self.loop_value(node, bound)
+        key = node.source, node.start, work.short_circuits, reader and reader.run, *map(
+            known.form_of, values)
         if key not in known.results:
             doubts = work.doubts
             found = self.loop_value(node, bound)
@@ -13703,20 +13726,29 @@ def removed_too_early(review: PlanReview) -> Iterator[Finding]:
                 f' create_before_destroy = true }}" to it, then remove {change.name}.')
 
 
+def steps_in_gaps(graph: StepGraph, names: Sequence[str]) -> dict[str, int]:
+    """Return for some replaced objects how many steps lie between their destroy and their create."""
+    if not names:
+        return {}
+    needed_by = invert(graph.deps)
+    # Only a step that lies in some gap needs a bit, and in most plans those are few.
+    inside = reachable(needed_by, *map(destroy_node, names)) & reachable(graph.deps, *names)
+    inside &= graph.steps.keys()
+    before, after = Order(graph.deps, inside).behind, Order(needed_by, inside).behind
+    return {name: bin(before[name] & after[destroy_node(name)]).count("1") for name in names}
+
+
 def gone_while_used(review: PlanReview) -> Iterator[Finding]:
     """Yield a finding for each object that is destroyed and recreated while others use it."""
     found = []
-    graph = review.graph
-    needed_by = invert(graph.deps)
-    for change in real_changes(review.plan, Action.DELETE_THEN_CREATE):
-        users = [user for user in review.users(change, Action.UPDATE, Action.NO_OP)
-                 if change.block in review.direct.get(user.block, ())]
-        if not users:
-            continue
+    in_use = [(change, users) for change in real_changes(review.plan, Action.DELETE_THEN_CREATE)
+              if (users := [user for user in review.users(change, Action.UPDATE, Action.NO_OP)
+                            if change.block in review.direct.get(user.block, ())])]
+    between = steps_in_gaps(review.graph, [change.name for change, _ in in_use])
+    for change, users in in_use:
         silent = [user.name for user in users if user.action is Action.NO_OP]
         names = silent + [user.name for user in users if user.action is Action.UPDATE]
-        after = reachable(needed_by, destroy_node(change.name))
-        steps = len(after & reachable(graph.deps, change.name) & graph.steps.keys())
+        steps = between[change.name]
         claim = f"{change.name} is gone while in use by {some(names)}: it is destroyed first"
         claim += f" and recreated {steps} other steps later" if steps > 1 else ", then recreated"
         unseen = f"The plan's text does not mention {some(silent)}." if silent else ""
@@ -21869,6 +21901,28 @@ def matches_pattern(pattern: str, path: str) -> bool:
     return len(names) in ends
 
 
+class PatternIndex:
+    """Finds the patterns that fit a path, without trying those that begin or end otherwise."""
+
+    def __init__(self, patterns: Iterable[tuple[str, int]]) -> None:
+        self.by_name = grouped(patterns, lambda each: self.plain_names(each[0]))
+
+    @staticmethod
+    def plain_names(pattern: str) -> tuple[tuple[str, ...], str]:
+        """Return the names before the first wildcard of a pattern, and a plain last one."""
+        def is_plain(name: str) -> bool:
+            return not re.search(r"[*?\[]", name)
+        names = [name for name in pattern.split("/") if name not in ("", ".")]
+        return tuple(takewhile(is_plain, names)), "".join(filter(is_plain, names[-1:]))
+
+    def fitting(self, path: str) -> list[tuple[str, int]]:
+        """Return each pattern that a path fits, with the number that it was given."""
+        names = tuple(name for name in path.split("/") if name != ".")
+        return [(pattern, number) for size in range(len(names) + 1) for last in {"", *names[-1:]}
+                for pattern, number in self.by_name.get((names[:size], last), ())
+                if matches_pattern(pattern, path)]
+
+
 def mistake_in_row(name: str, row: TypeRow) -> str:
     """Return what is wrong with a row that a team has written, or ""."""
     if not re.fullmatch(r"[A-Za-z][\w-]*(_\*)?", name):
@@ -21911,6 +21965,9 @@ class RepositorySettings:
                             'Name their directories, as in: stacks = ["stacks/*"]')
         self.patterns = [self.paths(each.body, (*each.path, "stacks"))
                          for each in self.environments]
+        self.block_patterns = PatternIndex(
+            (each, number) for number, patterns in enumerate(self.patterns) for each in patterns)
+        self.skip_patterns = PatternIndex((f"{each}/**", 0) for each in self.skip)
 
     def report(self, path: Path, summary: str, detail: str) -> None:
         """Add a mistake at a place in the file."""
@@ -21970,13 +22027,13 @@ class RepositorySettings:
 
     def skips(self, path: str) -> bool:
         """Return whether a path, or a directory above it, is to be left alone."""
-        return any(matches_pattern(f"{each}/**", self.name_of(path)) for each in self.skip)
+        return bool(self.skip_patterns.fitting(self.name_of(path)))
 
     def blocks_for(self, stack: str, literally: bool = False) -> list[Nested]:
         """Return the environment blocks that name a directory, perhaps without a pattern."""
-        return [block for block, patterns in zip(self.environments, self.patterns)
-                if any(matches_pattern(each, self.name_of(stack)) for each in patterns
-                       if not (literally and "*" in each))]
+        found = self.block_patterns.fitting(self.name_of(stack)) if self.environments else []
+        return [self.environments[number] for number in sorted(
+            {number for pattern, number in found if not (literally and "*" in pattern)})]
 
     def environment(self, block: Nested, stack: str) -> Environment:
         """Return what a block says for one stack, also the files that this stack lacks."""
@@ -22004,15 +22061,21 @@ class RepositorySettings:
 
     def check_against(self, disk: Disk, stacks: Collection[str], paths: Collection[str]) -> None:
         """Report each pattern that matches none of the stacks, or none of the paths."""
+        skips = PatternIndex((each, 0) for each in self.skip)
+        used = {each for path in paths if self.skip for each, _ in skips.fitting(self.name_of(path))}
+        named: dict[str, list[str]] = {}  # the stacks that each pattern names
+        for stack in stacks:
+            for pattern in {each for each, _ in self.block_patterns.fitting(self.name_of(stack))}:
+                named.setdefault(pattern, []).append(stack)
         for number, pattern in enumerate(self.skip):
-            if not any(matches_pattern(pattern, self.name_of(path)) for path in paths):
+            if pattern not in used:
                 self.report(("skip", number), f'"{pattern}" matches nothing',
                             "Name a directory or a file, from the top of the repository.")
         taken = set()
         for block, patterns in zip(self.environments, self.patterns):
             own: dict[str, Environment] = {}
             for number, pattern in enumerate(patterns):
-                found = [each for each in stacks if matches_pattern(pattern, self.name_of(each))]
+                found = named.get(pattern, [])
                 own.update((each, self.environment(block, each)) for each in found)
                 if not found:
                     self.report((*block.path, "stacks", number), f'"{pattern}" matches no stack',
@@ -23230,11 +23293,28 @@ def distinguishing_words(files: list[VariableFile], required: set[str]) -> set[s
                          if file.closeness == OWN_FILE and file.variables.isdisjoint(required)))
 
 
+class LabelIndex:
+    """Finds the sets of words that another includes, without looking at each of thousands."""
+
+    def __init__(self, labels: Iterable[frozenset[str]]) -> None:
+        self.labels = list(labels)
+        uses = Counter(word for label in self.labels for word in label)
+        self.by_rarest_word = grouped(range(len(self.labels)), lambda number: min(
+            self.labels[number] - PLAIN_WORDS, key=lambda word: (uses[word], word), default=""))
+
+    def within(self, label: frozenset[str]) -> list[frozenset[str]]:
+        """Return the other labels whose telling words are all in this one, in their first order."""
+        numbers = [number for word in ("", *label) for number in self.by_rarest_word.get(word, ())]
+        return [other for other in map(self.labels.__getitem__, sorted(numbers))
+                if other != label and other - PLAIN_WORDS <= label]
+
+
 def bindings_of(files: list[VariableFile], required: set[str]) -> list[Binding]:
     """Sort the files of a stack into environments. ``required`` has no value without a file."""
     seeds = [file for file in files if file.closeness > SHARED_FILE or file.variables & required]
     telling = distinguishing_words(seeds, required)
     by_label = grouped(seeds, lambda file: file.words & telling)
+    labels = LabelIndex(by_label)
     needed = required & variables_of(seeds)
     has_close_files = any(file.closeness > SHARED_FILE for file in seeds)
     found = []
@@ -23247,8 +23327,7 @@ def bindings_of(files: list[VariableFile], required: set[str]) -> list[Binding]:
         if is_base or first in layers and not needed <= variables_of(same):
             continue
         chosen = [file for file in same if file.closeness > SHARED_FILE]
-        beneath = [file for other, group in by_label.items() for file in group
-                   if other != label and other - PLAIN_WORDS <= label]
+        beneath = [file for other in labels.within(label) for file in by_label[other]]
         for file in same + sorted(beneath, key=lambda file: -len(file.words & label)):
             if file.variables & required - variables_of(chosen):
                 chosen.append(file)
@@ -23992,11 +24071,15 @@ class StackEnvironments:
         """Return an old environment with those of its files that are still there."""
         return self.existing(self.binder.new, self.stack, environment)
 
+    @cached_property
+    def own_files(self) -> set[str]:
+        """The files of variables in the stack or directly above it, which move with it."""
+        return {name for inputs in self.binder.given(self.stack, self.former)
+                for name in inputs.unchosen}
+
     def in_old(self, environment: Environment) -> Environment:
         """Return a new environment with those of its files that were there before."""
-        own = {name for inputs in self.binder.given(self.stack, self.former)
-               for name in inputs.unchosen}
-        names = [name if name in own or name == NO_FILE else os.path.relpath(
+        names = [name if name in self.own_files or name == NO_FILE else os.path.relpath(
             self.binder.in_old(path_in(self.stack, name)), self.former)
             for name in environment.var_files]  # a stack may have moved
         return self.existing(self.binder.old, self.former,
@@ -24061,7 +24144,12 @@ class StackEnvironments:
         """Both forms of each inferred environment, by its name."""
         return {each.name: self.sides_of(each) for each in self.bindings}
 
-    @property
+    @cached_property
+    def added(self) -> list[str]:
+        """The inferred environments that a stack has now, and did not have."""
+        return [name for name, (old, _) in self.presence.items() if self.former and not old]
+
+    @cached_property
     def had_files(self) -> bool:
         """Whether the old revision has any environment."""
         return bool(self.then) or any(old for old, _ in self.presence.values())
@@ -24076,7 +24164,6 @@ class StackEnvironments:
         """Return what a binding compares, and what that leaves open."""
         name = binding.name
         old, new = self.presence[name]
-        came = [other for other, (before, _) in self.presence.items() if self.former and not before]
         # 1. Where its file comes or goes, the stack may have been run with the rest, or may be now.
         rest = [file for file in binding.files if file.name != name]
         needed = self.binder.required(self.stack, self.former) & variables_of(binding.files)
@@ -24084,8 +24171,9 @@ class StackEnvironments:
             whole = Environment(name, tuple(file.name for file in binding.files))
             return EnvironmentPair(name, self.in_old(whole), self.in_new(whole), Sureness.GUESSED)
         # 2. A file that goes while another comes may have been renamed.
-        if came and not new:
-            return EnvironmentPair(name, old, new, Sureness.GUESSED, not_renamed(name, came[0]))
+        if self.added and not new:
+            doubt = not_renamed(name, self.added[0])
+            return EnvironmentPair(name, old, new, Sureness.GUESSED, doubt)
         # 3. A first file takes over what was there, but nothing tells that it has the same state.
         if self.former and not self.had_files:
             return EnvironmentPair(name, NO_ENVIRONMENT, new, Sureness.GUESSED)

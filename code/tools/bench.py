@@ -632,6 +632,14 @@ def bench_startup(options: argparse.Namespace) -> list[str]:
 
 NAMED_BUCKET = 'variable "name" {}\nresource "aws_s3_bucket" "a" { bucket = var.name }\n'
 READING_BUCKET = 'resource "aws_s3_bucket" "a" { bucket = file("${path.module}/%s") }\n'
+HASHING_MODULE = """resource "terraform_data" "image" {
+  triggers_replace = sha1(join("", [for each in fileset(path.root, "src/**") : filesha1(each)]))
+}
+"""
+NETWORK = 'resource "aws_vpc" "main" { cidr_block = "10.%d.0.0/16" }\n'
+GROUP_IN_USE = """resource "aws_security_group" "g#" { vpc_id = aws_vpc.main.id }
+resource "aws_instance" "i#" { vpc_security_group_ids = [aws_security_group.g#.id] }
+"""
 Files = dict[str, str]
 
 
@@ -646,6 +654,8 @@ def repository_changes(size: int) -> dict[str, tuple[Files, Files]]:
     backend = 'terraform {\n  backend "s3" {\n    bucket = "states"\n    key = "app#"\n  }\n}\n'
     one_stack = {"app/main.tf": 'resource "aws_s3_object" "a" {\n  for_each = fileset(path.module, "files/*")\n'
                                 "  content = file(each.key)\n}\n"}
+    blocks = "".join(each("#", 'environment "e#" {\n  stacks = ["stacks/app#"]\n  env = { TF_VAR_name = "a" }\n}\n').values())
+    calls = "".join(f'module "app{number}" {{ source = "./image" }}\n' for number in range(size // 100))
     return {
         "own variables": edited({**stacks, **each("stacks/app#/prod.tfvars", 'name = "a"')},
                                 "stacks/app0/prod.tfvars", 'name = "b"'),
@@ -658,7 +668,14 @@ def repository_changes(size: int) -> dict[str, tuple[Files, Files]]:
         "moved stacks": (each("old/app#/main.tf", backend + NAMED_BUCKET), each("new/app#/main.tf", backend + NAMED_BUCKET)),
         "moved without a backend": (each("old/app#/main.tf", NAMED_BUCKET), each("new/app#/main.tf", NAMED_BUCKET)),
         "a README": edited({**each("stacks/app#/main.tf", READING_BUCKET % "name.txt"), **each("stacks/app#/name.txt", "a")},
-                           "README.md", "new")}
+                           "README.md", "new"),
+        "settings for each stack": edited({**stacks, ".minigraph.hcl": blocks}, "README.md", "new"),
+        "many environments": edited({"app/main.tf": NAMED_BUCKET, **each("app/envs/t#.tfvars", 'name = "a#"')},
+                                    "app/envs/t0.tfvars", 'name = "b"'),
+        "calls that hash a folder": edited(
+            {"main.tf": calls, "image/main.tf": HASHING_MODULE, **each("src/#.txt", "a")}, "src/0.txt", "b"),
+        "replaced while in use": edited(
+            {"main.tf": "".join(each("#", GROUP_IN_USE).values()), "vpc.tf": NETWORK % 0}, "vpc.tf", NETWORK % 1)}
 
 
 def bench_repositories(options: argparse.Namespace) -> list[str]:
