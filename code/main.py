@@ -1740,6 +1740,16 @@ def path_text(path: Path, value: Value) -> str:
     return text.lstrip(".")
 
 
+def written_parts(body: Body) -> Iterator[tuple[Path, Value]]:
+    """Yield a body and all that is written inside it, each with its path."""
+    pending: list[tuple[Path, Value]] = [((), body)]
+    for path, value in pending:  # the list grows in the loop
+        yield path, value
+        if isinstance(value, COLLECTIONS):
+            steps = value if isinstance(value, dict) else range(len(value))
+            pending += [((*path, step), value[step]) for step in steps]
+
+
 def spot_inside(block: Block, path: Path) -> Spot:
     """Return the location of the value at ``path``, falling back to the enclosing value."""
     spot = block.spot
@@ -12048,7 +12058,7 @@ class Apply:
 #   its steps:     PlannedConfig, planned_configuration, real_graph, with_instances, step_loops,
 #                  rule_between
 #   its causes:    WayBack, explanation, chain_of, order_asked, told_changes, ToldChange, ORDER
-#   its dangers:   change_findings, LOSS_RULES, way_to_read_early
+#   its dangers:   change_findings, LOSS_RULES, way_to_read_early, what_it_had
 
 
 # --- the record of a change -----------------------------------------------------------
@@ -14215,6 +14225,19 @@ def shifted_objects(before: Objects, after: Objects
             yield list(then), list(dict.fromkeys(shifts))
 
 
+def what_it_had(change: Planned, root: ModuleInstance,
+                old: ModuleInstance | None) -> tuple[Document, Collection[str]]:
+    """Return the arguments that decide what an object holds, and the names that it ignores."""
+    row = type_row(change.kind)
+    body = old and term_of(old, change.previous or change.address)
+    body = body or term_of(root, change.address)
+    arguments = dict(change.before)
+    for name in {re.split("[.=]", word)[0] for word in row.get("spared", ())} - arguments.keys():
+        if body and name in body.block.body:  # the text of a plan leaves out what stays
+            arguments[name] = body.member(name).value
+    return arguments, ignored_arguments(body.block.body) if body and "drifts" in row else ()
+
+
 class Losses:
     """Finds the renamed objects, shifted lists and lost data in a plan or a forecast."""
 
@@ -14282,16 +14305,7 @@ class Losses:
 
     def is_holder(self, address: Address) -> bool:
         """Return whether something is lost for good with an object that the change destroys."""
-        change = self.changes[address]
-        row = type_row(address.kind)
-        body = self.old and term_of(self.old, change.previous or address)
-        body = body or term_of(self.root, address)
-        arguments = dict(change.before)
-        for name in {re.split("[.=]", word)[0] for word in row.get("spared", ())} - arguments.keys():
-            if body and name in body.block.body:  # the text of a plan leaves out what stays
-                arguments[name] = body.member(name).value
-        ignored = ignored_arguments(body.block.body) if body and "drifts" in row else ()
-        return holds_data(address.kind, arguments, ignored)
+        return holds_data(address.kind, *what_it_had(self.changes[address], self.root, self.old))
 
     def finding(self, rule: str, lost: Sequence[Address], other: Address, told: Message, fix: str,
                 place: Address) -> Located:
@@ -16337,12 +16351,12 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term, edits: list[E
 # === FORECAST =========================================================================
 # Makes the record of a plan from two revisions of a stack, and says what that leaves open.
 # Other parts use only these names:
-#   the forecast:  Forecast, FORECAST_SOURCE, lock_file_of, LOCK_FILE
+#   the forecast:  Forecast, FORECAST_SOURCE, lock_file_of, LOCK_FILE, sets_only_tags
 #   what it reads: reads_of, note_mentions
 #   what is open:  blind_spots, other_majors, gets_values_from_outside, behind_switches,
 #                  missing_releases, unknown_losses, NotCompared, OpenKind, Remedy,
 #                  possible_losses, feeding_calls, WantedInput, inputs_behind,
-#                  remote_calls
+#                  remote_calls, WorstCase, sure_errors, is_for_callers
 
 
 # --- how two values differ ------------------------------------------------------------
@@ -16869,6 +16883,16 @@ class Undecided(ConfigError):
         self.origin = origin
 
 
+class Fault(NamedTuple):
+    """An expression that fails on one side of a forecast."""
+
+    origin: Origin
+    module: ModuleInstance
+    written: Value  # the very expression, or a block with the path of its argument
+    error: InvalidValue | None = None  # None if it may not fail in a real plan
+    is_secret: bool = False  # whether the words of the error could give a secret away
+
+
 class ForecastInstance(ModuleInstance):
     """Evaluates a module on one side of a forecast.
 
@@ -16935,26 +16959,37 @@ class ForecastInstance(ModuleInstance):
         try:
             return self.compute(tree_of(written), bound)
         except InvalidValue as error:
-            self.note_error(error, written)
+            self.note_error(error, written, bound)
             return unknown_from("opaque", [partial(self.ingredients, tree_of(written), bound)],
                                 blamed=unknown_because(NO_ORIGIN.name, HAS_ERROR))
 
     @property
-    def errors(self) -> dict[Value, Origin]:
+    def errors(self) -> dict[Value, Fault]:
         """What fails on this side of the forecast."""
         return self.forecast.new_errors if self.is_new_side else self.forecast.old_errors
 
-    def note_error(self, error: InvalidValue, written: Value) -> None:
+    def note_error(self, error: InvalidValue, written: Value, bound: Bound = UNBOUND) -> None:
         """Remember that an expression fails on this side. A faulty file counts only once."""
-        errors = self.errors
+        names = [each.text for each in references_in(tree_of(written))]
+        what = f"an expression with {some(names, 2)}" if names else "an expression"
+        origin = error.origin or Origin(what, HAS_ERROR)
+        # A pipeline may make a file that is not here, and an unknown collection may be empty.
+        keys = [as_map(each).get("key") for each in bound.values()]
+        is_sure = is_known(keys) and not (isinstance(error, UnreadableFile) or self.doubt())
+        key = error.origin or str(written)
+        if is_sure or key not in self.errors:
+            self.errors[key] = Fault(origin, self, written, error if is_sure else None,
+                                     self.work.saw_secret)
         if isinstance(error, BrokenData) and error.origin:  # with it, neither side can be trusted
-            self.forecast.broken.append(error.origin)
-        elif error.origin:
-            errors[error.origin] = error.origin
-        else:
-            names = [each.text for each in references_in(tree_of(written))]
-            what = f"an expression with {some(names, 2)}" if names else "an expression"
-            errors[str(written)] = Origin(what, HAS_ERROR)
+            self.forecast.broken.append(origin)
+
+    def note_refused(self, error: InvalidValue, call: Block, key: Value, variable: Block) -> None:
+        """Remember that a module refuses the value which its call gives to a variable."""
+        name = f"the {variable.name} of {without_keys(self.address_of(call))}"
+        is_sure = key is not SOME_KEY and not self.doubt()
+        self.errors[name] = Fault(Origin(name, "has a value that its module refuses"), self,
+                                  (call, (variable.name,)), error if is_sure else None,
+                                  self.work.saw_secret)
 
     def expanded(self, block: Block, path: Path) -> Value:
         """Return the instances of a block. A count or for_each that fails can still be compared."""
@@ -16972,7 +17007,8 @@ class ForecastInstance(ModuleInstance):
         # What get_env() gives is a secret only to us. The real tools refuse any other.
         if not any(holds_secret(each.value) for each in self.inputs.variables.values()):
             name = f"the for_each of {block.address}"
-            self.errors[name] = Origin(name, "is sensitive, and the real tools refuse that")
+            origin = Origin(name, "is sensitive, and the real tools refuse that")
+            self.errors[name] = Fault(origin, self, block.body["for_each"])
         return {HiddenKey(key): as_sensitive(item) for key, item in instances.items()}
 
     def argument(self, block: Block, path: Path, key: Value = None) -> Value:
@@ -16984,7 +17020,9 @@ class ForecastInstance(ModuleInstance):
         """Return the value of a variable, or a symbol if we cannot convert it to its type."""
         try:
             return super().variable(block)
-        except (InvalidValue, NotComputed):
+        except (InvalidValue, NotComputed) as error:
+            if isinstance(error, InvalidValue) and self.call and block.name in self.call.body:
+                cast(ForecastInstance, self.parent).note_refused(error, self.call, self.key, block)
             value = super().variable(block._replace(body={**block.body, "type": "any"}))
             kind = value_or_unknown("a type", partial(type_in, type_tree(block)))
             if isinstance(kind, Unknown):
@@ -17231,7 +17269,15 @@ FORECAST_SOURCE = PlanSource(has_state=False, orders_replacements=False, binds_r
                              has_other_inputs=False)
 LOCK_FILE = ".terraform.lock.hcl"
 CHANGING = (Action.UPDATE, Action.DELETE_THEN_CREATE)  # what happens to an object that is edited
+AFTER_THE_PLAN = ("provisioner", "connection")  # only an apply evaluates these blocks
 TRIGGERED = ("replace_triggered_by",)  # the path of the Difference that such an entry makes
+
+
+def sets_only_tags(change: Planned) -> bool:
+    """Return whether a change is an update of nothing but tags or labels."""
+    edited = {each.path[0] for each in change.differences if each.path}
+    return change.action is Action.UPDATE and bool(edited) and edited <= {
+        "tags", "labels", *ADDED_TAGS}
 
 
 def bodies_of(root: ModuleInstance, block: str) -> dict[Address, Term]:
@@ -17365,12 +17411,12 @@ class Forecast:
                  has_new_data: bool = True) -> None:
         self.tool = tool
         self.has_new_data = has_new_data
-        self.assumed_replaced: Collection[str] = ()  # blocks whose updates count as replacements
+        self.assumes_worst = False  # whether an update that we cannot vouch for replaces
         self.moves = indexed_moves(new)
         self.imports = {read_address(str(each.body.get("to"))) for each in new.of_kind("import")}
         self.broken: list[Origin] = []  # the data files that cannot be decoded
-        self.old_errors: dict[Value, Origin] = {}  # the other errors, by their file or expression
-        self.new_errors: dict[Value, Origin] = {}
+        self.old_errors: dict[Value, Fault] = {}  # by their file or their expression
+        self.new_errors: dict[Value, Fault] = {}
         self.asked: dict[Address, set[str]] = {}  # the attributes that something refers to
         self.old, self.new = map(ForecastInstance, (old, new), inputs)
         self.old.forecast = self.new.forecast = self
@@ -17400,6 +17446,23 @@ class Forecast:
         provider = kind.partition("_")[0]
         releases = provider_releases(self.new.config)
         return releases.get(provider) or releases.get(f"{provider}-beta", "")
+
+    def unread_release(self, kind: str) -> str:
+        """Return the releases that we have rules of, if the stack uses another major one."""
+        row = type_row(kind)
+        known = row.get("version", [])
+        known = [*row["since"], known[-1]] if "since" in row else known
+        majors = known and f"{highest_major(known[0])}-{highest_major(known[-1]) + 1}"
+        is_unread = majors and is_in_span(majors, self.releases_of(kind)) is False
+        return " to ".join(known) if is_unread else ""
+
+    def may_replace_unseen(self, change: Planned) -> bool:
+        """Return whether an update may be a replacement, by a rule that the table lacks."""
+        if change.action is not Action.UPDATE or change.kind == "module":
+            return False
+        # No release of a provider replaces an object for tags which its others update in place.
+        return not has_rules(change.kind) or (
+            bool(self.unread_release(change.kind)) and not sets_only_tags(change))
 
     def former(self, address: Address) -> Term | None:
         """Return the body of the old object that will have an address, or None."""
@@ -17483,7 +17546,7 @@ class Forecast:
         is_sure = weight == REPLACES or weight == DIFFERS and not is_restless
         change = Planned(address, Action.UPDATE, differences=found,
                          doubt=None if is_sure else Doubt.MAY_HAPPEN)
-        if address.block in self.assumed_replaced:
+        if self.assumes_worst and self.may_replace_unseen(change):
             return change._replace(action=Action.DELETE_THEN_CREATE, doubt=Doubt.MAY_HAPPEN)
         if weight < MAY_REPLACE:
             return change
@@ -17599,16 +17662,17 @@ class Forecast:
             change = Planned(kept, Action.CREATE, doubt=Doubt.MAY_HAPPEN)
             yield self.with_attributes(change, None, body)
 
-    def try_edited_values(self) -> None:
-        """Compute the edited values that no argument needs, as their errors stop a plan too."""
+    def try_affected_values(self) -> None:
+        """Compute the values that no argument needs, as their errors stop a plan too."""
         for root in (self.old, self.new):
             _, causes = shared_graph(root.config)
-            for node in sorted(self.edited):
+            for node in sorted(self.affected):
                 block = causes.block_of(node)
-                if block and block.kind in ("local", "output"):
+                if block and block.kind in ("local", "output", "variable"):
                     for body in bodies_of(root, node).values():
                         body.module.value_of(block)
-                elif block and FILE_CALL.search(str(block.body.get("provisioner"))):
+                elif block and node in self.edited and (
+                        FILE_CALL.search(str(block.body.get("provisioner")))):
                     for body in islice(bodies_of(root, node).values(), 1):
                         cast(ForecastInstance, body.module).body_values(
                             {"provisioner": block.body["provisioner"]},
@@ -17619,7 +17683,7 @@ class Forecast:
         bodies = {address: body for block in self.blocks if self.affected
                   for address, body in bodies_of(self.new, block).items()
                   if body.block.kind in ("resource", "module") or block in self.affected}
-        self.try_edited_values()
+        self.try_affected_values()
         decided = list(map(self.change, bodies))  # only after all of these is ``asked`` complete
         changes = {}
         drift = []
@@ -17755,6 +17819,13 @@ class NotCompared(NamedTuple):
     stack: str = "."
     files: tuple[str, ...] = ()  # the changed files that it leaves open, if not all of its run
     wanted: tuple[WantedInput, ...] = ()  # what would settle it, if the settings declared it
+    # The blocks that lose something for good if it turns out badly, or None if we cannot tell.
+    stakes: tuple[str, ...] | None = None
+
+    @property
+    def is_risk(self) -> bool:
+        """Whether it could cost something. Only a part that was weighed can be harmless."""
+        return self.stakes != ()
 
     @property
     def advice(self) -> str:
@@ -17762,7 +17833,73 @@ class NotCompared(NamedTuple):
         return self.fix.value if isinstance(self.fix, Remedy) else self.fix
 
 
-def blind_spots(forecast: Forecast, plan: RealPlan) -> Iterator[NotCompared]:
+def could_lose(forecast: Forecast, change: Planned) -> bool:
+    """Return whether an object would take something along for good, or we cannot rule that out."""
+    if change.is_data:
+        return False
+    if change.kind == "module" or may_hold_data(change.kind):
+        return True
+    if "data" not in type_row(change.kind):
+        return False
+    arguments, ignored = what_it_had(change, forecast.new, forecast.old)
+    return holds_data(change.kind, arguments, ignored) or has_unknown_blocks(change.kind, arguments)
+
+
+class WorstCase:
+    """What a change would lose if each doubt of its forecast came true.
+
+    An uncertain replacement makes those behind it uncertain too, so the forecast lists them all.
+    But it takes an update for an update, also where it lacks the rules. Then a second one is made.
+    """
+
+    def __init__(self, forecast: Forecast, plan: RealPlan) -> None:
+        self.forecast = forecast
+        self.plan = plan
+        self.needed_by = cache(lambda: invert(shared_graph(forecast.new.config)[0]))
+        self.unvouched = {each.block for each in plan.changes if forecast.may_replace_unseen(each)}
+        if self.unvouched and any(map(self.matters, reachable(self.needed_by(), *self.unvouched))):
+            sides = forecast.old, forecast.new
+            self.forecast = Forecast(sides[0].config, sides[1].config,
+                                     [side.inputs for side in sides], forecast.tool,
+                                     forecast.has_new_data)
+            self.forecast.assumes_worst = True
+            self.plan = self.forecast.plan()
+        intended = list(removed_blocks(forecast.new.config))
+        # The blocks that lose something. A missing module may do so whenever it gets other values.
+        self.losers = {each.block for each in self.plan.changes
+                       if (each.action.destroys or each.action is Action.UNDECIDED
+                           or each.block in self.unvouched and each.action is Action.UPDATE
+                           or each.kind == "module" and each.action is Action.UPDATE)
+                       and could_lose(forecast, each) and not is_part(each.block, intended)}
+
+    def matters(self, node: str) -> bool:
+        """Return whether a node may hold something, or may hand a value to another stack."""
+        if node in shared_graph(self.forecast.new.config)[1].missing or node.startswith("output."):
+            return True
+        kind = read_address(node).kind if is_resource(node) and not is_data(node) else ""
+        return bool(kind) and ("data" in type_row(kind) or may_hold_data(kind))
+
+    def stakes_of(self, *blocks: str) -> tuple[str, ...]:
+        """Return what is lost if the doubts about some blocks come true, those blocks first."""
+        behind = reachable(self.needed_by(), *self.unvouched.intersection(blocks)) if (
+            self.losers and not self.unvouched.isdisjoint(blocks)) else set()
+        return (*sorted(self.losers.intersection(blocks)),
+                *sorted(self.losers.intersection(behind).difference(blocks)))
+
+
+def all_at_stake(forecast: Forecast) -> tuple[str, ...] | None:
+    """Return what is lost if any object of a run is replaced, or None if only a reader can tell."""
+    old = forecast.old
+    intended = list(removed_blocks(forecast.new.config))
+    found = tuple(block for block in blocks_with_objects(old.config)
+                  if not is_part(block, intended) and any(
+                      body.block.kind != "ephemeral"
+                      and could_lose(forecast, Planned(address, Action.DELETE))
+                      for address, body in bodies_of(old, block).items()))
+    return found or (None if any(old.config.of_kind("output")) else ())
+
+
+def blind_spots(forecast: Forecast, plan: RealPlan, worst: WorstCase) -> Iterator[NotCompared]:
     """Yield all that a forecast leaves open."""
     old, then = shared_graph(forecast.old.config)
     new, now = shared_graph(forecast.new.config)
@@ -17785,35 +17922,31 @@ def blind_spots(forecast: Forecast, plan: RealPlan) -> Iterator[NotCompared]:
     for origin in filter(None, [limit, *forecast.broken]):
         yield NotCompared(OpenKind.UNKNOWN_VALUE, "", f"It needs {origin.told}.")
     # 4. Something fails that did not before, so perhaps no plan can be made.
-    for place, origin in forecast.new_errors.items():
-        if place not in forecast.old_errors:
-            yield NotCompared(OpenKind.INVALID, "", f"It needs {origin.told}.")
-    yield from failing_conditions(forecast)
+    for fault in new_faults(forecast):
+        if fault.origin not in forecast.broken:
+            yield NotCompared(OpenKind.INVALID, "", f"It needs {fault.origin.told}.")
+    for node in failing_conditions(forecast):
+        yield NotCompared(OpenKind.INVALID, node, "One of its conditions fails now, so no plan can"
+                          " be made.", "Mend the value or the condition.")
     # 5. A provider comes from another publisher.
     sources = provider_sources(forecast.new.config)
     for name, source in provider_sources(forecast.old.config).items():
         if source_words(sources.get(name, source)) != source_words(source):
             yield NotCompared(OpenKind.PROVIDER, f"provider.{name}",
                               f"Its source changes from {source} to {sources[name]}, which may"
-                              " change objects that are not edited.")
-    holders = holders_behind(forecast, plan)
-    for change in plan.changes:
-        # 6. The stack uses a major release whose rules we do not have.
-        provider = change.kind.partition("_")[0]
-        row = type_row(change.kind) if change.differences else {}
-        known = row.get("version", [])
-        known = [*row["since"], known[-1]] if "since" in row else known
-        release = forecast.releases_of(change.kind)
-        majors = known and f"{highest_major(known[0])}-{highest_major(known[-1]) + 1}"
-        if majors and is_in_span(majors, release) is False:
-            yield NotCompared(OpenKind.PROVIDER, f"provider.{provider}",
-                              f"The stack uses version {release.strip(',')}, but the forecast"
-                              f" follows the rules of {' to '.join(known)}.")
-        # 7. The change itself is open.
-        if spot := open_change(forecast, change):
-            lost = some(holders.get(change.block, []), 3)
-            yield spot._replace(
-                reason=spot.reason + (lost and f" If it does, {lost} may be lost too."))
+                              " change objects that are not edited.", stakes=all_at_stake(forecast))
+    # 6. The stack uses a major release whose rules we do not have.
+    unread = (each for each in plan.changes
+              if each.differences and forecast.unread_release(each.kind))
+    for provider, changes in grouped(unread, lambda each: each.kind.partition("_")[0]).items():
+        kind = changes[0].kind
+        doubted = [each.block for each in changes if forecast.may_replace_unseen(each)]
+        yield NotCompared(OpenKind.PROVIDER, f"provider.{provider}",
+                          f"The stack uses version {forecast.releases_of(kind).strip(',')}, but the"
+                          f" forecast follows the rules of {forecast.unread_release(kind)}.",
+                          stakes=worst.stakes_of(*doubted))
+    # 7. A change itself is open.
+    yield from filter(None, (open_change(forecast, each, worst) for each in plan.changes))
     # 8. We do not know what is lost. The objects of a removed stack stay behind.
     if forecast.new.config.sources:
         yield from unknown_losses(plan, forecast.new.config)
@@ -17837,12 +17970,72 @@ def is_refused(root: ModuleInstance, node: str) -> bool:
         if not open_switches(body))
 
 
-def failing_conditions(forecast: Forecast) -> Iterator[NotCompared]:
-    """Yield each block with a condition that fails now, and did not before."""
-    for node in sorted(forecast.affected):
-        if is_refused(forecast.new, node) and not is_refused(forecast.old, node):
-            yield NotCompared(OpenKind.INVALID, node, "One of its conditions fails now, so no plan"
-                              " can be made.", "Mend the value or the condition.")
+@cached_for_one_command
+def failing_conditions(forecast: Forecast) -> list[str]:
+    """Return the blocks with a condition that fails now, and did not before."""
+    return [node for node in sorted(forecast.affected)
+            if is_refused(forecast.new, node) and not is_refused(forecast.old, node)]
+
+
+def new_faults(forecast: Forecast) -> list[Fault]:
+    """Return what fails on the new side of a forecast, and did not on the old one."""
+    return [fault for key, fault in forecast.new_errors.items() if key not in forecast.old_errors]
+
+
+def error_of_fault(fault: Fault) -> Diagnostic | None:
+    """Return a fault as an error at its place, or None if a plan may never come to it."""
+    module = fault.module
+    places = [fault.written] if isinstance(fault.written, tuple) else [
+        (block, path) for block in module.config.blocks.values()
+        for path, value in written_parts(block.body) if value is fault.written]
+    if not (fault.error and places) or any(
+            path[0] in AFTER_THE_PLAN or path != repetition_of(block)
+            and block.kind in ("module", *RESOURCES) and isinstance(module.instances(block), Unknown)
+            for block, path in places):
+        return None
+    block, path = places[0]
+    told = fault.error.diagnostics[0]
+    detail = "" if fault.is_secret else told.detail
+    if fault.error.origin:
+        detail = f"It needs {fault.origin.told}."
+    return Diagnostic(told.summary, detail, spot_inside(block, path),
+                      address=module.address_of(block))
+
+
+def errors_of_forecast(forecast: Forecast) -> list[Diagnostic]:
+    """Return the errors that stop a plan of the new side, with the inputs of a forecast."""
+    # If the old side fails too, the stack is not run with these inputs.
+    if any(fault.error for fault in forecast.old_errors.values()):
+        return []
+    _, causes = shared_graph(forecast.new.config)
+    found = list(filter(None, map(error_of_fault, new_faults(forecast))))
+    for node in failing_conditions(forecast):
+        block = causes.block_of(node)
+        found.append(Diagnostic("A condition fails", f"A validation or a precondition of {node} is"
+                                " false now. Mend the value or the condition.", block and block.spot,
+                                address=node))
+    return found
+
+
+def sure_errors(forecast: Forecast) -> list[Diagnostic]:
+    """Return the errors that a change brings, and that follow from the files alone."""
+    from copy import copy
+    old = forecast.old.config
+    new = forecast.new.config
+    found = errors_of_forecast(forecast)
+    # Whoever gives a stack values may override its defaults too. So an error must not need those.
+    if found and (gets_values_from_outside(new) or is_for_callers(new)):
+        inputs = [copy(old.inputs), copy(new.inputs)]
+        for side in inputs:
+            given = side.variables
+            side.give_up(NOT_GIVEN, None)
+            side.variables = given
+        other = Forecast(old, new, inputs, forecast.tool, forecast.has_new_data)
+        other.plan()
+        found = errors_of_forecast(other)
+    known = {each.address for each in refused_addresses(old)}
+    found += [each for each in refused_addresses(new) if each.address not in known]
+    return placed(found, new.sources)
 
 
 def unintended_losses(plan: RealPlan, config: Config) -> list[Planned]:
@@ -17858,29 +18051,11 @@ def unknown_losses(plan: RealPlan, config: Config) -> Iterator[NotCompared]:
         if may_hold_data(change.kind):
             yield NotCompared(OpenKind.UNKNOWN_TYPE, change.block, "It is destroyed, and minigraph"
                               " does not know whether this type holds data.",
-                              'Describe it under "types" in .minigraph.hcl.')
+                              'Describe it under "types" in .minigraph.hcl.', stakes=(change.block,))
         elif has_unknown_blocks(change.kind, change.before):
             yield NotCompared(OpenKind.UNKNOWN_VALUE, change.block, "It is destroyed, and the files"
-                              " do not tell whether it has a data disk that goes with it.")
-
-
-def holders_behind(forecast: Forecast, plan: RealPlan) -> dict[str, list[str]]:
-    """Map each updated block without rules to the data holders that its replacement may replace."""
-    unrated = {each.block for each in plan.changes if each.action is Action.UPDATE
-               and each.kind != "module" and not has_rules(each.kind)}
-    if not unrated:
-        return {}
-    needed_by = invert(shared_graph(forecast.new.config)[0])
-    holders = {block for block in forecast.blocks if holds_data(read_address(block).kind)}
-    behind = {block: reachable(needed_by, block) & holders for block in unrated}
-    if not any(behind.values()):
-        return {}
-    sides = forecast.old, forecast.new
-    other = Forecast(forecast.old.config, forecast.new.config, [side.inputs for side in sides],
-                     forecast.tool, forecast.has_new_data)
-    other.assumed_replaced = behind
-    replaced = {each.block for each in other.plan().changes if each.action.replaces}
-    return {block: sorted(found & replaced) for block, found in behind.items()}
+                              " do not tell whether it has a data disk that goes with it.",
+                              stakes=(change.block,))
 
 
 @cached_for_one_command
@@ -17912,45 +18087,55 @@ def lack_of_module(forecast: Forecast, call: str, reason: str) -> NotCompared:
     return NotCompared(OpenKind.MODULE_MISSING, call, reason)
 
 
-def doubtful_moves(forecast: Forecast) -> Iterator[NotCompared]:
-    """Yield the moved and removed blocks with which perhaps no plan can be made."""
-    config = forecast.new.config
+def refused_addresses(config: Config) -> Iterator[Diagnostic]:
+    """Yield an error for the moved and removed blocks that the real tools refuse."""
     moves = moves_in(config)
     # 1. Two moved blocks begin at one address, or end at one.
     for side in (operator.attrgetter("home", "old"), operator.attrgetter("home", "new")):
         for (home, address), rivals in grouped(moves, side).items():
             if len(rivals) > 1:
-                yield NotCompared(OpenKind.INVALID, ".".join([*home, str(address)]),
-                                  "Two moved blocks name it on the same side, which the real tools"
-                                  " refuse.", "Remove one of them.")
+                yield Diagnostic("Two moved blocks name it on the same side, which the real tools"
+                                 " refuse", "Remove one of them.", moves[rivals[-1]].spot,
+                                 address=".".join([*home, str(address)]))
     # 2. A removed block names a block that is still there.
     _, causes = shared_graph(config)
-    for name in filter(causes.block_of, removed_blocks(config)):
-        yield NotCompared(OpenKind.INVALID, name, "A removed block names it, but it is still"
-                          " declared, which the real tools refuse.", "Remove one of the two.")
-    # 3. Only the provider knows whether it can convert an object to another type.
+    for name in removed_blocks(config):
+        if block := causes.block_of(name):
+            yield Diagnostic("A removed block names it, but it is still declared, which the real"
+                             " tools refuse", "Remove one of the two.", block.spot, address=name)
+
+
+def doubtful_moves(forecast: Forecast) -> Iterator[NotCompared]:
+    """Yield the moved and removed blocks with which perhaps no plan can be made."""
+    for each in refused_addresses(forecast.new.config):
+        yield NotCompared(OpenKind.INVALID, each.address, f"{each.summary}.", each.detail)
+    # Only the provider knows whether it can convert an object to another type.
     for start, end in forecast.moved.items():
         if start.kind != end.kind:
             yield NotCompared(OpenKind.INVALID, end.block, "It is moved from the type"
                               f" {start.kind}, which its provider may refuse.")
 
 
-def open_change(forecast: Forecast, change: Planned) -> NotCompared | None:
+def open_change(forecast: Forecast, change: Planned, worst: WorstCase) -> NotCompared | None:
     """Return what is not known about one change, if it may matter."""
     block = change.block
     names = sorted({each.path[0] for each in change.differences})
     if change.obstacle:
         return NotCompared(OpenKind.UNKNOWN_VALUE, change.name,
-                           f"Its comparison needs {change.obstacle.told}.")
+                           f"Its comparison needs {change.obstacle.told}.",
+                           stakes=worst.stakes_of(block))
     if change.kind == "module" and {"source", "version"}.intersection(names):
         return lack_of_module(forecast, block, OTHER_RELEASE)
     if change.kind == "module" and names:
         return lack_of_module(forecast, block, f"It gets another value for {some(names)}, but its"
                               " files are not here.")
     if change.action is Action.UPDATE and not has_rules(change.kind):
+        stakes = worst.stakes_of(block)
+        others = some([each for each in stakes if each != block], 3)
         return NotCompared(OpenKind.UNKNOWN_TYPE, block,
                            f"minigraph does not know whether a change of {some(names)} replaces"
-                           " this type.", Remedy.ROW)
+                           " this type." + (others and f" If it does, {others} may be lost too."),
+                           Remedy.ROW, stakes=stakes)
     return None
 
 
@@ -17961,8 +18146,10 @@ def outdated_locks(config: Config) -> set[str]:
             if releases[name] != version}
 
 
-def other_majors(old: Config, new: Config) -> Iterator[NotCompared]:
+def other_majors(forecast: Forecast) -> Iterator[NotCompared]:
     """Yield each provider that gets another major release, or one that is not the locked one."""
+    old = forecast.old.config
+    new = forecast.new.config
     then, now = ({name: highest_major(text) for name, text in provider_releases(side).items()}
                  for side in (old, new))
     for name in sorted(outdated_locks(new) - outdated_locks(old)):
@@ -17975,7 +18162,8 @@ def other_majors(old: Config, new: Config) -> Iterator[NotCompared]:
             target = "the newest one" if now[name] == math.inf else now[name]
             yield NotCompared(OpenKind.PROVIDER, f"provider.{name}",
                               f"It goes from major release {then[name]} to {target},"
-                              " which may change objects that are not edited.")
+                              " which may change objects that are not edited.",
+                              stakes=all_at_stake(forecast))
 
 
 def is_off(variable: Block) -> bool:
@@ -17990,6 +18178,13 @@ def gets_values_from_outside(config: Config) -> bool:
         return True
     return any("default" not in block.body and block.name not in config.inputs.variables
                for block in config.of_kind("variable"))
+
+
+def is_for_callers(config: Config) -> bool:
+    """Return whether a directory looks like a module for others to call, and not like a stack."""
+    has_state = os.path.exists(os.path.join(config.inputs.directory, "terraform.tfstate"))
+    has_values = any(each.source for each in config.inputs.variables.values())
+    return not (has_values or has_state or backend_block(config) or any(config.of_kind("provider")))
 
 
 def behind_switches(forecast: Forecast, plan: RealPlan) -> Iterator[NotCompared]:
@@ -18015,9 +18210,10 @@ def behind_switches(forecast: Forecast, plan: RealPlan) -> Iterator[NotCompared]
         side.variables = {**opened, **side.variables}
     told = {each.block for each in plan.changes if each.action.destroys}
     changed = {each.block for each in plan.changes if each.action is not Action.NO_OP}
-    for change in Forecast(old, new, inputs, forecast.tool, forecast.has_new_data).plan().changes:
-        is_open = change.action is Action.UNDECIDED or (
-            change.action is Action.UPDATE and not has_rules(change.kind))
+    switched = Forecast(old, new, inputs, forecast.tool, forecast.has_new_data)
+    worst = WorstCase(switched, possible := switched.plan())
+    for change in possible.changes:
+        is_open = change.action is Action.UNDECIDED or switched.may_replace_unseen(change)
         if change.action.destroys and change.block not in told or (
                 is_open and change.block not in changed):
             names = [name for name in switches if change.block in behind[name]] or switches
@@ -18026,7 +18222,8 @@ def behind_switches(forecast: Forecast, plan: RealPlan) -> Iterator[NotCompared]
             wanted = tuple(WantedInput(name.replace("var.", "TF_VAR_")) for name in names)
             yield NotCompared(OpenKind.INPUTS, change.block,
                               f"It may {fate} where {which} is set, since the stack gets"
-                              " values from outside.", wanted=wanted)
+                              " values from outside.", wanted=wanted,
+                              stakes=worst.stakes_of(change.block))
 
 
 # --- the root of a doubt --------------------------------------------------------------
@@ -18240,12 +18437,13 @@ def unsure_changes(plan: RealPlan) -> dict[str, list[Planned]]:
     return grouped((each for each in plan.changes if each.doubt), lambda each: each.block)
 
 
-def possible_losses(forecast: Forecast, plan: RealPlan) -> Iterator[NotCompared]:
+def possible_losses(forecast: Forecast, plan: RealPlan, worst: WorstCase) -> Iterator[NotCompared]:
     """Yield each block with an object that may be destroyed. A removed stack destroys none."""
     unsure = unsure_changes(plan) if forecast.new.config.sources else {}
     for block, changes in unsure.items():
         if losses := [each for each in changes if each.action.destroys and not each.is_data]:
-            yield DoubtRoots(forecast, {**unsure, block: losses}, block).open_part(block)
+            part = DoubtRoots(forecast, {**unsure, block: losses}, block).open_part(block)
+            yield part._replace(stakes=worst.stakes_of(block))
 
 
 def feeding_calls(forecast: Forecast, plan: RealPlan) -> set[str]:
@@ -18268,7 +18466,6 @@ def feeding_calls(forecast: Forecast, plan: RealPlan) -> set[str]:
 
 FILE_SOURCE = lazy_pattern(r"data\.\w+_file\.")  # such as archive_file and local_file
 PATH_ARGUMENT = lazy_pattern(r"(?!output_).*(path|dir|file|pattern|chart|source$)")
-AFTER_THE_PLAN = ("provisioner", "connection")
 
 
 class TracingInstance(ForecastInstance):
@@ -18280,11 +18477,11 @@ class TracingInstance(ForecastInstance):
         return False
 
     @property
-    def errors(self) -> dict[Value, Origin]:
+    def errors(self) -> dict[Value, Fault]:
         """What fails here. It is not kept, as the forecast reports it."""
         return {}
 
-    def note_error(self, error: InvalidValue, written: Value) -> None:
+    def note_error(self, error: InvalidValue, written: Value, bound: Bound = UNBOUND) -> None:
         """Pass over an expression that fails."""
 
     def computed_arguments(self, block: Block, key: Value) -> Document:
@@ -18433,7 +18630,7 @@ def reads_of(config: Config, with_guesses: bool) -> set[PathRead]:
 # Finds what may run too early, and all else that "review" says of a configuration as it stands.
 # Other parts use only these names:
 #   a review:      Reviewed, review_config, merged_reviews, standing_in, reviewed_root,
-#                  reading_errors, FIRST_APPLY, owners_by_values, file_and_line
+#                  reading_errors, FIRST_APPLY, owners_by_values, file_and_line, IgnoreComments
 #   its findings:  LEVELS, alike, finding_from, from_outside
 #   missing order: Survey, gaps, BY_NAME, depends_on, way_to_wait, reference_to, Missing,
 #                  race_message
@@ -18805,13 +19002,6 @@ class Standing(NamedTuple):
 
 
 FIRST_APPLY = Standing()
-
-
-def sets_only_tags(change: Planned) -> bool:
-    """Return whether a change is an update of nothing but tags or labels."""
-    edited = {each.path[0] for each in change.differences if each.path}
-    return change.action is Action.UPDATE and bool(edited) and edited <= {
-        "tags", "labels", *ADDED_TAGS}
 
 
 def standing_in(plans: Iterable[RealPlan], old: Config) -> Standing:
@@ -19526,15 +19716,11 @@ def rivals_finding(row: Rivals, one: Claim, other: Claim) -> Located:
 
 def keys_written_twice(body: Body) -> Iterator[tuple[Path, str, str]]:
     """Yield each key that comes again with another value: its path, itself, and a text to find."""
-    pending: list[tuple[Path, Value]] = [((), body)]
-    for path, value in pending:  # the list grows in the loop
+    for path, value in written_parts(body):
         if isinstance(value, WrittenBody):
             yield from (((*path, key), key, "") for key, lost in value.overwritten
                         if lost != value[key] and str(lost) != str(value[key]))
-        if isinstance(value, COLLECTIONS):
-            steps = value if isinstance(value, dict) else range(len(value))
-            pending += [((*path, step), value[step]) for step in steps]
-        elif isinstance(value, str) and value.count("{") > 1:
+        if isinstance(value, str) and value.count("{") > 1:
             for node in nodes_in(tree_of(value)):
                 entries = zip(node.parts[::2], node.parts[1::2]) if node.kind == "object" else ()
                 by_key = grouped((each for each in entries if each[0].kind == "literal"),
@@ -20237,14 +20423,39 @@ def ignored_lines(config: Config) -> dict[tuple[str, int], IgnoreComment]:
     return found
 
 
-def earlier_comments(old: Config, new: Config) -> set[IgnoreComment]:
-    """Return the comments that a change has neither added nor edited, also at renamed blocks."""
-    blocks = {(scope.config.directory, address)
-              for scope in scopes_in(new) for address in scope.config.blocks}
-    known = {(each.text, each.block if each.block in blocks else None)
-             for each in ignored_lines(old).values() if any(each.block)}
-    return {each for each in ignored_lines(new).values()
-            if known & {(each.text, each.block), (each.text, None)}}
+class IgnoreComments:
+    """The minigraph:ignore comments of a stack, and what each of them covers."""
+
+    def __init__(self, config: Config, old: Config | None) -> None:
+        self.config = config
+        self.old = old
+        self.by_line = ignored_lines(config)
+        self.starts = {file_and_line(block.spot, config) for scope in scopes_in(config)
+                       if self.by_line for block in scope.config.blocks.values()}
+
+    def covering(self, file: str, line: int) -> IgnoreComment | None:
+        """Return the comment at a line, or at the block that the line is in."""
+        above = [each for each in self.starts if each[0] == file and each[1] <= line]
+        return self.by_line.get((file, line)) or self.by_line.get(max(above, default=(file, line)))
+
+    @cached_property
+    def spent(self) -> set[IgnoreComment]:
+        """The comments that the change has neither added nor edited, also at renamed blocks."""
+        if not self.old:
+            return set()
+        blocks = {(scope.config.directory, address)
+                  for scope in scopes_in(self.config) for address in scope.config.blocks}
+        known = {(each.text, each.block if each.block in blocks else None)
+                 for each in ignored_lines(self.old).values() if any(each.block)}
+        return {each for each in self.by_line.values()
+                if known & {(each.text, each.block), (each.text, None)}}
+
+    def accepts_loss(self, root: ModuleInstance, address: Address) -> bool:
+        """Return whether the change brings a comment that would silence the loss of an object."""
+        if not self.by_line:
+            return False
+        comment = self.covering(*file_and_line(nearest_spot(root, address), self.config))
+        return comment is not None and comment not in self.spent
 
 
 def reading_errors(config: Config) -> list[Diagnostic]:
@@ -20264,24 +20475,21 @@ def review_config(config: Config, losses: Sequence[Located] = (),
     """
     deps, causes = shared_graph(config)
     survey = Survey(deps, causes, standing)
-    ignored = ignored_lines(config)
-    starts = {file_and_line(block.spot, config) for scope in causes.scopes.values() if ignored
-              for block in scope.config.blocks.values()}
+    comments = IgnoreComments(config, old)
+    ignored = comments.by_line
     found = []
     # A comment on what holds data may acknowledge a loss that only -since or -plan can see.
     holders = [node for node in survey.uses
                if ignored and "data" in type_row(read_address(node).kind)]
     used = [ignored.get(file_and_line(nearest_spot(survey.root, read_address(node)), config))
             for node in holders]
-    spent = earlier_comments(old, config) if old and ignored else set()
     every = itertools.chain(losses, *(look(survey) for look in LOOKS))
     for number, (spot, finding) in enumerate(every):
         file, line = file_and_line(spot, config)
         line = line or finding.line
-        above = [each for each in starts if each[0] == file and each[1] <= line]
-        comment = ignored.get((file, line)) or ignored.get(max(above, default=(file, line)))
+        comment = comments.covering(file, line)
         stops_plan = finding.rule in ("loop", "prevent-destroy", "still-declared")
-        if comment and not stops_plan and not (number < len(losses) and comment in spent):
+        if comment and not stops_plan and not (number < len(losses) and comment in comments.spent):
             used.append(comment)
         elif finding.level != IMPLIED and (stops_plan or not is_downloaded(spot)):
             found.append(finding._replace(file=file, line=line))
@@ -20508,7 +20716,8 @@ class UnitFile(Evaluator):
             reason = "the pipeline may set" if environment.is_any else "is not set"
             value = outside_value(OutsideKind.ENVIRONMENT, Origin(f"${name}", reason), STRING)
             # Where it is not set, the default counts, so that is a part of the value.
-            return unknown_from("get_env", [value, *default], STRING) if default else value
+            value = unknown_from("get_env", [value, *default], STRING) if default else value
+            return value.but(is_not=environment.ruled_out.get(name, frozenset()))
         return Sensitive(os.environ[name]) if name in os.environ else default[0]
 
 
@@ -20549,6 +20758,7 @@ class UnitEnvironment(NamedTuple):
     declared: Mapping[str, str]  # what the settings give
     assumed: dict[str, str]  # each other name that got a value, with the default if that was used
     is_any: bool = False  # whether those others may be anything
+    ruled_out: Mapping[str, frozenset[str]] = {}  # what some of them are known not to be
 
 
 def deeply_merged(parent: Value, child: Value) -> Value:
@@ -20645,6 +20855,11 @@ class Unit:
                 return value_or_unknown(block, partial(
                     looked_up, unmarked(file.value(file.body[block])), name, None))
         return None
+
+    @property
+    def every_file(self) -> list[UnitFile]:
+        """Its own file, those that it includes, and those that have been read for it so far."""
+        return [*dict.fromkeys([*self.files, *self.included.values(), *self.read.values()])]
 
     def in_environment(self, environment: UnitEnvironment) -> Unit:
         """Return the same unit with other variables of the environment."""
@@ -21869,6 +22084,7 @@ class Environment(NamedTuple):
     var_files: tuple[str, ...] = ()  # seen from the stack; a later one wins
     workspace: str = ""
     ruled_out: frozenset[str] = frozenset()  # without a workspace, those that it is not
+    other_than: tuple[str, frozenset[str]] = ("", frozenset())  # the same for a name of get_env()
     env: tuple[tuple[str, str], ...] = ()  # variables of the environment, sorted by their names
     is_any: bool = False  # whether it stands for all of them, so that no input is known
     block: str = ""  # the name of the block of the settings that declares it, if one does
@@ -22224,12 +22440,14 @@ class Snapshot:
         unit = self.unit_in(place)
         if not (unit and (environment.is_any or environment.env)):
             return unit
-        return self.unit_with(unit, environment.env, environment.is_any)
+        return self.unit_with(unit, Environment(env=environment.env, is_any=environment.is_any,
+                                                other_than=environment.other_than))
 
     @cached_for_one_command
-    def unit_with(self, unit: Unit, env: tuple[tuple[str, str], ...], is_any: bool) -> Unit:
+    def unit_with(self, unit: Unit, environment: Environment) -> Unit:
         """Return a unit with other variables of the environment, which is evaluated only once."""
-        return unit.in_environment(UnitEnvironment(dict(env), {}, is_any))
+        return unit.in_environment(UnitEnvironment(dict(environment.env), {}, environment.is_any,
+                                                   dict([environment.other_than])))
 
     @cached_for_one_command
     def has_files(self, place: str) -> bool:
@@ -24201,15 +24419,15 @@ class StackEnvironments:
         return paths.union(map(self.binder.new.disk.real, paths))
 
 
-class WorkspaceTables(NamedTuple):
-    """The keys of the tables that a stack looks its workspace up in."""
+class TableKeys(NamedTuple):
+    """The keys of the tables in which a stack looks up its workspace, or a value of get_env()."""
 
-    required: set[str]  # those of tables without a fallback: no other workspace can be planned
+    required: set[str]  # those of tables without a fallback: no other value can be planned
     optional: set[str]
 
-    def has(self, workspace: str) -> bool:
-        """Return whether the stack can be run in a workspace."""
-        return not self.required or workspace in self.required
+    def has(self, key: str) -> bool:
+        """Return whether the stack can be run with a value."""
+        return not self.required or key in self.required
 
 
 def nodes_reached(tree: Expression) -> Iterator[tuple[Expression, bool]]:
@@ -24228,6 +24446,21 @@ def lookups_in(tree: Expression) -> Iterator[tuple[Expression, Expression, bool]
         is_lookup = node.kind == "index" or node.kind == "call" and node.value == "lookup"
         if is_lookup and len(node.parts) > 1 and node.parts[1].kind in ("reference", "call"):
             yield node.parts[0], node.parts[1], is_reached and len(node.parts) == 2
+
+
+def plain_lookups(body: Body) -> Iterator[tuple[Expression, Expression, bool]]:
+    """Yield the ``lookups_in`` a body whose keys need no object and no loop variable."""
+    for _, text in texts_in(body):
+        has_lookup = "[" in text or "lookup" in text
+        for table, key, is_strict in lookups_in(tree_of(text)) if has_lookup else ():
+            if all(each.root in ("terraform", "tofu", "local", "var") or each.whole[0] == "include"
+                   for each in references_in(key) if each.root != "function"):
+                yield table, key, is_strict
+
+
+def is_always_evaluated(module: ModuleInstance, block: Block) -> bool:
+    """Return whether each plan computes all arguments of a block."""
+    return not (module.parent or repetition_of(block) or "dynamic" in block.body)
 
 
 def workspaces_with_files(module: ModuleInstance, path: Expression) -> set[str]:
@@ -24254,26 +24487,21 @@ def in_workspace(config: Config, workspace: str) -> ModuleInstance:
     return root
 
 
-def workspace_tables(config: Config) -> WorkspaceTables:
+def workspace_tables(config: Config) -> TableKeys:
     """Return the keys of each table or folder that is looked up by the name of the workspace."""
-    found = WorkspaceTables(set(), set())
+    found = TableKeys(set(), set())
     if config.inputs.workspace or not any(".workspace" in text for text in config.sources.values()):
         return found
     for module in root_instance(config).inwards():
         for block in module.config.blocks.values():
-            is_sure_to_run = not (module.parent or repetition_of(block) or "dynamic" in block.body)
+            is_sure_to_run = is_always_evaluated(module, block)
             for node, is_reached in (each for _, text in texts_in(block.body) if "file" in text
                                      for each in nodes_reached(tree_of(text))):
                 if node.kind == "call" and node.value in FILE_FUNCTIONS and node.parts:
                     is_strict = is_reached and is_sure_to_run and node.value != "fileexists"
                     keys = found.required if is_strict else found.optional
                     keys.update(workspaces_with_files(module, node.parts[0]))
-            for table, key, is_strict in (each for _, text in texts_in(block.body)
-                                          if "[" in text or "lookup" in text
-                                          for each in lookups_in(tree_of(text))):
-                if any(each.root not in ("terraform", "tofu", "local", "var")
-                       for each in references_in(key)):
-                    continue
+            for table, key, is_strict in plain_lookups(block.body):
                 name = value_or_unknown("a key", partial(module.compute, key))
                 if not isinstance(name, Unknown) or name.origin != NO_WORKSPACE:
                     continue
@@ -24285,6 +24513,32 @@ def workspace_tables(config: Config) -> WorkspaceTables:
                     found.optional.update(each for each in entries if each == value_or_unknown(
                         "a key", partial(in_workspace(config, each).compute, key)))
     return found
+
+
+def get_env_tables(unit: Unit, config: Config) -> dict[str, TableKeys]:
+    """Return the keys of the tables that each unknown name of get_env() is looked up in."""
+    bodies: list[tuple[Evaluator, Body, bool]] = [
+        (file, file.body, True) for file in unit.every_file]
+    bodies += [(module, block.body, is_always_evaluated(module, block))
+               for module in root_instance(config).inwards()
+               for block in module.config.blocks.values()]
+    found: dict[str, TableKeys] = {}
+    for evaluator, body, is_sure_to_run in bodies:
+        for table, key, is_strict in plain_lookups(body):
+            value = value_or_unknown("a key", partial(evaluator.compute, key))
+            name = value.origin.name if is_input(value) else ""
+            if name.startswith("$") and name[1:] not in os.environ:
+                entries = as_map(value_or_unknown("a table", partial(evaluator.compute, table)))
+                keys = found.setdefault(name[1:], TableKeys(set(), set()))
+                (keys.required if is_strict and is_sure_to_run else keys.optional).update(entries)
+    return {name: keys for name, keys in found.items() if any(keys)}
+
+
+def keys_to_try(then: TableKeys, now: TableKeys, old: Config, new: Config) -> set[str]:
+    """Return the values with which either revision of a stack can be run."""
+    keys = then.required | now.required
+    is_open = any(side.sources and not tables.required for side, tables in ((old, then), (new, now)))
+    return keys | then.optional | now.optional if is_open else keys
 
 
 def workspace_named(name: str, keys: Iterable[str]) -> str:
@@ -24302,11 +24556,7 @@ def in_workspaces(pair: EnvironmentPair, old: Config, new: Config,
     """
     then = workspace_tables(old)
     now = workspace_tables(new)
-    keys = then.required | now.required
-    is_open = any(side.sources and not tables.required for side,
-                  tables in ((old, then), (new, now)))
-    if is_open:
-        keys |= then.optional | now.optional
+    keys = keys_to_try(then, now, old, new)
     # A file goes with the workspace of its name. A workspace without a file may go with any.
     own = workspace_named(pair.name, keys) if pair.name in inferred else ""
     free = keys - {workspace_named(name, keys) for name in inferred} if own else keys
@@ -25001,6 +25251,10 @@ class SideLoader:
         self.fetched.update(fetched)
         return is_new
 
+    def has_failed(self, part: NotCompared) -> bool:
+        """Return whether a part asks for a module whose download has failed, which says more."""
+        return part.kind is OpenKind.MODULE_TO_FETCH and part.address in self.failures
+
     def fetch_applied(self, environment: EnvironmentPair, sides: Sides) -> bool:
         """Fetch the old side of each raised range, and return whether there is a new one.
 
@@ -25162,8 +25416,15 @@ class Outcome(NamedTuple):
     not_compared: list[NotCompared]
     change: AskedChange | None = None  # None if no forecast could be made
     outputs: frozenset[str] = frozenset()  # the names of the outputs that get another value
-    errors: Sequence[Diagnostic] = ()  # those that the change brings in its inputs
+    errors: Sequence[Diagnostic] = ()  # those that the change brings with its inputs
     feeders: frozenset[str] = frozenset()  # the missing modules whose outputs would end a doubt
+    losers: frozenset[str] = frozenset()  # the blocks that lose something in the worst case
+
+    @property
+    def unsure_losses(self) -> tuple[str, ...]:
+        """The blocks that lose something if the uncertain destructions happen."""
+        return tuple(sorted({each.block for each in self.changes
+                             if each.action.destroys and each.doubt} & self.losers))
 
     @property
     def changes(self) -> list[Planned]:
@@ -25202,7 +25463,9 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
     # 1. The forecast takes it for granted that the old side is what the state holds.
     forecast = loader.forecast(sides, touches)
     plan = forecast.plan()
-    losses = list(possible_losses(forecast, plan))
+    worst = WorstCase(forecast, plan)
+    worst.losers -= accepted_losses(sides, forecast, worst)
+    losses = list(possible_losses(forecast, plan, worst))
     feeders = feeding_calls(forecast, plan) if loader.downloads else set()
     # 2. So its changes are no surer than the run, and than the files that were compared.
     other_tool = list(files_of_opentofu(loader, sides, touches))
@@ -25216,22 +25479,34 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
         plan = plan._replace(dormant=dormant_changes(forecast, plan))
     # 4. All that we could not tell on the way is open.
     parts = [*filter(None, [run.environment.doubt]), *unreadable_inputs(sides, touches),
-             *other_tool, *untold, *blind_spots(forecast, plan), *losses]
+             *other_tool, *untold, *blind_spots(forecast, plan, worst), *losses]
     if run.is_possible and forecast.old_errors:  # it was never run like this, so it may fail
         parts = [each for each in parts if each.kind is not OpenKind.INVALID]
     # 5. A run that comes or goes has no more to tell: all its objects come, or stay behind.
     outputs: frozenset[str] = frozenset()
     if sides.old.sources and sides.new.sources:
         parts += [*hidden_reads(loader, run, sides, touches), *unknown_settings(loader, run),
-                  *other_state(run), *other_majors(*sides)]
+                  *other_state(run), *other_majors(forecast)]
         # If a real plan is needed anyway, that shows what is behind the switches too.
         needs_plan = not run.is_possible and any(
-            each.fix is Remedy.PLAN and not each.wanted for each in losses)
+            each.is_risk and each.fix is Remedy.PLAN and not each.wanted for each in losses)
         if gets_values_from_outside(sides.old) and not needs_plan:
             parts += behind_switches(forecast, plan)
-        outputs = frozenset(changed_outputs(forecast, plan))
+        outputs = frozenset(changed_outputs(worst.forecast, worst.plan))
+    # 6. An error is the change's own if the run is sure to be made as we have compared it.
+    is_as_compared = run.sureness is Sureness.KNOWN and not (other_tool or untold)
+    errors = sure_errors(forecast) if is_as_compared else []
     change = AskedChange(plan, planned_configuration(sides.new, plan.tool), sides.old)
-    return Outcome(run, touches, parts, change, outputs, feeders=frozenset(feeders))
+    return Outcome(run, touches, parts, change, outputs, errors, frozenset(feeders),
+                   frozenset(worst.losers))
+
+
+def accepted_losses(sides: Sides, forecast: Forecast, worst: WorstCase) -> set[str]:
+    """Return the blocks at stake whose loss a comment of this change accepts."""
+    comments = IgnoreComments(sides.new, sides.old)
+    refused = {each.block for each in worst.plan.changes if each.block in worst.losers
+               and not comments.accepts_loss(forecast.new, each.address)}
+    return worst.losers - refused
 
 
 def with_doubts(plan: RealPlan, is_unsure: Callable[[Planned], bool]) -> RealPlan:
@@ -25262,13 +25537,6 @@ def has_switches(config: Config) -> bool:
     """Return whether a stack has a block with count, for_each or enabled."""
     return any(repetition_of(block) for scope in scopes_in(config)
                for block in scope.config.blocks.values())
-
-
-def is_for_callers(config: Config) -> bool:
-    """Return whether a directory looks like a module for others to call, and not like a stack."""
-    has_state = os.path.exists(os.path.join(config.inputs.directory, "terraform.tfstate"))
-    has_values = any(each.source for each in config.inputs.variables.values())
-    return not (has_values or has_state or backend_block(config) or any(config.of_kind("provider")))
 
 
 def unreadable_inputs(sides: Sides, touches: Sequence[Touch]) -> Iterator[NotCompared]:
@@ -25548,8 +25816,9 @@ def beside_possible_files(plain: Outcome, others: list[Outcome], part: NotCompar
                        lambda change: change.action.destroys and change.block not in shared)
     if all(map(operator.is_, plain.changes, plan.changes)):
         return plain
-    return plain._replace(change=plain.change._replace(plan=plan),
-                          not_compared=[part, *plain.not_compared])
+    plain = plain._replace(change=plain.change._replace(plan=plan))
+    return plain._replace(not_compared=[part._replace(stakes=plain.unsure_losses),
+                                        *plain.not_compared])
 
 
 def without_settled_doubts(outcome: Outcome) -> Outcome:
@@ -25565,9 +25834,9 @@ def without_settled_doubts(outcome: Outcome) -> Outcome:
 
 def ways_to_run(outcomes: Iterable[Outcome], listed: StackEnvironments) -> list[EnvironmentPair]:
     """Return the environments that the advice for a stack has to name."""
-    in_workspace = [each.run.environment for each in outcomes
-                    if each.run.environment.latest.workspace]
-    return [each for each in listed.every if each.is_declared] or in_workspace or listed.every
+    by_key = [each.run.environment for each in outcomes
+              if each.run.environment.latest.workspace or each.run.environment.latest.env]
+    return [each for each in listed.every if each.is_declared] or by_key or listed.every
 
 
 def shown_by_layers(run: Run, outcomes: list[Outcome]) -> set[tuple[str, Action]]:
@@ -25586,10 +25855,16 @@ def with_reason_for_doubt(outcome: Outcome, every: Sequence[EnvironmentPair]) ->
     is_guessed = environment.sureness is Sureness.GUESSED and not environment.doubt
     # The run for any value of get_env() has no such part, as each of its losses names that value.
     is_unexplained = (run.is_possible or is_guessed) and not environment.latest.is_any
-    if not (is_unexplained and environment.new and any(
-            each.action.destroys and each.doubt for each in outcome.changes)):
-        return outcome
-    return outcome._replace(not_compared=[possible_run_part(run, every), *outcome.not_compared])
+    parts = outcome.not_compared
+    if is_unexplained and environment.new and any(
+            each.action.destroys and each.doubt for each in outcome.changes):
+        parts = [possible_run_part(run, every)._replace(stakes=outcome.unsure_losses), *parts]
+    # Whatever has made a loss uncertain, it has to stand among the risks.
+    named = {block for each in parts for block in each.stakes or ()}
+    return outcome._replace(not_compared=parts + [
+        NotCompared(OpenKind.POSSIBLE_LOSS, block, "It is destroyed if the stack is run as it was"
+                    " compared.", stakes=(block,))
+        for block in outcome.unsure_losses if block not in named and run.new])
 
 
 def merged_outcomes(outcomes: Iterable[Outcome], listed: StackEnvironments) -> list[Outcome]:
@@ -25668,16 +25943,85 @@ def to_declare(stack: str, every: Sequence[EnvironmentPair],
     return tuple(dict.fromkeys(found))
 
 
-def with_any_environment(loader: SideLoader, runs: Mapping[Run, list[Touch]],
-                         listed: StackEnvironments) -> Mapping[Run, list[Touch]]:
-    """Return the runs of a stack, and a possible one if get_env() has fallen back on a default."""
-    names = {f"${name}" for unit in loader.units_in(AS_IT_IS) if unit
-             for name in unit.environment.assumed if name not in os.environ}
-    if not (names and loader.pair.former) or loader.pair.is_removed or listed.then or listed.now:
-        return runs
-    other = EnvironmentPair(f"another value of {some(sorted(names), 2)}", ANY_ENVIRONMENT,
-                            ANY_ENVIRONMENT, Sureness.POSSIBLE)
-    return {**runs, loader.run_in(other): []}
+LARGE_STACK = 500  # with more blocks than this, a harmless doubt is not worth a run for each key
+
+
+def outcomes_with_get_env(loader: SideLoader, runs: Mapping[Run, list[Touch]],
+                          listed: StackEnvironments, plain: Sides) -> Iterator[Outcome]:
+    """Compare the runs of a stack, and those that other values of get_env() give a unit."""
+    def compared(chosen: Mapping[Run, list[Touch]]) -> Iterator[Outcome]:
+        for run, touches in chosen.items():
+            yield from compared_runs(loader, run, touches, plain, listed.presence)
+    units = [unit for unit in loader.units_in(AS_IT_IS) if unit]
+    is_open = loader.pair.former and not (loader.pair.is_removed or listed.then or listed.now)
+    if not (is_open and any("get_env" in file.settings.text
+                            for unit in units for file in unit.every_file)):
+        return compared(runs)
+    defaults = {name: default for unit in units
+                for name, default in unit.environment.assumed.items() if name not in os.environ}
+    # Where no name has a default, the plain run stands for any value already.
+    any_run = loader.run_in(with_any_values_of(defaults))
+    with_any = list(compared({any_run: []} if defaults else runs))
+    by_key = is_worth_each_key(with_any, plain) and runs_for_each_key(loader, runs, defaults)
+    if by_key:
+        return compared(by_key)
+    return itertools.chain(compared(runs) if defaults else (), with_any)
+
+
+def with_any_values_of(names: Iterable[str]) -> EnvironmentPair:
+    """Return the environment in which get_env() may give anything, named after some variables."""
+    name = f"another value of {some(sorted(f'${each}' for each in names), 2)}"
+    return EnvironmentPair(name, ANY_ENVIRONMENT, ANY_ENVIRONMENT, Sureness.POSSIBLE)
+
+
+def is_worth_each_key(with_any: Sequence[Outcome], plain: Sides) -> bool:
+    """Return whether the comparison for any value of get_env() leaves enough to find out."""
+    is_large = len(shared_graph(plain.new)[0]) > LARGE_STACK
+    parts = [part for each in with_any for part in each.not_compared]
+    may_cost = any(each.is_risk for each in parts) or any(
+        each.losers or each.outputs for each in with_any)
+    differs = bool(parts) or any(each.changes for each in with_any)
+    return may_cost or differs and not is_large
+
+
+def runs_for_each_key(loader: SideLoader, runs: Mapping[Run, list[Touch]],
+                      defaults: Mapping[str, str]) -> dict[Run, list[Touch]]:
+    """Return a run for each key of a table such as local.sizes[get_env("STAGE")], if any."""
+    any_value = with_any_values_of(defaults)
+    sides = loader.sides(any_value)
+    then, now = (get_env_tables(unit, config) if unit else {}
+                 for unit, config in zip(loader.units_in(any_value), sides))
+    # 1. The name with the most keys tells the environments apart.
+    tables = {name: [side.get(name, TableKeys(set(), set())) for side in (then, now)]
+              for name in sorted({*then, *now})}
+    every = {name: sorted(keys_to_try(old, new, *sides)) for name, (old, new) in tables.items()}
+    name, keys = max(every.items(), key=lambda each: len(each[1]), default=("", []))
+    if not keys:
+        return {}
+    found: dict[Run, list[Touch]] = {}
+    for run, touches in runs.items():
+        for key in keys:
+            found[loader.run_in(with_variable(run.environment, name, key, tables[name]))] = touches
+        if name in defaults and defaults[name] not in keys:
+            found[run] = touches
+    # 2. Any other name that has a default may be set too.
+    others = defaults.keys() - {name}
+    for key in keys if others else ():
+        found[loader.run_in(with_variable(with_any_values_of(others), name, key, tables[name]))] = []
+    # 3. If each table has a fallback, the name may have a value that none of them has.
+    if not any(each.required for each in tables[name]):
+        side = ANY_ENVIRONMENT._replace(other_than=(name, frozenset(keys)))
+        found[loader.run_in(with_any_values_of([name])._replace(old=side, new=side))] = []
+    return found
+
+
+def with_variable(pair: EnvironmentPair, name: str, key: str,
+                  tables: Sequence[TableKeys]) -> EnvironmentPair:
+    """Return an environment in which get_env() gives a key, on each side whose tables have that."""
+    old, new = (side._replace(env=((name, key),)) if side and keys.has(key) else None
+                for side, keys in zip((pair.old, pair.new), tables))
+    return pair._replace(name=" and ".join(filter(None, [f"{name}={key}", pair.name])),
+                         old=old, new=new)
 
 
 def compared_stack(loader: SideLoader, runs: Mapping[Run, list[Touch]],
@@ -25696,8 +26040,7 @@ def compared_stack(loader: SideLoader, runs: Mapping[Run, list[Touch]],
         if not obstacle:
             parts += open_in_stack(loader, plain)
             known = len(loader.fetched)
-            every = (each for run, touches in with_any_environment(loader, runs, listed).items()
-                     for each in compared_runs(loader, run, touches, plain, listed.presence))
+            every = outcomes_with_get_env(loader, runs, listed, plain)
             outcomes += merged_outcomes(islice(every, MAX_ENVIRONMENTS), listed)
             if next(every, None):
                 raise LimitReached("Too many environments", f"The limit is {MAX_ENVIRONMENTS}.")
@@ -25764,13 +26107,17 @@ class ComparedStack:
         everywhere = [touch for each in self.outcomes for touch in each.touches]
         parts = [(part, everywhere) for part in [*loader.failures.values(), *self.parts]]
         parts += [(part, each.touches) for each in self.outcomes for part in each.not_compared]
-        files: dict[NotCompared, set[str]] = {}
-        for part, touches in parts:
-            if part.kind is OpenKind.MODULE_TO_FETCH and part.address in loader.failures:
-                continue  # the failure says more
-            files.setdefault(part._replace(stack=self.name, files=()), set()).update(
-                part.files or files_behind(touches))
-        return [part._replace(files=tuple(sorted(found))) for part, found in files.items()]
+        # One that several runs have stands once, and is as heavy as in the worst of them.
+        alike = grouped((each for each in parts if not loader.has_failed(each[0])),
+                        lambda each: each[0]._replace(stack=self.name, files=(), stakes=None))
+        found = []
+        for part, same in alike.items():
+            files = {file for each, touches in same for file in each.files or files_behind(touches)}
+            stakes = tuple(dict.fromkeys(block for each, _ in same for block in each.stakes or ()))
+            is_weighed = stakes or all(each.stakes is not None for each, _ in same)
+            found.append(part._replace(files=tuple(sorted(files)),
+                                       stakes=stakes if is_weighed else None))
+        return found
 
     @cached_property
     def ways(self) -> dict[str, WayBack]:
@@ -26024,6 +26371,10 @@ def mentioned_before(revisions: Revisions, reader: str, names: set[str]) -> set[
     return names.intersection(re.findall(r"[\w-]+", " ".join(texts)))
 
 
+UNSURE_OF_OUTPUTS = (OpenKind.MODULE_TO_FETCH, OpenKind.MODULE_MISSING, OpenKind.UNKNOWN_TYPE,
+                     OpenKind.PROVIDER)  # with these, an output changes only in the worst case
+
+
 def owed_outputs(revisions: Revisions, stacks: Collection[ComparedStack],
                  readers: Iterable[str]) -> Iterator[NotCompared]:
     """Yield each stack whose outputs change while another may read them."""
@@ -26046,13 +26397,12 @@ def owed_outputs(revisions: Revisions, stacks: Collection[ComparedStack],
             files = files_behind([touch for each in outcomes for touch in each.touches])
             behind = reachable(readers_by_name(new, readers), *users) - {stack.name, *users}
             later = some(sorted(behind)) if behind else ""
-            lacks_module = any(each.kind in (OpenKind.MODULE_TO_FETCH, OpenKind.MODULE_MISSING)
-                               for each in stack.not_compared)
+            is_unsure = any(each.kind in UNSURE_OF_OUTPUTS for each in stack.not_compared)
             read = sorted(set().union(*seen.values()))
             noun, verb = ("output", "gets") if len(read) == 1 else ("outputs", "each get")
             yield NotCompared(
                 OpenKind.OUTPUT, "", f"Its {noun} {some(read)}"
-                f" {'may get' if lacks_module else verb} another value, which may change"
+                f" {'may get' if is_unsure else verb} another value, which may change"
                 f" {some(users)}{later and f', and then {later}'}.",
                 "Plan there after this apply.", stack.name, tuple(sorted(files)))
 
@@ -26155,7 +26505,7 @@ def outputs_read(side: Snapshot, reader: str, blocks: set[str], outputs: set[str
     """Return the outputs that a stack takes from some blocks, or all ``outputs`` if it may."""
     unit = side.units.get(reader)
     modules = side.modules_in(side.config_of(reader))
-    files = [*unit.files, *unit.included.values(), *unit.read.values()] if unit else []
+    files = unit.every_file if unit else []
     of_unit = tree_of([file.body for file in files])
     # 1. What we cannot read or follow may use any.
     is_unread = any(config.incomplete for config in modules) or unit and unit.unread
@@ -27944,9 +28294,9 @@ def painted(text: str) -> str:
 
 
 ANSWER_COLORS = [  # the group of each pattern gets the color
-    (r"^(This change loses .*|\d+ findings? in .*)", "1;31"),
-    (r"^(This answer is incomplete.*|minigraph has found nothing wrong.*)", "1;33"),
-    (r"^(No findings.*|Success!)", "1;32"),
+    (r"^(This change (?:loses|fails) .*|\d+ findings? in .*)", "1;31"),
+    (r"^(This change may lose .*|This answer is incomplete.*|minigraph could not check .*)", "1;33"),
+    (r"^(This change passes.*|No findings.*|Success!)", "1;32"),
     (r"^ *(?:line \d+, |\d+ places, )?(error):", "1;31"),
     (r"^ *(?:line \d+, |\d+ places, )?(warning):", "1;33"),
     (r"^ *(?:line \d+, |\d+ places, )?(note):", "1"),
@@ -28375,6 +28725,8 @@ class Verdict(NamedTuple):
     open_parts: int  # how many things are not compared
     unsure_losses: int  # how many destructions are only a "may"
     losses: tuple[str, ...] = ()  # what is lost for good, such as "data"
+    findings: int = 0  # how many there are, errors too
+    risks: Sequence[NotCompared] = ()
 
     @property
     def is_complete(self) -> bool:
@@ -28382,18 +28734,54 @@ class Verdict(NamedTuple):
         return not (self.open_parts or self.unsure_losses)
 
     @property
+    def word(self) -> str:
+        """The verdict in JSON: "fail", "risk" or "pass"."""
+        if self.findings:
+            return "fail"
+        return "risk" if self.risks else "pass"
+
+    @property
+    def risk_line(self) -> str:
+        """The sentence that names what is at stake."""
+        blocks = [*dict.fromkeys(block for each in self.risks for block in each.stakes or ())]
+        names = {loss_kind(read_address(block).kind).name for block in blocks}
+        if blocks:
+            return f"This change may lose {listed_losses(names)}: {some(blocks, 3)}."
+        places = [*dict.fromkeys(place_of_part(each) for each in self.risks)]
+        return f"This change may lose data, because minigraph cannot check {some(places, 3)}."
+
+    @property
     def lines(self) -> list[str]:
-        """What an answer begins with, if it is incomplete or data is lost."""
+        """What an answer begins with. A complete pass needs no such words."""
+        lines = []
+        if self.losses:
+            lines.append(f"This change loses {listed_losses(self.losses)}.")
+        elif self.findings and not self.is_complete:
+            lines.append("This change fails the check.")
+        elif self.risks:
+            lines.append(self.risk_line)
+        elif not self.is_complete:
+            return ["This change passes. What is not known about it could lose nothing.", ""]
         reasons = []
         if self.open_parts:
             reasons.append(f"{counted(self.open_parts, 'part')} could not be checked")
         if self.unsure_losses:
             reasons.append(f"{counted(self.unsure_losses, 'object')} may be destroyed")
-        lines = [f"This answer is incomplete: {', and '.join(reasons)}."] if reasons else []
-        if self.losses:
-            *first, last = self.losses
-            lines.append(f"This change loses {', '.join(first)}{' and ' if first else ''}{last}.")
+        lines += [f"This answer is incomplete: {', and '.join(reasons)}."] if reasons else []
         return lines and [*lines, ""]
+
+
+def listed_losses(names: Collection[str]) -> str:
+    """Return the names of some kinds of loss, as in "data, a key and a DNS zone"."""
+    *first, last = (each.name for each in LOSS_KINDS.values() if each.name in names)
+    return f"{', '.join(first)} and {last}" if first else last
+
+
+def place_of_part(part: NotCompared) -> str:
+    """Return what an open part is about, as in "module.db in live/shop"."""
+    if part.stack == ".":
+        return part.address or "this stack"
+    return f"{part.address} in {part.stack}" if part.address else part.stack
 
 
 def verdict_on(changes: Iterable[ToldChange], not_compared: Sequence[NotCompared],
@@ -28406,8 +28794,8 @@ def verdict_on(changes: Iterable[ToldChange], not_compared: Sequence[NotCompared
     # Such a part only says why an object is among the unsure ones.
     parts = [each for each in not_compared if not unsure or each.kind is not OpenKind.POSSIBLE_LOSS]
     names = {loss_kind(read_address(block).kind).name for _, block in lost - protected}
-    return Verdict(len(parts), len(unsure),
-                   tuple(each.name for each in LOSS_KINDS.values() if each.name in names))
+    return Verdict(len(parts), len(unsure), tuple(sorted(names)), len(findings),
+                   [each for each in not_compared if each.is_risk])
 
 
 def is_loss(finding: Finding) -> bool:
@@ -28434,10 +28822,9 @@ class ReviewAnswer(NamedTuple):
     unchecked: int = 0  # under -strict, the modules and stacks that a review of the files lacks
     used: InputsUsed = InputsUsed()
 
-    @property
-    def verdict(self) -> Verdict:
-        """Whether the answer is complete."""
-        verdict = verdict_on(self.changes or (), self.not_compared, self.result.findings)
+    def verdict(self, whole: bool) -> Verdict:
+        """Return what the answer comes to. Notes count only if ``whole`` shows them."""
+        verdict = verdict_on(self.changes or (), self.not_compared, self.shown(whole))
         return verdict._replace(open_parts=verdict.open_parts + self.unchecked)
 
     def shown(self, whole: bool) -> list[Finding]:
@@ -28449,6 +28836,18 @@ class ReviewAnswer(NamedTuple):
     def destroyed(self) -> list[ToldChange]:
         """What is deleted or replaced, or may be."""
         return [each for each in self.changes or () if each.destroys and not each.stays_behind]
+
+    def listed_destroyed(self, whole: bool) -> list[ToldChange]:
+        """Return the same without what only may be, if that is harmless and nobody asks for all."""
+        has_room = whole or self.verdict(whole).word != "pass"
+        return [each for each in self.destroyed if each.sure or has_room]
+
+    def head(self, whole: bool) -> list[str]:
+        """Return the first lines. A review of the files alone has no change that could lose."""
+        if self.changes is not None:
+            return self.verdict(whole).lines
+        told = f"This answer is incomplete: {counted(self.unchecked, 'part')} could not be checked."
+        return [told, ""] if self.unchecked else []
 
     def scope_text(self) -> str:
         """Return what was checked, in words such as " in 12 resources of 3 stacks"."""
@@ -28471,37 +28870,41 @@ class ReviewAnswer(NamedTuple):
         result = self.result
         number = len(alike(with_renames_joined(self.shown(whole), whole)))
         scope = self.scope_text()
+        verdict = self.verdict(whole)
         is_untouched = self.scope.stacks == 0
         more = len(alike(with_renames_joined(result.findings, whole))) - number
         behind = [each for each in self.changes or () if each.stays_behind]
         facts = [(len([each for each in self.destroyed if each.sure]), "object", " {}destroyed"),
-                 (self.verdict.unsure_losses, "object", " may be destroyed"),
+                 (verdict.unsure_losses, "object", " may be destroyed"),
                  (len(behind), "object", " {}left behind"),
                  (result.missing, "module", " {}not here, so not checked"),
                  (len(self.not_compared), "part", " of the change {}not compared")]
-        if number or self.verdict.is_complete:
+        if number or verdict.is_complete:
             text = (counted(number, "finding") if number else "No findings") + scope
             text += "; no stack is touched" if is_untouched else ""
             text += f"; -all has {more} more" if more else ""
             return "; ".join([text, *(counted(amount, noun) + what.format("")
                                       for amount, noun, what in facts if amount)]) + "."
-        # This must not read like a pass, so it says in whole sentences what is left.
+        # This must not read as if all were known, so it says in whole sentences what is left.
         sentences = [counted(amount, noun) + what.format("is " if amount == 1 else "are ") + "."
                      for amount, noun, what in facts if amount]
         if is_untouched:
             sentences.insert(0, "No stack is touched.")
-        return " ".join([f"minigraph has found nothing wrong{scope}, but could not check it all.",
-                         *sentences, *([f"-all shows {counted(more, 'note')}."] if more else [])])
+        first = f"minigraph could not check all of this change{scope}." if verdict.risks else (
+            f"minigraph has found nothing wrong{scope}, but could not check it all.")
+        return " ".join([first, *sentences,
+                         *([f"-all shows {counted(more, 'note')}."] if more else [])])
 
     def text(self, whole: bool) -> str:
         """Return the review as text. One of the files alone is a list to work through, uncut."""
         if self.changes is None:
             body = findings_lines(self.shown(whole), whole)
         else:
-            listed = self.destroyed + [each for each in self.changes if each.stays_behind]
+            listed = [*self.listed_destroyed(whole),
+                      *(each for each in self.changes if each.stays_behind)]
             body = report_lines(self.shown(whole), listed, self.not_compared, whole,
                                 lambda where, _: f"Destroyed{where}:")
-        return text_of([*self.verdict.lines, *body, *used_lines(self.used, whole),
+        return text_of([*self.head(whole), *body, *used_lines(self.used, whole),
                         self.summary(whole)])
 
     def document(self, whole: bool) -> Document:
@@ -28510,18 +28913,21 @@ class ReviewAnswer(NamedTuple):
                  "checked": self.result.checked, **self.facts}
         if self.changes is None:
             return found
-        return {**found, **forecast_document(self.changes, self.not_compared),
+        return {**found, **forecast_document(self.changes, self.not_compared, self.shown(whole)),
                 **used_document(self.used)}
 
 
-def forecast_document(changes: list[ToldChange], not_compared: Sequence[NotCompared]) -> Document:
+def forecast_document(changes: list[ToldChange], not_compared: Sequence[NotCompared],
+                      findings: Sequence[Finding]) -> Document:
     """Return the keys of a JSON answer that describe a change."""
     deleted = {(each.stack, each.address): each.address
                for each in changes if each.action == "delete" and each.sure}
-    return {"complete": verdict_on(changes, not_compared).is_complete,
+    verdict = verdict_on(changes, not_compared, findings)
+    return {"verdict": verdict.word, "complete": verdict.is_complete,
             "changes": [each._asdict() for each in changes],
             "not_compared": [{"stack": each.stack, "address": each.address, "reason": each.reason,
-                              "fix": each.advice, "kind": each.kind.value} for each in not_compared],
+                              "fix": each.advice, "kind": each.kind.value, "risk": each.is_risk,
+                              "at_stake": each.stakes or []} for each in not_compared],
             **present(destroyed=list(deleted.values()))}
 
 
@@ -28731,13 +29137,16 @@ def report_lines(findings: list[Finding], changes: list[ToldChange],
 
 def left_out_text(item: NotCompared) -> str:
     """Return what was not compared, and why."""
-    return ": ".join(part for part in (item.stack, item.address, item.reason) if part.strip("."))
+    text = ": ".join(part for part in (item.stack, item.address, item.reason) if part.strip("."))
+    return text if item.is_risk else f"{text} Nothing is lost either way."
 
 
 def alike_left_out(items: Sequence[NotCompared], whole: bool) -> list[NotCompared]:
-    """Return one item for all that have the same reason."""
+    """Return one item for all risks that have the same reason. Only ``whole`` lists the others."""
     found = []
-    for first, *others in grouped(items, lambda each: each if whole else (
+    listed = sorted((each for each in items if whole or each.is_risk),
+                    key=lambda each: not each.is_risk)
+    for first, *others in grouped(listed, lambda each: each if whole else (
             each.reason, each.fix)).values():
         places = [left_out_text(each._replace(reason="")) or "this stack"
                   for each in (first, *others)]
@@ -28756,7 +29165,14 @@ def left_out_lines(items: Sequence[NotCompared], whole: bool = True) -> list[str
         lines += cut_short([*map(left_out_text, group)], max(2, MOST_OPEN_LINES // len(by_fix)),
                            whole)
         lines += f"  -> {fix}".replace("\n", "\n     ").split("\n")
-    return titled("Not compared:", lines)
+    harmless = harmless_line(items, whole)
+    return titled("Not compared:", lines) + ([harmless, ""] if harmless else [])
+
+
+def harmless_line(items: Sequence[NotCompared], whole: bool) -> str:
+    """Return the line that stands for the open parts which could lose nothing, or ""."""
+    places = [*dict.fromkeys(place_of_part(each) for each in items if not (whole or each.is_risk))]
+    return f"Not known, but harmless: {some(places, 2)}. -all says why." if places else ""
 
 
 def action_counts(changes: Iterable[ToldChange]) -> Counter[str]:
@@ -29052,7 +29468,7 @@ def render_markdown(answer: ReviewAnswer, whole: bool) -> str:
     """Return a review for GitHub. The sections stand by importance, and the last are cut first."""
     changes = [each for each in answer.changes or () if not each.stays_behind]
     findings, others = split_findings(answer.shown(whole), whole or answer.changes is None)
-    destroyed = alike_changes(answer.destroyed, whole)
+    destroyed = alike_changes(answer.listed_destroyed(whole), whole)
     folded = destroyed[MOST_CHANGE_LINES:]
     rest = [each for each in changes if not each.destroys]
     sections: list[tuple[str, Iterable[str], str]] = [
@@ -29065,6 +29481,7 @@ def render_markdown(answer: ReviewAnswer, whole: bool) -> str:
             left_behind_items(answer.changes or ()), 5, whole)), ""),
         ("\n**Not compared**\n\n",
          map(left_out_markdown, alike_left_out(answer.not_compared, whole)), ""),
+        ("\n", filter(None, [markdown_text(harmless_line(answer.not_compared, whole))]), "\n"),
         ("\n**Compared with**\n\n",
          (f"- {markdown_text(line)}\n" for line in used_items(answer.used)), ""),
         ("\n**Skipped**\n\n", (f"- {markdown_text(name)}\n" for name in answer.used.skipped), ""),
@@ -29077,7 +29494,10 @@ def render_markdown(answer: ReviewAnswer, whole: bool) -> str:
         (FOLDED.format(counted(len(rest), "other change" if destroyed else "change")),
          map(change_markdown, alike_changes(rest, whole)), "\n</details>\n"),
         ("", pictures_markdown(answer.ways), "")]
-    heading = " ".join(filter(None, [*answer.verdict.lines, answer.summary(whole)]))
+    # The first lines may name objects, which have to stay text.
+    first_lines = map(markdown_text, filter(None, answer.head(whole)))
+    heading = " ".join([*first_lines, answer.summary(whole)])
+    heading = visible(without_logins(heading)).encode("utf-8", "backslashreplace").decode()
     text = f"**minigraph: {heading}**\n"
     left_out = 0
     for start, items, end in sections:
@@ -31728,13 +32148,16 @@ def cmd_review(context: Setting) -> int:
     """
     options = context.options
     whole = options["all"]
+    if options["fail-on"] == "risk" and not context.is_about_change:
+        raise MinigraphError("-fail-on=risk needs -since or -plan", "Only a change can lose"
+                             " something. To fail for a module that is not here, use -strict.")
     question = review_changes if options["since"] else review_files
     answer = review_plan(context) if options["plan"] else question(context)
     repeated = grouped(answer.result.problems, lambda each: (each.summary, each.detail)).values()
     is_brief = answer.changes is not None and not whole  # the findings name each place
     context.view.diagnostics([each[0] for each in repeated] if is_brief else answer.result.problems)
     if options["format"] == "sarif":
-        context.view.note(text_of(answer.verdict.lines + left_out_lines(answer.not_compared)))
+        context.view.note(text_of(answer.head(whole) + left_out_lines(answer.not_compared)))
         context.view.document(sarif_document(answer.shown(whole)))
     elif options["format"] == "markdown":
         context.view.write(render_markdown(answer, whole))
@@ -31744,7 +32167,9 @@ def cmd_review(context: Setting) -> int:
         return 1
     if answer.shown(whole):
         return 2
-    return 3 if options["strict"] and not answer.verdict.is_complete else 0
+    verdict = answer.verdict(whole)
+    is_refused = options["strict"] and not verdict.is_complete or verdict.word == options["fail-on"]
+    return 3 if is_refused else 0
 
 
 MOST_PATHS = 20  # the maximum number of paths that ``minigraph why -all`` prints
@@ -31781,7 +32206,7 @@ def stack_diff(pair: ComparedStack, whole: bool, not_compared: Sequence[NotCompa
     causes = shared_graph(pair.new)[1]
     is_there = pair.new.sources and not is_unreadable(pair.new)
     order = order_change(pair.old if is_there else pair.new, pair.new)
-    forecast = forecast_document(pair.changes, not_compared)
+    forecast = forecast_document(pair.changes, not_compared, failures_of([pair]))
     return DiffAnswer(
         {**change_document(order), "same": not any(order) and "destroyed" not in forecast,
          **forecast, "errors_before": len(earlier),
@@ -31791,10 +32216,15 @@ def stack_diff(pair: ComparedStack, whole: bool, not_compared: Sequence[NotCompa
         pair.errors + errors_among(check_config(pair.new, causes)))
 
 
+def failures_of(pairs: Iterable[ComparedStack]) -> list[Finding]:
+    """Return the findings and the errors for which a review of some stacks would fail."""
+    merged = merged_reviews((pair.directory, pair.review) for pair in pairs)
+    return [each for each in merged.findings if each.level != "note"]
+
+
 def findings_of_diff(pairs: Iterable[ComparedStack]) -> list[Finding]:
     """Return the findings that ``diff`` lists. It reports errors in the files as errors."""
-    merged = merged_reviews((pair.directory, pair.review) for pair in pairs)
-    return [each for each in merged.findings if each.level != "note" and each.rule != "invalid"]
+    return [each for each in failures_of(pairs) if each.rule != "invalid"]
 
 
 def diff_between_stacks(change: Revisions, stacks: Iterable[ComparedStack],
@@ -31847,9 +32277,10 @@ def whole_diff(revisions: Revisions, downloads: Downloads | None, since: str,
     report = report_lines(findings, changes, left_out, whole, partial(forecast_heading, since))
     report += [] if changes or left_out or not (own or change.stacks) else ["No object changes."]
     used = inputs_used(change)
-    lines = [*verdict_on(changes, left_out, findings).lines, *report, *order,
+    failures = failures_of(change.stacks.values())
+    lines = [*verdict_on(changes, left_out, failures).lines, *report, *order,
              *["", *used_lines(used, whole)][:-1]]
-    return DiffAnswer({**document, **forecast_document(changes, left_out),
+    return DiffAnswer({**document, **forecast_document(changes, left_out, failures),
                        **used_document(used)}, lines, errors)
 
 
@@ -32230,6 +32661,11 @@ def waiting_time(text: str) -> float:
     return 0.0 if text == "0" else parse_duration(f"0{text}" if text.startswith(".") else text)
 
 
+def failing_verdict(text: str) -> str:
+    """Parse the value of -fail-on."""
+    return {"fail": "fail", "risk": "risk"}[text]
+
+
 class Option(NamedTuple):
     """An option of a command. Unless it says otherwise, it is a flag that is off by default."""
 
@@ -32250,6 +32686,8 @@ OPTIONS = {
     "draw-cycles": Option("Draw a graph even if it has loops, with their edges red"),
     "dry-run": Option("Only show what would be removed from the state"),
     "exclude": Option("All except this and what needs it; can be repeated", "=ADDRESS", [], str),
+    "fail-on": Option("Exit with 3 if what is not known could lose something",
+                      "=risk", "fail", failing_verdict),
     "focus": Option("Only what this needs and what needs it; can be repeated", "=ADDRESS", [], str),
     "format": Option("What to print: {}", "=FORMAT", "", str),
     "full": Option("Show every block and edge, also blocks without instances"),
@@ -32286,7 +32724,8 @@ PLANNING = ("destroy refresh-only refresh target exclude replace parallelism inp
 COMMANDS = {
     "validate": Command(cmd_validate, "[PATH...]", "json var var-file"),
     "why": Command(cmd_why, "[A] [B]", "all destroy plan since get json var var-file"),
-    "review": Command(cmd_review, "[PATH...]", "since get plan all strict json var var-file"),
+    "review": Command(cmd_review, "[PATH...]",
+                      "since get plan all fail-on strict json var var-file"),
     "diff": Command(cmd_diff, "[REVISION|OLD NEW]", "all get json var var-file"),
     "order": Command(cmd_order, "[ADDRESS|DIR]",
                      "all full since get plan destroy type json var var-file"),
@@ -32530,7 +32969,8 @@ def choices_after(words: list[str], last: str) -> Iterable[str]:
     option, equals, _ = last.partition("=") if last.startswith("-") else (words[-1], "", "")
     known = options.get(option.lstrip("-")) if option.startswith("-") else None
     if known and not isinstance(known.default, bool) and (equals or option != last):
-        values = {"format": FORMATS_OF[name], "type": ["apply", "plan", "plan-destroy"]}
+        values = {"format": FORMATS_OF[name], "fail-on": ["fail", "risk"],
+                  "type": ["apply", "plan", "plan-destroy"]}
         found = addresses_in(directory) if option.lstrip("-") in ADDRESS_OPTIONS else (
             values.get(option.lstrip("-"), []))
         return [option + equals + each if equals else each for each in found]

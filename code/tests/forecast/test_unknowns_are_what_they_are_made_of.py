@@ -161,10 +161,6 @@ class EveryDoubtHasAWayOut(Checked):
         texts = {"main.tf": block('variable "s"') + block("terraform_data.a", f"triggers_replace = {self.TABLE}[var.s]")}
         self.assertEqual("replace . live", self.advised(texts))
 
-    def test_so_do_those_that_get_env_chooses_from_although_it_has_a_default(self):
-        texts = unit(f'inputs = {{ v = {self.TABLE}[get_env("MINIGRAPH_STAGE", "test")] }}')
-        self.assertEqual("replace . live", self.advised(texts))
-
     def test_a_file_that_another_value_would_choose(self):
         texts = {**unit('inputs = { v = file("${get_env("MINIGRAPH_STAGE", "test")}.txt") }'),
                  "test.txt": "a", "live.txt": "«b¦c»"}
@@ -208,8 +204,8 @@ class EveryDoubtHasAWayOut(Checked):
         self.assertIn("depends on data.x_y.c.id", self.left_out({"main.tf": text}))
 
     def test_many_doubts_with_one_root_are_one_line(self):
-        text = block('variable "s"') + block("terraform_data.a0", 'triggers_replace = «"a"¦var.s»') + "".join(
-            block(f"terraform_data.a{at + 1}", f"triggers_replace = terraform_data.a{at}.id") for at in range(9))
+        text = block('variable "s"') + block("aws_s3_bucket.a0", 'bucket = «"a"¦var.s»') + "".join(
+            block(f"aws_s3_bucket.a{at + 1}", f"bucket = aws_s3_bucket.a{at}.id") for at in range(9))
         lines = re.findall(r".*That depends on.*", self.compared(text).out)
         self.assertEqual(1, len(lines))
         self.assertRegex(lines[0], r"\(10 in all\).*var\.s")

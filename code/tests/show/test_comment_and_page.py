@@ -20,7 +20,7 @@ class TheComment(Committed):
         return self.run_main("review", "-since=HEAD", "-format=markdown").out
 
     def test_it_has_the_verdict_the_losses_the_gaps_the_stacks_in_order_and_a_picture(self):
-        parts = ["**minigraph: This answer is incomplete: 1 part could not be checked. This change loses data. 1 finding",
+        parts = ["**minigraph: This change loses data. This answer is incomplete: 1 part could not be checked. 1 finding",
                  "**data-loss** (error)", "db/main.tf:1`: `aws_s3_bucket.a` is replaced",
                  "**Destroyed**", "**Not compared**", "| db | 2 | 0 | 0 | 0 | 0 |\n| `a\\|pp` | 0",
                  "<details>", "</details>", "```mermaid"]

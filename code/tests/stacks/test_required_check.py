@@ -130,6 +130,7 @@ class ItListsWhatIsDestroyed(Committed):
         self.git("rm -rq gone store/b.tf")
         self.files({"app/prod.tfvars": 'names = ["a"]'})
         self.assertEqual("""\
+This change may lose data, because minigraph cannot check module.store in store.
 This answer is incomplete: 1 part could not be checked.
 
 Destroyed in app with prod.tfvars:
@@ -145,7 +146,7 @@ Not compared:
   store: module.store: It is destroyed, and only its files would tell whether it holds data.
     -> Add the option -get, which fetches modules with tofu or terraform.
 
-minigraph has found nothing wrong in 2 resources of 3 touched stacks, but could not check it all. 2 objects are destroyed. \
+minigraph could not check all of this change in 2 resources of 3 touched stacks. 2 objects are destroyed. \
 1 object is left behind. 1 part of the change is not compared.
 """, self.done("review", "-since=HEAD"))
 
@@ -251,8 +252,8 @@ class WhichInputsItTries(Edited):
     def test_defaults_that_every_file_overrides_may_never_be_used(self):
         self.assertEqual('delete? each["a"]', self.forecast({"main.tf": self.STACK, "prod.tfvars": 'names = ["p"]'}))
 
-    def test_the_file_that_is_always_read_may_be_an_environment_beside_the_others(self):
-        self.assertEqual('delete? each["t"]', self.forecast(
+    def test_the_file_that_is_always_read_is_an_environment_if_the_others_override_it(self):
+        self.assertEqual('delete each["t"]', self.forecast(
             {"main.tf": DATABASES, "prod.tfvars": 'names = ["p"]', "terraform.tfvars": 'names = [«"t"¦»]'}))
 
     def test_a_new_file_creates_and_a_deleted_one_destroys_unless_it_was_only_renamed(self):

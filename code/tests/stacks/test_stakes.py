@@ -1,0 +1,132 @@
+"""Each doubt is weighed by what its worst case would lose. «OLD¦NEW» marks an edit."""
+from __future__ import annotations
+
+import json
+import re
+
+from native import Committed, block, lock
+from tables import Checked
+
+STAGE = block('variable "stage"')
+MAY_DIFFER = '{ dev = "a", prod = "«a¦b»" }[var.stage]'
+MAY_RENAME_BUCKET = STAGE + block("aws_s3_bucket.uploads", f"bucket = {MAY_DIFFER}")
+MAY_REPLACE_TASK = STAGE + block("aws_ecs_task_definition.web", f"family = {MAY_DIFFER}")
+RENAMES_BUCKET = block("aws_s3_bucket.uploads", 'bucket = "«a¦b»"')
+BUMPS_MODULE = block('module "m"', 'source = "acme/m/aws"', 'version = "«1.0.0¦2.0.0»"')
+
+
+class Weighed(Checked):
+
+    def stakes(self, texts):
+        """Return the verdict, and what each open part has at stake."""
+        found = self.answer(texts if isinstance(texts, dict) else {"main.tf": texts})
+        parts = [" ".join([each["kind"], "risks" if each["risk"] else "is harmless", *each["at_stake"]])
+                 for each in found["not_compared"]]
+        return "; ".join([found["verdict"], *parts])
+
+
+class ADoubtIsARiskIfItCouldLoseSomething(Weighed):
+
+    def test_the_same_doubt_weighs_more_at_a_bucket_than_at_a_task_definition(self):
+        self.assertEqual(["risk; possible-loss risks aws_s3_bucket.uploads", "pass; possible-loss is harmless", "fail"],
+                         [*map(self.stakes, (MAY_RENAME_BUCKET, MAY_REPLACE_TASK, RENAMES_BUCKET))])
+
+    def test_what_a_harmless_replacement_would_take_along_counts(self):
+        behind = block("aws_s3_bucket.logs", "bucket = aws_ecs_task_definition.web.arn")
+        self.assertRegex(self.stakes(MAY_REPLACE_TASK + behind), "^risk.*risks aws_s3_bucket.logs")
+
+    def test_but_not_what_it_would_only_update(self):
+        behind = block("aws_s3_bucket.logs", 'bucket = "a"', "tags = { a = aws_ecs_task_definition.web.arn }")
+        self.assertEqual("pass; possible-loss is harmless", self.stakes(MAY_REPLACE_TASK + behind))
+
+    def test_the_arguments_that_spare_an_object_spare_it_in_the_worst_case_too(self):
+        def cache(engine):
+            return self.stakes(STAGE + block("aws_elasticache_cluster.a", f"cluster_id = {MAY_DIFFER}", f'engine = "{engine}"'))
+        self.assertEqual(["pass", "risk"], [cache(engine).partition(";")[0] for engine in ("memcached", "redis")])
+
+    def test_a_comment_of_this_change_accepts_a_possible_loss_and_an_older_one_does_not(self):
+        for comment, verdict in (("«¦# minigraph:ignore It is empty.»\n", "pass"), ("# minigraph:ignore It is empty.\n", "risk")):
+            self.assertRegex(self.stakes(MAY_RENAME_BUCKET.replace("resource", comment + "resource")), f"^{verdict};")
+
+    def test_a_doubt_about_the_inputs_is_weighed_like_one_about_a_value(self):
+        texts = {"e/prod/terraform.tfvars": 'stage = "prod"', "e/prod/b.tf": block("terraform", block('backend "s3"'))}
+        for text, verdict in ((MAY_RENAME_BUCKET, "risk"), (MAY_REPLACE_TASK, "pass")):
+            with_default = text.replace(STAGE, block('variable "stage"', 'default = "dev"'))
+            self.assertRegex(self.stakes({"main.tf": with_default, **texts}), f"^{verdict}; possible-run")
+
+
+class WhatWeCouldNotLookIntoIsARisk(Weighed):
+
+    def test_a_missing_module(self):
+        self.assertEqual("risk; module-to-fetch risks", self.stakes(BUMPS_MODULE))
+
+    def test_a_type_of_a_provider_that_we_have_not_read(self):
+        self.assertEqual("risk; unknown-type risks acme_thing.a", self.stakes(block("acme_thing.a", "size = «1¦2»")))
+
+    def test_a_file_that_no_run_explains(self):
+        self.assertRegex(self.stakes({"main.tf": STAGE, "prod.tfvars": 'stage = "a"\ntypo = «1¦2»'}), "^risk; .* risks$")
+
+
+class WithoutRulesItCountsWhatAnObjectHolds(Weighed):
+
+    def test_a_type_that_is_known_to_hold_nothing_passes_edited_or_deleted(self):
+        for kind in ("docker_image", "grafana_dashboard", "linode_firewall"):
+            for text in (block(f"{kind}.a", "name = «1¦2»"), f"{STAGE}«{block(f'{kind}.a')}¦»"):
+                self.assertRegex(self.stakes(text), "^pass", kind)
+
+    def test_one_that_holds_something_is_a_risk_if_edited_and_fails_if_deleted(self):
+        self.assertEqual("risk; unknown-type risks docker_volume.a", self.stakes(block("docker_volume.a", "name = «1¦2»")))
+        self.assertEqual("fail", self.stakes(f"{STAGE}«{block('docker_volume.a')}¦»"))
+
+    def test_its_replacement_might_replace_what_holds_something(self):
+        text = block("docker_image.a", "name = «1¦2»") + block("aws_s3_bucket.b", "bucket = docker_image.a.id")
+        self.assertRegex(self.stakes(text), "^risk; unknown-type risks aws_s3_bucket.b")
+
+    def test_under_a_release_that_we_have_not_read_only_an_edit_of_a_holder_is_a_risk(self):
+        for text, verdict in ((block("aws_s3_bucket.a", "tags = { a = «1¦2» }"), "pass"),
+                              (block("aws_iam_role.a", 'description = "«a¦b»"'), "pass"),
+                              (block("aws_db_instance.a", 'instance_class = "«a¦b»"'), "risk")):
+            self.assertRegex(self.stakes({"main.tf": text, **lock("aws", "4.67.0")}), f"^{verdict}; provider", text)
+
+    def test_another_major_release_puts_all_that_the_stack_holds_at_stake(self):
+        releases = lock("aws", "«5.100.0¦6.0.0»")
+        self.assertEqual(["risk; provider risks aws_s3_bucket.a", "pass; provider is harmless"],
+                         [self.stakes({"main.tf": block(name), **releases}) for name in ("aws_s3_bucket.a", "aws_vpc.a")])
+
+
+class TheVerdictLeadsTheAnswer(Committed):
+
+    def review(self, text, *words):
+        self.commit({"main.tf": re.sub("«(.*?)¦.*?»", r"\1", text), "README": str(words)})
+        self.files({"main.tf": re.sub("«.*?¦(.*?)»", r"\1", text)})
+        ran = self.run_main("review", "-since=HEAD", *words)
+        self.git("reset -q --hard")
+        self.git("rm -q README")
+        self.git("commit -qm clean")
+        return ran
+
+    def test_only_fail_on_risk_stops_a_risk_and_lets_a_harmless_doubt_through(self):
+        for text, statuses in ((MAY_RENAME_BUCKET, [0, 3, 3]), (MAY_REPLACE_TASK, [0, 0, 3]), (RENAMES_BUCKET, [2, 2, 2])):
+            self.assertEqual(statuses, [self.review(text, *words).status for words in ([], ["-fail-on=risk"], ["-strict"])])
+
+    def test_a_risk_names_what_is_at_stake_and_never_says_that_nothing_is_wrong(self):
+        for words in ([], ["-format=markdown"]):
+            text = self.review(MAY_RENAME_BUCKET, *words).out.replace("\\", "").replace("`", "")
+            self.assertIn("This change may lose data: aws_s3_bucket.uploads.", text.splitlines()[0])
+            self.assertNotRegex(text, "nothing wrong|No findings")
+
+    def test_under_a_pass_the_harmless_doubts_are_one_line_and_all_has_them(self):
+        short = self.review(MAY_REPLACE_TASK).out
+        self.assertTrue(short.startswith("This change passes."), short)
+        self.assertEqual(["Not known, but harmless: aws_ecs_task_definition.web. -all says why."],
+                         re.findall(".*task_definition.*", short))
+        self.assertRegex(self.review(MAY_REPLACE_TASK, "-all").out, r"var\.stage.*Nothing is lost either way")
+
+    def test_complete_keeps_its_meaning(self):
+        found = json.loads(self.review(MAY_REPLACE_TASK, "-json").out)
+        self.assertEqual(("pass", False), (found["verdict"], found["complete"]))
+
+    def test_the_option_needs_a_change_and_one_of_its_two_values(self):
+        self.commit({"main.tf": STAGE})
+        self.assertIn("needs -since or -plan", self.run_main("review", "-fail-on=risk").err)
+        self.assertIn('cannot be "risks"', self.run_main("review", "-since=HEAD", "-fail-on=risks").err)

@@ -1,0 +1,131 @@
+"""Where the files tell the outcome, the check gives no "may". «OLD¦NEW» marks an edit."""
+from __future__ import annotations
+
+from unittest import mock
+
+from native import Committed, block
+from tables import Checked
+
+BACKEND = block("terraform", block('backend "s3"', 'bucket = "b"', 'key = "k"'))
+NAMED = block('variable "v"') + block("aws_s3_bucket.a", "bucket = var.v")
+TABLE = '{ test = "a", live = "«b¦c»" }'
+
+
+class AnErrorThatFollowsFromTheFilesFails(Checked):
+
+    def ending(self, texts):
+        """Return the verdict of a change in a stack that has a backend, and its exit status."""
+        texts = {**texts, "main.tf": BACKEND + texts["main.tf"]}
+        return self.answer(texts)["verdict"], self.compared(texts).status
+
+    def test_a_key_that_a_data_file_lacks_although_no_object_uses_it(self):
+        text = block("locals", 'all = yamldecode(file("a.yaml"))') + f"«¦{block('output o', 'value = local.all.size')}»"
+        self.assertEqual(("fail", 1), self.ending({"main.tf": text, "a.yaml": "name: a"}))
+        self.assertEqual(("pass", 0), self.ending({"main.tf": text, "a.yaml": "size: 1"}))
+
+    def test_a_value_that_a_module_refuses(self):
+        self.assertEqual(("fail", 1), self.ending({
+            "main.tf": block('module "m"', 'source = "./m"', "v = local.v") + block("locals", 'v = «1¦"one"»'),
+            "m/main.tf": block('variable "v"', "type = number") + block("terraform_data.a", "input = var.v")}))
+
+    def test_a_validation_that_turns_false(self):
+        rule = block("validation", "condition = var.v < 5", 'error_message = "no"')
+        self.assertEqual(("fail", 1), self.ending({"main.tf": block('variable "v"', rule), "terraform.tfvars": "v = «1¦9»"}))
+
+    def test_two_moved_blocks_from_one_address(self):
+        moves = "".join(block("moved", "from = terraform_data.a", f"to = terraform_data.{name}") for name in "bc")
+        blocks = block("terraform_data.b") + block("terraform_data.c")
+        self.assertEqual(("fail", 1), self.ending({"main.tf": f"{blocks}«¦{moves}»"}))
+
+    def test_but_not_a_file_that_the_pipeline_may_make(self):
+        self.assertEqual(("risk", 0), self.ending({"main.tf": block("terraform_data.a", 'input = «1¦file("built.zip")»')}))
+
+    def test_nor_a_default_that_the_pipeline_may_override(self):
+        text = block('variable "token"') + block('variable "key"', 'default = "x"')
+        text += block("terraform_data.a", "input = «1¦{ dev = 1 }[var.key]»")
+        self.assertEqual(0, self.ending({"main.tf": text})[1])
+
+    def test_nor_an_expression_of_a_block_that_may_have_no_instance(self):
+        text = block("variable n") + block("variable t") + block("terraform_data.a", "count = var.n", "input = «1¦var.t.b»")
+        self.assertEqual(0, self.ending({"main.tf": text, "terraform.tfvars": "t = { a = 1 }"})[1])
+
+
+class FilesAndStacksCountWhateverTheirFolderIsCalled(Checked):
+
+    def test_variables_in_a_hidden_folder(self):
+        self.assertEqual("replace . .envs/prod.tfvars", self.outcome({"main.tf": NAMED, ".envs/prod.tfvars": 'v = "«a¦b»"'}))
+
+    def test_a_stack_named_test_that_is_built_like_its_neighbor(self):
+        bucket = block("aws_s3_bucket.a", 'bucket = "«a¦b»"')
+        self.assertEqual("replace stages/test", self.outcome({
+            "stages/dev/main.tf": block("aws_s3_bucket.a", 'bucket = "d"'), "stages/test/main.tf": bucket}))
+
+    def test_the_file_that_is_always_read_is_no_run_if_it_lacks_a_required_value(self):
+        texts = {"main.tf": NAMED + block('variable "w"'), "prod.tfvars": 'v = "p"\nw = 1', "terraform.tfvars": 'v = "«a¦b»"'}
+        self.assertEqual("nothing", self.outcome(texts))
+        self.assertEqual("replace .", self.outcome({**texts, "terraform.tfvars": 'v = "«a¦b»"\nw = 2'}))
+
+
+class WhatGitIgnoresIsNotOursToJudge(Committed):
+
+    def test_variables_in_a_hidden_folder_are_private(self):
+        self.commit({"main.tf": NAMED, ".gitignore": ".local", ".local/mine.tfvars": 'v = "a"', "prod.tfvars": 'v = "p"'})
+        _, found = self.reviewed({"main.tf": NAMED.replace("var.v", '"${var.v}x"')})
+        self.assertEqual(["prod.tfvars"], [each["environment"] for each in found["changes"]])
+
+    def test_for_a_module_in_an_ignored_folder_the_advice_is_to_fill_it(self):
+        call = block('module "m"', 'source = "./vendor/m"', "v = 1")
+        self.commit({"main.tf": call, ".gitignore": "vendor"})
+        status, found = self.reviewed({"main.tf": call.replace("1", "2")})
+        self.assertEqual((0, "risk"), (status, found["verdict"]))
+        self.assertIn("Run the step that fills it", found["not_compared"][0]["fix"])
+
+
+class ATableThatGetEnvChoosesFromIsComparedForEachKey(Checked):
+
+    def unit(self, code, module=NAMED):
+        return self.outcome({"main.tf": module, "terragrunt.hcl": f"inputs = {{ v = {code} }}\n"})
+
+    def test_with_a_default_and_without(self):
+        for default in ("", ', "test"'):
+            self.assertEqual("replace . MINIGRAPH_STAGE=live", self.unit(f'{TABLE}[get_env("MINIGRAPH_STAGE"{default})]'))
+
+    def test_also_if_the_table_is_in_the_module(self):
+        module = block('variable "v"') + block("aws_s3_bucket.a", f"bucket = {TABLE}[var.v]")
+        self.assertEqual("replace . MINIGRAPH_STAGE=live", self.unit('get_env("MINIGRAPH_STAGE")', module))
+
+    def test_an_edit_of_the_fallback_is_a_may_for_the_values_that_the_table_lacks(self):
+        self.assertRegex(self.unit('lookup({ live = "a" }, get_env("MINIGRAPH_STAGE", "live"), "«b¦c»")'),
+                         r"^replace\? \. another value of \$MINIGRAPH_STAGE;")
+
+    def test_in_a_large_stack_only_if_something_is_at_stake(self):
+        code = f'{TABLE}[get_env("MINIGRAPH_STAGE")]'
+        with mock.patch("main.LARGE_STACK", 1):
+            self.assertEqual("replace . MINIGRAPH_STAGE=live", self.unit(code))
+            self.assertRegex(self.unit(code, block('variable "v"') + block("aws_vpc.a", "cidr_block = var.v")), r"^replace\? \.;")
+
+
+class ValuesThatPlainlyDiffer(Checked):
+
+    def test_an_input_of_a_unit_that_was_null(self):
+        module = block('variable "v"', "type = string") + block("aws_ebs_volume.a", "snapshot_id = var.v")
+        self.assertEqual("replace a", self.forecast({"main.tf": module, "terragrunt.hcl": 'inputs = { v = «null¦"snap-1"» }\n'}))
+
+    def test_unless_it_becomes_the_text_that_terragrunt_may_have_passed(self):
+        module = block('variable "v"', "type = string") + block("aws_ebs_volume.a", "snapshot_id = var.v")
+        self.assertEqual("replace? a", self.forecast({"main.tf": module, "terragrunt.hcl": 'inputs = { v = «null¦"null"» }\n'}))
+
+
+class WhatIsMadeAsBeforeStays(Checked):
+
+    def test_the_keys_of_a_loop_that_gets_one_more(self):
+        text = block("aws_vpc.a") + block("aws_s3_bucket.b", "bucket = each.value", (
+            'for_each = { for name in ["x"«¦, "y"»] : "${aws_vpc.a.id}-${name}" => name }'))
+        self.assertNotRegex(self.outcome({"main.tf": text}), "delete|replace|possible-loss")
+
+    def test_a_key_of_a_merge_that_no_row_of_an_unknown_choice_has(self):
+        def forecast(row):
+            merged = f'all = merge({{ name = "«a¦b»" }}, {{ dev = {{ {row} = "c" }}, prod = {{}} }}[var.stage])'
+            return self.forecast({"main.tf": block('variable "stage"') + block("locals", merged)
+                                  + block("aws_s3_bucket.a", "bucket = local.all.name")})
+        self.assertEqual(["replace a", "replace? a"], [forecast("size"), forecast("name")])
