@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from applying import Outcome
 from choices import Run
 
-FAULTS = ("FALSE GREEN", "SILENT", "FALSE SURE", "crash")
+FAULTS = ("LOSS PASSES", "FALSE GREEN", "SILENT", "FALSE SURE", "crash")
 NEEDLESS = "NEEDLESS DOUBT"
 NOT_GREEN = "plan fails, not green"
 Entry = dict[str, Any]
@@ -88,6 +88,15 @@ def judge(answer: Entry, outcomes: list[Outcome]) -> Verdict:
     kinds.update("may" for _ in unsure)
     reason = next((each.get("reason") or each["cause"] for each in doubts), "")
     return Verdict(NEEDLESS, reason, tuple(sorted(kinds)))
+
+
+def judge_stakes(stdout: str, outcomes: list[Outcome]) -> Verdict:
+    """Judge the verdict of a check that was told that every object holds data."""
+    verdict = json.loads(stdout)["verdict"] if stdout.startswith("{") else "fail"
+    lost = [f"{each.run.directory}: {each.lost[0][0]}" for each in outcomes if each.lost]
+    if lost and verdict == "pass":
+        return Verdict("LOSS PASSES", lost[0])
+    return Verdict(f"verdict {verdict} {'with' if lost else 'without'} a loss")
 
 
 def judge_output(stdout: str, stderr: str, outcomes: list[Outcome]) -> Verdict:

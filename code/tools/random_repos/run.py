@@ -6,8 +6,9 @@
 OpenTofu, Terraform or Terragrunt applies each stack in each environment, first the old revision
 and then the new one. What it destroys is compared with `review -json -since=HEAD^`. The providers
 local and null must be installable. It prints each fault and the totals. The exit status is 1 for
-a crash, if too many old revisions fail, and for any of the first three:
+a crash, if too many old revisions fail, and for any of the first four:
 
+    LOSS PASSES     With settings by which every type holds data, a loss gets the verdict "pass".
     FALSE GREEN     The answer is complete, but a loss is not named, or the real plan fails.
     SILENT          It is incomplete, but nothing open points at the stack that loses something.
     FALSE SURE      A sure deletion or replacement does not happen.
@@ -31,12 +32,13 @@ from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
+from subprocess import CompletedProcess
 from typing import NamedTuple
 
 from applying import Outcome, apply_both, call, create
 from choices import Draw, Run
 from drawing import Revision
-from judging import FAULTS, NEEDLESS, Verdict, judge_output
+from judging import FAULTS, NEEDLESS, Verdict, judge_output, judge_stakes
 from topics import ROUND
 
 PROGRAM = Path(__file__).resolve().parents[2] / "main.py"
@@ -44,6 +46,7 @@ TOOLS = "git", "tofu", "terraform", "terragrunt"
 TOPICS = {topic.name: topic for topic in ROUND}
 OLD_FAILS = "old revision fails"
 MOST_OLD_FAILURES = 0.1  # Above this share, a tool or a provider is probably broken.
+ALL_HOLD_DATA = 'types = "terraform_data | data\\nnull_resource | data"\n'
 
 
 class Record(NamedTuple):
@@ -93,10 +96,14 @@ def program() -> list[str]:
     return [os.path.abspath(word) if os.path.isfile(word) else word for word in words]
 
 
+def check(scratch: Path, record: Record, option: str) -> CompletedProcess[str]:
+    return call(scratch / "repository", *program(), "review", "-json", "-since=HEAD^",
+                *option.split(), XDG_CACHE_HOME=str(scratch / "cache"), **record.check_variables)
+
+
 def ask(scratch: Path, record: Record, option: str) -> Verdict:
     """Return the verdict on one answer of the check."""
-    done = call(scratch / "repository", *program(), "review", "-json", "-since=HEAD^",
-                *option.split(), XDG_CACHE_HOME=str(scratch / "cache"), **record.check_variables)
+    done = check(scratch, record, option)
     (scratch / f"answer{option}.json").write_text(done.stdout + done.stderr)
     verdict = judge_output(done.stdout, done.stderr, record.outcomes)
     if verdict.name == NEEDLESS and record.outside:
@@ -105,17 +112,35 @@ def ask(scratch: Path, record: Record, option: str) -> Verdict:
     return verdict
 
 
+def ask_for_stakes(scratch: Path, record: Record) -> Verdict:
+    """Ask once more with settings by which every object holds data, since the drawn ones hold none."""
+    settings = scratch / "repository" / ".minigraph.hcl"
+    before = settings.read_text() if settings.exists() else None
+    (scratch / "repository" / ".git" / "info").mkdir(exist_ok=True)
+    # Both revisions see a file that git ignores, so the settings are no part of the change.
+    (scratch / "repository" / ".git" / "info" / "exclude").write_text(settings.name)
+    settings.write_text(ALL_HOLD_DATA + (before or ""))
+    done = check(scratch, record, "-get" if record.has_library else "")
+    if before is None:
+        settings.unlink()
+    else:
+        settings.write_text(before)
+    (scratch / "stakes.json").write_text(done.stdout + done.stderr)
+    return judge_stakes(done.stdout, record.outcomes)
+
+
 def verdicts_on(scratch: Path, record: Record) -> list[Verdict]:
-    """Return the verdict on a draw, and a second one if it has a module that -get can fetch."""
+    """Return the verdicts on a draw: on its changes, also without -get, and on its stakes."""
     if record.old_error:
         return [Verdict(OLD_FAILS, record.old_error)]
     shutil.rmtree(scratch / "cache", ignore_errors=True)
     if not record.has_library:
-        return [ask(scratch, record, "")]
+        return [ask(scratch, record, ""), ask_for_stakes(scratch, record)]
     first = ask(scratch, record, "-get")
     second = ask(scratch, record, "")
     name = "doubt" if second.name == NEEDLESS else second.name
-    return [first, Verdict(f"{name} (again without -get)", second.reason)]
+    return [first, Verdict(f"{name} (again without -get)", second.reason),
+            ask_for_stakes(scratch, record)]
 
 
 def try_seed(options: argparse.Namespace, seed: int) -> Result:
