@@ -36644,6 +36644,7 @@ docker_container | unrated
 docker_image | unrated
 docker_network | unrated
 docker_plugin | unrated
+docker_registry_image | unrated
 docker_secret | unrated
 docker_service | unrated
 docker_tag | unrated
@@ -36854,7 +36855,7 @@ github_organization_webhook | defaults active=true | secret configuration | argu
 github_project_card | always column_id | arguments column_id,content_id,content_type,note
 github_project_column | always project_id | arguments name,project_id
 github_release | always discussion_category_name draft repository tag_name target_commitish | defaults draft=true prerelease=true target_commitish=main | arguments body,discussion_category_name,draft,generate_release_notes,name,prerelease,repository,tag_name,target_commitish
-github_repository | always fork@-6.9 source_owner@-6.9 source_repo@-6.9 | sometimes fork@6.9- source_owner@6.9- source_repo@6.9- | refreshes full_name=name | kept allow_forking default_branch etag@6.8- fork@6.9- private security_and_analysis@5.15- source_owner@6.9- source_repo@6.9- topics@5.35- visibility vulnerability_alerts@6.7- web_commit_signoff_required@6.12- | defaults allow_merge_commit=true allow_rebase_merge=true allow_squash_merge=true merge_commit_message=PR_TITLE merge_commit_title=MERGE_MESSAGE squash_merge_commit_message=COMMIT_MESSAGES squash_merge_commit_title=COMMIT_OR_PR_TITLE | arguments allow_auto_merge,allow_forking,allow_merge_commit,allow_rebase_merge,allow_squash_merge,allow_update_branch,archive_on_destroy,archived,auto_init,default_branch,delete_branch_on_merge,description,etag,fork,gitignore_template,has_discussions,has_downloads,has_issues,has_projects,has_wiki,homepage_url,ignore_vulnerability_alerts_during_read,is_template,license_template,merge_commit_message,merge_commit_title,name,pages,private,security_and_analysis,source_owner,source_repo,squash_merge_commit_message,squash_merge_commit_title,template,topics,visibility,vulnerability_alerts,web_commit_signoff_required pages=build_type,cname,source security_and_analysis=advanced_security,code_security,secret_scanning,secret_scanning_ai_detection,secret_scanning_non_provider_patterns,secret_scanning_push_protection template=include_all_branches,owner,repository | data
+github_repository | always fork@-6.9 source_owner@-6.9 source_repo@-6.9 | sometimes fork@6.9- source_owner@6.9- source_repo@6.9- | refreshes full_name=name | kept allow_forking default_branch etag@6.8- fork@6.9- private security_and_analysis@5.15- source_owner@6.9- source_repo@6.9- topics@5.35- visibility vulnerability_alerts@6.7- web_commit_signoff_required@6.12- | defaults allow_merge_commit=true allow_rebase_merge=true allow_squash_merge=true merge_commit_message=PR_TITLE merge_commit_title=MERGE_MESSAGE squash_merge_commit_message=COMMIT_MESSAGES squash_merge_commit_title=COMMIT_OR_PR_TITLE | arguments allow_auto_merge,allow_forking,allow_merge_commit,allow_rebase_merge,allow_squash_merge,allow_update_branch,archive_on_destroy,archived,auto_init,default_branch,delete_branch_on_merge,description,etag,fork,gitignore_template,has_discussions,has_downloads,has_issues,has_projects,has_wiki,homepage_url,ignore_vulnerability_alerts_during_read,is_template,license_template,merge_commit_message,merge_commit_title,name,pages,private,security_and_analysis,source_owner,source_repo,squash_merge_commit_message,squash_merge_commit_title,template,topics,visibility,vulnerability_alerts,web_commit_signoff_required pages=build_type,cname,source security_and_analysis=advanced_security,code_security,secret_scanning,secret_scanning_ai_detection,secret_scanning_non_provider_patterns,secret_scanning_push_protection template=include_all_branches,owner,repository | data | spared archive_on_destroy=true
 github_repository_autolink_reference | always is_alphanumeric key_prefix repository target_url_template | defaults is_alphanumeric=true | arguments is_alphanumeric,key_prefix,repository,target_url_template
 github_repository_collaborator | always permission repository username | defaults permission=push | loose permission | arguments permission,permission_diff_suppression,repository,username
 github_repository_collaborators | always repository@-6.12 | sometimes repository@6.12- | refreshes invitation_ids=team,user owner_configured=team,user | arguments ignore_team,repository,team,user ignore_team=team_id team=permission,team_id user=permission,username
@@ -38672,7 +38673,7 @@ linode_firewall_device | unrated
 linode_firewall_settings | unrated
 linode_iam_user | unrated
 linode_image | unrated | data
-linode_instance | unrated
+linode_instance | unrated | data disks
 linode_instance_config | unrated
 linode_instance_disk | unrated | data
 linode_instance_ip | unrated | data address
