@@ -3607,7 +3607,8 @@ class MissingElement(InvalidValue):
     def diagnostics(self) -> list[Diagnostic]:  # type: ignore[override]
         """The error, with a similar key if there is one."""
         hint = did_you_mean(str(self.key), as_map(self.collection))
-        return [Diagnostic("Unsupported attribute", f"{self.text} does not exist: there is no"
+        what = self.text or "The element"
+        return [Diagnostic("Unsupported attribute", f"{what} does not exist: there is no"
                            f' "{self.key}" in {describe(self.collection)}.{hint}')]
 
 
@@ -4794,6 +4795,7 @@ class Files:
         self.overlay = ""  # the directory of a unit, whose files Terragrunt copies over these
         self.made: list[str] = []  # the files that Terragrunt generates here
         self.matched: dict[tuple[str, str], Value] = {}  # what fileset() has found
+        self.has_missed = False  # whether fileset() or fileexists() has found nothing
         # Each call of a module may read or hash the same folder, so these two keep the results.
         self.texts: dict[str, str] = {}
         self.checksums: dict[tuple[str, str], str] = {}
@@ -4860,7 +4862,9 @@ class Files:
     def exists(self, name: str) -> bool:
         """Return the result of fileexists()."""
         require(not self.disk.is_directory(self.path(name)), "a file")
-        return self.disk.exists(self.path(name))
+        is_there = self.disk.exists(self.path(name))
+        self.has_missed |= not is_there
+        return is_there
 
     def names_matching(self, directory: str, pattern: str) -> Value:
         """Return the result of fileset(), which a loop may ask for in each round."""
@@ -4869,6 +4873,7 @@ class Files:
             self.note(names, Access.LISTING)
             try:
                 self.matched[directory, pattern] = self.matching(directory, pattern)
+                self.has_missed |= not self.matched[directory, pattern]
             except NotComputed:
                 self.note(names, Access.UNSEEN)
                 raise
@@ -16353,10 +16358,11 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term, edits: list[E
 # Other parts use only these names:
 #   the forecast:  Forecast, FORECAST_SOURCE, lock_file_of, LOCK_FILE, sets_only_tags
 #   what it reads: reads_of, note_mentions
-#   what is open:  blind_spots, other_majors, gets_values_from_outside, behind_switches,
+#   what is open:  blind_spots, other_majors, gets_values_from_outside, forecast_with,
 #                  missing_releases, unknown_losses, NotCompared, OpenKind, Remedy,
 #                  possible_losses, feeding_calls, WantedInput, inputs_behind,
-#                  remote_calls, WorstCase, sure_errors, is_for_callers
+#                  remote_calls, WorstCase, sure_errors, is_for_callers, any_values,
+#                  left_at_default
 
 
 # --- how two values differ ------------------------------------------------------------
@@ -17891,11 +17897,16 @@ def all_at_stake(forecast: Forecast) -> tuple[str, ...] | None:
     """Return what is lost if any object of a run is replaced, or None if only a reader can tell."""
     old = forecast.old
     intended = list(removed_blocks(forecast.new.config))
+    may_be_switched_on = gets_values_from_outside(old.config)
+
+    def holds(block: str) -> bool:
+        addresses = [*bodies_of(old, block)]
+        if may_be_switched_on and not addresses:
+            addresses.append(read_address(block))
+        return any(not each.kind.startswith("ephemeral.")
+                   and could_lose(forecast, Planned(each, Action.DELETE)) for each in addresses)
     found = tuple(block for block in blocks_with_objects(old.config)
-                  if not is_part(block, intended) and any(
-                      body.block.kind != "ephemeral"
-                      and could_lose(forecast, Planned(address, Action.DELETE))
-                      for address, body in bodies_of(old, block).items()))
+                  if not is_part(block, intended) and holds(block))
     return found or (None if any(old.config.of_kind("output")) else ())
 
 
@@ -17985,10 +17996,13 @@ def new_faults(forecast: Forecast) -> list[Fault]:
 def error_of_fault(fault: Fault) -> Diagnostic | None:
     """Return a fault as an error at its place, or None if a plan may never come to it."""
     module = fault.module
+    may_not_exist = any(each.parent and each.call
+                        and isinstance(each.parent.instances(each.call), Unknown)
+                        for each in module.outwards())
     places = [fault.written] if isinstance(fault.written, tuple) else [
         (block, path) for block in module.config.blocks.values()
         for path, value in written_parts(block.body) if value is fault.written]
-    if not (fault.error and places) or any(
+    if may_not_exist or not (fault.error and places) or any(
             path[0] in AFTER_THE_PLAN or path != repetition_of(block)
             and block.kind in ("module", *RESOURCES) and isinstance(module.instances(block), Unknown)
             for block, path in places):
@@ -18014,23 +18028,54 @@ def errors_of_forecast(forecast: Forecast) -> list[Diagnostic]:
         found.append(Diagnostic("A condition fails", f"A validation or a precondition of {node} is"
                                 " false now. Mend the value or the condition.", block and block.spot,
                                 address=node))
-    return found
+    # A pipeline may build a file that we have looked for in vain.
+    has_missed = forecast.new.inputs.files.has_missed
+    return [each for each in found if not (has_missed and depends_on_text(
+        forecast.new.config, without_keys(each.address), r"file(set|exists)\("))]
+
+
+def depends_on_text(config: Config, node: str, pattern: str) -> bool:
+    """Return whether a pattern is found in a block, or in any on which it depends."""
+    deps, causes = shared_graph(config)
+    blocks = map(causes.block_of, {node, *reachable(deps, *{node} & deps.keys())})
+    return any(re.search(pattern, str(block.body)) for block in blocks if block)
+
+
+def forecast_with(forecast: Forecast, old: Document, new: Document) -> Forecast:
+    """Return a forecast of the same two sides, in which some variables have other values."""
+    from copy import copy
+    inputs = [copy(forecast.old.inputs), copy(forecast.new.inputs)]
+    for side, values in zip(inputs, (old, new)):
+        side.variables = {**side.variables, **{name: Given(values[name], "") for name in values}}
+    return Forecast(forecast.old.config, forecast.new.config, inputs, forecast.tool,
+                    forecast.has_new_data)
+
+
+def any_values(variables: Iterable[Block]) -> Document:
+    """Return an unknown value for each of some variables, by its name."""
+    return {each.name: outside_value(OutsideKind.VARIABLE, Origin(each.address, NOT_GIVEN))
+            for each in variables}
+
+
+def left_at_default(root: ModuleInstance) -> list[Block]:
+    """Return the variables of a run that nothing here gives a value, and that have a default."""
+    return [] if root.inputs.others else [
+        each for each in root.config.of_kind("variable")
+        if "default" in each.body and each.name not in root.inputs.variables]
 
 
 def sure_errors(forecast: Forecast) -> list[Diagnostic]:
     """Return the errors that a change brings, and that follow from the files alone."""
-    from copy import copy
     old = forecast.old.config
     new = forecast.new.config
     found = errors_of_forecast(forecast)
-    # Whoever gives a stack values may override its defaults too. So an error must not need those.
-    if found and (gets_values_from_outside(new) or is_for_callers(new)):
-        inputs = [copy(old.inputs), copy(new.inputs)]
-        for side in inputs:
-            given = side.variables
-            side.give_up(NOT_GIVEN, None)
-            side.variables = given
-        other = Forecast(old, new, inputs, forecast.tool, forecast.has_new_data)
+    # Whoever gives a stack values may override any default, and an empty text or a secret is there
+    # to be overridden. So an error must not need those.
+    is_open = gets_values_from_outside(new) or is_for_callers(new)
+    opened = any_values(each for each in left_at_default(forecast.new)
+                        if is_open or each.body["default"] == "" or is_set(each, "sensitive"))
+    if found and opened:
+        other = forecast_with(forecast, opened, opened)
         other.plan()
         found = errors_of_forecast(other)
     known = {each.address for each in refused_addresses(old)}
@@ -18166,11 +18211,6 @@ def other_majors(forecast: Forecast) -> Iterator[NotCompared]:
                               stakes=all_at_stake(forecast))
 
 
-def is_off(variable: Block) -> bool:
-    """Return whether a variable has a default such as false, 0, null or an empty collection."""
-    return "default" in variable.body and not unmarked(constant_value(variable.body["default"]))
-
-
 def gets_values_from_outside(config: Config) -> bool:
     """Return whether a stack is sure or likely to be run with values that we do not have."""
     backend = backend_block(config)
@@ -18185,45 +18225,6 @@ def is_for_callers(config: Config) -> bool:
     has_state = os.path.exists(os.path.join(config.inputs.directory, "terraform.tfstate"))
     has_values = any(each.source for each in config.inputs.variables.values())
     return not (has_values or has_state or backend_block(config) or any(config.of_kind("provider")))
-
-
-def behind_switches(forecast: Forecast, plan: RealPlan) -> Iterator[NotCompared]:
-    """Yield what the change may destroy wherever a variable is set that is off by default.
-
-    A second forecast finds that, in which those variables are not known.
-    """
-    from copy import copy
-    old = forecast.old.config
-    new = forecast.new.config
-    needed_by = invert(shared_graph(old)[0])
-    behind = {block: reachable(needed_by, block) for block in
-              (each.address for each in old.of_kind("variable") if is_off(each)
-               and each.name not in old.inputs.variables and each.address in new.blocks)}
-    switches = [name for name, nodes in behind.items() if not nodes.isdisjoint(forecast.affected)]
-    if not switches:
-        return
-    inputs = [copy(old.inputs), copy(new.inputs)]
-    for side in inputs:
-        opened = {name.removeprefix("var."):
-                  Given(outside_value(OutsideKind.VARIABLE, Origin(name, NOT_GIVEN)), "")
-                  for name in switches}
-        side.variables = {**opened, **side.variables}
-    told = {each.block for each in plan.changes if each.action.destroys}
-    changed = {each.block for each in plan.changes if each.action is not Action.NO_OP}
-    switched = Forecast(old, new, inputs, forecast.tool, forecast.has_new_data)
-    worst = WorstCase(switched, possible := switched.plan())
-    for change in possible.changes:
-        is_open = change.action is Action.UNDECIDED or switched.may_replace_unseen(change)
-        if change.action.destroys and change.block not in told or (
-                is_open and change.block not in changed):
-            names = [name for name in switches if change.block in behind[name]] or switches
-            fate = "change" if is_open else "be destroyed"
-            which = names[0] if len(names) == 1 else f"one of {some(names, 2)}"
-            wanted = tuple(WantedInput(name.replace("var.", "TF_VAR_")) for name in names)
-            yield NotCompared(OpenKind.INPUTS, change.block,
-                              f"It may {fate} where {which} is set, since the stack gets"
-                              " values from outside.", wanted=wanted,
-                              stakes=worst.stakes_of(change.block))
 
 
 # --- the root of a doubt --------------------------------------------------------------
@@ -20479,8 +20480,9 @@ def review_config(config: Config, losses: Sequence[Located] = (),
     ignored = comments.by_line
     found = []
     # A comment on what holds data may acknowledge a loss that only -since or -plan can see.
-    holders = [node for node in survey.uses
-               if ignored and "data" in type_row(read_address(node).kind)]
+    kinds = {node: read_address(node).kind for node in survey.uses if ignored}
+    holders = [node for node, kind in kinds.items()
+               if "data" in type_row(kind) or old and may_hold_data(kind)]
     used = [ignored.get(file_and_line(nearest_spot(survey.root, read_address(node)), config))
             for node in holders]
     every = itertools.chain(losses, *(look(survey) for look in LOOKS))
@@ -22691,7 +22693,8 @@ def has_neighbor_like_it(tree: Snapshot, place: str, stacks: Collection[str]) ->
     above = tree.top + start
     neighbors = [path_in(above, name, end) for name in tree.disk.listing(above)] if word else []
     own = parts_of(place)
-    return any(2 * len(own & parts_of(each)) > len(own) for each in neighbors if each in stacks)
+    return bool(own) and any(2 * len(own & parts_of(each)) >= len(own)
+                             for each in neighbors if each in stacks)
 
 
 # --- the order of many stacks ---------------------------------------------------------
@@ -25143,6 +25146,8 @@ def chosen_reads(stack: str, environment: Environment) -> set[PathRead]:
 # Run(app, prod.tfvars)  ->  Outcome(its forecast, the changed files that it read, what is open)
 
 MEND_FIRST = "Mend that, and ask again."
+NO_PLAN = NotCompared(OpenKind.INVALID, "", "The new revision has an error, so no plan can be made.",
+                      MEND_FIRST)
 CHECK_SOURCE = 'Check its source and your login. It has to work with "tofu get" or "terraform get".'
 
 
@@ -25463,8 +25468,7 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
     # 1. The forecast takes it for granted that the old side is what the state holds.
     forecast = loader.forecast(sides, touches)
     plan = forecast.plan()
-    worst = WorstCase(forecast, plan)
-    worst.losers -= accepted_losses(sides, forecast, worst)
+    worst = weighed(sides, forecast, plan)
     losses = list(possible_losses(forecast, plan, worst))
     feeders = feeding_calls(forecast, plan) if loader.downloads else set()
     # 2. So its changes are no surer than the run, and than the files that were compared.
@@ -25490,23 +25494,93 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
         # If a real plan is needed anyway, that shows what is behind the switches too.
         needs_plan = not run.is_possible and any(
             each.is_risk and each.fix is Remedy.PLAN and not each.wanted for each in losses)
-        if gets_values_from_outside(sides.old) and not needs_plan:
-            parts += behind_switches(forecast, plan)
         outputs = frozenset(changed_outputs(worst.forecast, worst.plan))
+        if gets_values_from_outside(sides.old) and not needs_plan:
+            more_parts, more_outputs = behind_switches(sides, forecast, plan, worst.losers)
+            parts += more_parts
+            outputs |= more_outputs
     # 6. An error is the change's own if the run is sure to be made as we have compared it.
     is_as_compared = run.sureness is Sureness.KNOWN and not (other_tool or untold)
-    errors = sure_errors(forecast) if is_as_compared else []
+    errors = errors_of_run(loader, run, forecast, touches) if is_as_compared else []
+    if errors:  # what follows from a value that fails is no doubt of its own
+        plan = plan._replace(changes=[each for each in plan.changes if not each.doubt])
+        parts = [NO_PLAN, *(each for each in parts
+                            if each.kind not in (OpenKind.INVALID, OpenKind.POSSIBLE_LOSS))]
     change = AskedChange(plan, planned_configuration(sides.new, plan.tool), sides.old)
     return Outcome(run, touches, parts, change, outputs, errors, frozenset(feeders),
                    frozenset(worst.losers))
 
 
-def accepted_losses(sides: Sides, forecast: Forecast, worst: WorstCase) -> set[str]:
-    """Return the blocks at stake whose loss a comment of this change accepts."""
+def errors_of_run(loader: SideLoader, run: Run, forecast: Forecast,
+                  touches: list[Touch]) -> list[Diagnostic]:
+    """Return the errors that a run is sure to have. A default of get_env() may be overridden."""
+    errors = sure_errors(forecast)
+    units = loader.units_in(run.environment)
+    if errors and not run.environment.is_declared and any(
+            unit and unit.environment.assumed for unit in units):
+        old, new = (side and side._replace(is_any=True)
+                    for side in (run.environment.old, run.environment.new))
+        other = loader.forecast(loader.sides(run.environment._replace(old=old, new=new)), touches)
+        other.plan()
+        errors = sure_errors(other)
+    return errors
+
+
+def is_off(variable: Block) -> bool:
+    """Return whether a variable has a default such as false, 0, null or an empty collection."""
+    return not unmarked(constant_value(variable.body["default"]))
+
+
+def defaults_that_matter(forecast: Forecast) -> dict[str, set[str]]:
+    """Map each variable that is left at its default, and may meet the edit, to what it reaches."""
+    needed_by = invert(shared_graph(forecast.old.config)[0])
+    kept = {each.name for each in left_at_default(forecast.new)}
+    behind = {each.address: reachable(needed_by, each.address)
+              for each in left_at_default(forecast.old) if each.name in kept}
+    return {name: nodes for name, nodes in behind.items() if not nodes.isdisjoint(forecast.affected)}
+
+
+def behind_switches(sides: Sides, forecast: Forecast, plan: RealPlan,
+                    losers: AbstractSet[str]) -> tuple[list[NotCompared], set[str]]:
+    """Return what may be lost where a variable is set that is off by default, and the outputs.
+
+    A second forecast finds that, in which those variables are not known.
+    """
+    behind = defaults_that_matter(forecast)
+    switches = [name for name in behind if is_off(sides.old.blocks[name])]
+    if not switches:
+        return [], set()
+    opened = any_values(sides.old.blocks[name] for name in switches)
+    switched = forecast_with(forecast, opened, opened)
+    possible = switched.plan()
+    worst = weighed(sides, switched, possible)
+    told = {each.block for each in plan.changes if each.action.destroys}
+    changed = {each.block for each in plan.changes if each.action is not Action.NO_OP}
+    new_losers = worst.losers - losers
+    parts = []
+    for change in possible.changes:
+        is_open = change.action is Action.UNDECIDED or switched.may_replace_unseen(change) or (
+            change.kind == "module" and change.action is Action.UPDATE)
+        is_news = change.block not in (changed if is_open else told)
+        if (is_open or change.action.destroys) and is_news or change.block in new_losers:
+            names = [name for name in switches if change.block in behind[name]] or switches
+            fate = "be destroyed" if change.action.destroys else "change"
+            which = names[0] if len(names) == 1 else f"one of {some(names, 2)}"
+            wanted = tuple(WantedInput(name.replace("var.", "TF_VAR_")) for name in names)
+            parts.append(NotCompared(OpenKind.INPUTS, change.block,
+                                     f"It may {fate} where {which} is set, since the stack gets"
+                                     " values from outside.", wanted=wanted,
+                                     stakes=worst.stakes_of(change.block)))
+    return parts, set(changed_outputs(worst.forecast, worst.plan))
+
+
+def weighed(sides: Sides, forecast: Forecast, plan: RealPlan) -> WorstCase:
+    """Return the worst case of a forecast, without the losses that a comment accepts."""
+    worst = WorstCase(forecast, plan)
     comments = IgnoreComments(sides.new, sides.old)
-    refused = {each.block for each in worst.plan.changes if each.block in worst.losers
-               and not comments.accepts_loss(forecast.new, each.address)}
-    return worst.losers - refused
+    worst.losers = {each.block for each in worst.plan.changes if each.block in worst.losers
+                    and not comments.accepts_loss(forecast.new, each.address)}
+    return worst
 
 
 def with_doubts(plan: RealPlan, is_unsure: Callable[[Planned], bool]) -> RealPlan:
@@ -25758,8 +25832,7 @@ def obstacle_of(loader: SideLoader, plain: Sides, base: EnvironmentPair) -> NotC
                            " cannot be read.")
     # 4. The change brings an error or a loop, for which no plan would be made.
     if loader.own_errors(plain) or has_loop(plain.new) and not has_loop(loader.predecessor(plain)):
-        return NotCompared(OpenKind.INVALID, "", "The new revision has an error, so no plan can be"
-                           " made.", MEND_FIRST)
+        return NO_PLAN
     return None
 
 
@@ -25783,16 +25856,21 @@ def open_in_stack(loader: SideLoader, plain: Sides) -> Iterator[NotCompared]:
                               " file, so its present values count for both.")
 
 
-def only_news(outcome: Outcome, shown: AbstractSet[tuple[str, Action]]) -> Outcome:
-    """Return an outcome without the changes that other runs show. Each is a name and an action."""
+def only_news(outcome: Outcome, shown: AbstractSet[tuple[str, Action]],
+              lost: AbstractSet[str]) -> Outcome:
+    """Return an outcome without the changes that other runs show. Each is a name and an action.
+
+    If it loses something with a block that is not among the ``lost`` of those, that is news too.
+    """
     if not outcome.change:
         return outcome
     plan = outcome.change.plan
     # Without a file or a workspace of its own, a run has nothing that would tell its keys apart.
     latest = outcome.run.environment.latest
     is_bare = not (latest.last_file or latest.workspace or outcome.run.pair.is_possible)
-    news = [each for each in plan.changes
-            if (each.block if is_bare else each.name, each.action) not in shown]
+    heavier = outcome.losers - lost
+    news = [each for each in plan.changes if each.block in heavier
+            or (each.block if is_bare else each.name, each.action) not in shown]
     if outcome.run.is_possible:
         news = [each for each in news if each.action.destroys]
     told = {each.block for each in plan.changes} - {each.block for each in news}
@@ -25877,6 +25955,7 @@ def merged_outcomes(outcomes: Iterable[Outcome], listed: StackEnvironments) -> l
         ordered[0] = beside_possible_files(ordered[0], ordered[1:], part)
     shown: set[tuple[str, Action]] = set()  # what the runs so far do, by object and by block
     sure: set[tuple[str, Action]] = set()
+    lost: set[str] = set()
     merged: list[Outcome] = []
     for outcome in ordered:
         run = outcome.run
@@ -25885,11 +25964,12 @@ def merged_outcomes(outcomes: Iterable[Outcome], listed: StackEnvironments) -> l
             outcome = without_settled_doubts(outcome)
         # 3. If prod.tfvars replaces a bucket, it is no news that another run might do so too.
         if run.is_possible:
-            outcome = only_news(outcome, shown_by_layers(run, ordered) or shown)
+            outcome = only_news(outcome, shown_by_layers(run, ordered) or shown, lost)
         elif merged and not run.environment.name:
-            outcome = only_news(outcome, sure)
+            outcome = only_news(outcome, sure, lost)
         # 4. What is left of a run that is not sure needs its reason.
         merged.append(with_reason_for_doubt(outcome, every))
+        lost |= outcome.losers
         for each in outcome.changes:
             keys = {(each.block, each.action), (each.name, each.action)}
             shown |= keys
@@ -25964,7 +26044,9 @@ def outcomes_with_get_env(loader: SideLoader, runs: Mapping[Run, list[Touch]],
     with_any = list(compared({any_run: []} if defaults else runs))
     by_key = is_worth_each_key(with_any, plain) and runs_for_each_key(loader, runs, defaults)
     if by_key:
-        return compared(by_key)
+        # If a key goes while another comes, it may be renamed, and then its objects go on.
+        may_be_renamed = any(not run.new for run in by_key) and any(not run.old for run in by_key)
+        return itertools.chain(compared(by_key), with_any if may_be_renamed else ())
     return itertools.chain(compared(runs) if defaults else (), with_any)
 
 

@@ -48,11 +48,48 @@ class ADoubtIsARiskIfItCouldLoseSomething(Weighed):
         for comment, verdict in (("«¦# minigraph:ignore It is empty.»\n", "pass"), ("# minigraph:ignore It is empty.\n", "risk")):
             self.assertRegex(self.stakes(MAY_RENAME_BUCKET.replace("resource", comment + "resource")), f"^{verdict};")
 
+    def test_such_a_comment_is_in_use_at_a_type_that_we_do_not_know(self):
+        text = "«¦# minigraph:ignore It is empty.»\n" + block("acme_thing.a", "size = «1¦2»")
+        self.assertEqual("pass; unknown-type is harmless", self.stakes(text))
+
     def test_a_doubt_about_the_inputs_is_weighed_like_one_about_a_value(self):
         texts = {"e/prod/terraform.tfvars": 'stage = "prod"', "e/prod/b.tf": block("terraform", block('backend "s3"'))}
         for text, verdict in ((MAY_RENAME_BUCKET, "risk"), (MAY_REPLACE_TASK, "pass")):
             with_default = text.replace(STAGE, block('variable "stage"', 'default = "dev"'))
             self.assertRegex(self.stakes({"main.tf": with_default, **texts}), f"^{verdict}; possible-run")
+
+
+class AHarmlessRunDoesNotSpeakForAnother(Weighed):
+    SWITCH = STAGE + block('variable "on"', "default = false")
+    COUNT = "count = var.on ? 1 : 0"
+
+    def test_a_missing_module_behind_a_switch(self):
+        call = block('module "m"', self.COUNT, 'source = "acme/m/aws"', 'name = "«a¦b»"')
+        self.assertEqual("risk; inputs risks module.m", self.stakes(self.SWITCH + call))
+
+    def test_a_holder_behind_a_switch_under_a_new_major_release(self):
+        texts = {"main.tf": self.SWITCH + block("aws_s3_bucket.a", self.COUNT), **lock("aws", "«5.100.0¦6.0.0»")}
+        self.assertEqual("risk; provider risks aws_s3_bucket.a", self.stakes(texts))
+
+    def test_an_edit_behind_a_switch_beside_a_harmless_one(self):
+        text = block("aws_db_instance.a", 'identifier = var.on ? "«a¦b»" : "z"', "tags = { a = «1¦2» }")
+        self.assertRegex(self.stakes({"main.tf": self.SWITCH + text, **lock("aws", "4.67.0")}), "^risk")
+
+    def test_an_output_behind_a_switch_that_another_stack_reads(self):
+        writer = block("random_pet.a", self.COUNT, "length = «2¦3»") + block('output "o"', "value = random_pet.a[*].id")
+        reader = block("data.terraform_remote_state.a", 'backend = "local"', 'config = { path = "../a/terraform.tfstate" }')
+        reader += block("aws_s3_bucket.b", "bucket = data.terraform_remote_state.a.outputs.o[0]")
+        self.assertRegex(self.stakes({"a/main.tf": self.SWITCH + writer, "b/main.tf": reader}), "^risk.*output risks")
+
+    def test_a_replacement_that_loses_something_only_in_a_possible_run(self):
+        text = block('variable "engine"', 'default = "memcached"')
+        text += block("aws_elasticache_cluster.a", 'cluster_id = "«a¦b»"', "engine = var.engine")
+        self.assertRegex(self.stakes({"app/main.tf": text, "environments/prod.tfvars": 'engine = "redis"'}), "^risk")
+
+    def test_a_key_of_get_env_that_goes_while_another_comes(self):
+        inputs = 'inputs = { stage = { dev = "d", «prod = "p"¦live = "q"» }[get_env("MINIGRAPH_STAGE")] }\n'
+        texts = {"main.tf": STAGE + block("aws_s3_bucket.a", "bucket = var.stage"), "terragrunt.hcl": inputs}
+        self.assertRegex(self.stakes(texts), "^risk")
 
 
 class WhatWeCouldNotLookIntoIsARisk(Weighed):

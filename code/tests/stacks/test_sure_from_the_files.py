@@ -40,6 +40,25 @@ class AnErrorThatFollowsFromTheFilesFails(Checked):
     def test_but_not_a_file_that_the_pipeline_may_make(self):
         self.assertEqual(("risk", 0), self.ending({"main.tf": block("terraform_data.a", 'input = «1¦file("built.zip")»')}))
 
+    def test_nor_the_lack_of_such_a_file(self):
+        for code in ('tolist(fileset("build", "*.zip"))[0]', '(fileexists("a.json") ? jsondecode(file("a.json")) : {}).url'):
+            self.assertEqual(0, self.ending({"main.tf": block("terraform_data.a", f"input = «1¦{code}»")})[1], code)
+
+    def test_nor_a_default_that_is_there_to_be_overridden(self):
+        rule = "«¦" + block("validation", 'condition = var.v != ""', 'error_message = "no"') + "»"
+        self.assertEqual(("risk", 0), self.ending({"main.tf": block('variable "v"', 'default = ""', rule)}))
+        self.assertEqual(("risk", 0), self.ending({"main.tf": block('variable "v"', rule),
+                                                   "terragrunt.hcl": 'inputs = { v = get_env("MINIGRAPH_V", "") }\n'}))
+
+    def test_nor_an_expression_in_a_module_that_may_have_no_instance(self):
+        self.assertEqual(0, self.ending({
+            "main.tf": block('variable "n"') + block('module "m"', 'source = "./m"', "count = var.n", "t = { «a¦b» = 1 }"),
+            "m/main.tf": block('variable "t"') + block("terraform_data.a", 'input = var.t["a"]')})[1])
+
+    def test_it_advises_no_plan_since_none_can_be_made(self):
+        text = BACKEND + block('variable "t"') + block("aws_s3_bucket.a", 'bucket = var.t["a"]')
+        self.assertEqual("invalid .", self.outcome({"main.tf": text, "terraform.tfvars": 't = { «a¦b» = "x" }'}))
+
     def test_nor_a_default_that_the_pipeline_may_override(self):
         text = block('variable "token"') + block('variable "key"', 'default = "x"')
         text += block("terraform_data.a", "input = «1¦{ dev = 1 }[var.key]»")
