@@ -3303,6 +3303,12 @@ def without_credentials(text: str) -> str:
     return CREDENTIALS.sub(r"\1\2\3\4(hidden)", without_logins(text))
 
 
+def marked_by_name(name: str, text: str) -> Value:
+    """Return a text of the settings, which is sensitive if it is named like a secret."""
+    is_secret = SECRET_NAME.search(name) or re.search(rf"(?i){SECRET_WORD}\Z", name)
+    return Sensitive(text) if is_secret and not text.startswith(("[", "{")) else text
+
+
 def secret_entries(value: Value) -> list[Value]:
     """Return the x of each { password = x } or { name = "TOKEN", value = x } inside a value."""
     found = []
@@ -5854,7 +5860,8 @@ class Inputs:
         self.workspace = (declared or {}).get("TF_WORKSPACE") or self.workspace
         for name, text in {**os.environ, **(declared or {})}.items():
             if name.startswith("TF_VAR_"):
-                self.variables[name[len("TF_VAR_"):]] = Given(text, name, True)
+                value = marked_by_name(name, text) if name in (declared or {}) else text
+                self.variables[name[len("TF_VAR_"):]] = Given(value, name, True)
         always = self.disk.recalled(files_read_always, self.directory)
         paths = {name: name for name in always}
         if self.files.overlay:
@@ -20583,6 +20590,8 @@ UNIT, UNITS = "terragrunt.hcl", "terragrunt.stack.hcl"
 # What read_terragrunt_config() gives of a file, apart from its plain arguments.
 SECTIONS = ("locals", "inputs", "dependency", "dependencies", "feature", "generate", "remote_state",
             "terraform")
+FEATURE_TRUTHS = {**dict.fromkeys(("1", "t", "T", "true", "True", "TRUE"), True),  # as Go reads them
+                  **dict.fromkeys(("0", "f", "F", "false", "False", "FALSE"), False)}
 TAKING_VARIABLES = ["apply", "console", "destroy", "import", "plan", "push", "refresh"]
 
 
@@ -20711,7 +20720,7 @@ class UnitFile(Evaluator):
         """Return the result of get_env(). A variable of the environment may hold a secret."""
         environment = self.unit.environment
         if name in environment.declared:
-            return environment.declared[name]
+            return marked_by_name(name, environment.declared[name])
         if name in os.environ or default:
             environment.assumed[name] = "" if name in os.environ else default[0]
         if environment.is_any or not (name in os.environ or default):
@@ -20900,11 +20909,13 @@ class Unit:
         """Return a feature flag. We assume that no command line overrides its default."""
         value = default = merged_argument(blocks, "default")
         variables = {**os.environ, **self.environment.declared}
-        for setting in variables.get("TG_FEATURE", "").split(","):
-            if setting.startswith(f"{label}="):
-                text = setting.partition("=")[2]
-                value = text == "true" if isinstance(default, bool) else (
-                    text if isinstance(default, str) else constant_value(f"${{{text}}}"))
+        flags = variables.get("TG_FEATURE") or variables.get("TERRAGRUNT_FEATURE", "")
+        for setting in flags.split(","):
+            name, _, text = map(str.strip, setting.partition("="))
+            if name == label:  # only a switch is converted, and a number stays a text
+                unclear = outside_value(OutsideKind.OBJECT, Origin(
+                    f"feature.{label}", "TG_FEATURE sets to neither true nor false"))
+                value = FEATURE_TRUTHS.get(text, unclear) if isinstance(default, bool) else text
         return {"name": label, "default": default, "value": value}
 
     def dependency(self, label: str, blocks: list[tuple[UnitFile, Nested]]) -> Value:
@@ -21009,11 +21020,16 @@ class Unit:
 
     def is_excluded(self) -> Value:
         """Return whether an apply of all units leaves this one out. The answer may be unknown."""
+        by_block = self.exclusion("if")
+        return unmarked(self.own.value(self.own.body.get("skip"))) if by_block is None else by_block
+
+    def exclusion(self, switch: str) -> Value:
+        """Return a switch of the exclude block, or None if that is not about an apply."""
         actions = self.setting("exclude", "actions")
-        if isinstance(actions, list) and any(
-                action in actions for action in ("all", "all_except_output", "apply")):
-            return unmarked(self.setting("exclude", "if"))
-        return unmarked(self.own.value(self.own.body.get("skip")))
+        is_for_apply = isinstance(actions, list) and any(
+            str(each).lower() in ("all", "all_except_output", "apply") for each in actions)
+        value = unmarked(self.setting("exclude", switch)) if is_for_apply else None
+        return value == "true" if isinstance(value, str) else value
 
     def generate_settings(self, files: list[UnitFile]) -> Document:
         """Return the settings of each generated file, from blocks or from the attribute."""
@@ -22088,6 +22104,7 @@ class Environment(NamedTuple):
     ruled_out: frozenset[str] = frozenset()  # without a workspace, those that it is not
     other_than: tuple[str, frozenset[str]] = ("", frozenset())  # the same for a name of get_env()
     env: tuple[tuple[str, str], ...] = ()  # variables of the environment, sorted by their names
+    vars: tuple[tuple[str, str], ...] = ()  # the same for -var, which wins over every file
     is_any: bool = False  # whether it stands for all of them, so that no input is known
     block: str = ""  # the name of the block of the settings that declares it, if one does
 
@@ -22177,7 +22194,8 @@ class RepositorySettings:
             self.report(("environment",), "Invalid environment", "Write it as a block with one"
                         ' name, as in: environment "live" { ... }')
         for each in self.environments:
-            self.check_names(each.body, each.path, ("stacks", "var_files", "workspace", "env"))
+            self.check_names(each.body, each.path,
+                             ("stacks", "var_files", "vars", "workspace", "env"))
             if not each.body.get("stacks"):
                 self.report(each.path, "The environment has no stacks",
                             'Name their directories, as in: stacks = ["stacks/*"]')
@@ -22261,21 +22279,27 @@ class RepositorySettings:
             self.report((*block.path, "workspace"), "Invalid value for workspace",
                         'It must be one name, such as "live".')
             workspace = ""
-        env = self.value(block.body.get("env", {}), name)
-        if not (isinstance(env, dict) and is_known(env)):
-            self.report((*block.path, "env"), "Invalid value for env",
-                        'It must give texts to names, as in: env = { STAGE = "prod" }')
-            env = {}
-        env = {key: item if isinstance(item, str) else encode_json(item)
-               for key, item in env.items()}
-        if TO_FILL_IN in (workspace, *env.values()):
+        env = self.texts_by_name(block, "env", name)
+        variables = self.texts_by_name(block, "vars", name)
+        if TO_FILL_IN in (workspace, *(text for _, text in env + variables)):
             self.report(block.path, "A value is not filled in", f'"{TO_FILL_IN}" only marks its'
                         " place. Write the value with which the stack is run.")
         files = self.paths(block.body, (*block.path, "var_files"), name)
         return Environment(
             block.labels[0],
             tuple(os.path.relpath(os.path.join(self.root, each), stack) for each in files),
-            workspace, env=tuple(sorted(env.items())), block=block.labels[0])
+            workspace, env=env, vars=variables, block=block.labels[0])
+
+    def texts_by_name(self, block: Nested, setting: str, stack: str) -> tuple[tuple[str, str], ...]:
+        """Return the entries of ``env`` or ``vars``, as the texts that a command would get."""
+        found = self.value(block.body.get(setting, {}), stack)
+        if not (isinstance(found, dict) and is_known(found)):
+            example = "STAGE" if setting == "env" else "stage"
+            self.report((*block.path, setting), f"Invalid value for {setting}",
+                        f'It must give texts to names, as in: {setting} = {{ {example} = "prod" }}')
+            found = {}
+        return tuple(sorted((key, item if isinstance(item, str) else encode_json(item))
+                            for key, item in found.items()))
 
     def check_against(self, disk: Disk, stacks: Collection[str], paths: Collection[str]) -> None:
         """Report each pattern that matches none of the stacks, or none of the paths."""
@@ -22575,6 +22599,10 @@ class Snapshot:
         options = [("var-file", name) for name in environment.var_files] + self.options_for(stack)
         inputs = unit.inputs(options) if unit else (
             Inputs(stack, self.root, disk).add_usual(options, dict(environment.env)))
+        on_command_line = {text.partition("=")[0] for option, text in options if option == "var"}
+        for name, text in environment.vars:
+            if name not in on_command_line:
+                inputs.variables[name] = Given(marked_by_name(name, text), OWN_SETTINGS, True)
         inputs.workspace = environment.workspace or inputs.workspace
         if environment.is_any and not unit:
             inputs.give_up("depends on how the stack is run", None)
@@ -22940,6 +22968,12 @@ def stack_order(below: Snapshot) -> StackOrder:
         deps[node].remove(name)
     excluded = {below.name(stack): below.units[stack].is_excluded()
                 for stack in below.stacks if stack in below.units}
+    # A unit takes along only those that it names itself, also if another unit needs them.
+    for unit in filter(None, map(below.units.get, below.stacks)):
+        switches = [unit.exclusion("if"), unit.exclusion("exclude_dependencies")]
+        for name in deps[below.name(unit.directory)] & excluded.keys() if all(switches) else ():
+            if excluded[name] is not True:
+                excluded[name] = next(iter(unknowns_in(switches)), True)
     return StackOrder(deps, causes, below.files, {
         EXCLUDED: [name for name, value in excluded.items() if value is True],
         "Terragrunt may exclude these stacks, but the files do not tell": [
@@ -24327,7 +24361,8 @@ class StackEnvironments:
             if successors:
                 came.remove(successors[0])
                 # A value that is declared for the first time is what it has been run with.
-                old = old._replace(env=tuple(sorted(dict(successors[0].env + old.env).items())))
+                old = old._replace(env=tuple(sorted(dict(successors[0].env + old.env).items())),
+                                   vars=tuple(sorted(dict(successors[0].vars + old.vars).items())))
                 pairs.append(EnvironmentPair(successors[0].name, old, successors[0]))
             # 2. One that goes is compared once more, unless one of its files goes with it.
             elif kept == old:
@@ -26017,9 +26052,11 @@ def to_declare(stack: str, every: Sequence[EnvironmentPair],
         for choice in values[main] if is_split else [TO_FILL_IN]:
             given = {name: choice if name == main else TO_FILL_IN for name in values}
             workspace = given.pop("", "")
-            found.append(environment._replace(
-                workspace=environment.workspace or workspace,
-                env=tuple(sorted({**given, **dict(environment.env)}.items()))))
+            env = {**given, **dict(environment.env)}
+            if environment.block:  # what it has already is not repeated, as that may be a secret
+                env = {name: env[name] for name in env.keys() - dict(environment.env).keys()}
+            found.append(environment._replace(workspace=environment.workspace or workspace,
+                                              env=tuple(sorted(env.items())), vars=()))
     return tuple(dict.fromkeys(found))
 
 
@@ -27439,7 +27476,8 @@ def timed_apply(unit: str, marks: Sequence[Mark]) -> LoggedApply:
     failed = {step.address for step in steps if step.failed or step.running}
     ids = {mark.address: found for mark in marks if mark.address in failed and mark.kind == "start"
            for found in re.findall(r"^\[id=([^\],]+)", mark.text)}
-    errors = [(text, address or owner_of_error(text, ids)) for text, address in errors]
+    errors = [(without_credentials(text), address or owner_of_error(text, ids))
+              for text, address in errors]
     return LoggedApply(
         [step._replace(start=step.start - first, end=None if step.end is None else step.end - first,
                        seen=step.seen - first) for step in steps],
@@ -27995,7 +28033,8 @@ class Inquiry:
         if node not in self.suspicion.survey.found:
             return []
         error = next((text for address, text in self.errors if address in (step.address, "")
-                      and failure.error and text.startswith(failure.error)), failure.error)
+                      and failure.error and without_credentials(text).startswith(failure.error)),
+                     failure.error)
         told = {each.needed for each in failure.races}
         edges: dict[Edge, list[Clue]] = {}
         for other in self.suspicion.unordered(node):
@@ -33062,12 +33101,23 @@ def choices_after(words: list[str], last: str) -> Iterable[str]:
     return addresses_in(directory) if name == "why" or "ADDRESS" in COMMANDS[name].arguments else []
 
 
+def is_completion(line: str, argv: Sequence[str]) -> bool:
+    """Return whether a shell asks what Tab should offer, and has not just left COMP_LINE behind.
+
+    Bash passes the name of the program first, and zsh may pass nothing.
+    """
+    is_from_shell = not argv or argv[0] in ("", *line.split()[:1])
+    return bool(line) and is_from_shell and not command_in(list(argv))
+
+
 def completions(line: str, argv: Sequence[str]) -> list[str]:
     """Return what Tab offers at the cursor, for "complete -C" of bash and zsh."""
     cursor = os.environ.get("COMP_POINT", "")
     line = line[:int(cursor)] if cursor.isdecimal() else line
     *words, last = re.split(r"\s+", line.lstrip())[1:] or [""]
-    found = sorted({each for each in choices_after(words, last) if each.startswith(last)})
+    # The shell puts an offer into the line as it is, so it may have no sign that the shell acts on.
+    found = sorted({each for each in choices_after(words, last)
+                    if each.startswith(last) and re.fullmatch(r"[\w.=-]+", each)})
     # Bash passes the word that it will replace, and that begins after the last "=".
     own = argv[1] if len(argv) > 1 and last.endswith(argv[1]) else last
     return [each[len(last) - len(own):] for each in found]
@@ -33083,7 +33133,7 @@ def use_rows_of_work_tree(command: str, options: Document, directory: str) -> No
 
 def run_command(argv: Sequence[str]) -> int:
     """Run the command in ``argv`` and return its exit status. Show errors that the user can fix."""
-    if line := os.environ.get("COMP_LINE"):  # a shell asks what Tab should offer
+    if is_completion(line := os.environ.get("COMP_LINE", ""), argv):
         View().write(text_of(completions(line, argv)))
         return 0
     words = list(argv)

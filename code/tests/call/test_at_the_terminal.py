@@ -58,6 +58,14 @@ class Tab(Specs):
             -chdir=DIR/none why x  ->  nothing
             nonsense x  ->  nothing""", self.offered)
 
+    def test_a_name_with_signs_that_the_shell_acts_on_is_not_offered(self):
+        self.root(block("x_y.a") + block('resource "x_y" "a$(touch x)"'))
+        self.assertEqual("x_y.a", self.offered("-chdir=DIR why x"))
+
+    def test_a_variable_that_is_left_behind_turns_no_command_into_a_completion(self):
+        with mock.patch.dict(os.environ, COMP_LINE="git st"):
+            self.assertEqual([1, 1], [self.run_main(word, "-since=nowhere", "a").status for word in ("review", "reveiw")])
+
     def test_bash_gets_only_the_part_that_it_replaces(self):
         self.assertEqual("sarif", self.offered("review -format=s", "minigraph", "s", "="))
 

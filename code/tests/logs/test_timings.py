@@ -444,6 +444,11 @@ class AFailedApply(InStack):
         write(self.directory, "log", "a_b.c: Creating...\na_b.c: Creation complete after 1s\n\nError: execution halted\n")
         self.assertIn("\nError: execution halted\n", self.done("timings", "log"))
 
+    def test_a_password_in_an_error_is_not_repeated(self) -> None:
+        write(self.directory, "log", "a_b.c: Creating...\n\nError: no login with user=a password=medlar\n")
+        for words in ([], ["-json"]):
+            self.assertIn("user=a password=(hidden)", " ".join(self.done("timings", "log", *words).split()))
+
     def test_half_a_replacement_is_left(self) -> None:
         write(self.directory, "main.tf", 'resource "a_b" "net" {}\nresource "a_b" "vm" { net = a_b.net.id }\n')
         write(self.directory, "log", """  # a_b.net must be replaced

@@ -1,0 +1,63 @@
+"""The settings mean what the pipeline does with them. «OLD¦NEW» marks an edit."""
+from __future__ import annotations
+
+import json
+
+from native import block
+from tables import Checked
+
+BUCKET = block("aws_s3_bucket.a", 'bucket = { dev = "a", prod = "«a¦b»" }[var.stage]')
+STACK = block('variable "stage"') + BUCKET
+
+
+def settings(*lines):
+    return {".minigraph.hcl": block('environment "prod"', 'stacks = ["app"]', *lines)}
+
+
+class VarsBeatEveryFile(Checked):
+
+    def test_as_the_option_var_does(self):
+        texts = {"app/main.tf": STACK, "app/terraform.tfvars": 'stage = "dev"', "last.tfvars": 'stage = "dev"'}
+        lines = 'var_files = ["last.tfvars"]', 'vars = { stage = "prod" }'
+        self.assertEqual("replace app prod", self.outcome({**texts, **settings(*lines)}))
+
+    def test_a_collection_is_read_by_the_type_of_its_variable(self):
+        text = block('variable "names"', "type = set(string)") + block("aws_s3_bucket.a", "for_each = var.names")
+        self.assertEqual('delete a["y"]', self.forecast({"app/main.tf": text, **settings('vars = { names = ["x"«, "y"¦»] }')}))
+
+    def test_anything_but_names_with_values_is_refused(self):
+        self.assertIn("Invalid value for vars", self.compared({"app/main.tf": STACK, **settings('vars = ["a"]')}).err)
+
+
+class ASecretOfTheSettingsIsNotRepeated(Checked):
+
+    def test_in_the_advice(self):
+        texts = {"app/main.tf": block('variable "seed"') + STACK, **settings('env = { TF_VAR_seed = "medlar" }')}
+        advice = self.answer(texts)["not_compared"][0]["fix"]
+        self.assertEqual((True, False), ("TF_VAR_stage" in advice, "medlar" in advice))
+
+    def test_as_the_cause_of_a_change(self):
+        text = block('variable "db_password"') + block("terraform_data.a", "triggers_replace = var.db_password")
+        unit = {"app/terragrunt.hcl": 'inputs = { db_password = get_env("DB_PASS") }\n'}
+        for line, more in (("env = { DB_PASS", unit), ("env = { TF_VAR_db_password", {}), ("vars = { db_password", {})):
+            found = self.answer({"app/main.tf": text, **more, **settings(line + ' = "medlar«1¦2»" }')})
+            self.assertEqual((["replace"], False), ([each["action"] for each in found["changes"]], "medlar" in json.dumps(found)))
+
+
+class TerragruntIsReadAsItReadsItself(Checked):
+    """The expectations are what Terragrunt 1.0 did with these files."""
+
+    def test_a_switch_of_tg_feature_has_many_spellings_and_the_last_one_wins(self):
+        texts = {"app/main.tf": block('variable "on"') + block("aws_s3_bucket.a", "count = var.on ? 1 : 0", 'bucket = "«a¦b»"'),
+                 "app/terragrunt.hcl": block('feature "on"', "default = false") + "inputs = { on = feature.on.value }\n"}
+        for flags, found in (("on=True", "replace"), ("x=y, on = 1", "replace"), ("on=t,on=F", ""), ("on=yes", "replace?")):
+            outcome = self.forecast({**texts, **settings(f'env = {{ TG_FEATURE = "{flags}" }}')})
+            self.assertEqual(found, outcome.partition(" ")[0], flags)
+
+    def test_an_excluded_unit_takes_along_only_those_that_it_names(self):
+        for condition, excluded in (("true", ["bench", "lab"]), ('"true"', ["bench", "lab"]), ("false", None)):
+            exclude = block("exclude", f"if = {condition}", 'actions = ["APPLY"]', "exclude_dependencies = true")
+            self.files({f"{name}/main.tf": block("terraform_data.a") for name in ("deep", "bench", "lab")})
+            self.files({"deep/terragrunt.hcl": "", "bench/terragrunt.hcl": block("dependencies", 'paths = ["../deep"]'),
+                        "lab/terragrunt.hcl": block("dependencies", 'paths = ["../bench"]') + exclude})
+            self.assertEqual(excluded, json.loads(self.done("order", "-json")).get("excluded"), condition)
