@@ -46,16 +46,17 @@ Contents (search for the name of a section; each uses only what stands above it,
            what is dangerous in a plan · leads · what a change destroys · what a plan changes ·
            where a changed value comes from · which edits explain a plan · causes in words · changes
            as answers list them
-  FORECAST how two values differ · values on both sides of a forecast · the forecast · what a
-           forecast leaves open · the root of a doubt · what a run reads
+  FORECAST how two values differ · values on both sides of a forecast · an open part · the forecast
+           · what a forecast leaves open · the root of a doubt · what a run reads
   RACES    hidden dependencies · what exists together · two owners of one thing · findings on the
            order · suspects · reviewing directories
   STACKS   Terragrunt units · files in git · fetching modules · where a state is kept · the settings
            of a repository · snapshots · the order of many stacks · two revisions · the files that
            differ · binding files of variables to a stack · a run and its state · the environments
-           of a stack · the runs of a change · the runs that a change touches · one run in two
-           revisions · one stack in two revisions · what is open between stacks · the ledger ·
-           comparing two snapshots
+           of a stack · the runs of a change · the runs that a change touches · the outputs that a
+           stack reads · one run in two revisions · assumptions about one stack · one stack in two
+           revisions · what is open between stacks · assumptions about the cloud and the pipeline ·
+           the ledger · comparing two snapshots
   LOGS     the log of an apply · what decided how long an apply took · what an edge costs · what a
            failed apply left
   SHOW     states and plans as JSON · values as text · plans and states as text · errors and
@@ -8748,11 +8749,14 @@ RESERVED = {"source", "version", "count", "for_each", "depends_on", "providers",
             "locals", "provider", "_"}  # module blocks use these names, so variables cannot
 
 
+UNSUPPORTED = "Unsupported argument"
+
+
 def unexpected(body: Body, names: list[str], path: Path) -> Flaws:
     """Yield a problem for each argument that is not one of the allowed ``names``."""
     for name in body:
         if name not in names:
-            yield ((*path, name), "Unsupported argument",
+            yield ((*path, name), UNSUPPORTED,
                    f'An argument named "{name}" is not expected here.{did_you_mean(name, names)}')
 
 
@@ -12070,7 +12074,8 @@ class Apply:
 #   its steps:     PlannedConfig, planned_configuration, real_graph, with_instances, step_loops,
 #                  rule_between
 #   its causes:    WayBack, explanation, chain_of, order_asked, told_changes, ToldChange, ORDER
-#   its dangers:   change_findings, LOSS_RULES, way_to_read_early, what_it_had
+#   its dangers:   change_findings, LOSS_RULES, way_to_read_early, what_it_had, name_places,
+#                  RULES_THAT_STOP_A_PLAN, IGNORE_MARK, word_in_comment
 
 
 # --- the record of a change -----------------------------------------------------------
@@ -13902,14 +13907,18 @@ def with_metadata(attributes: Attributes) -> Attributes:
     return {name: value for name, value in found.items() if value is not LATER}
 
 
-def name_in(kind: str, attributes: Attributes) -> Value:
-    """Return an object's own name, or None. An argument that names its parent does not count."""
+def name_places(kind: str, attributes: Attributes) -> list[str]:
+    """Return where an object's own name may be. An argument that names its parent does not count."""
     row = type_row(kind)
     last_word = kind.rpartition("_")[2]  # as "bucket" names an aws_s3_bucket
     settable = listed_arguments(kind).get("", attributes)  # the cloud chooses a policy_id
     own = named_after(kind, (name for name in attributes if name in settable))
-    places = row.get("named") or row.get("file") or [*own, "name", "identifier", last_word]
-    for place in places:
+    return row.get("named") or row.get("file") or [*own, "name", "identifier", last_word]
+
+
+def name_in(kind: str, attributes: Attributes) -> Value:
+    """Return an object's own name, or None."""
+    for place in name_places(kind, attributes):
         value, rest = written_part(attributes, tuple(place.split(".")))
         if isinstance(value, str) and value and not rest:
             return value
@@ -14250,6 +14259,15 @@ def what_it_had(change: Planned, root: ModuleInstance,
     return arguments, ignored_arguments(body.block.body) if body and "drifts" in row else ()
 
 
+IGNORE_MARK = "minigraph:ignore"
+MOST_NAMED_INSTANCES = 30  # the advice names no more than these in a comment
+
+
+def word_in_comment(name: str) -> str:
+    """Return a name as one word without quotes, as in instance=aws_s3_bucket.a[my%20key]."""
+    return re.sub(r"[\s,%]", lambda sign: f"%{ord(sign[0]):02X}", name.replace('"', ""))
+
+
 class Losses:
     """Finds the renamed objects, shifted lists and lost data in a plan or a forecast."""
 
@@ -14332,10 +14350,12 @@ class Losses:
         return nearest_spot(self.root, place, self.old), Finding(
             rule, "error" if holders else "warning", next(names), next(names), told, fix)
 
-    def renames(self) -> Iterator[Located]:
+    def renames(self, accepted: AbstractSet[Address]) -> Iterator[Located]:
         """Yield a finding for each moved block that would keep objects."""
         looks = Counter((each.module, self.before[each].look) for each in self.renamed)
         for move, lost in fewest_moves(self.root, self.renamed, self.before).items():
+            if {*lost} <= accepted:
+                continue
             old, new = (str(side).replace("[*]", "[KEY]") for side in (move.old, move.new))
             what = "it" if len(lost) == 1 else f"its {len(lost)} objects"
             if SOME_KEY in move.old.keys + move.new.keys:
@@ -14352,19 +14372,20 @@ class Losses:
                         f"If that is a rename, a moved block in this file keeps {what}."),
                 f"moved {{\n  from = {old}\n  to   = {new}\n}}", target.part(0, len(move.home) + 1))
 
-    def findings(self, imports: Sequence[Block], late: Mapping[str, str]) -> Iterator[Located]:
+    def findings(self, imports: Sequence[Block], late: Mapping[str, str],
+                 accepted: AbstractSet[Address]) -> Iterator[Located]:
         """Yield all findings.
 
         ``imports`` has the import blocks of other stacks. ``late`` maps each object that only a
         delayed read replaces to that data source.
         """
-        yield from self.renames()
+        yield from self.renames(accepted)
         told = set(self.renamed)
         for row, shifts in shifted_objects(
                 {each: self.before[each] for each in self.before if each not in told}, self.after):
             gone = [each for each in row if each in self.gone]
             lost = gone + [each for each in row if each in self.replaced]
-            if not lost and has_rules(row[0].kind):
+            if {*lost} <= accepted and (lost or has_rules(row[0].kind)):
                 continue  # updates in place do no harm
             what = (f"{some(list(map(str, gone)), 3)} is destroyed, but the element that left the"
                     f" list is {shifts[0][1]}") if gone else (
@@ -14381,7 +14402,7 @@ class Losses:
             change = self.changes[each]
             how = "is destroyed" if each in self.gone else (
                 f"is replaced, because {replacement_reason(change)}")
-            if each not in told and self.is_holder(each):
+            if each not in told and each not in accepted and self.is_holder(each):
                 groups.setdefault((each.block, how), []).append(each)
         for (_, how), lost in groups.items():
             yield self.finding("data-loss", lost, Address(), Message(f"{lost[0]} {how}"),
@@ -14407,9 +14428,14 @@ class Losses:
         address = lost[0]
         former = self.changes[lost[0]].previous
         file = nearest_spot(self.root, address, self.old).file
+        # A block in a module, or with keys, has more objects than those that are meant.
+        comment = f"{IGNORE_MARK} REASON"
+        if str(address) != address.resource.partition("[")[0] and len(lost) <= MOST_NAMED_INSTANCES:
+            instances = ",".join(word_in_comment(str(each)) for each in lost)
+            comment = f"{IGNORE_MARK} instance={instances} REASON"
         accept = "If you mean it and have a backup, write " + (
-            '"//": "minigraph:ignore REASON" into the block.' if file.endswith(".json") else
-            '"# minigraph:ignore REASON" above the block.')
+            f'"//": "{comment}" into the block.' if file.endswith(".json") else
+            f'"# {comment}" above the block.')
         if "minigraph:ignore" in self.root.config.sources.get(file, ""):
             accept += "\nA comment that is there already needs a new reason."
         if address in self.replaced:
@@ -16204,8 +16230,12 @@ def late_reads(way: WayBack) -> Iterator[Finding]:
                     way_to_read_early(where))
 
 
-def change_findings(way: WayBack, imports: Sequence[Block] = ()) -> list[Located]:
-    """Return what is dangerous in a plan or a forecast, each with its place."""
+RULES_THAT_STOP_A_PLAN = ("loop", "prevent-destroy", "still-declared")  # no comment silences these
+
+
+def change_findings(way: WayBack, imports: Sequence[Block] = (),
+                    accepted: Collection[Address] = ()) -> list[Located]:
+    """Return what is dangerous in a plan or a forecast, except for the accepted losses."""
     facts = way.facts
     config = way.config
     found = []
@@ -16214,6 +16244,9 @@ def change_findings(way: WayBack, imports: Sequence[Block] = ()) -> list[Located
     dangers = one_a_block([*prevented_changes(plan, config), *late])
     if real_destructions(plan):
         dangers += plan_findings(plan, real_graph(plan, config), config, facts.losses.renamed)
+    names = {*map(str, accepted)}
+    dangers = [each for each in dangers
+               if each.address not in names or each.rule in RULES_THAT_STOP_A_PLAN]
     for finding in dangers:
         block = config.causes.block_of(without_keys(finding.address))
         if block and is_downloaded(block.spot) and finding.rule in ("gone-while-used", "name-taken",
@@ -16225,7 +16258,8 @@ def change_findings(way: WayBack, imports: Sequence[Block] = ()) -> list[Located
         found.append((spot if block or facts.old else Spot(""), finding))
     if whole_cause(way) and plan.source.has_state:  # whoever destroys everything means to lose it
         return found
-    return [*found, *facts.losses.findings(imports, {each.address: each.needs for each in late})]
+    delayed = {each.address: each.needs for each in late}
+    return [*found, *facts.losses.findings(imports, delayed, {*accepted})]
 
 
 # --- changes as answers list them -----------------------------------------------------
@@ -16369,7 +16403,9 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term, edits: list[E
 #                  missing_releases, unknown_losses, NotCompared, OpenKind, Remedy,
 #                  possible_losses, feeding_calls, WantedInput, inputs_behind,
 #                  remote_calls, WorstCase, sure_errors, is_for_callers, any_values,
-#                  left_at_default
+#                  left_at_default, Assumption, bodies_of, arguments_of, values_of_choosers,
+#                  TracingInstance, is_refreshed, is_refused, account_of_role, all_at_stake,
+#                  with_values
 
 
 # --- how two values differ ------------------------------------------------------------
@@ -16384,7 +16420,9 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term, edits: list[E
 
 SAME, MAY_DIFFER, DIFFERS = 0, 1, 2  # the level of a difference
 MAY_REPLACE, REPLACES = 3, 4  # its weight is its level, or one of these
-PROVIDER_PLACES = ("region", "project", "subscription_id")  # these say where a provider works
+PROVIDER_ACCOUNTS = (  # these say which account, project or server a provider reaches
+    "project", "subscription_id", "tenant_id", "profile", "owner", "organization", "host", "address",
+    "config_context", "kubernetes.host", "kubernetes.config_context")
 # A forecast compares these like arguments, but no schema of a type lists them.
 NO_OWN_ARGUMENTS = ("provider", "timeouts", *ADDED_TAGS)
 # These operations give another result for other inputs.
@@ -16620,9 +16658,8 @@ class ArgumentRules(NamedTuple):
             return False
         values = []
         for value, side in ((was, self.former), (becomes, self.arguments)):
-            settings = side.get("provider")
-            if value is None and isinstance(settings, list):
-                value = settings[PROVIDER_PLACES.index(path[0])]
+            if value is None:
+                value = as_map(side.get("provider")).get(path[0])
             values.append(value_symbol(value))
         return values[0] == values[1]
 
@@ -16888,6 +16925,66 @@ def entries_of_loop(value: Value) -> Document:
     return dict(zip(names, computed_part(values)))
 
 
+def place_of_provider(settings: Document) -> Document:
+    """Return those arguments of a provider block that say where it works."""
+    found = {"region": settings.get("region")}
+    for path in PROVIDER_ACCOUNTS:
+        *inner, name = path.split(".")
+        holder = settings.get(inner[0]) if inner else settings
+        found[path] = as_map(holder[-1] if type(holder) is list and holder else holder).get(name)
+    roles = settings.get("assume_role") or settings.get("assume_role_with_web_identity")
+    role = roles[-1] if type(roles) is list else roles  # of a chain, the last one counts
+    found["role"] = account_of_role(role.get("role_arn") if isinstance(role, dict) else role)
+    return {name: value for name, value in found.items() if value is not None}
+
+
+def account_of_role(arn: Value) -> Value:
+    """Return an ARN without the name of its role, since all roles of an account see the same."""
+    pieces = list(arn.recipe[1:]) if operation_of(arn) == "template" else [arn]
+    for number, piece in enumerate(pieces):
+        if isinstance(piece, str) and ":role/" in piece:
+            return joined_text([*pieces[:number], piece.partition(":role/")[0]])
+    return arn
+
+
+def with_drift(value: Value, path: Path, drifted: Unknown) -> Value:
+    """Return a value in which the part at a path is what only the state has."""
+    if not path:
+        return drifted
+    step, *rest = path
+    if isinstance(value, dict):
+        return {**value, step: with_drift(value.get(step), tuple(rest), drifted)}
+    if type(value) is list and type(step) is int and step < len(value):
+        return [*value[:step], with_drift(value[step], tuple(rest), drifted), *value[step + 1:]]
+    return drifted
+
+
+def no_longer_ignored(old: Body, new: Body) -> list[Path]:
+    """Return the paths that ignore_changes has named, and names no more."""
+    then = ignored_paths(old)
+    now = ignored_paths(new)
+    if () in then:
+        then = {(name,) for name in new if name not in META_ARGUMENTS}
+        then |= {each.labels for each in nested_blocks(new, "dynamic", 1)}
+    return sorted((path for path in then - {("dynamic",)}
+                   if not any(path[:len(each)] == each for each in now)), key=str)
+
+
+# The cloud chooses ids such as vol-0a1b2c3d, Z1D633PJN98FT9 or a UUID, and those tell of no name.
+OPAQUE_ID = lazy_pattern(r"[0-9a-f]{8}|[A-Z0-9]{10}|\A\d+\Z")
+
+
+def contradicts_name(kind: str, imported: str, name: str) -> bool:
+    """Return whether the id of an import is that of an object with another name."""
+    row = type_row(kind)
+    if "id" in row:
+        return not re.search(rf"(\A|[/:]){re.escape(name)}\Z", imported)
+    is_made_of_name = "unique" in row or kind.startswith(("azurerm_", "google_"))
+    is_opaque = OPAQUE_ID.search(re.split("[/:]", imported)[-1])
+    has_name = re.search(rf"(?i)(?<![\w-]){re.escape(name)}(-\w{{6}})?(?![\w-])", imported)
+    return bool(is_made_of_name and not is_opaque and not has_name)
+
+
 class Undecided(ConfigError):
     """The arguments of an object cannot be computed, so nothing is known of its change."""
 
@@ -16924,9 +17021,9 @@ class ForecastInstance(ModuleInstance):
         return self.inputs is self.forecast.new.inputs
 
     @cached_property
-    def regions(self) -> Document:
-        """The region of each provider block, by a name such as aws.west."""
-        return {each.address.partition(".")[2]: self.argument(each, ("region",))
+    def places(self) -> Document:
+        """Where each provider block works, by a name such as aws.west."""
+        return {each.address.partition(".")[2]: place_of_provider(self.arguments(each, None))
                 for each in self.config.of_kind("provider")}
 
     def address(self, block: Block, key: Value) -> Address:
@@ -17031,6 +17128,8 @@ class ForecastInstance(ModuleInstance):
 
     def variable(self, block: Block) -> Value:
         """Return the value of a variable, or a symbol if we cannot convert it to its type."""
+        if not is_set(block, "nullable", True) and "default" not in block.body:
+            self.note_null(block)
         try:
             return super().variable(block)
         except (InvalidValue, NotComputed) as error:
@@ -17041,6 +17140,20 @@ class ForecastInstance(ModuleInstance):
             if isinstance(kind, Unknown):
                 return in_doubt(unknown_from("opaque", [value, block.body["type"]]))
             return in_doubt(unknown_from("convert", [value])).but(shapes=(kind,))
+
+    def note_null(self, variable: Block) -> None:
+        """Remember it if a variable gets null that has neither a use nor a default for that."""
+        lenient = variable._replace(body={**variable.body, "nullable": True})
+        value = value_or_unknown(variable.address, partial(super().variable, lenient))
+        if unmarked(value) is not None:
+            return
+        error = InvalidValue("Required variable not set",
+                             f"{variable.address} gets null, but has nullable = false.")
+        if self.call:
+            cast(ForecastInstance, self.parent).note_refused(error, self.call, self.key, variable)
+        else:
+            origin = Origin(variable.address, "refuses null")
+            self.errors[origin] = Fault(origin, self, (variable, ("nullable",)), error)
 
     def block_value(self, block: Block) -> Value:
         """Return a block's value. If its keys are not known, it is made of some that stand in."""
@@ -17115,19 +17228,19 @@ class ForecastInstance(ModuleInstance):
         old_name, new_name = type_row(block.type).get("renamed", ("", ""))
         if old_name in found and (old_name,) not in ignored_paths(block.body):
             found[new_name] = found.pop(old_name)
-        # 2. A module gets the regions of the providers that it is passed, or that it inherits.
+        # 2. A module gets the places of the providers that it is passed, or that it inherits.
         if block.kind == "module":
             passed = handed_over(block).values()
             *_, root = self.outwards()
-            found["the region"] = {
-                name: region for name, region in cast(ForecastInstance, root).regions.items()
-                if region and (name in passed if passed else "." not in name)}
+            found["the region or the account"] = {
+                name: place for name, place in cast(ForecastInstance, root).places.items()
+                if place and (name in passed if passed else "." not in name)}
         provider = block.kind in RESOURCES and provider_term(term_at(self, block, (), key))
         if not provider:
             return found
         # 3. A resource gets the place where its provider works.
         settings = arguments_of(provider)
-        found["provider"] = [settings.get(name) for name in PROVIDER_PLACES]
+        found["provider"] = place_of_provider(settings)
         # 4. It also gets the provider's default tags, except those that it sets itself.
         for name, (own_tags, path) in ADDED_TAGS.items():
             tags, rest = written_part(settings, path)
@@ -17262,6 +17375,101 @@ def with_written_block(symbol: Unknown, blocks: Value) -> Value:
 def arguments_of(body: Term) -> Document:
     """Return the values of the arguments of an object in a forecast."""
     return cast(ForecastInstance, body.module).arguments(body.block, body.key)
+
+
+# --- an open part -----------------------------------------------------------------------
+# a missing module gets another value  ->  NotCompared(OpenKind.MODULE_TO_FETCH, "module.db")
+
+
+class OpenKind(Enum):
+    """Why a part of a change is open. Programs decide by this, and never by the sentence."""
+
+    MODULE_TO_FETCH = "module-to-fetch"  # -get would bring it
+    MODULE_MISSING = "module-missing"  # -get would not bring it, or has failed
+    SUBMODULE = "submodule"
+    UNREADABLE = "unreadable"
+    INVALID = "invalid"  # the real tools would refuse it, or may
+    UNKNOWN_VALUE = "unknown-value"
+    UNKNOWN_TYPE = "unknown-type"
+    POSSIBLE_LOSS = "possible-loss"
+    PROVIDER = "provider"
+    STATE = "state"
+    INPUTS = "inputs"  # we do not have all that a stack is run with
+    LACKING_VALUE = "lacking-value"
+    POSSIBLE_RUN = "possible-run"
+    UNSEEN_READ = "unseen-read"
+    UNUSED_FILE = "unused-file"
+    OUTPUT = "output"
+    OTHER_TOOL = "other-tool"
+    PARTIAL_PLAN = "partial-plan"
+    ASSUMPTION = "assumption"  # the change itself breaks one
+
+
+class Remedy(Enum):
+    """The usual ways to settle an open part. Code decides by the member, and never by its words."""
+
+    PLAN = 'Make a real plan, and pass it to "minigraph review -plan".'
+    GET = "Add the option -get, which fetches modules with tofu or terraform."
+    ROW = ('Describe the type under "types" in .minigraph.hcl. Or make a real plan, and pass it to'
+           ' "minigraph review -plan".')
+    LOCK = "Its releases differ in that. Commit .terraform.lock.hcl."
+
+
+class WantedInput(NamedTuple):
+    """A value that a run gets from outside, and that an environment of the settings can give."""
+
+    name: str  # that of a variable of the environment, or "" for the workspace
+    values: tuple[str, ...] = ()  # those that the files know of, such as the keys of a table
+
+
+class NotCompared(NamedTuple):
+    """A part of a change of which we cannot tell what it does, and what would settle that."""
+
+    kind: OpenKind
+    address: str  # an object, a module or a file, or "" for the whole stack
+    reason: str
+    fix: Remedy | str = Remedy.PLAN  # a text is advice that fits only this part
+    stack: str = "."
+    files: tuple[str, ...] = ()  # the changed files that it leaves open, if not all of its run
+    wanted: tuple[WantedInput, ...] = ()  # what would settle it, if the settings declared it
+    # The blocks that lose something for good if it turns out badly, or None if we cannot tell.
+    stakes: tuple[str, ...] | None = None
+
+    @property
+    def is_risk(self) -> bool:
+        """Whether it could cost something. Only a part that was weighed can be harmless."""
+        return self.stakes != ()
+
+    @property
+    def advice(self) -> str:
+        """The words for what settles it."""
+        return self.fix.value if isinstance(self.fix, Remedy) else self.fix
+
+
+class Assumption(Enum):
+    """What a pass takes for granted, each with the edits after which it no longer can.
+
+    check.md shows this table, and a spec keeps the two the same.
+    """
+
+    SAME_ANSWER = ("a data source gives the same answer",
+                   "The change edits, renames or removes the object that it looks up by name.")
+    STATE_AS_WRITTEN = ("the state is what the old files say",
+                        "An argument leaves `ignore_changes`, or the id of an import contradicts"
+                        " its block.")
+    SAME_ACCOUNT = ("the provider reaches the same account",
+                    "Its block gets another profile, a role in another account, another project or"
+                    " another server.")
+    DEFAULT_KEPT = ("a variable keeps its default",
+                    "The change edits a row or a branch that no known run chooses.")
+    SAME_PIPELINE = ("the pipeline stays as it is",
+                     "A changed line sets a variable which a stack gets from outside.")
+    WHOLE_DOWNLOAD = ("a download is whole", "A module lacks a variable that its call sets.")
+
+    def broken(self, address: str, how: str, fix: Remedy | str = Remedy.PLAN) -> NotCompared:
+        """Return the open part for an edit that breaks the assumption. It is not weighed yet."""
+        return NotCompared(OpenKind.ASSUMPTION, address,
+                           f"{how}, so we cannot assume that {self.value[0]}.", fix)
 
 
 # --- the forecast ---------------------------------------------------------------------
@@ -17430,6 +17638,7 @@ class Forecast:
         self.broken: list[Origin] = []  # the data files that cannot be decoded
         self.old_errors: dict[Value, Fault] = {}  # by their file or their expression
         self.new_errors: dict[Value, Fault] = {}
+        self.unassumed: dict[str, NotCompared] = {}  # the blocks for which an assumption is broken
         self.asked: dict[Address, set[str]] = {}  # the attributes that something refers to
         self.old, self.new = map(ForecastInstance, (old, new), inputs)
         self.old.forecast = self.new.forecast = self
@@ -17531,7 +17740,7 @@ class Forecast:
         """Return what happens to an object that the old revision does not have."""
         # 1. An imported object exists already.
         if self.is_imported(address):
-            return Planned(address, Action.NO_OP)
+            return self.after_import(address, body)
         # 2. Nothing is new in a module whose files only one side has; ``blind_spots`` names it.
         is_in_old_module = any(map(self.former, address.inwards()))
         if is_in_old_module or body.block.kind == "module" and may_have(self.old, address):
@@ -17545,10 +17754,18 @@ class Forecast:
         was, becomes = comparable_arguments(former, body)
         # 1. If a moved block converts the object to another type, no rules hold.
         kind = address.kind if former.block.type == address.kind else ""
-        rules = ArgumentRules(kind, ignored_paths(body.block.body), becomes,
-                              self.releases_of(kind), was)
+        ignored = ignored_paths(body.block.body)
+        # From aws 6 on, an object stays in its region whatever its provider block says.
+        if kind.startswith("aws_") and is_in_span("6.0-", self.releases_of(kind)):
+            ignored.add(("provider", "region"))
+        released = no_longer_ignored(former.block.body, body.block.body)
+        for path in released:
+            origin = Origin(f"{address}.{path[0]}", "only the state has")
+            was = with_drift(was, path, outside_value(OutsideKind.OBJECT, origin))
+        rules = ArgumentRules(kind, ignored, becomes, self.releases_of(kind), was)
         found = sorted([*rules.differences((), was, becomes), *self.triggers(body, former)],
                        key=lambda each: -each.weight) or list(newly_marked(former, body))
+        self.note_assumptions(address, found, released)
         if not found:
             return Planned(address, Action.NO_OP)
         # 2. The weightiest difference decides.
@@ -17567,6 +17784,58 @@ class Forecast:
         return change._replace(action=Action.DELETE_THEN_CREATE,
                                forced=tuple(path for path in forced if path != TRIGGERED),
                                reason="replace_by_triggers" if TRIGGERED in forced else "")
+
+    def note_assumptions(self, address: Address, found: list[Difference],
+                         released: list[Path]) -> None:
+        """Remember if an object may be lost because the change breaks an assumption."""
+        names = {path[0] for path in released}
+        written_by_others = type_row(address.kind).get("drifts", ())
+        for each in found:
+            name = each.path[0]
+            if name in names and (each.weight >= MAY_REPLACE or name in written_by_others):
+                self.unassumed[address.block] = Assumption.STATE_AS_WRITTEN.broken(
+                    address.block, f"Its {name} leaves ignore_changes")
+            elif name == "provider" and each.path[1:] not in ((), ("region",)):
+                self.unassumed[address.block] = Assumption.SAME_ACCOUNT.broken(
+                    address.block, f"Its provider gets another {each.path[1]}")
+
+    @cached_property
+    def imported_ids(self) -> dict[Address, Value]:
+        """The id that each import block gives, by the object that it names."""
+        found = {}
+        root = self.new
+        for block in root.config.of_kind("import"):
+            target = address_tree(str(block.body.get("to")))
+            items = unmarked(root.argument(block, ("for_each",)))
+            pairs = pairs_of(items) if isinstance(items, COLLECTIONS) else [(None, None)]
+            for key, item in pairs:
+                bound = {"each": {"key": key, "value": item}}
+                name = target.text
+                if target.kind == "index":
+                    index = value_or_unknown("a key", partial(root.compute, target.parts[1], bound))
+                    name = target.parts[0].text + (key_text(index) if type(index) in TYPES else "")
+                found[read_address(name)] = value_or_unknown("an id", partial(
+                    root.compute, tree_of(block.body.get("id")), bound))
+        return found
+
+    def after_import(self, address: Address, body: Term) -> Planned:
+        """Return what happens to an imported object. It exists, but perhaps under another name."""
+        imported = self.imported_ids.get(address)
+        arguments = arguments_of(body)
+        row = type_row(address.kind)
+        places = row.get("id") or name_places(address.kind, arguments)
+        place = next(filter(arguments.get, places), "")
+        name = arguments.get(place)
+        is_forcing = place in {*row.get("always", ())} - ignored_arguments(body.block.body)
+        if not (is_forcing and isinstance(imported, str) and isinstance(name, str)
+                and contradicts_name(address.kind, imported, name)):
+            return Planned(address, Action.NO_OP)
+        self.unassumed[address.block] = Assumption.STATE_AS_WRITTEN.broken(
+            address.block, f"The id of its import does not fit its {place}",
+            f"Give {place} the value that the object has, or mend the id.")
+        return Planned(address, Action.DELETE_THEN_CREATE, doubt=Doubt.MAY_HAPPEN,
+                       forced=((place,),),
+                       differences=[Difference(MAY_REPLACE, (place,), imported, name)])
 
     def delayed_read(self, address: Address, body: Term) -> Planned:
         """Return whether a data source is read during the apply, because it has to wait."""
@@ -17740,12 +18009,15 @@ def comparable_arguments(former: Term, body: Term) -> tuple[Document, Document]:
     """Return the old and the new arguments of an object, with where its provider works."""
     was, becomes = (wholly_unmarked(arguments_of(each)) for each in (former, body))
     old_alias, new_alias = (provider_of(each.block).partition(".")[2] for each in (former, body))
-    # 1. Another alias may stand for another account, which the files do not tell.
-    if old_alias != new_alias and former.module.prefix == body.module.prefix:
+    # 1. Another alias may stand for another account. Only for AWS do we know what would show that.
+    places = was.get("provider"), becomes.get("provider")
+    is_told = body.block.type.startswith("aws_") and None not in places and not any(
+        "access_key" in term.block.body for term in map(provider_term, (former, body)) if term)
+    if old_alias != new_alias and former.module.prefix == body.module.prefix and not is_told:
         was["provider"] = old_alias or "default"
         becomes["provider"] = new_alias or "default"
     # 2. A provider that one side configures elsewhere cannot be compared.
-    elif None in (was.get("provider"), becomes.get("provider")):
+    elif None in places:
         was["provider"] = becomes["provider"] = None
     return was, becomes
 
@@ -17782,70 +18054,6 @@ def attributes_of(body: Term, names: Iterable[str], with_arguments: bool) -> Doc
 OTHER_RELEASE = "Its source or version has changed, and the files of both are not here."
 
 
-class OpenKind(Enum):
-    """Why a part of a change is open. Programs decide by this, and never by the sentence."""
-
-    MODULE_TO_FETCH = "module-to-fetch"  # -get would bring it
-    MODULE_MISSING = "module-missing"  # -get would not bring it, or has failed
-    SUBMODULE = "submodule"
-    UNREADABLE = "unreadable"
-    INVALID = "invalid"  # the real tools would refuse it, or may
-    UNKNOWN_VALUE = "unknown-value"
-    UNKNOWN_TYPE = "unknown-type"
-    POSSIBLE_LOSS = "possible-loss"
-    PROVIDER = "provider"
-    STATE = "state"
-    INPUTS = "inputs"  # we do not have all that a stack is run with
-    LACKING_VALUE = "lacking-value"
-    POSSIBLE_RUN = "possible-run"
-    UNSEEN_READ = "unseen-read"
-    UNUSED_FILE = "unused-file"
-    OUTPUT = "output"
-    OTHER_TOOL = "other-tool"
-    PARTIAL_PLAN = "partial-plan"
-
-
-class Remedy(Enum):
-    """The usual ways to settle an open part. Code decides by the member, and never by its words."""
-
-    PLAN = 'Make a real plan, and pass it to "minigraph review -plan".'
-    GET = "Add the option -get, which fetches modules with tofu or terraform."
-    ROW = ('Describe the type under "types" in .minigraph.hcl. Or make a real plan, and pass it to'
-           ' "minigraph review -plan".')
-    LOCK = "Its releases differ in that. Commit .terraform.lock.hcl."
-
-
-class WantedInput(NamedTuple):
-    """A value that a run gets from outside, and that an environment of the settings can give."""
-
-    name: str  # that of a variable of the environment, or "" for the workspace
-    values: tuple[str, ...] = ()  # those that the files know of, such as the keys of a table
-
-
-class NotCompared(NamedTuple):
-    """A part of a change of which we cannot tell what it does, and what would settle that."""
-
-    kind: OpenKind
-    address: str  # an object, a module or a file, or "" for the whole stack
-    reason: str
-    fix: Remedy | str = Remedy.PLAN  # a text is advice that fits only this part
-    stack: str = "."
-    files: tuple[str, ...] = ()  # the changed files that it leaves open, if not all of its run
-    wanted: tuple[WantedInput, ...] = ()  # what would settle it, if the settings declared it
-    # The blocks that lose something for good if it turns out badly, or None if we cannot tell.
-    stakes: tuple[str, ...] | None = None
-
-    @property
-    def is_risk(self) -> bool:
-        """Whether it could cost something. Only a part that was weighed can be harmless."""
-        return self.stakes != ()
-
-    @property
-    def advice(self) -> str:
-        """The words for what settles it."""
-        return self.fix.value if isinstance(self.fix, Remedy) else self.fix
-
-
 def could_lose(forecast: Forecast, change: Planned) -> bool:
     """Return whether an object would take something along for good, or we cannot rule that out."""
     if change.is_data:
@@ -17878,11 +18086,12 @@ class WorstCase:
             self.forecast.assumes_worst = True
             self.plan = self.forecast.plan()
         intended = list(removed_blocks(forecast.new.config))
+        doubted = self.unvouched.union(forecast.unassumed)
         # The blocks that lose something. A missing module may do so whenever it gets other values.
         self.losers = {each.block for each in self.plan.changes
                        if (each.action.destroys or each.action is Action.UNDECIDED
-                           or each.block in self.unvouched and each.action is Action.UPDATE
-                           or each.kind == "module" and each.action is Action.UPDATE)
+                           or each.action is Action.UPDATE and (
+                               each.block in doubted or each.kind == "module"))
                        and could_lose(forecast, each) and not is_part(each.block, intended)}
 
     def matters(self, node: str) -> bool:
@@ -18023,6 +18232,67 @@ def error_of_fault(fault: Fault) -> Diagnostic | None:
                       address=module.address_of(block))
 
 
+# The result of these operations is sensitive if one of their inputs is.
+SURELY_MARKED = ("template", "format", "join", "jsonencode", "base64encode", "convert", "tostring")
+
+
+def shows_secret(value: Value) -> bool:
+    """Return whether a real plan is sure to mark a part of a value as sensitive."""
+    pending = leaves_of(value)
+    for leaf in pending:  # the list grows in the loop
+        operation = operation_of(leaf)
+        if isinstance(leaf, Sensitive) and (
+                operation_of(leaf.value) in ("", "outside", *SURELY_MARKED)):
+            return True
+        if operation in SURELY_MARKED:
+            pending += leaves_of(list(leaf.recipe[1:]))
+        elif isinstance(leaf, Unknown) and (leaf.exists or operation == "new"):
+            address, _, name = leaf.origin.name.rpartition(".")
+            kind = read_address(address).kind
+            if name in type_row(kind).get("secret", ()) and name not in listed_arguments(kind):
+                return True
+    return False
+
+
+def bare_secrets(root: ForecastInstance) -> Iterator[Block]:
+    """Yield the affected outputs of a stack that show a secret, and are not marked as sensitive."""
+    config = root.config
+    # A module may hand a secret to its caller. And what get_env() gives is a secret only to us.
+    is_module = is_for_callers(config) and any(config.of_kind("variable"))
+    if is_module or any(holds_secret(each.value) for each in root.inputs.variables.values()):
+        return
+    for block in config.of_kind("output"):
+        is_marked = is_set(block, "sensitive") or is_set(block, "ephemeral")
+        if block.address in root.forecast.affected and not is_marked and (
+                shows_secret(root.value_of(block))
+                and not depends_on_text(config, block.address, r"nonsensitive\(")):
+            yield block
+
+
+def lost_providers(forecast: Forecast) -> list[Diagnostic]:
+    """Return an error for each provider block that goes together with objects which it has made."""
+    scopes = shared_graph(forecast.new.config)[1].scopes
+    found = {}
+    for change in forecast.removals() if forecast.new.config.sources else ():
+        former = forecast.objects.get(change.previous or change.address)
+        is_sure = change.action is Action.DELETE and not change.doubt and change.kind != "module"
+        provider = provider_term(former) if former and is_sure else None
+        if not provider:
+            continue
+        prefix = without_keys(provider.module.prefix)
+        address = provider.block.address
+        # The root has a provider without a block too, and an empty one in a module is passed in.
+        is_implied = not provider.block.body.keys() - {"alias"} if prefix else (
+            "alias" not in provider.block.body)
+        is_there = prefix in scopes and address in scopes[prefix].config.blocks
+        if not (is_implied or is_there or forecast.new.config.incomplete):
+            found[prefix + address] = Diagnostic(
+                NO_PROVIDER, f"{change.name} cannot be destroyed without {prefix}{address}, which"
+                " goes too. Keep that block until the object is gone.",
+                nearest_spot(forecast.new, change.address, forecast.old), address=prefix + address)
+    return list(found.values())
+
+
 def errors_of_forecast(forecast: Forecast) -> list[Diagnostic]:
     """Return the errors that stop a plan of the new side, with the inputs of a forecast."""
     # If the old side fails too, the stack is not run with these inputs.
@@ -18030,6 +18300,10 @@ def errors_of_forecast(forecast: Forecast) -> list[Diagnostic]:
         return []
     _, causes = shared_graph(forecast.new.config)
     found = list(filter(None, map(error_of_fault, new_faults(forecast))))
+    then = {each.address for each in bare_secrets(forecast.old)}
+    found += [wrong(each, ("value",), "Output refers to sensitive values",
+                    f"Set sensitive = true in {each.address} to confirm that this is intended.")
+              for each in bare_secrets(forecast.new) if each.address not in then]
     for node in failing_conditions(forecast):
         block = causes.block_of(node)
         found.append(Diagnostic("A condition fails", f"A validation or a precondition of {node} is"
@@ -18048,12 +18322,17 @@ def depends_on_text(config: Config, node: str, pattern: str) -> bool:
     return any(re.search(pattern, str(block.body)) for block in blocks if block)
 
 
-def forecast_with(forecast: Forecast, old: Document, new: Document) -> Forecast:
-    """Return a forecast of the same two sides, in which some variables have other values."""
+def with_values(inputs: Inputs, values: Document) -> Inputs:
+    """Return a copy of some inputs in which some variables have other values."""
     from copy import copy
-    inputs = [copy(forecast.old.inputs), copy(forecast.new.inputs)]
-    for side, values in zip(inputs, (old, new)):
-        side.variables = {**side.variables, **{name: Given(values[name], "") for name in values}}
+    other = copy(inputs)
+    other.variables = {**inputs.variables, **{name: Given(values[name], "") for name in values}}
+    return other
+
+
+def forecast_with(forecast: Forecast, values: Document) -> Forecast:
+    """Return a forecast of the same two sides, in which some variables have other values."""
+    inputs = [with_values(side.inputs, values) for side in (forecast.old, forecast.new)]
     return Forecast(forecast.old.config, forecast.new.config, inputs, forecast.tool,
                     forecast.has_new_data)
 
@@ -18082,11 +18361,12 @@ def sure_errors(forecast: Forecast) -> list[Diagnostic]:
     opened = any_values(each for each in left_at_default(forecast.new)
                         if is_open or each.body["default"] == "" or is_set(each, "sensitive"))
     if found and opened:
-        other = forecast_with(forecast, opened, opened)
+        other = forecast_with(forecast, opened)
         other.plan()
         found = errors_of_forecast(other)
     known = {each.address for each in refused_addresses(old)}
     found += [each for each in refused_addresses(new) if each.address not in known]
+    found += lost_providers(forecast)
     return placed(found, new.sources)
 
 
@@ -18449,9 +18729,22 @@ def possible_losses(forecast: Forecast, plan: RealPlan, worst: WorstCase) -> Ite
     """Yield each block with an object that may be destroyed. A removed stack destroys none."""
     unsure = unsure_changes(plan) if forecast.new.config.sources else {}
     for block, changes in unsure.items():
-        if losses := [each for each in changes if each.action.destroys and not each.is_data]:
+        losses = [each for each in changes if each.action.destroys and not each.is_data]
+        if block in forecast.unassumed:
+            yield forecast.unassumed[block]._replace(stakes=worst.stakes_of(block))
+        elif losses:
             part = DoubtRoots(forecast, {**unsure, block: losses}, block).open_part(block)
             yield part._replace(stakes=worst.stakes_of(block))
+
+
+def values_of_choosers(forecast: Forecast) -> dict[str, list[str]]:
+    """Map each unknown input that decides a change to the values that the files know for it."""
+    unsure = unsure_changes(forecast.plan())
+    found: dict[str, dict[str, None]] = {}
+    for block in unsure:
+        for name, values in DoubtRoots(forecast, unsure, block).tried.items():
+            found.setdefault(name, {}).update(values)
+    return {name: list(values) for name, values in found.items()}
 
 
 def feeding_calls(forecast: Forecast, plan: RealPlan) -> set[str]:
@@ -18638,7 +18931,8 @@ def reads_of(config: Config, with_guesses: bool) -> set[PathRead]:
 # Finds what may run too early, and all else that "review" says of a configuration as it stands.
 # Other parts use only these names:
 #   a review:      Reviewed, review_config, merged_reviews, standing_in, reviewed_root,
-#                  reading_errors, FIRST_APPLY, owners_by_values, file_and_line, IgnoreComments
+#                  reading_errors, FIRST_APPLY, owners_by_values, file_and_line, IgnoreComments,
+#                  AcceptedLoss, accepted_losses
 #   its findings:  LEVELS, alike, finding_from, from_outside
 #   missing order: Survey, gaps, BY_NAME, depends_on, way_to_wait, reference_to, Missing,
 #                  race_message
@@ -20403,6 +20697,9 @@ def file_and_line(spot: Spot, config: Config) -> tuple[str, int]:
     return spot.file, place_of(spot, config.sources[spot.file]).line
 
 
+NARROWING = lazy_pattern(r"(stack|environment|instance)=(\S+)\s*")
+
+
 class IgnoreComment(NamedTuple):
     """A minigraph:ignore comment, with the directory and the address of the block that it is at."""
 
@@ -20410,17 +20707,52 @@ class IgnoreComment(NamedTuple):
     line: int
     text: str
     block: tuple[str, str] = ("", "")
+    above: tuple[tuple[int, str], ...] = ()  # the lines and the texts of those directly above it
+
+    @property
+    def with_those_above(self) -> list[IgnoreComment]:
+        """All comments that stand together at one place."""
+        return [self._replace(line=line, text=text, above=())
+                for line, text in (*self.above, (self.line, self.text))]
+
+    @property
+    def limits_and_reason(self) -> tuple[dict[str, list[str]], str]:
+        """What words such as environment=dev limit it to, and the rest of its text."""
+        limits: dict[str, list[str]] = {}
+        text = self.text.rpartition(IGNORE_MARK)[2].strip()
+        while match := NARROWING.match(text):
+            limits.setdefault(match[1], []).extend(match[2].split(","))
+            text = text[match.end():]
+        return limits, text
+
+    def is_for(self, names: Mapping[str, str]) -> bool:
+        """Return whether its limits allow a stack, an environment and an instance."""
+        return all(word_in_comment(names.get(kind, "")) in words
+                   for kind, words in self.limits_and_reason[0].items())
+
+
+class AcceptedLoss(NamedTuple):
+    """Something that a change loses for good, with the words by which it accepts that."""
+
+    address: str
+    reason: str
+    stack: str = "."
+    environment: str = ""
 
 
 def ignored_lines(config: Config) -> dict[tuple[str, int], IgnoreComment]:
     """Map each silenced (file, line) to its comment."""
-    found = {}
+    found: dict[tuple[str, int], IgnoreComment] = {}
     files = [file for file, text in config.sources.items() if "minigraph:ignore" in text]
     for file in files:
         for number, line in enumerate(config.sources[file].split("\n"), 1):
             if (match := re.search(IGNORE, line)) and not file.endswith(".json"):
+                earlier = found.get((file, number))
+                above = (*earlier.above, (earlier.line, earlier.text)) if earlier else ()
+                is_alone = not line[:match.start()].strip()
                 found[file, number] = found[file, number + 1] = IgnoreComment(
-                    file, number, " ".join(line[match.end():].split()))
+                    file, number, " ".join(line[match.end():].split()),
+                    above=above if is_alone else ())
     for scope in scopes_in(config) if files else ():
         for block in scope.config.blocks.values():
             place = file_and_line(block.spot, config)
@@ -20441,10 +20773,11 @@ class IgnoreComments:
         self.starts = {file_and_line(block.spot, config) for scope in scopes_in(config)
                        if self.by_line for block in scope.config.blocks.values()}
 
-    def covering(self, file: str, line: int) -> IgnoreComment | None:
-        """Return the comment at a line, or at the block that the line is in."""
+    def covering(self, file: str, line: int) -> list[IgnoreComment]:
+        """Return the comments at a line, or else those at the block that the line is in."""
         above = [each for each in self.starts if each[0] == file and each[1] <= line]
-        return self.by_line.get((file, line)) or self.by_line.get(max(above, default=(file, line)))
+        found = self.by_line.get((file, line)) or self.by_line.get(max(above, default=(file, line)))
+        return found.with_those_above if found else []
 
     @cached_property
     def spent(self) -> set[IgnoreComment]:
@@ -20454,16 +20787,37 @@ class IgnoreComments:
         blocks = {(scope.config.directory, address)
                   for scope in scopes_in(self.config) for address in scope.config.blocks}
         known = {(each.text, each.block if each.block in blocks else None)
-                 for each in ignored_lines(self.old).values() if any(each.block)}
-        return {each for each in self.by_line.values()
+                 for last in ignored_lines(self.old).values() if any(last.block)
+                 for each in last.with_those_above}
+        return {each for last in self.by_line.values() for each in last.with_those_above
                 if known & {(each.text, each.block), (each.text, None)}}
 
-    def accepts_loss(self, root: ModuleInstance, address: Address) -> bool:
-        """Return whether the change brings a comment that would silence the loss of an object."""
+    def accepting(self, root: ModuleInstance, address: Address,
+                  run: Mapping[str, str]) -> IgnoreComment | None:
+        """Return the comment by which the change accepts the loss of an object in a run."""
         if not self.by_line:
-            return False
-        comment = self.covering(*file_and_line(nearest_spot(root, address), self.config))
-        return comment is not None and comment not in self.spent
+            return None
+        names = {**run, "instance": str(address)}
+        found = self.covering(*file_and_line(nearest_spot(root, address), self.config))
+        return next((each for each in found if each not in self.spent and each.is_for(names)), None)
+
+    def accepted_in(self, way: WayBack, run: Mapping[str, str]) -> dict[Address, str]:
+        """Map each destroyed object whose loss a comment accepts to the reason."""
+        losses = way.facts.losses if self.by_line else None
+        return {address: comment.limits_and_reason[1]
+                for address in ([*losses.gone, *losses.replaced] if losses else ())
+                if (comment := self.accepting(way.facts.root, address, run))}
+
+
+def accepted_losses(way: WayBack, by_comments: Mapping[Address, str]) -> Iterator[AcceptedLoss]:
+    """Yield what a plan or a forecast loses for good, although no finding says so."""
+    intended = list(removed_blocks(way.facts.root.config))
+    for change in way.facts.plan.changes if by_comments or intended else ():
+        is_removed = change.action is Action.DELETE and is_part(change.block, intended)
+        is_accepted = change.address in by_comments or is_removed and not change.is_data
+        if is_accepted and not change.deposed and way.facts.losses.is_holder(change.address):
+            reason = by_comments.get(change.address, "A removed block says so.")
+            yield AcceptedLoss(change.name, without_credentials(reason) or "No reason is given.")
 
 
 def reading_errors(config: Config) -> list[Diagnostic]:
@@ -20496,14 +20850,18 @@ def review_config(config: Config, losses: Sequence[Located] = (),
     for number, (spot, finding) in enumerate(every):
         file, line = file_and_line(spot, config)
         line = line or finding.line
-        comment = comments.covering(file, line)
-        stops_plan = finding.rule in ("loop", "prevent-destroy", "still-declared")
-        if comment and not stops_plan and not (number < len(losses) and comment in comments.spent):
+        # One with limits is only for losses, and those that it accepts are not among the findings.
+        comment = next((each for each in comments.covering(file, line)
+                        if not (each.limits_and_reason[0]
+                                or number < len(losses) and each in comments.spent)), None)
+        stops_plan = finding.rule in RULES_THAT_STOP_A_PLAN
+        if comment and not stops_plan:
             used.append(comment)
         elif finding.level != IMPLIED and (stops_plan or not is_downloaded(spot)):
             found.append(finding._replace(file=file, line=line))
-    for file, line in sorted({(each.file, each.line) for each in ignored.values()}
-                             - {(each.file, each.line) for each in used if each}):
+    in_use = {(each.file, each.line) for last in used if last for each in last.with_those_above}
+    for file, line in sorted({(each.file, each.line) for each in ignored.values()
+                              if not each.limits_and_reason[0]} - in_use):
         if not os.path.dirname(file):  # modules get this check when they are reviewed themselves
             found.append(Finding(
                 "unused-ignore", "warning", "", "",
@@ -25177,12 +25535,180 @@ def chosen_reads(stack: str, environment: Environment) -> set[PathRead]:
             for name in environment.var_files if name != NO_FILE}
 
 
+# --- the outputs that a stack reads -----------------------------------------------------
+# data.terraform_remote_state.net.outputs.id  ->  OutputRead("data.terraform_remote_state.net", "id")
+
+
+@cached_for_one_command
+def reads_between(side: Snapshot, reader: str) -> list[tuple[Need, Targets]]:
+    """Return each dependency that a stack may have, with the stacks that it leads to."""
+    wiring = wiring_of(side)
+    # The values that we have for a reader are only those of one of its runs.
+    needs = [*wiring.needs(reader), *wiring.needs(reader, with_any_inputs=True)]
+    return [(need, wiring.targets(side.name(reader), need)) for need in needs
+            if need.cause.argument]  # one without stands for a file with errors
+
+
+ANY_STEP = None  # in the path to a part of an object, a key that is not written out
+HOLDING_OUTPUTS = ("outputs", "values", "nonsensitive_values")
+
+
+class BlockUses:
+    """Finds the parts of one block that the expressions of a module use.
+
+    For data.terraform_remote_state.net.outputs["id"], that is the path ("outputs", "id").
+    """
+
+    def __init__(self, address: str, local_values: Mapping[str, Value]) -> None:
+        self.names = tuple(address.split("."))
+        self.aliases: dict[str, Path] = {}  # the locals that are nothing but a part of the block
+        trees = {name: tree_of(written) for name, written in local_values.items()}
+        while found := {name: path for name, tree in trees.items() if name not in self.aliases
+                        and (path := self.path_of(tree, {})) is not None}:
+            self.aliases.update(found)
+
+    def path_of(self, node: Expression, bound: Mapping[str, Path | None]) -> Path | None:
+        """Return the part of the block that an expression is, or None if it is something else.
+
+        ``bound`` says the same for each loop variable, and under "" for the element of a splat.
+        """
+        start: Path | None = None
+        steps: Path = ()
+        if node.kind == "element":
+            start = bound[""]
+        elif node.kind == "index":
+            whole, key = node.parts
+            start = self.path_of(whole, bound)
+            steps = (key.value if key.kind == "literal" else ANY_STEP,)
+        elif node.kind == "reference":
+            names = node.value.whole
+            if names[0] in bound:
+                start, steps = bound[names[0]], names[1:]
+            elif node.value.target in self.aliases:
+                start, steps = self.aliases[node.value.target], names[2:]
+            elif names[:len(self.names)] == self.names[:len(names)]:
+                start, steps = (), names[len(self.names):]
+        return None if start is None else (*start, *steps)
+
+    def paths_in(self, tree: Expression, with_guarded: bool = True) -> Iterator[Path]:
+        """Yield each part of the block that a tree uses as a whole.
+
+        A part is guarded if a condition or a function such as try() lets it be missing.
+        """
+        pending: list[tuple[Expression, Mapping[str, Path | None]]] = [(tree, {})]
+        for node, bound in pending:  # the list grows in the loop
+            parts = list(node.parts)
+            if node.kind == "written":
+                parts = [*map(tree_of, [*node.value, *as_map(node.value).values()])]
+            first = self.path_of(parts[0], bound) if parts else None
+            is_lookup = node.kind == "call" and node.value == "lookup" and len(parts) > 1
+            is_guard = node.kind == "conditional" or node.kind == "call" and (
+                node.value in ("try", "can", "lookup"))
+            if is_guard and not with_guarded:
+                continue
+            if (path := self.path_of(node, bound)) is not None:
+                yield path
+                parts = []
+                while node.kind == "index":  # a key may use the block again
+                    node, key = node.parts
+                    parts.append(key)
+            elif is_lookup and first is not None and parts[1].kind == "literal":
+                yield (*first, parts[1].value)
+                del parts[0]
+            elif node.kind in ("for", "splat"):
+                # A loop over the instances of the block uses only what it takes from each.
+                element = (ANY_STEP,) if first == () else None
+                if element is None:
+                    pending.append((parts[0], bound))
+                names = {node.value.key: None, node.value.value: element} if (
+                    node.kind == "for") else {"": element}
+                bound = {**bound, **names}
+                del parts[0]
+            pending += [(part, bound) for part in parts]
+
+
+def output_on(path: Path) -> str:
+    """Return the one output that a part of a reading block is in, or "" if it may have any."""
+    for rest in (path, path[1:]):  # the block may have instances
+        if len(rest) > 1 and rest[0] in HOLDING_OUTPUTS and isinstance(rest[1], str):
+            return rest[1]
+    return ""
+
+
+class OutputRead(NamedTuple):
+    """An expression that fails unless another stack has some output."""
+
+    source: str  # the block that reads the other stack, such as dependency.net
+    output: str
+    spot: Spot
+    is_sure: bool  # whether each plan computes it
+
+
+@cached_for_one_command
+def strict_reads(side: Snapshot, reader: str, known: frozenset[str]) -> list[OutputRead]:
+    """Return where a stack needs outputs of others, except in the blocks whose text is known."""
+    found = []
+    root = side.config_of(reader)
+    for config in side.modules_in(root):
+        sources = [each.address for each in config.of_kind("data")
+                   if each.type == "data.terraform_remote_state" and "defaults" not in each.body]
+        blocks = [each for each in config.blocks.values()
+                  if sources and config.body_text(each) not in known]
+        local_values = {each.address: each.body[each.name] for each in config.of_kind("local")}
+        for source in sources if blocks else ():
+            uses = BlockUses(source, local_values)
+            found += [OutputRead(source, output_on(path), block.spot, config is root and not (
+                repetition_of(block) or "dynamic" in block.body))
+                for block in blocks for path in uses.paths_in(tree_of(block.body), False)]
+    # With these settings, the mocks of Terragrunt stand in for an output that is missing.
+    unit = side.units.get(reader)
+    if unit and not any(re.search("mock_outputs_merge|skip_outputs|enabled", str(
+            file.body.get("dependency"))) for file in unit.files):
+        for file, label in product(unit.files, unit.labelled("dependency")):
+            inputs = tree_of(file.body.get("inputs"))
+            found += [OutputRead(f"dependency.{label}", output_on(path),
+                                 Spot(os.path.relpath(file.path, unit.module or reader), -1), True)
+                      for path in BlockUses(f"dependency.{label}", {}).paths_in(inputs, False)]
+    return [each for each in found if each.output]
+
+
+def outputs_of_stack(side: Snapshot, stack: str) -> set[str] | None:
+    """Return the names of the outputs of a stack, or None if we do not have all its files."""
+    unit = side.unit_in(stack)
+    config = side.config_of(stack)
+    if config.incomplete or unit and (not unit.module or unit.unread or unit.hidden_blocks()):
+        return None
+    return {each.name for each in config.of_kind("output")}
+
+
+def lacking_outputs(run: Run) -> Iterator[tuple[Diagnostic, bool]]:
+    """Yield an error for each new read of an output that its writer lacks, and if that is sure."""
+    old = run.revisions.old
+    new = run.revisions.new
+    stack, former, *_ = run.pair
+    known = frozenset(config.body_text(each)
+                      for config in (old.modules_in(old.config_of(former)) if former else ())
+                      for each in config.blocks.values())
+    for read in strict_reads(new, stack, known):
+        targets = [each for need, each in reads_between(new, stack)
+                   if need.cause.argument.rpartition(".")[0] == read.source]
+        writers = sorted({name for each in targets for name in each.found})
+        # The first is what the stack reads with its own inputs.
+        if not targets or targets[0].doubt or len(writers) != 1:
+            continue
+        names = outputs_of_stack(new, path_in(new.top, writers[0]))
+        if names is None or read.output in names or former and any(
+                each[:2] == read[:2] for each in strict_reads(old, former, frozenset())):
+            continue
+        yield Diagnostic("Unsupported attribute", f'It reads the output "{read.output}", which'
+                         f" {writers[0]} does not have.{did_you_mean(read.output, names)}",
+                         read.spot, address=read.source), read.is_sure
+
+
 # --- one run in two revisions ---------------------------------------------------------
 # Run(app, prod.tfvars)  ->  Outcome(its forecast, the changed files that it read, what is open)
 
 MEND_FIRST = "Mend that, and ask again."
-NO_PLAN = NotCompared(OpenKind.INVALID, "", "The new revision has an error, so no plan can be made.",
-                      MEND_FIRST)
 CHECK_SOURCE = 'Check its source and your login. It has to work with "tofu get" or "terraform get".'
 
 
@@ -25290,6 +25816,11 @@ class SideLoader:
         is_new = not fetched.keys() <= self.fetched.keys()
         self.fetched.update(fetched)
         return is_new
+
+    def names_of(self, environment: str) -> dict[str, str]:
+        """Return the names by which a comment can limit itself to a run of this stack."""
+        return {"stack": self.revisions.new.own_settings.name_of(self.pair.stack),
+                "environment": environment}
 
     def has_failed(self, part: NotCompared) -> bool:
         """Return whether a part asks for a module whose download has failed, which says more."""
@@ -25459,6 +25990,7 @@ class Outcome(NamedTuple):
     errors: Sequence[Diagnostic] = ()  # those that the change brings with its inputs
     feeders: frozenset[str] = frozenset()  # the missing modules whose outputs would end a doubt
     losers: frozenset[str] = frozenset()  # the blocks that lose something in the worst case
+    forecast: Forecast | None = None
 
     @property
     def unsure_losses(self) -> tuple[str, ...]:
@@ -25503,7 +26035,8 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
     # 1. The forecast takes it for granted that the old side is what the state holds.
     forecast = loader.forecast(sides, touches)
     plan = forecast.plan()
-    worst = weighed(sides, forecast, plan)
+    names = loader.names_of(run.environment.name)
+    worst = weighed(forecast, plan, names)
     losses = list(possible_losses(forecast, plan, worst))
     feeders = feeding_calls(forecast, plan) if loader.downloads else set()
     # 2. So its changes are no surer than the run, and than the files that were compared.
@@ -25531,19 +26064,24 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
             each.is_risk and each.fix is Remedy.PLAN and not each.wanted for each in losses)
         outputs = frozenset(changed_outputs(worst.forecast, worst.plan))
         if gets_values_from_outside(sides.old) and not needs_plan:
-            more_parts, more_outputs = behind_switches(sides, forecast, plan, worst.losers)
+            more_parts, more_outputs = behind_switches(forecast, plan, worst.losers, names)
             parts += more_parts
             outputs |= more_outputs
     # 6. An error is the change's own if the run is sure to be made as we have compared it.
     is_as_compared = run.sureness is Sureness.KNOWN and not (other_tool or untold)
     errors = errors_of_run(loader, run, forecast, touches) if is_as_compared else []
+    for error, is_sure in lacking_outputs(run) if run.new and not run.is_possible else ():
+        if is_sure and is_as_compared:
+            errors += placed([error], sides.new.sources)
+        else:
+            parts.append(NotCompared(OpenKind.INVALID, error.address, error.detail))
     if errors:  # what follows from a value that fails is no doubt of its own
         plan = plan._replace(changes=[each for each in plan.changes if not each.doubt])
-        parts = [NO_PLAN, *(each for each in parts
-                            if each.kind not in (OpenKind.INVALID, OpenKind.POSSIBLE_LOSS))]
+        parts = [each._replace(fix=MEND_FIRST) if each.fix is Remedy.PLAN else each
+                 for each in parts if each.kind is not OpenKind.POSSIBLE_LOSS]
     change = AskedChange(plan, planned_configuration(sides.new, plan.tool), sides.old)
     return Outcome(run, touches, parts, change, outputs, errors, frozenset(feeders),
-                   frozenset(worst.losers))
+                   frozenset(worst.losers), forecast)
 
 
 def errors_of_run(loader: SideLoader, run: Run, forecast: Forecast,
@@ -25575,20 +26113,21 @@ def defaults_that_matter(forecast: Forecast) -> dict[str, set[str]]:
     return {name: nodes for name, nodes in behind.items() if not nodes.isdisjoint(forecast.affected)}
 
 
-def behind_switches(sides: Sides, forecast: Forecast, plan: RealPlan,
-                    losers: AbstractSet[str]) -> tuple[list[NotCompared], set[str]]:
+def behind_switches(forecast: Forecast, plan: RealPlan, losers: AbstractSet[str],
+                    run: Mapping[str, str]) -> tuple[list[NotCompared], set[str]]:
     """Return what may be lost where a variable is set that is off by default, and the outputs.
 
     A second forecast finds that, in which those variables are not known.
     """
     behind = defaults_that_matter(forecast)
-    switches = [name for name in behind if is_off(sides.old.blocks[name])]
+    variables = forecast.old.config.blocks
+    switches = [name for name in behind if is_off(variables[name])]
     if not switches:
         return [], set()
-    opened = any_values(sides.old.blocks[name] for name in switches)
-    switched = forecast_with(forecast, opened, opened)
+    opened = any_values(variables[name] for name in switches)
+    switched = forecast_with(forecast, opened)
     possible = switched.plan()
-    worst = weighed(sides, switched, possible)
+    worst = weighed(switched, possible, run)
     told = {each.block for each in plan.changes if each.action.destroys}
     changed = {each.block for each in plan.changes if each.action is not Action.NO_OP}
     new_losers = worst.losers - losers
@@ -25609,12 +26148,12 @@ def behind_switches(sides: Sides, forecast: Forecast, plan: RealPlan,
     return parts, set(changed_outputs(worst.forecast, worst.plan))
 
 
-def weighed(sides: Sides, forecast: Forecast, plan: RealPlan) -> WorstCase:
+def weighed(forecast: Forecast, plan: RealPlan, run: Mapping[str, str]) -> WorstCase:
     """Return the worst case of a forecast, without the losses that a comment accepts."""
     worst = WorstCase(forecast, plan)
-    comments = IgnoreComments(sides.new, sides.old)
+    comments = IgnoreComments(forecast.new.config, forecast.old.config)
     worst.losers = {each.block for each in worst.plan.changes if each.block in worst.losers
-                    and not comments.accepts_loss(forecast.new, each.address)}
+                    and not comments.accepting(forecast.new, each.address, run)}
     return worst
 
 
@@ -25830,6 +26369,133 @@ def dormant_changes(forecast: Forecast, plan: RealPlan) -> list[Planned]:
             if each.block not in running and each.action in (Action.CREATE, Action.DELETE)]
 
 
+# --- assumptions about one stack --------------------------------------------------------
+# stage is "dev" by default, and the row of "prod" changes  ->  Assumption.DEFAULT_KEPT.broken(...)
+#
+# ``Assumption`` lists them all. The forecast itself sees what breaks those about one object.
+
+MOST_CHOICES = 20  # how many values of variables with a default are tried for one run
+
+
+def assumptions_in_stack(loader: SideLoader, outcomes: Sequence[Outcome],
+                         listed: StackEnvironments) -> Iterator[NotCompared]:
+    """Yield what the change breaks of the assumptions about one stack, and its idle settings."""
+    for outcome in outcomes:
+        forecast = outcome.forecast
+        run = outcome.run
+        if not (forecast and forecast.new.config.sources) or run.is_possible:
+            continue
+        if run.environment.new in listed.now:
+            yield from idle_settings(loader, run, forecast.new.config)
+        if forecast.old.config.sources:
+            yield from partial_downloads(forecast.old.config)
+            yield from other_role_of_unit(loader, run, forecast)
+            yield from () if listed.now else unchosen_rows(forecast, outcomes)
+
+
+def partial_downloads(config: Config) -> Iterator[NotCompared]:
+    """Yield each remote module of an old revision that the real tools would have refused."""
+    for scope in scopes_in(config):
+        call = scope.call
+        if call and not str(call.body.get("source")).startswith("."):
+            names = [path[0] for path, summary, _ in check_call(call, scope.config)
+                     if summary == UNSUPPORTED]
+            if names:
+                yield Assumption.WHOLE_DOWNLOAD.broken(
+                    scope.prefix.removesuffix("."), f"Its files have no variable {some(names, 3)}",
+                    "Fetch it again, and check that its source names the right folder and release.")
+
+
+def other_role_of_unit(loader: SideLoader, run: Run, forecast: Forecast) -> Iterator[NotCompared]:
+    """Yield an open part if Terragrunt assumes a role in another account."""
+    then, now = (value_symbol(account_of_role(unmarked(unit and unit.setting("", "iam_role"))))
+                 for unit in loader.units_in(run.environment))
+    if then != now:
+        yield Assumption.SAME_ACCOUNT.broken("", "It gets another iam_role")._replace(
+            stakes=all_at_stake(forecast))
+
+
+def unchosen_rows(forecast: Forecast, outcomes: Sequence[Outcome]) -> Iterator[NotCompared]:
+    """Yield what the change does only where a text has another value than its default.
+
+    With stage = "dev" by default, nobody would edit local.names["prod"] unless it is run with that.
+    """
+    blocks = forecast.new.config.blocks
+    defaults = {name: default for name in defaults_that_matter(forecast)
+                if isinstance(default := blocks[name].body["default"], str)}
+    if not defaults:
+        return
+    # 1. A forecast without the defaults shows which of them choose, and among which values.
+    opened = any_values(blocks[name] for name in defaults)
+    choosers = values_of_choosers(forecast_with(forecast, opened))
+    known = [each.forecast.new for each in outcomes if each.forecast]
+    chosen = {(name, value_symbol(root.value_of(root.config.blocks[name])))
+              for root in known for name in defaults if name in root.config.blocks}
+    choices = [(blocks[name], value) for name in defaults
+               for value in choosers.get(name, ()) if (name, value_symbol(value)) not in chosen]
+    if len(choices) > MOST_CHOICES:
+        yield Assumption.DEFAULT_KEPT.broken("", f"It has over {MOST_CHOICES} choices to try")
+    # 2. One for each of those values shows what no known run does.
+    changed = {change.block for each in outcomes for change in each.changes
+               if change.action is not Action.NO_OP}
+    lost = {block for each in outcomes for block in each.losers}
+    for variable, value in choices[:MOST_CHOICES]:
+        other = forecast_with(forecast, {variable.name: value})
+        plan = other.plan()
+        if other.old_errors or is_refused(other.old, variable.address):
+            continue  # it has never been run like this
+        losers = weighed(other, plan, {}).losers - lost
+        edited = {each.block for each in plan.changes
+                  if each.action.destroys or each.action is Action.UPDATE}
+        wanted = WantedInput(f"TF_VAR_{variable.name}", (defaults[variable.address], value))
+        for block in sorted(losers or edited - changed):
+            fate = "may be lost" if losers else "changes"
+            yield Assumption.DEFAULT_KEPT.broken(
+                block, f"It {fate} where {variable.address} is {shown_text(value, variable.name)}",
+            )._replace(wanted=(wanted,), stakes=(block,) if losers else ())
+
+
+def idle_settings(loader: SideLoader, run: Run, config: Config) -> Iterator[NotCompared]:
+    """Yield each value of an environment of the settings that has no effect, as it was meant to."""
+    new = loader.revisions.new
+    environment = run.environment.latest
+
+    def part(name: str, why: str, fix: str) -> NotCompared:
+        return NotCompared(OpenKind.INPUTS, environment.block,
+                           f"{name} in {OWN_SETTINGS} has no effect, because {why}.", fix)
+
+    def is_used(name: str) -> bool:
+        return f"var.{name}" in config.blocks or is_used_in_environment(new, environment.block, name)
+    for name, _ in environment.vars:
+        if not is_used(name):
+            yield part(name, "no stack of this environment has such a variable", "Mend its name.")
+    for key, text in environment.env:
+        name = key.removeprefix("TF_VAR_")
+        given = config.inputs.variables.get(name)
+        if key.startswith("TF_CLI_ARGS") and re.search("-(var|target|exclude|replace)", text):
+            yield part(key, "minigraph reads no options there",
+                       "Write -var-file under var_files, and -var under vars.")
+        elif key.upper().startswith("TF_VAR_") and not is_used(name):
+            yield part(key, "no stack of this environment has such a variable",
+                       "Mend its name, in which the case counts.")
+        elif key != name and given and given.file and f"var.{name}" in config.blocks and (
+                unmarked(root_instance(config).value_of(config.blocks[f"var.{name}"])) != text):
+            yield part(key, f"{given.source} sets that variable, and a file wins",
+                       "If the pipeline passes it with -var, write it under vars. Else remove it.")
+
+
+@cached_for_one_command
+def is_used_in_environment(side: Snapshot, label: str, variable: str) -> bool:
+    """Return whether any stack of an environment of the settings has a variable, or may have it."""
+    for stack in side.whole.layout.stacks:
+        if any(each.labels == (label,) for each in side.own_settings.blocks_for(stack)):
+            unit = side.unit_in(stack)
+            if f"var.{variable}" in side.config_of(stack).blocks or unit and (
+                    not unit.module or any(variable in each.settings.text for each in unit.files)):
+                return True
+    return False
+
+
 # --- one stack in two revisions -------------------------------------------------------
 # the outcomes of prod.tfvars and test.tfvars  ->  a ComparedStack with the findings of both
 
@@ -25867,7 +26533,8 @@ def obstacle_of(loader: SideLoader, plain: Sides, base: EnvironmentPair) -> NotC
                            " cannot be read.")
     # 4. The change brings an error or a loop, for which no plan would be made.
     if loader.own_errors(plain) or has_loop(plain.new) and not has_loop(loader.predecessor(plain)):
-        return NO_PLAN
+        return NotCompared(OpenKind.INVALID, "", "The new revision has an error, so no plan can be"
+                           " made.", MEND_FIRST)
     return None
 
 
@@ -26167,6 +26834,7 @@ def compared_stack(loader: SideLoader, runs: Mapping[Run, list[Touch]],
                 plain = loader.as_fetched(base)
                 obstacle = obstacle_of(loader, plain, base)
                 outcomes = [] if obstacle else outcomes
+            parts += assumptions_in_stack(loader, outcomes, listed)
     except RefusedInputs as error:
         obstacle = NotCompared(OpenKind.INVALID, "", f"{error}")
         errors = error.errors
@@ -26269,7 +26937,7 @@ class ComparedStack:
 
     def dangers(self) -> list[Located]:
         """Return the findings on what the forecasts do. One that several have stands once."""
-        found: dict[tuple[str, ...], tuple[Spot, Finding, list[str]]] = {}
+        found: dict[tuple[str, ...], tuple[Spot, Finding, dict[str, str]]] = {}
         is_in_module = self.directory != self.snapshot.shown(self.pair.stack)
         for name, way in self.ways.items():
             # What is removed as a whole has no place for a comment or a block that would accept it.
@@ -26277,15 +26945,34 @@ class ComparedStack:
                 continue
             imports = self.imports_elsewhere() if way.facts.losses.gone else []
             is_one_file = self.environments[name].latest.var_files == (name,)
-            for spot, each in change_findings(way, imports):
-                *_, names = found.setdefault((each.rule, each.address, each.fix), (spot, each, []))
-                names += [f"-var-file={name}" if is_one_file else name] if name else []
+            for spot, each in change_findings(way, imports, self.by_comments[name]):
+                *_, names = found.setdefault((each.rule, each.address, each.fix), (spot, each, {}))
+                names[name] = f"-var-file={name}" if is_one_file else name
         where = f" in {self.name}" if is_in_module else ""
 
-        def run_told(names: list[str]) -> str:
-            told = where + (f" with {some([*dict.fromkeys(names)], 3)}" if names else "")
-            return told and f"This is{told}."
-        return [(spot, each.followed_by(run_told(names))) for spot, each, names in found.values()]
+        def with_runs(spot: Spot, finding: Finding, names: dict[str, str]) -> Located:
+            runs = [*filter(None, names.values())]
+            told = where + (f" with {some(runs, 3)}" if runs else "")
+            # Other stacks may use the file too, so the advised comment is for this one alone.
+            is_shared = is_in_module or spot.file.startswith("..")
+            stack = self.snapshot.own_settings.name_of(self.pair.stack)
+            limits = [f"stack={word_in_comment(stack)}"] if is_shared else []
+            if all(names):
+                limits.append(f"environment={','.join(map(word_in_comment, names))}")
+            fix = finding.fix.replace(IGNORE_MARK, " ".join([IGNORE_MARK, *limits]))
+            return spot, finding._replace(fix=fix).followed_by(told and f"This is{told}.")
+        return [with_runs(*each) for each in found.values()]
+
+    @cached_property
+    def by_comments(self) -> dict[str, dict[Address, str]]:
+        """For each environment, the destructions that a comment accepts, with their reasons."""
+        return {name: IgnoreComments(change.config, change.old).accepted_in(
+            self.ways[name], self.loader.names_of(name)) for name, change in self.forecasts.items()}
+
+    def accepted(self) -> list[AcceptedLoss]:
+        """Return what is lost for good without a finding."""
+        return [each._replace(stack=self.name, environment=name) for name, way in self.ways.items()
+                for each in accepted_losses(way, self.by_comments[name])]
 
     def rival_environments(self) -> Iterator[str]:
         """Yield each environment whose inputs choose the state that the change gives another."""
@@ -26452,16 +27139,6 @@ def may_be_written_by(new: Snapshot, stack: str, need: Need) -> bool:
     return False
 
 
-@cached_for_one_command
-def reads_between(side: Snapshot, reader: str) -> list[tuple[Need, Targets]]:
-    """Return each dependency that a stack may have, with the stacks that it leads to."""
-    wiring = wiring_of(side)
-    # The values that we have for a reader are only those of one of its runs.
-    needs = [*wiring.needs(reader), *wiring.needs(reader, with_any_inputs=True)]
-    return [(need, wiring.targets(side.name(reader), need)) for need in needs
-            if need.cause.argument]  # one without stands for a file with errors
-
-
 def readers_of(new: Snapshot, stacks: Mapping[str, str],
                readers: Iterable[str]) -> dict[str, dict[str, set[str]]]:
     """Map the name of each of some stacks to those that may read its state, with their blocks."""
@@ -26534,85 +27211,6 @@ def readers_by_name(side: Snapshot, stacks: tuple[str, ...]) -> Deps:
             for stack in stacks}
 
 
-ANY_STEP = None  # in the path to a part of an object, a key that is not written out
-HOLDING_OUTPUTS = ("outputs", "values", "nonsensitive_values")
-
-
-class BlockUses:
-    """Finds the parts of one block that the expressions of a module use.
-
-    For data.terraform_remote_state.net.outputs["id"], that is the path ("outputs", "id").
-    """
-
-    def __init__(self, address: str, local_values: Mapping[str, Value]) -> None:
-        self.names = tuple(address.split("."))
-        self.aliases: dict[str, Path] = {}  # the locals that are nothing but a part of the block
-        trees = {name: tree_of(written) for name, written in local_values.items()}
-        while found := {name: path for name, tree in trees.items() if name not in self.aliases
-                        and (path := self.path_of(tree, {})) is not None}:
-            self.aliases.update(found)
-
-    def path_of(self, node: Expression, bound: Mapping[str, Path | None]) -> Path | None:
-        """Return the part of the block that an expression is, or None if it is something else.
-
-        ``bound`` says the same for each loop variable, and under "" for the element of a splat.
-        """
-        start: Path | None = None
-        steps: Path = ()
-        if node.kind == "element":
-            start = bound[""]
-        elif node.kind == "index":
-            whole, key = node.parts
-            start = self.path_of(whole, bound)
-            steps = (key.value if key.kind == "literal" else ANY_STEP,)
-        elif node.kind == "reference":
-            names = node.value.whole
-            if names[0] in bound:
-                start, steps = bound[names[0]], names[1:]
-            elif node.value.target in self.aliases:
-                start, steps = self.aliases[node.value.target], names[2:]
-            elif names[:len(self.names)] == self.names[:len(names)]:
-                start, steps = (), names[len(self.names):]
-        return None if start is None else (*start, *steps)
-
-    def paths_in(self, tree: Expression) -> Iterator[Path]:
-        """Yield each part of the block that a tree uses as a whole."""
-        pending: list[tuple[Expression, Mapping[str, Path | None]]] = [(tree, {})]
-        for node, bound in pending:  # the list grows in the loop
-            parts = list(node.parts)
-            if node.kind == "written":
-                parts = [*map(tree_of, [*node.value, *as_map(node.value).values()])]
-            first = self.path_of(parts[0], bound) if parts else None
-            is_lookup = node.kind == "call" and node.value == "lookup" and len(parts) > 1
-            if (path := self.path_of(node, bound)) is not None:
-                yield path
-                parts = []
-                while node.kind == "index":  # a key may use the block again
-                    node, key = node.parts
-                    parts.append(key)
-            elif is_lookup and first is not None and parts[1].kind == "literal":
-                yield (*first, parts[1].value)
-                del parts[0]
-            elif node.kind in ("for", "splat"):
-                # A loop over the instances of the block uses only what it takes from each.
-                element = (ANY_STEP,) if first == () else None
-                if element is None:
-                    pending.append((parts[0], bound))
-                names = {node.value.key: None, node.value.value: element} if (
-                    node.kind == "for") else {"": element}
-                bound = {**bound, **names}
-                del parts[0]
-            pending += [(part, bound) for part in parts]
-
-
-def output_on(path: Path) -> str:
-    """Return the one output that a part of a reading block is in, or "" if it may have any."""
-    for rest in (path, path[1:]):  # the block may have instances
-        if len(rest) > 1 and rest[0] in HOLDING_OUTPUTS and isinstance(rest[1], str):
-            return rest[1]
-    return ""
-
-
 def reaches_other_dependencies(tree: Expression) -> bool:
     """Return whether a file of Terragrunt takes the dependencies of another file."""
     return any(node.kind == "reference" and "dependency" in node.value.whole[1:]
@@ -26641,6 +27239,235 @@ def outputs_read(side: Snapshot, reader: str, blocks: set[str], outputs: set[str
                       if each.address not in uses.aliases]
             found.update(map(output_on, uses.paths_in(tree_of(bodies))))
     return outputs if "" in found else found
+
+
+# --- assumptions about the cloud and the pipeline ---------------------------------------
+# base renames the group that app looks up  ->  Assumption.SAME_ANSWER.broken("data.aws_...", ...)
+
+# These data sources find an object of another type than their own.
+LOOKED_UP_THROUGH = {
+    "aws_kms_alias": "aws_kms_key", "aws_secretsmanager_secret": "aws_secretsmanager_secret_version",
+    "google_secret_manager_secret": "google_secret_manager_secret_version"}
+LASTING_ATTRIBUTES = ("id", "arn", "name", "self_link")  # an update leaves these as they are
+
+
+def names_of_object(forecast: Forecast, address: Address) -> set[str]:
+    """Return the patterns of the names by which an old object can be looked up."""
+    body = forecast.objects.get(address)
+    arguments = as_map(body and value_or_unknown("its arguments", partial(arguments_of, body)))
+    places = [*name_places(address.kind, arguments), "tags.Name", "metadata.0.name"]
+    if address.kind.endswith("_secret_version"):
+        places += ["secret_id", "secret"]
+    found: set[str] = set()
+    for place in places:
+        path = tuple(int(step) if step.isdecimal() else step for step in place.split("."))
+        value, rest = written_part(wholly_unmarked(arguments), path)
+        if operation_of(value) == "id" and place.startswith("secret"):  # it goes by that name
+            found |= names_of_object(forecast, read_address(value.recipe[2]))
+        elif not rest and isinstance(value, (str, Unknown)):
+            found.update(path_patterns(value))
+    return found
+
+
+def may_be_one_name(one: str, other: str) -> bool:
+    """Return whether two patterns may stand for one name, and say enough to go by."""
+    def fits(pattern: str, text: str) -> bool:
+        return len(re.findall(r"[^\W_]", pattern)) > 1 and bool(
+            re.fullmatch(".+".join(map(re.escape, pattern.split(WILDCARD))), text))
+    return fits(one, other) or fits(other, one)
+
+
+@cached_for_one_command
+def stacks_by_lookup(side: Snapshot) -> dict[str, dict[str, None]]:
+    """Map each type to the stacks that have a data source of this type."""
+    found: dict[str, dict[str, None]] = {}
+    for stack in sorted(side.stacks):
+        for module in side.modules_in(side.config_of(stack)):
+            for block in module.of_kind("data"):
+                found.setdefault(block.type.removeprefix("data."), {})[stack] = None
+    return found
+
+
+@cached_for_one_command
+def lookups_of(side: Snapshot, kind: str) -> list[tuple[str, Config, str]]:
+    """Return each data source of a type: its stack, the files of that, and its address."""
+    found = []
+    for stack in stacks_by_lookup(side).get(kind, ()):
+        with suppress(ConfigError):  # a stack that cannot be loaded looks nothing up
+            config = loaded_stack(side, stack)
+            found += [(stack, config, scope.prefix + block.address) for scope in scopes_in(config)
+                      for block in scope.config.of_kind("data") if block.type == f"data.{kind}"]
+    return found
+
+
+loaded_stack = cached_for_one_command(Snapshot.load)
+
+
+@cached_for_one_command
+def names_asked_for(listing: RunListing, stack: str, node: str) -> set[str]:
+    """Return the patterns of the texts in a data source, in all runs of its stack."""
+    found: set[str] = set()
+    for run in listing.runs_of(listing.pairing.paired(stack)):
+        with suppress(ConfigError):
+            if run.new:
+                config = loaded_stack(run.new.tree, stack, run.new.environment)
+                for body in bodies_of(TracingInstance(config, config.inputs), node).values():
+                    found.update(text for leaf in leaves_of(arguments_of(body))
+                                 if isinstance(leaf, (str, Unknown)) for text in path_patterns(leaf))
+    return found
+
+
+def is_seen_by(change: Planned, config: Config, node: str) -> bool:
+    """Return whether an update changes an attribute that a stack takes from a data source."""
+    prefix, address = module_of(node)
+    if not address.startswith(f"data.{change.kind}."):  # it may find another object now
+        return not sets_only_tags(change)
+    module = shared_graph(config)[1].scopes[prefix].config
+    uses = BlockUses(address, {})
+    bodies = [each.body for each in module.blocks.values()]
+    used = {next((step for step in path if isinstance(step, str)), "")
+            for path in uses.paths_in(tree_of(bodies))}
+    # An attribute is often named a little otherwise, as insecure_value stands for value.
+    words = {word for each in change.differences for word in each.path[0].split("_")}
+    words -= {"id", "name"}
+    return any(not name or words.intersection(name.split("_")) or is_refreshed(change, name)
+               for name in used.difference(LASTING_ATTRIBUTES))
+
+
+def broken_lookups(listing: RunListing, stacks: Iterable[ComparedStack]) -> Iterator[NotCompared]:
+    """Yield each data source that looks up an object by name which the change touches."""
+    new = listing.revisions.new
+    edits = [(stack, outcome, outcome.forecast, change) for stack in stacks
+             for outcome in stack.outcomes if outcome.forecast and outcome.run.new
+             for change in outcome.changes
+             if change.action.destroys or change.action is Action.UPDATE]
+    for stack, outcome, forecast, change in edits:
+        kinds = change.kind, f"{change.kind}s", LOOKED_UP_THROUGH.get(change.kind, "")
+        readers = [each for kind in kinds for each in lookups_of(new, kind)]
+        names = names_of_object(forecast, change.previous or change.address) if readers else set()
+        is_renamed = any(each.path[0] in name_places(change.kind, change.before)
+                         or each.path == ("tags", "Name") for each in change.differences)
+        for reader, config, node in readers if names else ():
+            deps, _ = shared_graph(config)
+            is_in_forecast = reader == stack.pair.stack and change.block in reachable(deps, node)
+            matters = change.action.destroys or is_renamed or is_seen_by(change, config, node)
+            if matters and not is_in_forecast and any(itertools.starmap(
+                    may_be_one_name, product(names, names_asked_for(listing, reader, node)))):
+                how = f"It looks up {change.block} of {stack.name}, which this change " + (
+                    "renames" if is_renamed else "destroys" if change.action.destroys else "edits")
+                part = Assumption.SAME_ANSWER.broken(node, how, "Plan there after this apply.")
+                yield part._replace(stack=new.name(reader),
+                                    files=tuple(sorted(files_behind(outcome.touches))))
+
+
+PIPELINE_FILES = lazy_pattern(
+    r"(?i)/\.(github|circleci|buildkite|gitea|forgejo)/|/\.?env(rc|\.[^/]*)?\Z"
+    r"|\.(sh|bash|ps1|env|mk)\Z"
+    r"|(-ci|pipelines?|buildspec|cloudbuild|jenkinsfile|makefile|taskfile|justfile|atlantis)[^/]*\Z")
+HANDED_VARIABLE = lazy_pattern(r"(?i)\bTF_VAR_([\w-]+)|-var[= ]+[\"'\\]*([\w-]+)=")
+ASSIGNED_NAME = lazy_pattern(r"([A-Za-z_][\w-]*)[\"']?\s*[:?]?[:=]")
+
+
+class PipelineEdits:
+    """Finds the changed lines that set what a stack gets from outside. It interprets no pipeline."""
+
+    def __init__(self, binder: Binder, paths: Iterable[str]) -> None:
+        self.binder = binder
+        self.old = binder.old
+        self.new = binder.new
+        self.sides = {path: (self.lines_in(self.old, binder.in_old(path)),
+                             self.lines_in(self.new, path)) for path in paths
+                      if not DOCUMENTS.search(path) and path != self.new.own_settings.path}
+
+    @staticmethod
+    def lines_in(side: Snapshot, path: str) -> dict[str, list[str]]:
+        """Map each name that a file may set for a stack, in lower case, to the lines that do."""
+        text = ""
+        with suppress(OSError, ValueError):  # it may be on one side only
+            text = decoded_text(side.disk.read(path))
+        handed = {"".join(names).lower() for names in HANDED_VARIABLE.findall(text)}
+        is_pipeline = PIPELINE_FILES.search(f"/{os.path.relpath(path, side.root)}")
+        found: dict[str, list[str]] = {}
+        for line in map(str.strip, text.splitlines() if handed or is_pipeline else ()):
+            names = {"".join(names) for names in HANDED_VARIABLE.findall(line)}
+            # Each step of a workflow has a "name", so a bare word has to look like a variable.
+            names.update(name for name in ASSIGNED_NAME.findall(line)
+                         if name.isupper() or name.lower() in handed - {"name"}
+                         or line.removeprefix("export ").startswith(f"{name}="))
+            for name in () if line.startswith(("#", "//")) else {*map(str.lower, names)}:
+                found.setdefault(name, []).append(line)
+        return found
+
+    @cached_property
+    def moved(self) -> Counter[tuple[str, tuple[str, ...], bool]]:
+        """Counts the names with their lines that a file loses, under True, or that it gets."""
+        return Counter((name, tuple(lines), side is sides[0]) for sides in self.sides.values()
+                       for side in sides for name, lines in side.items()
+                       if not all(name in each for each in sides))
+
+    def changed_names(self, path: str) -> list[str]:
+        """Return the names whose lines a file changes. A line that only moves changes nothing."""
+        then, now = self.sides[path]
+        found = []
+        for name in sorted({*then, *now}):
+            old, new = then.get(name, []), now.get(name, [])
+            # The same lines may have gone from another file, or have come to one.
+            if not (old and new) and self.moved[name, tuple(old + new), bool(new)]:
+                continue
+            if {*old} != {*new} or len(old) == len(new) and old != new:
+                found.append(name)
+        return found
+
+    @cached_property
+    def takers(self) -> dict[str, list[tuple[str, str]]]:
+        """Maps each name that stacks take from outside, in lower case, to those and their variables.
+
+        A name of get_env() has no variable.
+        """
+        found: dict[str, list[tuple[str, str]]] = {}
+        for stack in sorted(self.new.stacks):
+            former = self.binder.in_old(stack)
+            if not self.old.has_files(former):
+                continue
+            config = self.new.config_of(stack)
+            for block in config.of_kind("variable"):
+                if block.address in self.old.config_of(former).blocks:
+                    found.setdefault(block.name.lower(), []).append((stack, block.name))
+            unit = self.new.unit_in(stack)
+            for file in unit.every_file if unit else ():
+                for name in re.findall(r'get_env\(\s*"(?:TF_VAR_)?(\w+)"', file.settings.text):
+                    found.setdefault(name.lower(), []).append((stack, ""))
+            if ".workspace" in config.own_text:
+                found.setdefault("tf_workspace", []).append((stack, ""))
+        return found
+
+    @cached_for_one_command
+    def stakes_in(self, stack: str, variable: str) -> tuple[str, ...] | None:
+        """Return what a stack may lose with any other value, or None if we cannot tell."""
+        old, new = ({variable: outside_value(OutsideKind.VARIABLE, Origin(f"the {age} {variable}"))}
+                    for age in ("old", "new"))
+        with suppress(ConfigError):
+            if variable:
+                config = loaded_stack(self.new, stack)
+                forecast = Forecast(config, config, [with_values(config.inputs, old),
+                                                     with_values(config.inputs, new)],
+                                    tool_of(lock_file_of(config).text), has_new_data=False)
+                return tuple(sorted(WorstCase(forecast, forecast.plan()).losers))
+        return None
+
+    def open_parts(self) -> Iterator[NotCompared]:
+        """Yield a part for each name that a file sets in another way, weighed by its first risk."""
+        for path in self.sides:
+            for name in self.changed_names(path):
+                if takers := self.takers.get(name):
+                    risks = (each for each in takers if self.stakes_in(*each) != ())
+                    stack, variable = next(risks, takers[0])
+                    what = f"var.{variable}" if variable else name.upper()
+                    where = "this stack" if stack == self.new.top else self.new.name(stack)
+                    part = Assumption.SAME_PIPELINE.broken(
+                        self.new.name(path),
+                        f"A changed line sets {what}, which {where} gets from outside")
+                    yield part._replace(files=(path,), stakes=self.stakes_in(stack, variable))
 
 
 # --- the ledger -----------------------------------------------------------------------
@@ -26939,7 +27766,9 @@ class Bookkeeper:
     def ledger(self, parts: Sequence[NotCompared], left_to_others: Collection[str]) -> Ledger:
         """Return the account of each changed file. ``parts`` is what the runs leave open."""
         new = self.new
-        parts = [*parts, *self.driven_stacks()]
+        unread = (path for path in sorted(self.revisions.changed) if is_data_file(path)
+                  and not (path in self.readers or path in left_to_others or new.is_skipped(path)))
+        parts = [*parts, *self.driven_stacks(), *PipelineEdits(self.binder, unread).open_parts()]
         left_open = {path for part in parts for path in part.files}
         accounts = []
         for path in sorted(self.revisions.changed):
@@ -26985,6 +27814,7 @@ class InputsUsed(NamedTuple):
     resolved: Mapping[Release, str] = {}
     skipped: Sequence[str] = ()
     files: Sequence[FileAccount] | None = None  # a saved plan has no changed files
+    accepted: Sequence[AcceptedLoss] = ()  # the comments and removed blocks that it went by
 
 
 def stricter_part(name: str, row: TypeRow) -> TypeRow:
@@ -27102,7 +27932,8 @@ def ledger_of(listing: RunListing, stacks: Collection[ComparedStack],
     readers = (each.stack for each in listing.pairing.pairs if not each.is_removed)
     parts = [*advised_parts(stacks),
              *lacking_variables(stacks, listing.binder),
-             *owed_outputs(listing.revisions, stacks, readers)]
+             *owed_outputs(listing.revisions, stacks, readers),
+             *broken_lookups(listing, stacks)]
     return Bookkeeper(listing.revisions, listing.binder, stacks).ledger(parts, left_to_others)
 
 
@@ -27119,7 +27950,8 @@ def inputs_used(change: Comparison) -> InputsUsed:
     skipped = sorted(filter(revisions.new.is_skipped, revisions.changed))
     return InputsUsed([each for stack in stacks for each in stack.used()], resolved,
                       [*map(name_of, skipped)],
-                      [each._replace(file=name_of(each.file)) for each in change.ledger.files])
+                      [each._replace(file=name_of(each.file)) for each in change.ledger.files],
+                      [each for stack in stacks for each in stack.accepted()])
 
 
 def new_problems_between(change: Revisions) -> list[Diagnostic]:
@@ -29025,8 +29857,8 @@ class ReviewAnswer(NamedTuple):
                       *(each for each in self.changes if each.stays_behind)]
             body = report_lines(self.shown(whole), listed, self.not_compared, whole,
                                 lambda where, _: f"Destroyed{where}:")
-        return text_of([*self.head(whole), *body, *used_lines(self.used, whole),
-                        self.summary(whole)])
+        return text_of([*self.head(whole), *accepted_lines(self.used.accepted, whole), *body,
+                        *used_lines(self.used, whole), self.summary(whole)])
 
     def document(self, whole: bool) -> Document:
         """Return the review as JSON."""
@@ -29060,7 +29892,8 @@ def used_document(used: InputsUsed) -> Document:
               "runs": [{"stack": stack, "environment": name} for stack, name in each.runs]}
              for each in used.files or ()]
     return {**present(environments=[each._asdict() for each in used.environments], modules=modules,
-                      skipped=list(used.skipped)),
+                      skipped=list(used.skipped),
+                      accepted=[each._asdict() for each in used.accepted]),
             **({} if used.files is None else {"files": files})}
 
 
@@ -29082,6 +29915,21 @@ def used_items(used: InputsUsed) -> list[str]:
     lines += [f"{release_text(release)}, resolved to {resolved}"
               for release, resolved in sorted(used.resolved.items())]
     return lines
+
+
+def accepted_items(accepted: Iterable[AcceptedLoss], whole: bool) -> list[str]:
+    """Return a line for what each reason accepts in each environment. None of those is cut."""
+    lines = []
+    for (reason, stack, environment), losses in grouped(accepted, lambda each: each[1:]).items():
+        names = [each.address for each in losses]
+        where = ("" if stack == "." else f" in {stack}") + (environment and f" with {environment}")
+        lines.append(f"{', '.join(names) if whole else some(names, 3)}{where}: {reason}")
+    return lines
+
+
+def accepted_lines(accepted: Iterable[AcceptedLoss], whole: bool) -> list[str]:
+    """Return the accepted losses under their title."""
+    return titled("Lost for good, and accepted:", accepted_items(accepted, whole))
 
 
 def used_lines(used: InputsUsed, whole: bool) -> list[str]:
@@ -29593,6 +30441,8 @@ def render_markdown(answer: ReviewAnswer, whole: bool) -> str:
     folded = destroyed[MOST_CHANGE_LINES:]
     rest = [each for each in changes if not each.destroys]
     sections: list[tuple[str, Iterable[str], str]] = [
+        ("\n**Lost for good, and accepted**\n\n",
+         (f"- {markdown_text(line)}\n" for line in accepted_items(answer.used.accepted, whole)), ""),
         ("", (finding_markdown(group, whole) for group in alike(findings)), ""),
         (f"\n**{others_title(others).replace('-all', '`-all`')}**\n\n", (
             f"- {markdown_text(line)}\n" for line in cut_short(others, MOST_CHANGE_LINES, whole)),
@@ -31625,7 +32475,8 @@ def drawn_part(context: Setting) -> tuple[Drawn, Deps, list[set[str]], int]:
 def review_of_change(change: AskedChange, way: WayBack) -> Reviewed:
     """Return the findings on a plan or a forecast. With an old revision, only the new ones count."""
     plan, _, old = change
-    result = review_config(change.config, change_findings(way), old,
+    accepted = IgnoreComments(change.config, old).accepted_in(way, {})
+    result = review_config(change.config, change_findings(way, accepted=accepted), old,
                            standing_in([plan], old) if old else FIRST_APPLY)
     if not old:
         return result
@@ -32147,7 +32998,9 @@ def review_plan(context: Setting) -> ReviewAnswer:
                     *found], key=lambda each: (each.rule != "data-loss", LEVELS.index(each.level)))
     if context.options["format"] == "sarif":
         found = [each._replace(file=each.file and context.path(each.file)) for each in found]
+    accepted = accepted_losses(way, IgnoreComments(change.config, old).accepted_in(way, {}))
     return ReviewAnswer(result._replace(findings=found, problems=[]), changes=told_changes(way),
+                        used=InputsUsed(accepted=list(accepted)),
                         not_compared=list(open_in_plan(plan, change.config)), ways={".": {"": way}})
 
 
@@ -32205,6 +33058,7 @@ def used_by_all(comparisons: Iterable[Comparison], here: Snapshot) -> InputsUsed
     resolved: dict[Release, str] = {}
     skipped: list[str] = []
     files: dict[str, FileAccount] = {}
+    accepted: list[AcceptedLoss] = []
     for change in comparisons:
         def from_here(name: str, top: str = change.observer.revisions.new.top) -> str:
             return here.name(path_in(top, name))
@@ -32214,12 +33068,14 @@ def used_by_all(comparisons: Iterable[Comparison], here: Snapshot) -> InputsUsed
                          for each in used.environments]
         resolved.update(used.resolved)
         skipped += map(from_here, used.skipped)
+        accepted += [each._replace(stack=from_here(each.stack)) for each in used.accepted]
         for file, account, runs in used.files or ():
             earlier = files.get(from_here(file), FileAccount(from_here(file), account))
             files[earlier.file] = FileAccount(
                 earlier.file, max(earlier.account, account, key=list(Account).index),
                 [*earlier.runs, *((from_here(stack), name) for stack, name in runs)])
-    return InputsUsed(environments, resolved, [*dict.fromkeys(skipped)], list(files.values()))
+    return InputsUsed(environments, resolved, [*dict.fromkeys(skipped)], list(files.values()),
+                      accepted)
 
 
 def review_changes(context: Setting) -> ReviewAnswer:
@@ -32399,7 +33255,8 @@ def whole_diff(revisions: Revisions, downloads: Downloads | None, since: str,
     report += [] if changes or left_out or not (own or change.stacks) else ["No object changes."]
     used = inputs_used(change)
     failures = failures_of(change.stacks.values())
-    lines = [*verdict_on(changes, left_out, failures).lines, *report, *order,
+    lines = [*verdict_on(changes, left_out, failures).lines,
+             *accepted_lines(used.accepted, whole), *report, *order,
              *["", *used_lines(used, whole)][:-1]]
     return DiffAnswer({**document, **forecast_document(changes, left_out, failures),
                        **used_document(used)}, lines, errors)

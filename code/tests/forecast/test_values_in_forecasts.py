@@ -179,8 +179,7 @@ class Providers(Forecasts):
         self.agree("""
             default_tags { tags = { a = «1¦2» } }; aws_vpc.a  ->  update a
             default_tags { tags = { a = «1¦2» } }; aws_route.a  ->  nothing
-            profile = "«a¦b»"; aws_vpc.a  ->  nothing
-            «¦region = "a"»; aws_vpc.a  ->  replace? a""", changes)
+            max_retries = «1¦2»; aws_vpc.a  ->  nothing""", changes)
 
     def test_one_that_is_added_is_taken_to_have_been_there(self):
         self.assertEqual("", self.forecast(

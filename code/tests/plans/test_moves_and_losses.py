@@ -162,7 +162,8 @@ class LostData(Specs):
                 b"], aws_s3_bucket.a["c"] would be lost.
             -> To keep the object, take the edit back, or take it out of the state first:
             terraform state rm 'aws_s3_bucket.a["a b"]' 'aws_s3_bucket.a["c"]'
-            If you mean it and have a backup, write "# minigraph:ignore REASON" above the block.""")
+            If you mean it and have a backup, write "# minigraph:ignore
+            instance=aws_s3_bucket.a[a%20b],aws_s3_bucket.a[c] REASON" above the block.""")
 
     def test_a_moved_block_that_leads_nowhere_is_named_first(self):
         moved = block("moved", "from = aws_s3_bucket.a", "to = aws_s3_bucket.b")

@@ -159,7 +159,7 @@ class WhatInferenceRejectsStaysPossible(Checked):
 
     def test_an_example_without_such_a_sign_is_not_run(self):
         self.says(self.outcome({"main.tf": BY_ENV, "examples/a/main.tf": block(
-            'module "m"', 'source = "../.."', 'env = "prod"')}), "nothing")
+            'module "m"', 'source = "../.."', 'env = "prod"')}), "assumption aws_vpc.a")
 
     def test_a_folder_whose_files_others_link_to_is_no_more_than_possible(self):
         self.says(self.outcome({"shared/a.tf": network("local.a"), "shared/b.tf": block("locals", "a = «1¦2»"),

@@ -29,6 +29,31 @@ class VarsBeatEveryFile(Checked):
         self.assertIn("Invalid value for vars", self.compared({"app/main.tf": STACK, **settings('vars = ["a"]')}).err)
 
 
+class ASettingWithoutEffectIsNoPass(Checked):
+
+    def idle(self, line, **more):
+        texts = {"app/main.tf": block('variable "stage"', 'default = "dev"') + BUCKET, **settings(line), **more}
+        return [each["reason"].split()[0] for each in self.answer(texts)["not_compared"] if each["risk"]]
+
+    def test_a_name_that_no_stack_has(self):
+        self.assertEqual([["TF_VAR_STAGE"], ["stag"]],
+                         [self.idle('env = { TF_VAR_STAGE = "prod" }'), self.idle("vars = { stag = 1 }")])
+
+    def test_a_variable_that_a_file_sets_to_another_value(self):
+        file = {"app/terraform.tfvars": 'stage = "dev"'}
+        self.assertEqual([["TF_VAR_stage"], []],
+                         [self.idle(f'env = {{ TF_VAR_stage = "{each}" }}', **file) for each in ("prod", "dev")])
+
+    def test_options_that_give_values(self):
+        self.assertEqual([["TF_CLI_ARGS_plan"], []],
+                         [self.idle(f'env = {{ TF_CLI_ARGS_plan = "{each}" }}') for each in ("-var-file=a.tfvars", "-no-color")])
+
+    def test_a_name_that_another_stack_of_the_block_has_is_in_use(self):
+        texts = {".minigraph.hcl": block('environment "prod"', 'stacks = ["*"]', "env = { TF_VAR_size = 1 }"),
+                 "db/main.tf": block('variable "size"') + block("aws_vpc.a")}
+        self.assertEqual([], self.idle("", **texts))
+
+
 class ASecretOfTheSettingsIsNotRepeated(Checked):
 
     def test_in_the_advice(self):

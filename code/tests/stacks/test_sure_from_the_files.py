@@ -4,6 +4,7 @@ from __future__ import annotations
 from unittest import mock
 
 from native import Committed, block
+from support import main
 from tables import Checked
 
 BACKEND = block("terraform", block('backend "s3"', 'bucket = "b"', 'key = "k"'))
@@ -57,7 +58,8 @@ class AnErrorThatFollowsFromTheFilesFails(Checked):
 
     def test_it_advises_no_plan_since_none_can_be_made(self):
         text = BACKEND + block('variable "t"') + block("aws_s3_bucket.a", 'bucket = var.t["a"]')
-        self.assertEqual("invalid .", self.outcome({"main.tf": text, "terraform.tfvars": 't = { «a¦b» = "x" }'}))
+        found = self.answer({"main.tf": text, "terraform.tfvars": 't = { «a¦b» = "x" }'})
+        self.assertEqual(([], [main.MEND_FIRST]), (found["changes"], [each["fix"] for each in found["not_compared"]]))
 
     def test_nor_a_default_that_the_pipeline_may_override(self):
         text = block('variable "token"') + block('variable "key"', 'default = "x"')
