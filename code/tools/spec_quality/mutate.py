@@ -109,7 +109,7 @@ def specs_of(mutation: Mutation, by_line: dict[int, list[str]]) -> set[str]:
 def is_noticed(code: Path, names: list[str], seconds: float) -> bool:
     """Return whether one of these specs fails in a copy of code/, or they do not end in time."""
     with subprocess.Popen(
-        [sys.executable, str(code / "tools" / "mutate.py"), "--run"],
+        [sys.executable, str(code / Path(__file__).resolve().relative_to(covered.CODE)), "--run"],
         stdin=subprocess.PIPE,
         stdout=subprocess.DEVNULL,
         stderr=subprocess.DEVNULL,
