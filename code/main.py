@@ -17796,8 +17796,9 @@ class Forecast:
                 self.unassumed[address.block] = Assumption.STATE_AS_WRITTEN.broken(
                     address.block, f"Its {name} leaves ignore_changes")
             elif name == "provider" and each.path[1:] not in ((), ("region",)):
+                verb = "gets" if is_known([each.was, each.becomes]) else "may get"
                 self.unassumed[address.block] = Assumption.SAME_ACCOUNT.broken(
-                    address.block, f"Its provider gets another {each.path[1]}")
+                    address.block, f"Its provider {verb} another {each.path[1]}")
 
     @cached_property
     def imported_ids(self) -> dict[Address, Value]:

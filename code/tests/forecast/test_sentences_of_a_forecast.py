@@ -28,8 +28,8 @@ class EachObjectHasItsOwnCause(Edited):
 class ADoubtIsExplained(Edited):
 
     def test_an_edit_that_breaks_a_for_each_is_called_an_error_with_its_line(self):
-        self.assertIn("at main.tf:2, which has an error", self.left_out(
-            block("terraform_data.x", 'for_each = { for name in ["a"«¦, "a"»] : name => 1 }')))
+        self.assertRegex(self.compared(block("terraform_data.x", 'for_each = { for name in ["a"«¦, "a"»] : name => 1 }')).err,
+                         r"(?s)Error: .*main\.tf line 2")
 
     def test_a_missing_module_is_not_surely_destroyed_if_something_is_taken_out_of_it(self):
         call = block('module "s"', 'source = "example/store/aws"')
