@@ -26432,8 +26432,13 @@ def unchosen_rows(forecast: Forecast, outcomes: Sequence[Outcome]) -> Iterator[N
     known = [each.forecast.new for each in outcomes if each.forecast]
     chosen = {(name, value_symbol(root.value_of(root.config.blocks[name])))
               for root in known for name in defaults if name in root.config.blocks}
-    choices = [(blocks[name], value) for name in defaults
-               for value in choosers.get(name, ()) if (name, value_symbol(value)) not in chosen]
+    choices: list[tuple[Block, Value]] = [
+        (blocks[name], value) for name in defaults for value in choosers.get(name, ())
+        if (name, value_symbol(value)) not in chosen]
+    # A condition such as stage != "dev" also tells of the values that the files do not name.
+    for name in filter(choosers.get, defaults):
+        named = {*choosers[name], defaults[name]}
+        choices.append((blocks[name], opened[blocks[name].name].but(is_not=named)))
     if len(choices) > MOST_CHOICES:
         yield Assumption.DEFAULT_KEPT.broken("", f"It has over {MOST_CHOICES} choices to try")
     # 2. One for each of those values shows what no known run does.
@@ -26448,12 +26453,17 @@ def unchosen_rows(forecast: Forecast, outcomes: Sequence[Outcome]) -> Iterator[N
         losers = weighed(other, plan, {}).losers - lost
         edited = {each.block for each in plan.changes
                   if each.action.destroys or each.action is Action.UPDATE}
-        wanted = WantedInput(f"TF_VAR_{variable.name}", (defaults[variable.address], value))
+        is_named = isinstance(value, str)
+        wanted = WantedInput(f"TF_VAR_{variable.name}",
+                             (defaults[variable.address], value if is_named else TO_FILL_IN))
+        which = variable.address + (
+            f" is {shown_text(value, variable.name)}" if is_named else " has another value")
         for block in sorted(losers or edited - changed):
             fate = "may be lost" if losers else "changes"
-            yield Assumption.DEFAULT_KEPT.broken(
-                block, f"It {fate} where {variable.address} is {shown_text(value, variable.name)}",
-            )._replace(wanted=(wanted,), stakes=(block,) if losers else ())
+            part = Assumption.DEFAULT_KEPT.broken(block, f"It {fate} where {which}")
+            yield part._replace(wanted=(wanted,), stakes=(block,) if losers else ())
+        lost |= losers
+        changed |= edited
 
 
 def idle_settings(loader: SideLoader, run: Run, config: Config) -> Iterator[NotCompared]:

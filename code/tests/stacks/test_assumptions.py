@@ -125,7 +125,7 @@ class AVariableKeepsItsDefault(Assumed):
 
     def test_unless_a_row_or_a_branch_is_edited_that_it_does_not_choose(self):
         by_branch = block("aws_s3_bucket.a", 'count = var.stage == "prod" ? 1 : 0', 'bucket = "«a¦b»"')
-        for text in (self.BY_ROW, by_branch):
+        for text in (self.BY_ROW, by_branch, by_branch.replace('== "prod"', '!= "dev"')):
             self.assertEqual("risk aws_s3_bucket.a", self.broken(self.STAGE + text))
 
     def test_that_is_weighed_like_any_doubt(self):
