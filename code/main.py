@@ -14437,7 +14437,7 @@ class Losses:
             f'"//": "{comment}" into the block.' if file.endswith(".json") else
             f'"# {comment}" above the block.')
         if "minigraph:ignore" in self.root.config.sources.get(file, ""):
-            accept += "\nA comment that is there already needs a new reason."
+            accept += "\nA comment that is there already needs a new reason, or other limits."
         if address in self.replaced:
             way = self.other_source(address) or way_to_keep(self.replaced[address])
             if str(address) in late:
@@ -16977,6 +16977,7 @@ OPAQUE_ID = lazy_pattern(r"[0-9a-f]{8}|[A-Z0-9]{10}|\A\d+\Z")
 def contradicts_name(kind: str, imported: str, name: str) -> bool:
     """Return whether the id of an import is that of an object with another name."""
     row = type_row(kind)
+    imported = re.sub(r"@[a-z]+(-[a-z]+)+-\d\Z", "", imported)  # aws 6 lets a region follow
     if "id" in row:
         return not re.search(rf"(\A|[/:]){re.escape(name)}\Z", imported)
     is_made_of_name = "unique" in row or kind.startswith(("azurerm_", "google_"))
@@ -17463,7 +17464,8 @@ class Assumption(Enum):
     DEFAULT_KEPT = ("a variable keeps its default",
                     "The change edits a row or a branch that no known run chooses.")
     SAME_PIPELINE = ("the pipeline stays as it is",
-                     "A changed line sets a variable which a stack gets from outside.")
+                     "A changed line sets a variable which a stack gets from outside, or passes"
+                     " other files of variables.")
     WHOLE_DOWNLOAD = ("a download is whole", "A module lacks a variable that its call sets.")
 
     def broken(self, address: str, how: str, fix: Remedy | str = Remedy.PLAN) -> NotCompared:
@@ -17803,18 +17805,18 @@ class Forecast:
     @cached_property
     def imported_ids(self) -> dict[Address, Value]:
         """The id that each import block gives, by the object that it names."""
+        def computed_key(bound: Bound, code: re.Match[str]) -> str:
+            key = value_or_unknown("a key", partial(root.compute, address_tree(code[1]), bound))
+            return key_text(key if type(key) in TYPES else SOME_KEY)
         found = {}
         root = self.new
         for block in root.config.of_kind("import"):
-            target = address_tree(str(block.body.get("to")))
+            target = address_tree(str(block.body.get("to"))).text
             items = unmarked(root.argument(block, ("for_each",)))
             pairs = pairs_of(items) if isinstance(items, COLLECTIONS) else [(None, None)]
             for key, item in pairs:
-                bound = {"each": {"key": key, "value": item}}
-                name = target.text
-                if target.kind == "index":
-                    index = value_or_unknown("a key", partial(root.compute, target.parts[1], bound))
-                    name = target.parts[0].text + (key_text(index) if type(index) in TYPES else "")
+                bound: Bound = {"each": {"key": key, "value": item}}
+                name = re.sub(r"\[([a-z][^\]]*)\]", partial(computed_key, bound), target)
                 found[read_address(name)] = value_or_unknown("an id", partial(
                     root.compute, tree_of(block.body.get("id")), bound))
         return found
@@ -18258,14 +18260,17 @@ def shows_secret(value: Value) -> bool:
 def bare_secrets(root: ForecastInstance) -> Iterator[Block]:
     """Yield the affected outputs of a stack that show a secret, and are not marked as sensitive."""
     config = root.config
-    # A module may hand a secret to its caller. And what get_env() gives is a secret only to us.
-    is_module = is_for_callers(config) and any(config.of_kind("variable"))
-    if is_module or any(holds_secret(each.value) for each in root.inputs.variables.values()):
-        return
+    if is_for_callers(config) and any(config.of_kind("variable")):
+        return  # a module may hand a secret to its caller
+    deps, _ = shared_graph(config)
+    # What get_env() or the settings give is a secret only to us.
+    ours = {f"var.{name}" for name, given in root.inputs.variables.items()
+            if holds_secret(given.value)}
     for block in config.of_kind("output"):
         is_marked = is_set(block, "sensitive") or is_set(block, "ephemeral")
         if block.address in root.forecast.affected and not is_marked and (
                 shows_secret(root.value_of(block))
+                and ours.isdisjoint(reachable(deps, block.address))
                 and not depends_on_text(config, block.address, r"nonsensitive\(")):
             yield block
 
@@ -20698,7 +20703,8 @@ def file_and_line(spot: Spot, config: Config) -> tuple[str, int]:
     return spot.file, place_of(spot, config.sources[spot.file]).line
 
 
-NARROWING = lazy_pattern(r"(stack|environment|instance)=(\S+)\s*")
+# A limit that we took for a part of the reason would accept too much, so near misses count too.
+NARROWING = lazy_pattern(r"(?i)(stack|env|instance)(?:ironment)?s?=((?:\S*,\s*)*\S+)\s*")
 
 
 class IgnoreComment(NamedTuple):
@@ -20722,7 +20728,8 @@ class IgnoreComment(NamedTuple):
         limits: dict[str, list[str]] = {}
         text = self.text.rpartition(IGNORE_MARK)[2].strip()
         while match := NARROWING.match(text):
-            limits.setdefault(match[1], []).extend(match[2].split(","))
+            words = (each.strip().replace('"', "") for each in match[2].split(","))
+            limits.setdefault(match[1].lower(), []).extend(words)
             text = text[match.end():]
         return limits, text
 
@@ -20817,7 +20824,8 @@ def accepted_losses(way: WayBack, by_comments: Mapping[Address, str]) -> Iterato
         is_removed = change.action is Action.DELETE and is_part(change.block, intended)
         is_accepted = change.address in by_comments or is_removed and not change.is_data
         if is_accepted and not change.deposed and way.facts.losses.is_holder(change.address):
-            reason = by_comments.get(change.address, "A removed block says so.")
+            reason = by_comments.get(change.address,
+                                     "A removed block names it without destroy = false.")
             yield AcceptedLoss(change.name, without_credentials(reason) or "No reason is given.")
 
 
@@ -25641,16 +25649,19 @@ class OutputRead(NamedTuple):
 
     source: str  # the block that reads the other stack, such as dependency.net
     output: str
-    spot: Spot
+    spot: Spot | None  # None in the files of a unit
     is_sure: bool  # whether each plan computes it
 
 
-@cached_for_one_command
-def strict_reads(side: Snapshot, reader: str, known: frozenset[str]) -> list[OutputRead]:
+def modules_of(config: Config) -> list[Config]:
+    """Return a loaded stack and each module in it, once."""
+    return [*{id(scope.config): scope.config for scope in scopes_in(config)}.values()]
+
+
+def strict_reads(root: Config, unit: Unit | None, known: AbstractSet[str]) -> list[OutputRead]:
     """Return where a stack needs outputs of others, except in the blocks whose text is known."""
     found = []
-    root = side.config_of(reader)
-    for config in side.modules_in(root):
+    for config in modules_of(root):
         sources = [each.address for each in config.of_kind("data")
                    if each.type == "data.terraform_remote_state" and "defaults" not in each.body]
         blocks = [each for each in config.blocks.values()
@@ -25662,13 +25673,11 @@ def strict_reads(side: Snapshot, reader: str, known: frozenset[str]) -> list[Out
                 repetition_of(block) or "dynamic" in block.body))
                 for block in blocks for path in uses.paths_in(tree_of(block.body), False)]
     # With these settings, the mocks of Terragrunt stand in for an output that is missing.
-    unit = side.units.get(reader)
     if unit and not any(re.search("mock_outputs_merge|skip_outputs|enabled", str(
             file.body.get("dependency"))) for file in unit.files):
         for file, label in product(unit.files, unit.labelled("dependency")):
             inputs = tree_of(file.body.get("inputs"))
-            found += [OutputRead(f"dependency.{label}", output_on(path),
-                                 Spot(os.path.relpath(file.path, unit.module or reader), -1), True)
+            found += [OutputRead(f"dependency.{label}", output_on(path), None, True)
                       for path in BlockUses(f"dependency.{label}", {}).paths_in(inputs, False)]
     return [each for each in found if each.output]
 
@@ -25682,15 +25691,13 @@ def outputs_of_stack(side: Snapshot, stack: str) -> set[str] | None:
     return {each.name for each in config.of_kind("output")}
 
 
-def lacking_outputs(run: Run) -> Iterator[tuple[Diagnostic, bool]]:
+def lacking_outputs(run: Run, old: Config, config: Config) -> Iterator[tuple[Diagnostic, bool]]:
     """Yield an error for each new read of an output that its writer lacks, and if that is sure."""
-    old = run.revisions.old
     new = run.revisions.new
-    stack, former, *_ = run.pair
-    known = frozenset(config.body_text(each)
-                      for config in (old.modules_in(old.config_of(former)) if former else ())
-                      for each in config.blocks.values())
-    for read in strict_reads(new, stack, known):
+    stack = run.pair.stack
+    known = {module.body_text(each) for module in modules_of(old) for each in module.blocks.values()
+             if any(module.of_kind("data"))}
+    for read in strict_reads(config, run.new and run.new.unit, known):
         targets = [each for need, each in reads_between(new, stack)
                    if need.cause.argument.rpartition(".")[0] == read.source]
         writers = sorted({name for each in targets for name in each.found})
@@ -25698,11 +25705,11 @@ def lacking_outputs(run: Run) -> Iterator[tuple[Diagnostic, bool]]:
         if not targets or targets[0].doubt or len(writers) != 1:
             continue
         names = outputs_of_stack(new, path_in(new.top, writers[0]))
-        if names is None or read.output in names or former and any(
-                each[:2] == read[:2] for each in strict_reads(old, former, frozenset())):
+        if names is None or read.output in names or any(
+                each[:2] == read[:2] for each in strict_reads(old, run.old and run.old.unit, set())):
             continue
-        yield Diagnostic("Unsupported attribute", f'It reads the output "{read.output}", which'
-                         f" {writers[0]} does not have.{did_you_mean(read.output, names)}",
+        told = f'{new.name(stack)} reads the output "{read.output}", which {writers[0]} lacks.'
+        yield Diagnostic("Unsupported attribute", told + did_you_mean(read.output, names),
                          read.spot, address=read.source), read.is_sure
 
 
@@ -25821,7 +25828,7 @@ class SideLoader:
     def names_of(self, environment: str) -> dict[str, str]:
         """Return the names by which a comment can limit itself to a run of this stack."""
         return {"stack": self.revisions.new.own_settings.name_of(self.pair.stack),
-                "environment": environment}
+                "env": environment}
 
     def has_failed(self, part: NotCompared) -> bool:
         """Return whether a part asks for a module whose download has failed, which says more."""
@@ -26071,7 +26078,7 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
     # 6. An error is the change's own if the run is sure to be made as we have compared it.
     is_as_compared = run.sureness is Sureness.KNOWN and not (other_tool or untold)
     errors = errors_of_run(loader, run, forecast, touches) if is_as_compared else []
-    for error, is_sure in lacking_outputs(run) if run.new and not run.is_possible else ():
+    for error, is_sure in lacking_outputs(run, *sides) if run.new and not run.is_possible else ():
         if is_sure and is_as_compared:
             errors += placed([error], sides.new.sources)
         else:
@@ -26384,14 +26391,14 @@ def assumptions_in_stack(loader: SideLoader, outcomes: Sequence[Outcome],
     for outcome in outcomes:
         forecast = outcome.forecast
         run = outcome.run
-        if not (forecast and forecast.new.config.sources) or run.is_possible:
+        if not (forecast and forecast.new.config.sources) or run.pair.is_possible:
             continue
         if run.environment.new in listed.now:
             yield from idle_settings(loader, run, forecast.new.config)
         if forecast.old.config.sources:
             yield from partial_downloads(forecast.old.config)
             yield from other_role_of_unit(loader, run, forecast)
-            yield from () if listed.now else unchosen_rows(forecast, outcomes)
+            yield from unchosen_rows(forecast, outcomes)
 
 
 def partial_downloads(config: Config) -> Iterator[NotCompared]:
@@ -26489,10 +26496,16 @@ def idle_settings(loader: SideLoader, run: Run, config: Config) -> Iterator[NotC
         elif key.upper().startswith("TF_VAR_") and not is_used(name):
             yield part(key, "no stack of this environment has such a variable",
                        "Mend its name, in which the case counts.")
-        elif key != name and given and given.file and f"var.{name}" in config.blocks and (
-                unmarked(root_instance(config).value_of(config.blocks[f"var.{name}"])) != text):
-            yield part(key, f"{given.source} sets that variable, and a file wins",
+        elif key != name and given and f"var.{name}" in config.blocks and is_overridden(given, text):
+            yield part(key, f"{given.source} gives that variable another value, which wins",
                        "If the pipeline passes it with -var, write it under vars. Else remove it.")
+
+
+def is_overridden(given: Given, text: str) -> bool:
+    """Return whether a variable ends with another value than the text that TF_VAR_ gave it."""
+    if given.source in ("", "-var") or not is_known(value := wholly_unmarked(given.value)):
+        return False
+    return text not in (value, encode_json(value))
 
 
 @cached_for_one_command
@@ -27258,6 +27271,7 @@ def outputs_read(side: Snapshot, reader: str, blocks: set[str], outputs: set[str
 # These data sources find an object of another type than their own.
 LOOKED_UP_THROUGH = {
     "aws_kms_alias": "aws_kms_key", "aws_secretsmanager_secret": "aws_secretsmanager_secret_version",
+    "aws_ssm_parameter": "aws_ssm_parameters_by_path",
     "google_secret_manager_secret": "google_secret_manager_secret_version"}
 LASTING_ATTRIBUTES = ("id", "arn", "name", "self_link")  # an update leaves these as they are
 
@@ -27325,7 +27339,18 @@ def names_asked_for(listing: RunListing, stack: str, node: str) -> set[str]:
                 for body in bodies_of(TracingInstance(config, config.inputs), node).values():
                     found.update(text for leaf in leaves_of(arguments_of(body))
                                  if isinstance(leaf, (str, Unknown)) for text in path_patterns(leaf))
-    return found
+    return {f"{each.rstrip('/')}/{WILDCARD}" for each in found} if "_by_path." in node else found
+
+
+def holders_behind(config: Config, node: str) -> tuple[str, ...] | None:
+    """Return the blocks that hold something and depend on a node, or None if others may too."""
+    deps, causes = shared_graph(config)
+    behind = sorted(reachable(invert(deps), node))
+    kinds = {each: read_address(each).kind for each in behind
+             if is_resource(each) and not is_data(each)}
+    found = tuple(each for each, kind in kinds.items() if holds_data(kind) or may_hold_data(kind))
+    leads_on = any(each in causes.missing or each.startswith("output.") for each in behind)
+    return found or (None if leads_on else ())
 
 
 def is_seen_by(change: Planned, config: Config, node: str) -> bool:
@@ -27367,7 +27392,10 @@ def broken_lookups(listing: RunListing, stacks: Iterable[ComparedStack]) -> Iter
                 how = f"It looks up {change.block} of {stack.name}, which this change " + (
                     "renames" if is_renamed else "destroys" if change.action.destroys else "edits")
                 part = Assumption.SAME_ANSWER.broken(node, how, "Plan there after this apply.")
+                # If it finds nothing any more, its plan fails.
+                is_gone = is_renamed or change.action is Action.DELETE
                 yield part._replace(stack=new.name(reader),
+                                    stakes=None if is_gone else holders_behind(config, node),
                                     files=tuple(sorted(files_behind(outcome.touches))))
 
 
@@ -27376,6 +27404,9 @@ PIPELINE_FILES = lazy_pattern(
     r"|\.(sh|bash|ps1|env|mk)\Z"
     r"|(-ci|pipelines?|buildspec|cloudbuild|jenkinsfile|makefile|taskfile|justfile|atlantis)[^/]*\Z")
 HANDED_VARIABLE = lazy_pattern(r"(?i)\bTF_VAR_([\w-]+)|-var[= ]+[\"'\\]*([\w-]+)=")
+VAR_FILE = "-var-file"
+HANDED_FILE = lazy_pattern(r"-var-file[= ]+[\"']?((?:\$\{\{.*?\}\}|[^\s\"'])+)")
+VALUE_FOLLOWS = lazy_pattern(r"(?i)(:|: *[|>]-?|name: *\W?TF_VAR_\w+\W?)\Z")  # as YAML allows
 ASSIGNED_NAME = lazy_pattern(r"([A-Za-z_][\w-]*)[\"']?\s*[:?]?[:=]")
 
 
@@ -27399,14 +27430,18 @@ class PipelineEdits:
         handed = {"".join(names).lower() for names in HANDED_VARIABLE.findall(text)}
         is_pipeline = PIPELINE_FILES.search(f"/{os.path.relpath(path, side.root)}")
         found: dict[str, list[str]] = {}
-        for line in map(str.strip, text.splitlines() if handed or is_pipeline else ()):
+        lines = [*map(str.strip, text.splitlines() if handed or is_pipeline else ())]
+        for line, following in zip(lines, [*lines[1:], ""]):
             names = {"".join(names) for names in HANDED_VARIABLE.findall(line)}
             # Each step of a workflow has a "name", so a bare word has to look like a variable.
             names.update(name for name in ASSIGNED_NAME.findall(line)
                          if name.isupper() or name.lower() in handed - {"name"}
                          or line.removeprefix("export ").startswith(f"{name}="))
             for name in () if line.startswith(("#", "//")) else {*map(str.lower, names)}:
-                found.setdefault(name, []).append(line)
+                whole = f"{line} {following}" if VALUE_FOLLOWS.search(line) else line
+                found.setdefault(name, []).append(re.sub("[\"']", "", whole))
+            if (files := HANDED_FILE.findall(line)) and not line.startswith(("#", "//")):
+                found.setdefault(VAR_FILE, []).append(" ".join(files))
         return found
 
     @cached_property
@@ -27420,14 +27455,22 @@ class PipelineEdits:
         """Return the names whose lines a file changes. A line that only moves changes nothing."""
         then, now = self.sides[path]
         found = []
-        for name in sorted({*then, *now}):
+        for name in sorted({*then, *now} - {VAR_FILE}):
             old, new = then.get(name, []), now.get(name, [])
             # The same lines may have gone from another file, or have come to one.
             if not (old and new) and self.moved[name, tuple(old + new), bool(new)]:
                 continue
-            if {*old} != {*new} or len(old) == len(new) and old != new:
+            is_only_repeated = {*old} == {*new} and len(old) < len(new)
+            if old != new and not is_only_repeated:
                 found.append(name)
         return found
+
+    def has_other_files(self, path: str) -> bool:
+        """Return whether a line passes other files of variables, which have not just moved."""
+        then, now = (side.get(VAR_FILE, []) for side in self.sides[path])
+        changed = {*map(os.path.basename, self.binder.changed)}
+        return bool(now) and any(changed.isdisjoint(map(os.path.basename, line.split()))
+                                 for line in {*then} - {*now})
 
     @cached_property
     def takers(self) -> dict[str, list[tuple[str, str]]]:
@@ -27452,6 +27495,11 @@ class PipelineEdits:
                 found.setdefault("tf_workspace", []).append((stack, ""))
         return found
 
+    def is_set_by_file(self, stack: str, variable: str) -> bool:
+        """Return whether a file such as terraform.tfvars sets a variable in every run."""
+        given = self.new.given_inputs(stack).variables.get(variable)
+        return bool(given and ".tfvars" in given.source)
+
     @cached_for_one_command
     def stakes_in(self, stack: str, variable: str) -> tuple[str, ...] | None:
         """Return what a stack may lose with any other value, or None if we cannot tell."""
@@ -27469,8 +27517,15 @@ class PipelineEdits:
     def open_parts(self) -> Iterator[NotCompared]:
         """Yield a part for each name that a file sets in another way, weighed by its first risk."""
         for path in self.sides:
+            if self.has_other_files(path):
+                yield Assumption.SAME_PIPELINE.broken(self.new.name(path), (
+                    "A changed line passes other files of variables"))._replace(files=(path,))
             for name in self.changed_names(path):
-                if takers := self.takers.get(name):
+                # A file of variables wins over everything but -var.
+                has_option = any("-var" in line for side in self.sides[path]
+                                 for line in side.get(name, ()))
+                if takers := [each for each in self.takers.get(name, ())
+                              if has_option or not self.is_set_by_file(*each)]:
                     risks = (each for each in takers if self.stakes_in(*each) != ())
                     stack, variable = next(risks, takers[0])
                     what = f"var.{variable}" if variable else name.upper()

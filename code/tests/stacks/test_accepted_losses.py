@@ -27,6 +27,10 @@ class ACommentCanBeNarrow(Checked):
         self.assertEqual(['["my tmp"]', '["y"]'], self.failing("instance=aws_s3_bucket.a[x] It is empty."))
         self.assertEqual(['["my tmp"]', '["x"]'], self.failing("environment=test It is empty."))
 
+    def test_a_limit_that_is_spelled_a_little_otherwise_is_one_too(self):
+        self.assertEqual([['["x"]'], ['["my tmp"]', '["y"]']],
+                         [self.failing("env=test, dev.tfvars Empty."), self.failing('instances=aws_s3_bucket.a["x"] Empty.')])
+
     def test_the_advice_is_narrow_and_its_comments_can_stand_together(self):
         advised = [re.search(r'"# minigraph:ignore (.*REASON)"', each["fix"])[1]
                    for each in self.answer(self.texts())["findings"]]
@@ -58,4 +62,4 @@ class TheReportSaysWhatIsAccepted(Committed):
     def test_a_removed_block_accepts_too(self):
         self.commit({"main.tf": block("aws_s3_bucket.a", 'bucket = "a"')})
         _, found = self.reviewed({"main.tf": block("removed", "from = aws_s3_bucket.a", block("lifecycle", "destroy = true"))})
-        self.assertEqual(["A removed block says so."], [each["reason"] for each in found["accepted"]])
+        self.assertEqual(["A removed block names it without destroy = false."], [each["reason"] for each in found["accepted"]])

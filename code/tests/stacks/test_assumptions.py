@@ -30,8 +30,8 @@ class TheManualHasTheTable(Checked):
 
 class ADataSourceGivesTheSameAnswer(Assumed):
 
-    def pair(self, written, asked='name = "/shop/prefix"', used="insecure_value", **more):
-        reader = block("data.aws_ssm_parameter.p", asked) + block("terraform_data.a", f"input = data.aws_ssm_parameter.p.{used}")
+    def pair(self, written, asked='name = "/shop/prefix"', used="insecure_value", user="aws_s3_bucket.b", **more):
+        reader = block("data.aws_ssm_parameter.p", asked) + block(user, f"bucket = data.aws_ssm_parameter.p.{used}")
         return self.broken({"base/main.tf": BUCKET + written, "app/main.tf": block('variable "s"') + reader, **more})
 
     def test_unless_its_object_is_edited_renamed_or_removed(self):
@@ -51,10 +51,20 @@ class ADataSourceGivesTheSameAnswer(Assumed):
         edited = block("aws_ssm_parameter.p", 'name = "/shop/prefix"', 'value = "«a¦b»"')
         self.assertEqual(["pass", "pass"], [self.pair(edited, 'name = "/shop/other"'), self.pair(edited, used="arn")])
 
+    def test_an_edit_is_harmless_if_the_reader_holds_nothing_behind_it(self):
+        edited = block("aws_ssm_parameter.p", 'name = "/shop/prefix"', 'value = "«a¦b»"')
+        self.assertEqual("pass data.aws_ssm_parameter.p", self.pair(edited, user="aws_s3_bucket_policy.b"))
+
+    def test_a_parameter_is_also_found_by_its_path(self):
+        reader = block("data.aws_ssm_parameters_by_path.p", 'path = "/shop"')
+        reader += block("aws_s3_bucket.b", "bucket = data.aws_ssm_parameters_by_path.p.values[0]")
+        self.assertRegex(self.broken({"base/main.tf": block("aws_ssm_parameter.p", 'name = "/shop/a"', 'value = "«a¦b»"'),
+                                      "app/main.tf": reader}), "^risk")
+
     def test_an_alias_is_looked_up_as_a_key(self):
         alias = block("aws_kms_alias.a", 'name = "alias/shop"', 'target_key_id = "«k1¦k2»"')
         reader = block("data.aws_kms_key.k", 'key_id = "alias/shop"')
-        reader += block("terraform_data.a", "input = data.aws_kms_key.k.arn")
+        reader += block("aws_ebs_volume.a", "kms_key_id = data.aws_kms_key.k.arn")
         self.assertEqual("risk data.aws_kms_key.k", self.broken({"base/main.tf": alias, "app/main.tf": reader}))
 
 
@@ -83,7 +93,7 @@ class TheStateIsWhatTheOldFilesSay(Assumed):
         self.assertEqual("risk google_storage_bucket.new", self.imported("google_storage_bucket", 'name = "a"', "shop/a-old"))
 
     def test_an_id_that_fits_or_tells_of_no_name_breaks_nothing(self):
-        for row in (("aws_dynamodb_table", 'name = "orders"', "orders"), ("google_storage_bucket", 'name = "a"', "shop/a"),
+        for row in (("aws_dynamodb_table", 'name = "a"', "a@eu-west-1"), ("google_storage_bucket", 'name = "a"', "shop/a"),
                     ("aws_security_group", 'name = "db"', "sg-0a1b2c3d4e"), ("aws_route53_zone", 'name = "a.b"', "Z1D633PJN9")):
             self.assertEqual("pass", self.imported(*row), row)
 
@@ -137,6 +147,10 @@ class AVariableKeepsItsDefault(Assumed):
         advice = self.answer(texts)["not_compared"][0]["fix"].partition("\n")[2]
         self.assertEqual("replace . prod", self.outcome({**texts, ".minigraph.hcl": advice}))
 
+    def test_also_beside_a_file_that_chooses_another_row(self):
+        self.assertEqual("risk aws_s3_bucket.a",
+                         self.broken({"main.tf": self.STAGE + self.BY_ROW, "dev.tfvars": 'stage = "dev"'}))
+
     def test_a_row_that_another_run_chooses_is_no_sign(self):
         self.assertEqual("fail", self.broken({"main.tf": self.STAGE + self.BY_ROW, "dev.tfvars": "\n",
                                               "prod.tfvars": 'stage = "prod"'}))
@@ -156,8 +170,14 @@ class ThePipelineStays(Assumed):
         for name, text in ((self.WORKFLOW, "env:\n  TF_VAR_stage: «a¦b»"), (self.WORKFLOW, "env:\n  STAGE: «a¦b»"),
                            (self.WORKFLOW, "stage: «a¦b»\nrun: tofu apply -var stage=${{ matrix.stage }}"),
                            ("deploy.sh", "export tf_var_STAGE=«a¦b»"), ("deploy.sh", "tofu apply«¦ -var='stage=b'»"),
-                           ("ci/prod.env", "# the stage\nexport stage=«a¦b»")):
+                           (".gitlab-ci.yml", "TF_VAR_stage:\n  value: «a¦b»"), ("a.yml", "- name: TF_VAR_stage\n  value: «a¦b»"),
+                           ("a.sh", "TF_VAR_stage=a\n«TF_VAR_stage=a¦»"), ("ci/prod.env", "# the stage\nexport stage=«a¦b»")):
             self.assertEqual(f"risk {name}", self.broken({**self.STACK, name: text}), text)
+
+    def test_or_passes_other_files_of_variables(self):
+        for line, found in (("«-var-file=a -var-file=b¦-var-file=b -var-file=a»", "risk Makefile"),
+                            ("-var-file=a«¦ -no-color\nMORE = -var-file=b»", "pass")):
+            self.assertEqual(found, self.broken({**self.STACK, "Makefile": f"VARS = {line}"}))
 
     def test_or_a_name_of_get_env(self):
         unit = {"app/terragrunt.hcl": 'inputs = { stage = get_env("MINIGRAPH_RING") }\n'}
@@ -170,6 +190,11 @@ class ThePipelineStays(Assumed):
         for name, text in ((self.WORKFLOW, "name: «a¦b»\nTF_VAR_name: a"), (self.WORKFLOW, "# TF_VAR_stage: «a¦b»"),
                            (self.WORKFLOW, "TF_VAR_other: «a¦b»"), ("README.md", "TF_VAR_stage=«a¦b»")):
             self.assertEqual("pass", self.broken({**self.STACK, name: text}), text)
+
+    def test_a_variable_that_a_file_sets_gives_way_only_to_the_option(self):
+        texts = {**self.STACK, "app/terraform.tfvars": 'stage = "a"'}
+        self.assertEqual(["pass", "risk a.sh"],
+                         [self.broken({**texts, "a.sh": line}) for line in ("STAGE=«a¦b»", "tofu apply -var stage=«a¦b»")])
 
     def test_nor_does_a_file_that_is_only_renamed(self):
         self.assertEqual("pass", self.broken({**self.STACK, "a.sh": "«TF_VAR_stage=a¦»", "b.sh": "«¦TF_VAR_stage=a»"}))

@@ -33,7 +33,8 @@ class ASettingWithoutEffectIsNoPass(Checked):
 
     def idle(self, line, **more):
         texts = {"app/main.tf": block('variable "stage"', 'default = "dev"') + BUCKET, **settings(line), **more}
-        return [each["reason"].split()[0] for each in self.answer(texts)["not_compared"] if each["risk"]]
+        return [each["reason"].split()[0] for each in self.answer(texts)["not_compared"]
+                if each["risk"] and each["kind"] == "inputs"]
 
     def test_a_name_that_no_stack_has(self):
         self.assertEqual([["TF_VAR_STAGE"], ["stag"]],
