@@ -27407,7 +27407,7 @@ HANDED_VARIABLE = lazy_pattern(r"(?i)\bTF_VAR_([\w-]+)|-var[= ]+[\"'\\]*([\w-]+)
 VAR_FILE = "-var-file"
 HANDED_FILE = lazy_pattern(r"-var-file[= ]+[\"']?((?:\$\{\{.*?\}\}|[^\s\"'])+)")
 VALUE_FOLLOWS = lazy_pattern(r"(?i)(:|: *[|>]-?|name: *\W?TF_VAR_\w+\W?)\Z")  # as YAML allows
-ASSIGNED_NAME = lazy_pattern(r"([A-Za-z_][\w-]*)[\"']?\s*[:?]?[:=]")
+ASSIGNED_NAME = lazy_pattern(r"(?<![\w-])([A-Za-z_][\w-]*)[\"']?\s*[:?]?[:=]")
 
 
 class PipelineEdits:
@@ -27511,8 +27511,22 @@ class PipelineEdits:
                 forecast = Forecast(config, config, [with_values(config.inputs, old),
                                                      with_values(config.inputs, new)],
                                     tool_of(lock_file_of(config).text), has_new_data=False)
-                return tuple(sorted(WorstCase(forecast, forecast.plan()).losers))
+                worst = WorstCase(forecast, forecast.plan())
+                is_handed_on = any(changed_outputs(worst.forecast, worst.plan)) and (
+                    readers_by_name(self.new, tuple(self.new.stacks))[self.new.name(stack)])
+                return tuple(sorted(worst.losers)) or (None if is_handed_on else ())
         return None
+
+    def takers_of(self, path: str, name: str) -> list[tuple[str, str]]:
+        """Return the stacks and the variables for which the lines of a file may set a name."""
+        then, now = (" ".join(side.get(name, ())) for side in self.sides[path])
+        # A file of variables wins over everything but -var.
+        found = [each for each in self.takers.get(name, ())
+                 if "-var" in then + now or not self.is_set_by_file(*each)]
+        # A unit whose module is not here may have any variable.
+        remote = (stack for stack in sorted(self.new.stacks)
+                  if (unit := self.new.unit_in(stack)) and not unit.module)
+        return found + [(stack, "") for stack in remote if HANDED_VARIABLE.search(then)]
 
     def open_parts(self) -> Iterator[NotCompared]:
         """Yield a part for each name that a file sets in another way, weighed by its first risk."""
@@ -27521,18 +27535,14 @@ class PipelineEdits:
                 yield Assumption.SAME_PIPELINE.broken(self.new.name(path), (
                     "A changed line passes other files of variables"))._replace(files=(path,))
             for name in self.changed_names(path):
-                # A file of variables wins over everything but -var.
-                has_option = any("-var" in line for side in self.sides[path]
-                                 for line in side.get(name, ()))
-                if takers := [each for each in self.takers.get(name, ())
-                              if has_option or not self.is_set_by_file(*each)]:
+                if takers := self.takers_of(path, name):
                     risks = (each for each in takers if self.stakes_in(*each) != ())
                     stack, variable = next(risks, takers[0])
                     what = f"var.{variable}" if variable else name.upper()
                     where = "this stack" if stack == self.new.top else self.new.name(stack)
                     part = Assumption.SAME_PIPELINE.broken(
                         self.new.name(path),
-                        f"A changed line sets {what}, which {where} gets from outside")
+                        f"A changed line sets {what}, which {where} may get from outside")
                     yield part._replace(files=(path,), stakes=self.stakes_in(stack, variable))
 
 

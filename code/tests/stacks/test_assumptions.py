@@ -186,6 +186,14 @@ class ThePipelineStays(Assumed):
     def test_that_is_harmless_if_no_value_of_it_could_lose_anything(self):
         self.assertEqual(f"pass {self.WORKFLOW}", self.broken({**self.STACK, self.WORKFLOW: "TF_VAR_image: «1¦2»"}))
 
+    def test_but_not_if_another_stack_reads_it_or_its_module_is_not_here(self):
+        line = {self.WORKFLOW: "TF_VAR_image: «1¦2»"}
+        writer = block('variable "image"') + block('output "o"', "value = var.image")
+        reader = block("data.terraform_remote_state.a", 'backend = "local"', 'config = { path = "../a/terraform.tfstate" }')
+        remote = block("terraform", 'source = "git::https://example.invalid/m?ref=v1"')
+        for texts in ({"a/main.tf": writer + block("aws_vpc.a"), "b/main.tf": reader + BUCKET}, {"a/terragrunt.hcl": remote}):
+            self.assertEqual(f"risk {self.WORKFLOW}", self.broken({**texts, **line}))
+
     def test_other_lines_and_documents_break_nothing(self):
         for name, text in ((self.WORKFLOW, "name: «a¦b»\nTF_VAR_name: a"), (self.WORKFLOW, "# TF_VAR_stage: «a¦b»"),
                            (self.WORKFLOW, "TF_VAR_other: «a¦b»"), ("README.md", "TF_VAR_stage=«a¦b»")):
