@@ -17634,7 +17634,7 @@ class Forecast:
                  has_new_data: bool = True) -> None:
         self.tool = tool
         self.has_new_data = has_new_data
-        self.assumes_worst = False  # whether an update that we cannot vouch for replaces
+        self.assumed_replaced: Collection[str] = ()  # in the worst case, the updates without rules
         self.moves = indexed_moves(new)
         self.imports = {read_address(str(each.body.get("to"))) for each in new.of_kind("import")}
         self.broken: list[Origin] = []  # the data files that cannot be decoded
@@ -17778,7 +17778,10 @@ class Forecast:
         is_sure = weight == REPLACES or weight == DIFFERS and not is_restless
         change = Planned(address, Action.UPDATE, differences=found,
                          doubt=None if is_sure else Doubt.MAY_HAPPEN)
-        if self.assumes_worst and self.may_replace_unseen(change):
+        # What such a replacement sets off goes by the rules of the nearest release, if we have any.
+        is_doubted = address.block in self.assumed_replaced or (
+            bool(self.assumed_replaced) and not has_rules(address.kind))
+        if is_doubted and self.may_replace_unseen(change):
             return change._replace(action=Action.DELETE_THEN_CREATE, doubt=Doubt.MAY_HAPPEN)
         if weight < MAY_REPLACE:
             return change
@@ -18086,7 +18089,7 @@ class WorstCase:
             self.forecast = Forecast(sides[0].config, sides[1].config,
                                      [side.inputs for side in sides], forecast.tool,
                                      forecast.has_new_data)
-            self.forecast.assumes_worst = True
+            self.forecast.assumed_replaced = self.unvouched
             self.plan = self.forecast.plan()
         intended = list(removed_blocks(forecast.new.config))
         doubted = self.unvouched.union(forecast.unassumed)

@@ -125,6 +125,12 @@ class WithoutRulesItCountsWhatAnObjectHolds(Weighed):
                               (block("aws_db_instance.a", 'instance_class = "«a¦b»"'), "risk")):
             self.assertRegex(self.stakes({"main.tf": text, **lock("aws", "4.67.0")}), f"^{verdict}; provider", text)
 
+    def test_what_stands_behind_such_an_edit_goes_by_the_nearest_rules(self):
+        server = block("aws_instance.a", 'instance_type = "«a¦b»"')
+        for holder, verdict in ((block("aws_eip.b", "instance = aws_instance.a.id"), "pass"),
+                                (block("aws_s3_bucket.b", "bucket = aws_instance.a.id"), "risk")):
+            self.assertRegex(self.stakes({"main.tf": server + holder, **lock("aws", "4.67.0")}), f"^{verdict}")
+
     def test_another_major_release_puts_all_that_the_stack_holds_at_stake(self):
         releases = lock("aws", "«5.100.0¦6.0.0»")
         self.assertEqual(["risk; provider risks aws_s3_bucket.a", "pass; provider is harmless"],
