@@ -12,6 +12,7 @@ import time
 import unittest
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import cases
 import crash
@@ -600,6 +601,7 @@ class Example(unittest.TestCase):
         pass
 
 
+@mock.patch.dict(os.environ, MINIGRAPH_ONE_PROCESS="")  # one of them ends its process, which must not be ours
 class SpecsBesideOthers(unittest.TestCase):
     """A spec that runs in a process of its own, beside others, ends here as it ends there."""
 
