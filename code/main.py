@@ -27358,10 +27358,10 @@ def holders_behind(config: Config, node: str) -> tuple[str, ...] | None:
 
 def is_seen_by(change: Planned, config: Config, node: str) -> bool:
     """Return whether an update changes an attribute that a stack takes from a data source."""
-    prefix, address = module_of(node)
+    _, address = module_of(node)
     if not address.startswith(f"data.{change.kind}."):  # it may find another object now
         return not sets_only_tags(change)
-    module = shared_graph(config)[1].scopes[prefix].config
+    module = shared_graph(config)[1].scopes[node.removesuffix(address)].config
     uses = BlockUses(address, {})
     bodies = [each.body for each in module.blocks.values()]
     used = {next((step for step in path if isinstance(step, str)), "")
@@ -29874,6 +29874,18 @@ class ReviewAnswer(NamedTuple):
         has_room = whole or self.verdict(whole).word != "pass"
         return [each for each in self.destroyed if each.sure or has_room]
 
+    @property
+    def told_parts(self) -> list[NotCompared]:
+        """What is open. A harmless doubt about one instance names it, as no other line may."""
+        unsure = grouped((each for each in self.destroyed if not each.sure),
+                         lambda each: (each.stack, without_keys(each.address)))
+        found = []
+        for part in self.not_compared:
+            names = {each.address for each in unsure.get((part.stack, part.address), ())}
+            is_one = len(names) == 1 and not part.is_risk
+            found.append(part._replace(address=names.pop()) if is_one else part)
+        return found
+
     def head(self, whole: bool) -> list[str]:
         """Return the first lines. A review of the files alone has no change that could lose."""
         if self.changes is not None:
@@ -29934,7 +29946,7 @@ class ReviewAnswer(NamedTuple):
         else:
             listed = [*self.listed_destroyed(whole),
                       *(each for each in self.changes if each.stays_behind)]
-            body = report_lines(self.shown(whole), listed, self.not_compared, whole,
+            body = report_lines(self.shown(whole), listed, self.told_parts, whole,
                                 lambda where, _: f"Destroyed{where}:")
         return text_of([*self.head(whole), *accepted_lines(self.used.accepted, whole), *body,
                         *used_lines(self.used, whole), self.summary(whole)])
@@ -30531,7 +30543,7 @@ def render_markdown(answer: ReviewAnswer, whole: bool) -> str:
             left_behind_items(answer.changes or ()), 5, whole)), ""),
         ("\n**Not compared**\n\n",
          map(left_out_markdown, alike_left_out(answer.not_compared, whole)), ""),
-        ("\n", filter(None, [markdown_text(harmless_line(answer.not_compared, whole))]), "\n"),
+        ("\n", filter(None, [markdown_text(harmless_line(answer.told_parts, whole))]), "\n"),
         ("\n**Compared with**\n\n",
          (f"- {markdown_text(line)}\n" for line in used_items(answer.used)), ""),
         ("\n**Skipped**\n\n", (f"- {markdown_text(name)}\n" for name in answer.used.skipped), ""),

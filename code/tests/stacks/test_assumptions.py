@@ -55,6 +55,13 @@ class ADataSourceGivesTheSameAnswer(Assumed):
         edited = block("aws_ssm_parameter.p", 'name = "/shop/prefix"', 'value = "«a¦b»"')
         self.assertEqual("pass data.aws_ssm_parameter.p", self.pair(edited, user="aws_s3_bucket_policy.b"))
 
+    def test_the_data_source_may_be_in_a_module(self):
+        inner = block("data.aws_ssm_parameter.p", 'name = "/a/b"')
+        inner += block("aws_s3_bucket.b", "bucket = data.aws_ssm_parameter.p.value")
+        self.assertEqual("risk module.m.data.aws_ssm_parameter.p", self.broken({
+            "base/main.tf": block("aws_ssm_parameter.p", 'name = "/a/b"', 'value = "«a¦b»"'),
+            "app/main.tf": block('module "m"', 'source = "./m"'), "app/m/main.tf": inner}))
+
     def test_a_parameter_is_also_found_by_its_path(self):
         reader = block("data.aws_ssm_parameters_by_path.p", 'path = "/shop"')
         reader += block("aws_s3_bucket.b", "bucket = data.aws_ssm_parameters_by_path.p.values[0]")

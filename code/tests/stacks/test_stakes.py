@@ -165,6 +165,10 @@ class TheVerdictLeadsTheAnswer(Committed):
                          re.findall(".*task_definition.*", short))
         self.assertRegex(self.review(MAY_REPLACE_TASK, "-all").out, r"var\.stage.*Nothing is lost either way")
 
+    def test_that_line_names_the_instance_if_it_is_only_one(self):
+        self.assertIn("harmless: aws_ecs_task_definition.web[0].",
+                      self.review(MAY_REPLACE_TASK.replace("  family", "  count = 1\n  family")).out)
+
     def test_complete_keeps_its_meaning(self):
         found = json.loads(self.review(MAY_REPLACE_TASK, "-json").out)
         self.assertEqual(("pass", False), (found["verdict"], found["complete"]))
