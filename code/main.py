@@ -18373,7 +18373,10 @@ def sure_errors(forecast: Forecast) -> list[Diagnostic]:
         other = forecast_with(forecast, opened)
         other.plan()
         found = errors_of_forecast(other)
+    # The real tools pass over some rival moves that lead through a module, so those stay a doubt.
     known = {each.address for each in refused_addresses(old)}
+    moves = [move for move in moves_in(new) if len(move.home + move.old.names + move.new.names) > 2]
+    known.update(".".join([*each.home, str(side)]) for each in moves for side in each[1:])
     found += [each for each in refused_addresses(new) if each.address not in known]
     found += lost_providers(forecast)
     return placed(found, new.sources)

@@ -38,6 +38,11 @@ class AnErrorThatFollowsFromTheFilesFails(Checked):
         blocks = block("terraform_data.b") + block("terraform_data.c")
         self.assertEqual(("fail", 1), self.ending({"main.tf": f"{blocks}«¦{moves}»"}))
 
+    def test_but_not_two_from_a_module_that_is_gone_as_opentofu_accepts_those(self):
+        moves = "".join(block("moved", "from = module.n.terraform_data.a", f"to = terraform_data.{name}") for name in "bc")
+        blocks = block("terraform_data.b") + block("terraform_data.c")
+        self.assertEqual(("risk", 0), self.ending({"main.tf": f"{blocks}«¦{moves}»"}))
+
     def test_but_not_a_file_that_the_pipeline_may_make(self):
         self.assertEqual(("risk", 0), self.ending({"main.tf": block("terraform_data.a", 'input = «1¦file("built.zip")»')}))
 
