@@ -655,7 +655,7 @@ def repository_changes(size: int) -> dict[str, tuple[Files, Files]]:
     one_stack = {"app/main.tf": 'resource "aws_s3_object" "a" {\n  for_each = fileset(path.module, "files/*")\n'
                                 "  content = file(each.key)\n}\n"}
     blocks = "".join(each("#", 'environment "e#" {\n  stacks = ["stacks/app#"]\n  env = { TF_VAR_name = "a" }\n}\n').values())
-    calls = "".join(f'module "app{number}" {{ source = "./image" }}\n' for number in range(size // 100))
+    calls = "".join(f'module "app{number}" {{ source = "./image" }}\n' for number in range(20))
     return {
         "own variables": edited({**stacks, **each("stacks/app#/prod.tfvars", 'name = "a"')},
                                 "stacks/app0/prod.tfvars", 'name = "b"'),
@@ -672,7 +672,7 @@ def repository_changes(size: int) -> dict[str, tuple[Files, Files]]:
         "settings for each stack": edited({**stacks, ".minigraph.hcl": blocks}, "README.md", "new"),
         "many environments": edited({"app/main.tf": NAMED_BUCKET, **each("app/envs/t#.tfvars", 'name = "a#"')},
                                     "app/envs/t0.tfvars", 'name = "b"'),
-        "calls that hash a folder": edited(
+        "20 calls hash a folder": edited(
             {"main.tf": calls, "image/main.tf": HASHING_MODULE, **each("src/#.txt", "a")}, "src/0.txt", "b"),
         "replaced while in use": edited(
             {"main.tf": "".join(each("#", GROUP_IN_USE).values()), "vpc.tf": NETWORK % 0}, "vpc.tf", NETWORK % 1)}

@@ -211,6 +211,9 @@ class ThePipelineStays(Assumed):
         self.assertEqual(["pass", "risk a.sh"],
                          [self.broken({**texts, "a.sh": line}) for line in ("STAGE=«a¦b»", "tofu apply -var stage=«a¦b»")])
 
+    def test_nor_does_a_file_that_the_settings_skip(self):
+        self.assertEqual("pass", self.broken({**self.STACK, "a.sh": "TF_VAR_stage=«a¦b»", ".minigraph.hcl": 'skip = ["a.sh"]'}))
+
     def test_nor_does_a_file_that_is_only_renamed(self):
         self.assertEqual("pass", self.broken({**self.STACK, "a.sh": "«TF_VAR_stage=a¦»", "b.sh": "«¦TF_VAR_stage=a»"}))
 
