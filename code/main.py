@@ -1653,6 +1653,15 @@ def without_logins(text: str) -> str:
     return re.sub(r"://(?:[^/\s\"]*|[^/:\s\"]+:(?!\d+/)[^\s\"@<]{1,200})@", "://(hidden)@", text)
 
 
+def without_plain_secrets(text: str) -> str:
+    """Return a text without logins, and without what follows password= or token=.
+
+    All that a question prints goes through here last, so it has to leave JSON and Markdown whole.
+    """
+    secret = r"(?i)((?:passw(?:or)?d|secret|token)=)(?!\(hidden)[^\s&\"'\\`<]+"
+    return re.sub(secret, r"\1(hidden)", without_logins(text))
+
+
 def without_keys_of_access(text: str) -> str:
     """Return a text without what a source can hold to log in: a user, a password, or a query."""
     return re.sub(r"([?&](?!ref=|depth=|version=)[\w-]+=)[^&\s\"']+", r"\1(hidden)", without_logins(text))
@@ -34121,7 +34130,7 @@ def run_command(argv: Sequence[str]) -> int:
             arguments = [address.removeprefix("resource.") for address in arguments]
         view.color = view.color and not options["no-color"]
         if "var" in options or name == "timings":  # a key in any address may be a URL
-            view.hidden = without_logins
+            view.hidden = without_plain_secrets
         view.compact = options.get("compact-warnings", False)
         if directory and not os.path.isdir(directory):
             advice = "This is a file. Name its directory." if os.path.exists(directory) else (

@@ -62,6 +62,10 @@ class ASecretOfTheSettingsIsNotRepeated(Checked):
         advice = self.answer(texts)["not_compared"][0]["fix"]
         self.assertEqual((True, False), ("TF_VAR_stage" in advice, "medlar" in advice))
 
+    def test_nor_is_one_in_any_other_text_of_an_answer(self):
+        found = self.answer({"main.tf": block("aws_vpc.a", 'for_each = toset(["a"«, "token=medlar"¦»])')})
+        self.assertEqual(['aws_vpc.a["token=(hidden)"]'], [each["address"] for each in found["changes"]])
+
     def test_as_the_cause_of_a_change(self):
         text = block('variable "db_password"') + block("terraform_data.a", "triggers_replace = var.db_password")
         unit = {"app/terragrunt.hcl": 'inputs = { db_password = get_env("DB_PASS") }\n'}
