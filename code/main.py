@@ -7929,6 +7929,11 @@ class Causes:
         return Cause("", text, block.spot if block else None)
 
 
+def modules_of(scopes: Iterable[Scope]) -> list[Config]:
+    """Return the modules of some scopes, each once however often it is called."""
+    return [*{id(scope.config): scope.config for scope in scopes}.values()]
+
+
 def scopes_in(config: Config) -> list[Scope]:
     """Return the root module and every called module, without the cost of finding their edges."""
     found = []
@@ -10146,7 +10151,7 @@ def check_values(config: Config) -> list[Diagnostic]:
 def check_config(config: Config, causes: Causes, values: bool = True) -> list[Diagnostic]:
     """Return the errors and warnings in all modules. With ``values``, also check values."""
     found = []
-    for module in {id(scope.config): scope.config for scope in causes.scopes.values()}.values():
+    for module in modules_of(causes.scopes.values()):
         problems = module.problems + check_names(module)
         known = {item.spot._replace(near="") for item in problems if item.spot}
         found += problems
@@ -25668,15 +25673,10 @@ class OutputRead(NamedTuple):
     is_sure: bool  # whether each plan computes it
 
 
-def modules_of(config: Config) -> list[Config]:
-    """Return a loaded stack and each module in it, once."""
-    return [*{id(scope.config): scope.config for scope in scopes_in(config)}.values()]
-
-
 def strict_reads(root: Config, unit: Unit | None, known: AbstractSet[str]) -> list[OutputRead]:
     """Return where a stack needs outputs of others, except in the blocks whose text is known."""
     found = []
-    for config in modules_of(root):
+    for config in modules_of(scopes_in(root)):
         sources = [each.address for each in config.of_kind("data")
                    if each.type == "data.terraform_remote_state" and "defaults" not in each.body]
         blocks = [each for each in config.blocks.values()
@@ -25710,8 +25710,8 @@ def lacking_outputs(run: Run, old: Config, config: Config) -> Iterator[tuple[Dia
     """Yield an error for each new read of an output that its writer lacks, and if that is sure."""
     new = run.revisions.new
     stack = run.pair.stack
-    known = {module.body_text(each) for module in modules_of(old) for each in module.blocks.values()
-             if any(module.of_kind("data"))}
+    known = {module.body_text(each) for module in modules_of(scopes_in(old))
+             if any(module.of_kind("data")) for each in module.blocks.values()}
     for read in strict_reads(config, run.new and run.new.unit, known):
         targets = [each for need, each in reads_between(new, stack)
                    if need.cause.argument.rpartition(".")[0] == read.source]
