@@ -27344,16 +27344,18 @@ loaded_stack = cached_for_one_command(Snapshot.load)
 
 
 @cached_for_one_command
-def names_asked_for(listing: RunListing, stack: str, node: str) -> set[str]:
-    """Return the patterns of the texts in a data source, in all runs of its stack."""
+def names_asked_for(listing: RunListing, stack: str, node: str) -> set[str] | None:
+    """Return the patterns of the texts in a data source, or None if a run does not tell them."""
     found: set[str] = set()
-    for run in listing.runs_of(listing.pairing.paired(stack)):
-        with suppress(ConfigError):
-            if run.new:
-                config = loaded_stack(run.new.tree, stack, run.new.environment)
-                for body in bodies_of(TracingInstance(config, config.inputs), node).values():
-                    found.update(text for leaf in leaves_of(arguments_of(body))
-                                 if isinstance(leaf, (str, Unknown)) for text in path_patterns(leaf))
+    runs = listing.runs_of(listing.pairing.paired(stack))
+    try:
+        for side in filter(None, (run.new for run in runs)):
+            config = loaded_stack(side.tree, stack, side.environment)
+            for body in bodies_of(TracingInstance(config, config.inputs), node).values():
+                found.update(text for leaf in leaves_of(arguments_of(body))
+                             if isinstance(leaf, (str, Unknown)) for text in path_patterns(leaf))
+    except ConfigError:  # a limit is reached, or a file of variables is broken
+        return None
     return {f"{each.rstrip('/')}/{WILDCARD}" for each in found} if "_by_path." in node else found
 
 
@@ -27402,9 +27404,12 @@ def broken_lookups(listing: RunListing, stacks: Iterable[ComparedStack]) -> Iter
             deps, _ = shared_graph(config)
             is_in_forecast = reader == stack.pair.stack and change.block in reachable(deps, node)
             matters = change.action.destroys or is_renamed or is_seen_by(change, config, node)
-            if matters and not is_in_forecast and any(itertools.starmap(
-                    may_be_one_name, product(names, names_asked_for(listing, reader, node)))):
-                how = f"It looks up {change.block} of {stack.name}, which this change " + (
+            if is_in_forecast or not matters:
+                continue
+            asked = names_asked_for(listing, reader, node)
+            if asked is None or any(itertools.starmap(may_be_one_name, product(names, asked))):
+                verb = "may look" if asked is None else "looks"
+                how = f"It {verb} up {change.block} of {stack.name}, which this change " + (
                     "renames" if is_renamed else "destroys" if change.action.destroys else "edits")
                 part = Assumption.SAME_ANSWER.broken(node, how, "Plan there after this apply.")
                 # If it finds nothing any more, its plan fails.

@@ -55,6 +55,10 @@ class ADataSourceGivesTheSameAnswer(Assumed):
         edited = block("aws_ssm_parameter.p", 'name = "/shop/prefix"', 'value = "«a¦b»"')
         self.assertEqual("pass data.aws_ssm_parameter.p", self.pair(edited, user="aws_s3_bucket_policy.b"))
 
+    def test_a_reader_whose_inputs_cannot_be_read_may_ask_for_any_name(self):
+        edited = block("aws_ssm_parameter.p", 'name = "/shop/prefix"', 'value = "«a¦b»"')
+        self.assertEqual("risk data.aws_ssm_parameter.p", self.pair(edited, "name = var.s", **{"app/prod.tfvars": 's = "'}))
+
     def test_the_data_source_may_be_in_a_module(self):
         inner = block("data.aws_ssm_parameter.p", 'name = "/a/b"')
         inner += block("aws_s3_bucket.b", "bucket = data.aws_ssm_parameter.p.value")
