@@ -32,9 +32,9 @@ Contents (search for the name of a section; each uses only what stands above it,
   READ     limits · names, values, errors · expressions · the expression tree · the native syntax ·
            the JSON syntax · places · the configuration · modules · text from a terminal or a
            pipeline · releases
-  VALUE    known and unknown values · types and operators · formats and patterns · functions ·
-           evaluator · inputs · facts about types · instances of modules and blocks · where a value
-           comes from · loading a stack
+  VALUE    known and unknown values · types and operators · formats and patterns · times ·
+           functions · evaluator · inputs · facts about types · instances of modules and blocks ·
+           where a value comes from · loading a stack
   ORDER    cycles, waves, paths · the configuration graph · transitive reduction and pictures ·
            pictures for browsers · checking names · moved blocks · findings and their places
   PLAN     schemas · state · the four types in a configuration · what minigraph plans itself ·
@@ -480,7 +480,9 @@ class Unreadable(ValueError):
         super().__init__(f"{self.word} {problem}")
 
 
-PRECISION = Context(prec=154)  # Terraform and OpenTofu keep 512 bits, about 154 decimal digits
+NUMBER_BITS = 512  # Terraform and OpenTofu keep so many bits of a number
+EXACT_DIGITS = 154  # a whole number of so many digits fits into them
+PRECISION = Context(prec=156)  # so many digits tell any two such numbers apart
 
 
 def read_number(text: str) -> int | Decimal:
@@ -494,7 +496,7 @@ def read_number(text: str) -> int | Decimal:
     if not number.is_finite() or abs(number.adjusted()) > MAX_EXPONENT:
         raise Unreadable(text, f"has more than {MAX_EXPONENT} digits")
     is_whole = number == number.to_integral_value()
-    return int(number) if is_whole and number.adjusted() < PRECISION.prec else number
+    return int(number) if is_whole and number.adjusted() < EXACT_DIGITS else number
 
 
 # --- expressions ----------------------------------------------------------------------
@@ -3297,7 +3299,20 @@ def number_text(number: int | Decimal) -> str:
     return str(number) if isinstance(number, int) else format(PRECISION.normalize(number), "f")
 
 
-TYPES = {str: "string", bool: "bool", int: "number", Decimal: "number"}
+class NarrowNumber(Decimal):
+    """A number to which the real tools give fewer than NUMBER_BITS, such as a result of log()."""
+
+    bits: int
+
+
+def with_bits(number: Value, bits: int) -> NarrowNumber:
+    """Return a number that stands for the nearest one with so many bits."""
+    narrow = NarrowNumber(number)
+    narrow.bits = bits
+    return narrow
+
+
+TYPES = {str: "string", bool: "bool", int: "number", Decimal: "number", NarrowNumber: "number"}
 
 
 def type_of(value: Value) -> Value:
@@ -3421,10 +3436,6 @@ class ObjectType(dict[str, Any]):
     defaults: Document
 
 
-class Rounded(Decimal):
-    """A number such as 1/3. The real tools round it in binary, so its last digits are unknown."""
-
-
 def collection_type(form: Any, element: Value) -> Value:
     """Return a type such as set(number). ``form`` is ListValue, SetValue or Map."""
     made = form()
@@ -3436,11 +3447,11 @@ def common_type(values: Iterable[Value]) -> Value:
     """Return the type to which all values are converted, following cty/convert/unify.go."""
     samples = [sample for sample in map(sample_of, values) if sample is not None]
     forms = set(map(type, samples))
-    if forms <= {int, Decimal, Rounded}:
+    if forms <= {int, Decimal, NarrowNumber}:
         return NUMERIC if forms else ANY
     if forms == {bool}:
         return BOOL
-    if str in forms and forms <= {str, bool, int, Decimal, Rounded}:
+    if str in forms and forms <= TYPES.keys():
         return STRING
     declared_types = [each.element for each in samples if isinstance(each, TYPED_COLLECTIONS)]
     if all(issubclass(form, list) for form in forms):
@@ -3483,8 +3494,6 @@ def convert(value: Value, kind: Value) -> Value:
         return TRUTHS[value]
     if kind == STRING:
         require(isinstance(value, (int, Decimal)), "a string")
-        if isinstance(value, Rounded):
-            raise NotComputed
         return str(value).lower() if isinstance(value, bool) else number_text(value)
     if isinstance(value, str):
         if re.fullmatch(r"[+-]?([iI]nf|[0-9.]+[pP].*)|-[0.]+", value):
@@ -3602,8 +3611,6 @@ def identity_of(value: Value) -> Value:
         return dict, frozenset(zip(value, map(identity_of, value.values())))
     if isinstance(value, list):
         return list, (frozenset if isinstance(value, SetValue) else tuple)(map(identity_of, value))
-    if isinstance(value, Rounded):
-        raise NotComputed
     return isinstance(value, bool), value
 
 
@@ -3809,13 +3816,40 @@ def unknown_comparison(sign: str, left: Value, right: Value) -> Unknown:
 
 
 COMPARISONS = {"<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge}
-ARITHMETIC = {"+": PRECISION.add, "-": PRECISION.subtract, "*": PRECISION.multiply,
-              "/": PRECISION.divide, "%": PRECISION.remainder}
-ROUNDING_ERROR = Decimal("1e-9")
+ARITHMETIC = {"+": operator.add, "-": operator.sub, "*": operator.mul, "/": operator.truediv,
+              "%": operator.mod}
+
+
+def bits_of(number: Value) -> int:
+    """Return how many bits the real tools keep of a number."""
+    return getattr(number, "bits", NUMBER_BITS)
+
+
+def in_binary(number: Value, bits: int) -> Value:
+    """Return the nearest Fraction that has so many bits, which is how Go's big.Float rounds."""
+    from fractions import Fraction
+    exact = Fraction(number)
+    size = exact.numerator.bit_length() - exact.denominator.bit_length()
+    if abs(exact) >= Fraction(2) ** size:
+        size += 1
+    last_bit = Fraction(2) ** (size - bits)
+    return round(exact / last_bit) * last_bit
+
+
+def shortest_decimal(exact: Value, bits: int) -> Value:
+    """Round a number to so many bits, and return the shortest one that has the same bits."""
+    wanted = in_binary(exact, bits)
+    digits = int(bits * math.log10(2)) - 1  # with fewer, only zeros at the end would go
+    while True:
+        number = Context(prec=digits).divide(wanted.numerator, wanted.denominator)
+        if in_binary(number, bits) == wanted:
+            is_narrow = bits < NUMBER_BITS and (wanted.denominator > 1 or number != wanted)
+            return with_bits(number, bits) if is_narrow else read_number(str(number))
+        digits += 1
 
 
 def calculated(sign: str, left: Value, right: Value) -> Value:
-    """Return the result of an operator on two numbers."""
+    """Return the result of an operator on two numbers, rounded as in cty/value_ops.go."""
     require(left is not None and right is not None, "a number")
     left = convert(left, NUMERIC)
     right = convert(right, NUMERIC)
@@ -3825,18 +3859,19 @@ def calculated(sign: str, left: Value, right: Value) -> Value:
         result = unknown_from(sign, [left, right], NUMERIC).but(refined=True)
         return in_doubt(result) if sign == "*" and 0 in (left, right) else result
     if sign in COMPARISONS:
-        if Rounded in (type(left), type(right)) and abs(left - right) < ROUNDING_ERROR:
-            raise NotComputed
         return COMPARISONS[sign](left, right)
-    number = ARITHMETIC[sign](left, right)
-    is_binary = all(type(side) is not Rounded and side == float(side) for side in (left, right))
-    if is_binary and len(number.as_tuple().digits) < 19:
-        if number.is_zero() and number.is_signed() and sign != "%":
-            raise NotComputed  # the real tools have a negative zero
-        return read_number(str(number))
-    if sign == "%" or abs(number - number.to_integral_value()) < ROUNDING_ERROR:
+    is_infinite = sign in ("/", "%") and right == 0
+    is_negative_zero = sign in ("*", "/") and 0 in (left, right) and min(left, right) < 0
+    if is_infinite or is_negative_zero:
         raise NotComputed
-    return Rounded(number)
+    if sign != "/" and all(0 <= side < 2 ** 52 and side % 1 == 0 for side in (left, right)):
+        return ARITHMETIC[sign](int(left), int(right))  # the usual case needs no rounding
+    bits = NUMBER_BITS if sign == "*" else max(bits_of(left), bits_of(right))
+    one, other = (in_binary(side, bits_of(side)) for side in (left, right))
+    if sign == "%":
+        taken = in_binary(other * int(in_binary(one / other, bits)), bits_of(left))
+        return shortest_decimal(one - taken, bits_of(left))
+    return shortest_decimal(ARITHMETIC[sign](one, other), bits)
 
 
 # --- formats and patterns -------------------------------------------------------------
@@ -3857,12 +3892,12 @@ def formatted(pattern: str, *values: Value) -> Value:
     """Return the result of format()."""
     pieces: list[Value] = []
     position = used = 0
-    for match in re.finditer(r"(?s)[^%]+|%%|%([-+0]*)(\d*)(\.\d+)?(?:\[(\d+)\])?(.?)", pattern):
+    for match in re.finditer(r"(?s)[^%]+|%%|%([-+0#]*)(\d*)(\.\d+)?(?:\[(\d+)\])?(.?)", pattern):
         flags, width, precision, index, verb = match.groups()
         if verb is None:
             pieces.append(match[0].replace("%%", "%"))
             continue
-        if not verb or verb not in "svqtdxXobf" or index == "0":
+        if not verb or verb not in "svqtdxXobfeg" or index == "0" or "#" in flags and verb != "v":
             raise NotComputed
         position = int(index or position + 1)
         used = max(used, position)
@@ -3881,27 +3916,42 @@ def formatted(pattern: str, *values: Value) -> Value:
     return text
 
 
+def number_in_style(number: Value, precision: str, verb: str) -> str:
+    """Return a number without its sign, as Go's big.Float writes it for %f, %e or %g."""
+    shortest = PRECISION.normalize(Decimal(number)).copy_abs()
+    if verb == "g":
+        if precision:
+            raise NotComputed
+        text = format(shortest, "f" if -4 <= shortest.adjusted() < 6 else "e")
+    else:
+        binary = in_binary(shortest, bits_of(number))  # the last bit decides how 1.005 is rounded
+        exact = Context(prec=2 * NUMBER_BITS).divide(binary.numerator, binary.denominator)
+        text = format(exact or 0.0, f"{precision or '.6'}{verb}")
+    return re.sub(r"(e[-+])(\d)\Z", r"\g<1>0\2", text)  # an exponent has two digits at least
+
+
 def formatted_value(value: Value, flags: str, width: int, precision: str, verb: str) -> str:
     """Return one argument of format() as text."""
     require(value is not None or verb == "v", "a value other than null")
-    if verb in "dxXobf":
-        number = convert(value, NUMERIC) if verb == "f" else whole_value(value)
-        if verb == "f":
-            precision = precision or ".6"
-            nearby = {format(number + ROUNDING_ERROR * side, f"{precision}f") for side in (-1, 1)}
-            if number and len(nearby) > 1:
-                raise NotComputed
-            number = Decimal(number)
-        padding = f"0{width}" if "0" in flags and "-" not in flags and width else ""
-        text = format(number, f"{'+' if '+' in flags else ''}{padding}{precision}{verb}")
-    elif precision or flags.strip("-") or verb == "t" and width:
+    if verb in "dxXobfeg":
+        number = convert(value, NUMERIC)
+        digits = number_in_style(number, precision, verb) if verb in "feg" else (
+            format(abs(whole_value(number)), f"{precision}{verb}"))
+        plus = "+" if "+" in flags else ""
+        text = ("-" if number < 0 else plus) + digits
+        if "0" in flags and "-" not in flags:
+            text = text.zfill(width)
+    elif flags.strip("-#") or verb == "t" and width or precision and verb not in "sq":
         raise NotComputed
+    elif verb == "v" and ("#" in flags or type_of(value) not in ("string", "number")):
+        text = encode_json(value)
     elif verb == "v":
-        if type(value) in (int, Decimal) and value and not 0.0001 < abs(value) < 1e6:
-            raise NotComputed  # Go may write it with an exponent
-        text = value if isinstance(value, str) else encode_json(value)
+        text = value if isinstance(value, str) else (
+            ("-" if value < 0 else "") + number_in_style(value, "", "g"))
     else:
         text = convert(convert(value, BOOL) if verb == "t" else value, STRING)
+        if precision:
+            text = single_letters(text)[:int(precision[1:]) or None]
         text = encode_json(text) if verb == "q" else text
     if width:
         single_letters(text)
@@ -4192,6 +4242,71 @@ def decode_yaml(text: str) -> Value:
     return YamlReader(text).document()
 
 
+YAML_WIDTH = 80  # a text in quotes is wrapped at the first space behind this column
+YAML_PRINTABLE = "\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd"
+YAML_ESCAPES = dict(zip('\0\a\b\t\n\v\f\r\x1b"\\\x85\u2028\u2029', '0abtnvfre"\\NLP'))
+
+
+def yaml_quoted(text: str) -> str:
+    """Return a text in the double quotes of YAML, on one line."""
+    def escape(sign: re.Match[str]) -> str:
+        code = ord(sign[0])
+        letter, digits = next(form for form in zip("xuU", (2, 4, 8)) if code < 16 ** form[1])
+        return "\\" + YAML_ESCAPES.get(sign[0], f"{letter}{code:0{digits}X}")
+    return '"' + re.sub(rf'[^{YAML_PRINTABLE}]|["\\]', escape, text) + '"'
+
+
+def yaml_text_lines(text: str, start: str, margin: str) -> list[str]:
+    """Return a text as YAML. Its first line begins with ``start``, and others with ``margin``."""
+    if "\n" in text and not re.search(rf"[^\n{YAML_PRINTABLE}]| \n| \Z", text):
+        indentation = "2" if text[0] in " \n" else ""
+        ending = "" if text.endswith("\n") else "-"
+        if f"\n{text}".endswith("\n\n"):
+            ending = "+"
+        return [f"{start}|{indentation}{ending}",
+                *(line and margin + line for line in text.removesuffix("\n").split("\n"))]
+    first, *words = re.split(r'(?<=.[^ ]) (?!"\Z)', yaml_quoted(text))
+    lines = [start + first]
+    for word in words:
+        if len(lines[-1]) > YAML_WIDTH:
+            lines.append(margin + ("\\" if word.startswith(" ") else "") + word)
+        else:
+            lines[-1] += f" {word}"
+    return lines
+
+
+def yaml_lines(value: Value, start: str, margin: str) -> Iterator[str]:
+    """Yield a value as YAML. Its first line begins with ``start``, and others with ``margin``."""
+    if isinstance(value, str):
+        yield from yaml_text_lines(value, start, margin or "  ")
+        return
+    if not (isinstance(value, COLLECTIONS) and value):
+        yield start + encode_json(value)
+        return
+    for key, item in pairs_of(value):
+        inner = f"{margin}  "
+        if isinstance(value, list):
+            yield from yaml_lines(item, f"{start}- ", inner)
+        elif len(key.encode()) > 128 or re.search("[\r\n\x85\u2028\u2029]", key):
+            yield from yaml_lines(key, f"{start}? ", inner)
+            yield from yaml_lines(item, f"{margin}: ", inner)
+        elif isinstance(item, COLLECTIONS) and item:
+            inner = margin if isinstance(item, list) else inner  # a list is level with its key
+            yield f"{start}{yaml_quoted(key)}:"
+            yield from yaml_lines(item, inner, inner)
+        else:
+            yield from yaml_lines(item, f"{start}{yaml_quoted(key)}: ", inner)
+        start = margin
+
+
+def encode_yaml(value: Value) -> str:
+    """Return the result of yamlencode(), following encode.go and emitterc.go of go-cty-yaml."""
+    value = wholly_unmarked(value)
+    text = "".join(f"{line}\n" for line in yaml_lines(value, "", ""))
+    has_clear_end = isinstance(value, (str, list, dict))
+    return text if has_clear_end else f"{text}...\n"
+
+
 def decode_json(text: str) -> Value:
     """Return the result of jsondecode()."""
     try:
@@ -4217,6 +4332,86 @@ def decode_csv(text: str) -> Value:
             raise BrokenData(line)
     kind = collection_type(ListValue, dict.fromkeys(names, STRING))
     return collection_like(kind, (dict(zip(names, row)) for _, row in rows[1:]))
+
+
+# --- times ----------------------------------------------------------------------------
+# formatted_date("D MMM", later_time("2026-01-31T12:00:00Z", "24h"))  ->  "1 Feb"
+
+NANOSECONDS = {"ns": 1, "us": 10 ** 3, "µs": 10 ** 3, "ms": 10 ** 6, "s": 10 ** 9,
+               "m": 60 * 10 ** 9, "h": 3600 * 10 ** 9}
+MONTHS = ("January February March April May June July August September October November"
+          " December").split()
+WEEKDAYS = "Monday Tuesday Wednesday Thursday Friday Saturday Sunday".split()
+
+
+@lru_cache(maxsize=1)  # many log lines fall in the same second
+def time_text(seconds: float) -> str:
+    """Return a time as Terraform writes it: 2026-01-31T12:00:00Z."""
+    return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(seconds))
+
+
+def parse_duration(text: str) -> float:
+    """Convert a duration such as "1h30m" to seconds. Raise ValueError if it is malformed."""
+    part = rf"([0-9]+(?:\.[0-9]*)?|\.[0-9]+)({'|'.join(NANOSECONDS)})"
+    if not re.fullmatch(f"0|(?:{part})+", text):
+        raise ValueError(f'"{text}" is not a duration such as "90s" or "1h30m"')
+    total = sum(Decimal(number) * NANOSECONDS[unit] for number, unit in re.findall(part, text))
+    if total >= 2 ** 63:  # Go counts nanoseconds in 64 bits
+        raise ValueError(f'"{text}" is too long: a duration can be at most 2562047h')
+    return int(total) / 1e9
+
+
+def read_time(text: str) -> Value:
+    """Return the datetime in a text of RFC 3339, or raise InvalidValue."""
+    from datetime import datetime
+    found = re.fullmatch(r"(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d+))?(Z|[-+]\d\d:[0-5]\d)", text)
+    with suppress(ValueError):
+        if found:
+            whole, fraction, zone = found.groups("")
+            return datetime.fromisoformat(f"{whole}.{fraction:0<6.6}{zone.replace('Z', '+00:00')}")
+    raise InvalidValue("Unsuitable value", 'a time such as "2026-01-31T12:00:00Z" is required')
+
+
+def later_time(text: str, duration: str) -> str:
+    """Return the result of timeadd()."""
+    from datetime import timedelta
+    try:
+        span = timedelta(seconds=parse_duration(re.sub("^[-+]", "", duration)))
+    except ValueError:
+        raise InvalidValue("Unsuitable value",
+                           'a duration such as "24h" or "-1h30m" is required') from None
+    moment = read_time(text) + (-span if duration.startswith("-") else span)
+    return str(moment.isoformat(timespec="seconds")).replace("+00:00", "Z")
+
+
+def compared_times(one: str, other: str) -> int:
+    """Return the result of timecmp()."""
+    gap = (read_time(one) - read_time(other)).total_seconds()
+    return int(math.copysign(1, gap)) if gap else 0
+
+
+def formatted_date(pattern: str, text: str) -> str:
+    """Return the result of formatdate(), following cty/function/stdlib/datetime.go."""
+    moment = read_time(text)
+    zone = moment.isoformat()[-6:]
+    month = MONTHS[moment.month - 1]
+    weekday = WEEKDAYS[moment.weekday()]
+    half = "AM" if moment.hour < 12 else "PM"
+    verbs = {"YYYY": f"{moment.year:04}", "YY": f"{moment.year % 100:02}", "MMMM": month,
+             "MMM": month[:3], "EEEE": weekday, "EEE": weekday[:3], "AA": half, "aa": half.lower(),
+             "ZZZZZ": zone, "ZZZZ": zone.replace(":", ""), "Z": zone.replace("+00:00", "Z"),
+             "ZZZ": zone.replace("+00:00", "UTC").replace(":", ""), "''": "'"}
+    for letter, number in (("M", moment.month), ("D", moment.day), ("h", moment.hour),
+                           ("H", moment.hour % 12 or 12), ("m", moment.minute),
+                           ("s", moment.second)):
+        verbs.update({letter: str(number), letter * 2: f"{number:02}"})
+
+    def filled(piece: re.Match[str]) -> str:
+        if piece["quoted"]:
+            return piece["quoted"].replace("''", "'")
+        require(piece[0] in verbs, "a format such as YYYY-MM-DD, with other letters in 'quotes',")
+        return str(verbs[piece[0]])
+    return re.sub(r"''|'(?P<quoted>(?:[^']|'')+)'|'|([a-zA-Z])\2*", filled, pattern)
 
 
 # --- functions ------------------------------------------------------------------------
@@ -4545,18 +4740,32 @@ def parsed_integer(text: Value, base: int) -> int:
     return int(text, base)
 
 
-def exact_power(base: Value, exponent: Value) -> Value:
-    """Return the result of pow(), if 64-bit floating point gives it exactly."""
-    if type(base) is not int or exponent not in range(64) or abs(base) ** exponent > 2 ** 53:
-        raise NotComputed
-    return base ** exponent
+def power_of(base: Value, exponent: Value) -> Value:
+    """Return the result of pow(). Go rounds after each squaring, which decides the last digit."""
+    whole, fraction = divmod(abs(exponent), 1)
+    result = math.pow(base, fraction)
+    square = float(base)
+    for bit in reversed(f"{int(whole):b}"):
+        if bit == "1":
+            result *= square
+        square *= square
+    return shortest_decimal(1 / result if exponent < 0 else result, sys.float_info.mant_dig)
+
+
+def logarithm_of(number: Value, base: Value) -> Value:
+    """Return the result of log(). Its last digit depends on the library, so Go's may differ."""
+    return shortest_decimal(math.log(number, base), sys.float_info.mant_dig)
 
 
 def ip_network(prefix: str) -> Value:
     """Return the network that a prefix such as 10.0.0.0/16 names."""
     import ipaddress
     require(re.fullmatch(r"[0-9a-fA-F:.]+/[0-9]+", prefix), "a CIDR prefix")
-    return ipaddress.ip_network(prefix, strict=False)
+    try:
+        return ipaddress.ip_network(prefix, strict=False)
+    except ValueError:
+        require(re.search(r"\b0\d", prefix), "a CIDR prefix")  # only Python refuses leading zeros
+        raise
 
 
 def network_contains(prefix: str, inner: str) -> bool:
@@ -4614,12 +4823,46 @@ def encoded_bytes(form: str, data: str | bytes) -> str:
     return base64.b64encode(data).decode() if form.startswith("base64") else data.hex()
 
 
-def decoded_base64(text: str) -> str:
-    """Return the result of base64decode()."""
+def bytes_in_base64(text: str) -> bytes:
+    """Return what a text in Base64 holds, or raise InvalidValue. Line ends do not count."""
     import base64
-    if len(text) % 4:
+    text = re.sub("[\r\n]", "", text)
+    require(re.fullmatch("[A-Za-z0-9+/]*={0,2}", text) and len(text) % 4 == 0, "a text in Base64")
+    return base64.b64decode(text)
+
+
+def decoded_base64(text: str, encoding: str = "utf-8") -> str:
+    """Return the result of base64decode() or textdecodebase64()."""
+    try:
+        return bytes_in_base64(text).decode(codec_named(encoding))
+    except UnicodeDecodeError:
+        raise InvalidValue("Unsuitable value", "Base64 that holds a text is required") from None
+
+
+def codec_named(encoding: str) -> str:
+    """Return the name of an encoding, if it means the same to Python as to the real tools."""
+    if not re.fullmatch(r"(?i)utf-8|utf-16[lb]e|iso-8859-\d+|windows-125\d|us-ascii", encoding):
         raise NotComputed
-    return base64.b64decode(text, validate=True).decode()
+    return encoding
+
+
+def unzipped_base64(text: str) -> str:
+    """Return the result of base64gunzip()."""
+    import zlib
+    stream = zlib.decompressobj(16 + zlib.MAX_WBITS)  # 16 asks for the header of gzip
+    with suppress(zlib.error):
+        data = stream.decompress(bytes_in_base64(text), MAX_VALUE_SIZE + 1)
+        check_size(len(data))
+        if stream.eof and not stream.unused_data:
+            return data.decode()
+    raise NotComputed
+
+
+def decoded_url(text: str) -> str:
+    """Return the result of urldecode()."""
+    from urllib.parse import unquote_plus
+    require(not re.search("%(?![0-9a-fA-F]{2})", text), "a pair of hex digits after each %")
+    return unquote_plus(text, errors="strict")
 
 
 def encoded_url(text: str) -> str:
@@ -4648,6 +4891,7 @@ FUNCTIONS = functions_from({
     "anytrue(bools) -> bool": lambda items: any(map(unmarked, items)),
     "base64decode(string) -> string": decoded_base64,
     "base64encode(string) -> string": partial(encoded_bytes, "base64"),
+    "base64gunzip(string) -> string": unzipped_base64,
     "basename(string) -> string":
         lambda path: os.path.basename(path.rstrip("/")) or path[:1] or ".",
     "ceil(number) -> number": math.ceil,
@@ -4675,6 +4919,7 @@ FUNCTIONS = functions_from({
     "floor(number) -> number": math.floor,
     "format(string nullable*) -> string, nothing":
         lambda *values: formatted(*wholly_unmarked(list(values))),
+    "formatdate(string string) -> string": formatted_date,
     "formatlist(string nullable*) -> strings, nothing":
         lambda *values: formatted_list(*wholly_unmarked(list(values))),
     "indent(whole string) -> string": indented_text,
@@ -4685,6 +4930,7 @@ FUNCTIONS = functions_from({
     "jsonencode(nullable) -> string": lambda value: encode_json(wholly_unmarked(value)),
     "keys(map) -> value, outline": lambda table: list_from(table, sorted(table), STRING),
     "length(value) -> number, nothing": length_of,
+    "log(number number) -> number": logarithm_of,
     "lookup(map string nullable?) -> value, nothing": looked_up,
     "lower(string) -> string": partial(in_case, str.lower),
     "matchkeys(list list list) -> list": matching_keys,
@@ -4694,7 +4940,7 @@ FUNCTIONS = functions_from({
     "one(value) -> value, outline": only_element,
     "parseint(value whole) -> number": parsed_integer,
     "pathexpand(string) -> string": expanded_path,
-    "pow(number number) -> number": exact_power,
+    "pow(number number) -> number": power_of,
     "range(number number? number?) -> list": number_range,
     "regex(string string) -> value": lambda *texts: follow(pattern_results(*texts), [0]),
     "regexall(string string) -> list": pattern_results,
@@ -4717,6 +4963,11 @@ FUNCTIONS = functions_from({
     "substr(string whole whole) -> string": substring,
     "sum(list) -> number":
         lambda items: reduce(partial(calculated, "+"), map(unmarked, items or [None]), 0),
+    "textdecodebase64(string string) -> string": decoded_base64,
+    "textencodebase64(string string) -> string":
+        lambda text, encoding: encoded_bytes("base64", text.encode(codec_named(encoding))),
+    "timeadd(string string) -> string": later_time,
+    "timecmp(string string) -> number": compared_times,
     "title(string) -> string": lambda text: re.sub(
         r"(?<![\w\x80-\U0010ffff])\w", lambda letter: in_case(str.title, letter[0]), text),
     "transpose(map) -> groups": transposed,
@@ -4725,11 +4976,13 @@ FUNCTIONS = functions_from({
     "trimspace(string) -> string": str.strip,
     "trimsuffix(string string) -> string": str.removesuffix,
     "upper(string) -> string": partial(in_case, str.upper),
+    "urldecode(string) -> string": decoded_url,
     "urlencode(string) -> string": encoded_url,
     "uuidv5(string string) -> string": named_uuid,
     "values(map) -> value, outline": lambda table: list_from(
         table, map(table.get, sorted(table)), getattr(table, "element", ANY)),
     "yamldecode(string) -> value": decode_yaml,
+    "yamlencode(nullable) -> string": encode_yaml,
     "zipmap(strings sequence) -> value, outline": zipped})
 # These only move elements around, so a sensitive element does not make the others sensitive.
 KEEPING_MARKS = {"coalesce", "coalescelist", "concat", "element", "flatten", "keys", "length",
@@ -5427,9 +5680,13 @@ class Evaluator:
                 self.work.go_through(values[1])
             return are_equal(*values) if sign == "==" else negated(are_equal(*values))
         if len(values) == 2:
+            if sign in ARITHMETIC and is_known(values):
+                values = [*map(with_bits_of_count, node.parts, values)]
             return calculated(sign, *values)
         number, = values
-        return number.copy_negate() if type(number) is Decimal else calculated("*", -1, number)
+        if isinstance(number, Decimal):
+            return shortest_decimal(number.copy_negate(), bits_of(number))
+        return calculated("*", -1, number)
 
     def logical(self, node: Expression, bound: Bound) -> Value:
         """Return the value of && or ||. One side can decide it, even if the other one fails."""
@@ -5768,6 +6025,12 @@ def object_of(keys: list[Value], values: list[Value]) -> Value:
     found = object_of(names, values) if is_known(names) else unknown_from(
         "object", [names, values], blamed=names)
     return Sensitive(found) if holds_secret(keys) else found
+
+
+def with_bits_of_count(node: Expression, value: Value) -> Value:
+    """Return an operand with the 64 bits that the real tools give to what they have counted."""
+    is_counted = node.kind == "call" and node.value == "length" or node.text == "count.index"
+    return with_bits(value, 64) if is_counted and type(value) is int else value
 
 
 def negated(value: Value) -> Value:
@@ -9569,7 +9832,7 @@ def check_arguments(type_name: str, args: Attributes) -> list[Problem]:
 
 DIRECT = "minigraph_dependencies"  # a state file with this key records only direct dependencies
 TERRAFORM_VERSION = "1.11.4"  # state files and JSON output have the format of this release
-VERSION = "1.7.0"  # minigraph's own version, also used in the package metadata
+VERSION = "1.8.0"  # minigraph's own version, also used in the package metadata
 
 
 class Instance(NamedTuple):
@@ -9825,7 +10088,8 @@ def resource_document(state: State, address: str) -> Document:
 
 SCALAR_TEXT: dict[type, Callable[[Any], str]] = {
     str: encode_basestring, Message: encode_basestring, int: str, Decimal: number_text,
-    type(None): lambda _: "null", bool: lambda value: "true" if value else "false"}
+    NarrowNumber: number_text, type(None): lambda _: "null",
+    bool: lambda value: "true" if value else "false"}
 
 
 def json_text(value: Value, pad: str = "") -> str:
@@ -11285,12 +11549,6 @@ class TerraformData(Provider):
         return planned
 
 
-@lru_cache(maxsize=1)  # many log lines fall in the same second
-def time_text(seconds: float) -> str:
-    """Return a time as Terraform writes it: 2026-01-31T12:00:00Z."""
-    return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(seconds))
-
-
 class TimeSleep(Provider):
     """An object whose create and delete sleep for a given time. An update takes no time."""
 
@@ -11361,20 +11619,6 @@ def pause(duration: str | None, runtime: Runtime) -> None:
             runtime.sleep(parse_duration(duration))
         except ValueError as error:
             raise StepError("Time sleep error", str(error)) from None
-
-
-SECONDS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1, "m": 60, "h": 3600}
-
-
-def parse_duration(text: str) -> float:
-    """Convert a duration such as "1h30m" to seconds. Raise ValueError if it is malformed."""
-    part = r"([0-9]+(?:\.[0-9]+)?)(ns|us|ms|s|m|h)"
-    if not re.fullmatch(f"(?:{part})+", text):
-        raise ValueError(f'"{text}" is not a duration such as "90s" or "1h30m"')
-    seconds = sum(float(number) * SECONDS[unit] for number, unit in re.findall(part, text))
-    if seconds >= 2 ** 63 / 1e9:  # Go counts nanoseconds in 64 bits
-        raise ValueError(f'"{text}" is too long: a duration can be at most 2562047h')
-    return seconds
 
 
 def pet_words(length: int) -> list[str]:
@@ -35432,8 +35676,7 @@ def yes_or_no(text: str) -> bool:
 
 def waiting_time(text: str) -> float:
     """Return the seconds in a duration such as 10s, +10s, .5s or 0."""
-    text = text.removeprefix("+")
-    return 0.0 if text == "0" else parse_duration(f"0{text}" if text.startswith(".") else text)
+    return parse_duration(text.removeprefix("+"))
 
 
 def failing_verdict(text: str) -> str:

@@ -89,7 +89,7 @@ class WhatDecidesInstances(Stacks):
     def test_not_known_ends_at_a_file_and_a_line(self):
         self.assertIn("line 2 of d, which is broken, so yamldecode()", self.told('yamldecode(file("d"))', d="a: 1\nb: c: d"))
         self.assertIn("line 2 of d, which is broken, so jsondecode()", self.told('jsondecode(file("d"))', d='{"a": 1,\n2}'))
-        self.assertIn("It needs a value at main.tf:4, which", self.told('toset(["a${1 / 3}"])'))
+        self.assertIn("It needs a value at main.tf:4, which", self.told('toset(["a${1 / 0}"])'))
         self.assertIn("It needs uuid() at main.tf:4, which", self.told("toset([uuid()])"))
 
     def test_aliases_count_against_the_size_of_a_value(self):

@@ -75,7 +75,7 @@ class UnknownValues(Valued):
             try([local.u], [])  ->  late""")
 
     def test_our_own_ignorance_never_makes_try_fall_back(self):
-        for code in ("var.x.a", "uuid()", 'yamldecode("? a")', 'file("/elsewhere")', "length([var.x.a])", "tostring(1 / 3)"):
+        for code in ("var.x.a", "uuid()", 'yamldecode("? a")', 'file("/elsewhere")', "length([var.x.a])", "tostring(1 / 0)"):
             self.assertEqual(["open", "open"], [self.value(f"try({code}, 1)"), self.value(f"can({code})")], code)
 
     def test_what_comes_from_a_secret_is_one(self):

@@ -53,7 +53,7 @@ class Texts(Values):
         self.check(r"""
             [base64encode("é"), base64decode("w6k="), urlencode("a b/é")]
                 ->  ["w6k=","é","a+b%2F%C3%A9"]
-            base64decode("w6k")  ->  open
+            base64decode("w6k")  ->  error
             md5("a")  ->  "0cc175b9c0f1b6a831c399e269772661"
             base64sha256("a")  ->  "ypeBEsobvcr6wjGzmiPcTaeG7/gUfE5yuYB3ha/uSLs="
             uuidv5("dns", "a")  ->  "4f3f2898-69e3-5a0d-820a-c4e87987dbce"
@@ -103,17 +103,19 @@ class Formats(Values):
             format("%s", [1])  ->  error
             format("%t", 1)  ->  error""")
 
+    def test_numbers_are_rounded_and_get_exponents_as_in_go(self):
+        self.check(r"""
+            format("%e %.1e %g", 1, 0, 1234567)  ->  "1.000000e+00 0.0e+00 1.234567e+06"
+            format("%.1f %.1s %#v", 0.25, "ab", "c")  ->  "0.2 a \"c\""
+            format("%v %v %v", 1000000, 0.0001, -0.00001)  ->  "1e+06 0.0001 -1e-05"
+            format("%.2g", 1)  ->  open""")
+
     def test_corners_of_go_are_left_open(self):
         self.check(r"""
-            format("%e", 1)  ->  open
             format("%")  ->  open
             format("%[0]s", 1)  ->  open
-            format("%.1s", "ab")  ->  open
             format("%03s", "a")  ->  open
             format("%5t", true)  ->  open
-            format("%.1f", 0.25)  ->  open
-            format("%v", 1000000)  ->  open
-            format("%v", 0.0001)  ->  open
             format("%3s", "q\u0301")  ->  open""")
 
     def test_an_unknown_argument_leaves_the_start_known(self):
@@ -189,13 +191,12 @@ class Numbers(Values):
             sum([])  ->  error
             max()  ->  error""")
 
-    def test_powers_are_computed_only_where_floating_point_is_exact(self):
+    def test_powers_and_logarithms_have_the_digits_of_floating_point(self):
         self.check(r"""
             [pow(2, 53), pow(-3, 3), pow(5, 0), pow(1, 63)]  ->  [9007199254740992,-27,1,1]
-            pow(2, 54)  ->  open
-            pow(1, 64)  ->  open
-            pow(1.5, 2)  ->  open
-            pow(2, -1)  ->  open""")
+            [pow(2, 54), pow(1, 64), pow(1.5, 2), pow(2, -1)]  ->  [18014398509481984,1,2.25,0.5]
+            [pow(2, 0.5), log(8, 2), log(1000, 10)]  ->  [1.4142135623730951,3,2.9999999999999996]
+            pow(10, -1) + 1  ->  1.1000000000000000055511151231257827021181583404541015625""")
 
     def test_parseint_takes_the_digits_of_its_base(self):
         self.check(r"""
@@ -472,12 +473,12 @@ class Corners(Values):
         self.check(r"""
             format("%.1f", 0.2500000015)  ->  "0.3"
             format("%.1f", 0.2499999985)  ->  "0.2"
-            format("%.1f", 0.2500000005)  ->  open
+            format("%.1f", 0.2500000005)  ->  "0.3"
             [range(2, 2), abs(0.5), basename("//")]  ->  [[],0.5,"/"]
             100000000 * 1000000000  ->  100000000000000000
-            1073741824 * 1073741824  ->  open
+            1073741824 * 1073741824  ->  1152921504606846976
             chunklist([1], 0)  ->  [[1]]
-            base64decode("YQ=!")  ->  open""")
+            base64decode("YQ=!")  ->  error""")
 
     def test_of_collections_with_several_types(self):
         self.check(r"""
@@ -509,3 +510,45 @@ class Corners(Values):
             slice(split(",", local.u), 0, 1)[0] == "a"  ->  open
             terraform_data.u.output  ->  late
             pathexpand("~/a") == "/b"  ->  open""")
+
+
+class Times(Values):
+
+    def test_a_date_has_each_verb_in_its_own_zone(self):
+        self.check(r"""
+            formatdate("EEEE, DD-MMM-YY hh:mm:ss ZZZ", "2026-01-02T23:12:01Z")  ->  "Friday, 02-Jan-26 23:12:01 UTC"
+            formatdate("MMMM D, H 'o''clock' aa Z", "2026-03-04T00:00:00-08:00")  ->  "March 4, 12 o'clock am -08:00"
+            formatdate("YYY", "2026-01-02T23:12:01Z")  ->  error
+            formatdate("YYYY", "2026-02-30T23:12:01Z")  ->  error
+            formatdate("YYYY", "2026-01-02")  ->  error""")
+
+    def test_times_are_shifted_and_compared(self):
+        self.check(r"""
+            timeadd("2026-03-01T00:00:00+01:00", "-1h30m")  ->  "2026-02-28T22:30:00+01:00"
+            timeadd("2026-03-01T00:00:00.5Z", "500ms")  ->  "2026-03-01T00:00:01Z"
+            timeadd("2026-03-01T00:00:00Z", "1d")  ->  error
+            timecmp("2026-03-01T01:00:00+01:00", "2026-03-01T00:00:00Z")  ->  0
+            timecmp("2026-03-01T00:00:00+01:00", "2026-03-01T00:00:00Z")  ->  -1""")
+
+
+class Encodings(Values):
+
+    def test_yaml_has_quotes_blocks_and_wrapped_lines(self):
+        self.check(r"""
+            yamlencode({ b = [1, { c = null, d = [] }], a = { e = "\t\u0001" } })
+                ->  "\"a\":\n  \"e\": \"\\t\\x01\"\n\"b\":\n- 1\n- \"c\": null\n  \"d\": []\n"
+            yamlencode(["a\nb", " c\n", "d\n\n"])  ->  "- |-\n  a\n  b\n- |2\n   c\n- |+\n  d\n\n"
+            yamlencode({ "a\nb" = 1 })  ->  "? |-\n  a\n  b\n: 1\n"
+            split("\n", yamlencode(join(" ", range(33))))[1]  ->  "  31 32\""
+            [yamlencode(1)]  ->  ["1\n...\n"]""")
+
+    def test_other_encodings_go_both_ways(self):
+        self.check(r"""
+            [textencodebase64("é", "UTF-16LE"), textdecodebase64("6Q==", "ISO-8859-1")]  ->  ["6QA=","é"]
+            textencodebase64("a", "UTF-16")  ->  open
+            base64decode("6Q==")  ->  error
+            base64gunzip("H4sIAAAAAAAAA0sEAEO+t+gBAAAA")  ->  "a"
+            base64gunzip("YQ==")  ->  open
+            urldecode("a+%C3%A9")  ->  "a é"
+            urldecode("%z")  ->  error
+            can(cidrhost("300.0.0.0/8", 0))  ->  false""")

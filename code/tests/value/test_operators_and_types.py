@@ -16,14 +16,12 @@ class Arithmetic(Values):
             1 + "a"  ->  error
             1 + true  ->  error""")
 
-    def test_a_rounded_result_is_known_only_where_its_last_digits_do_not_count(self):
+    def test_a_result_is_rounded_in_binary_as_the_real_tools_round_it(self):
         self.check(r"""
             [1 / 3 < 0.5, floor(0.1 * 25)]  ->  [true,2]
-            0.1 + 0.2  ->  open
-            0.1 + 0.2 == 0.3  ->  open
-            0.1 + 0.2 < 0.3  ->  open
-            floor(1 / 3 * 3)  ->  open
-            0.5 % 0.3  ->  open
+            [0.1 + 0.2, 0.1 + 0.2 == 0.3, 0.1 + 0.2 < 0.3, floor(1 / 3 * 3)]  ->  [0.3,true,false,1]
+            [0.5 % 0.3 < 0.2, length(tostring(1 / 3))]  ->  [true,157]
+            length("a") / length("abc")  ->  0.33333333333333333334
             0 * -1  ->  open
             1 / 0  ->  open""")
 
@@ -334,7 +332,7 @@ class TypesOfResults(Values):
             true ? [2, 1] : [var.x, 1]  ->  [2,1]
             true ? tolist([1]) : ["a"]  ->  ["1"]
             true ? toset([1]) : ["a"]  ->  [1]
-            true ? 1 : "${tostring(1 / 3)}-"  ->  open
+            true ? 1 : "${tostring(1 / 0)}-"  ->  open
             true ? toset([1]) : toset(["a"])  ->  ["1"]
             (true ? tomap({ a = 1 }) : { a = 2 }) == tomap({ a = 1 })  ->  true
             (true ? { a = 1 } : { a = 2 }) == { a = 1 }  ->  true

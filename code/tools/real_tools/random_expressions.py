@@ -38,10 +38,13 @@ FORMS = {
         format("%s-%03d", @S, @N) ¦ format("%v|%5s|%q", @A, @S, @S) ¦ format("%.2f %x", @N, @N) ¦ jsonencode(@A)
         tostring(@A) ¦ coalesce(@S, @A) ¦ basename(@S) ¦ dirname(@S) ¦ md5(@S) ¦ base64encode(@S) ¦ urlencode(@S)
         indent(@N, @S) ¦ regex("[a-z]+$", @S) ¦ cidrsubnet("10.1.2.0/16", @N, @N) ¦ cidrhost("10.0.0.0/30", @N)
-        element(@L, @N) ¦ lookup(@M, @S, @A) ¦ (@B ? @S : @A) ¦ try(@M.a, @S) ¦ one(@L)''',
+        element(@L, @N) ¦ lookup(@M, @S, @A) ¦ (@B ? @S : @A) ¦ try(@M.a, @S) ¦ one(@L)
+        yamlencode(@A) ¦ yamlencode({ (@S) = [@A, @M], b = join(@S, range(40)) }) ¦ urldecode(@S) ¦ base64decode(@S)
+        format("%e|%g|%#v|%.2s|%+08.1f", @N, @N, @A, @S, @N) ¦ textencodebase64(@S, "UTF-16LE")
+        formatdate("EEE D MMM YY H:mm aa ZZZ${@S}", timeadd("2026-02-28T22:30:00+02:00", "${@N}h"))''',
     "N": '''(@N + @N * @N) ¦ (@N - @N) ¦ (@N / @N) ¦ (@N % @N) ¦ -(@N) ¦ length(@L) ¦ length(@L) ¦ length(@M) ¦ length(@S)
         max(@N, @N) ¦ min(@L...) ¦ abs(@N) ¦ ceil(@N) ¦ floor(@N) ¦ signum(@N) ¦ pow(@N, @N) ¦ sum(@L) ¦ tonumber(@S)
-        parseint(@S, 16) ¦ index(@L, @S) ¦ (@B ? @N : @N) ¦ (@B ? @N : @S)''',
+        ceil(log(@N, 2)) ¦ parseint(@S, 16) ¦ index(@L, @S) ¦ (@B ? @N : @N) ¦ (@B ? @N : @S)''',
     "B": '''(@A == @A) ¦ (@L == @L) ¦ (@M != @M) ¦ (@S != "") ¦ (@A == null) ¦ (@N < @N) ¦ (@N >= @N) ¦ (length(@L) > 0)
         (@B && @B) ¦ (@B || @B && @B) ¦ !@B ¦ can(@A) ¦ contains(@L, @A) ¦ alltrue([@B, @B]) ¦ anytrue([@B, @B])
         startswith(@S, @S) ¦ endswith(@S, @S) ¦ strcontains(@S, @S) ¦ tobool(@S)''',
